@@ -9,7 +9,7 @@ public sealed class PackageTests : IDisposable
     private readonly PackageFolder _folder = new();
 
     [Fact]
-    public async Task The_tool_is_installed_from_a_folder.Path_and_runs()
+    public async Task The_tool_is_installed_from_a_folder_and_runs()
     {
         await _folder.PackAsync("MesosMock");
 
