@@ -88,7 +88,7 @@ internal sealed class WaitHandler(EndpointServices services)
             return error;
         }
 
-        if (request.TryGetProperty("timeout", out var time) && !TryRead(time, out timeout))
+        if (Has(request, "timeout", out var time) && !TryRead(time, out timeout))
         {
             return $"{time.GetRawText()} is no time to wait; allowed: "
                 + DurationText.DurationAllowed;
@@ -99,13 +99,17 @@ internal sealed class WaitHandler(EndpointServices services)
             return $"\"timeout\" is too long; allowed: up to {TimeoutMax.Days}d";
         }
 
-        if (request.TryGetProperty("after", out var last) && !TryReadEntry(last, out after))
+        if (Has(request, "after", out var last) && !TryReadEntry(last, out after))
         {
             return $"\"after\" must be the number of an entry of the journal, or \"{LastAction}\"";
         }
 
         return null;
     }
+
+    // Generated clients send null for what is not set.
+    private static bool Has(JsonElement request, string name, out JsonElement value) =>
+        request.TryGetProperty(name, out value) && value.ValueKind != JsonValueKind.Null;
 
     private bool TryReadEntry(JsonElement entry, out long? after)
     {

@@ -5,16 +5,24 @@ namespace MesosMock.Tests.Released;
 /// <summary>Programs that use the control API of the release find all that they know.</summary>
 public sealed class ReleasedControlApiTests
 {
-    [Theory]
-    [InlineData("openapi.json")]
-    [InlineData("actions.json")]
-    public async Task Everything_that_was_described_is_still_described(string file)
+    [Fact]
+    public async Task Everything_that_was_described_is_still_described()
     {
         using var endpoints = new EndpointHarness(new TestCluster());
-        using var released = JsonDocument.Parse(ReleasedFiles.Read(file));
+        var released = OpenApiText.Expand(ReleasedFiles.Read("openapi.json"));
 
-        var (_, body) = await endpoints.AskAsync(
-            "/mesosmock/v1/" + file.Replace("actions.json", "actions", StringComparison.Ordinal));
+        var (_, body) = await endpoints.AskAsync("/mesosmock/v1/openapi.json");
+
+        Assert.Empty(ReleasedJson.FindLosses(released, OpenApiText.Expand(body)));
+    }
+
+    [Fact]
+    public async Task Every_action_is_still_listed()
+    {
+        using var endpoints = new EndpointHarness(new TestCluster());
+        using var released = JsonDocument.Parse(ReleasedFiles.Read("actions.json"));
+
+        var (_, body) = await endpoints.AskAsync("/mesosmock/v1/actions");
 
         using var today = JsonDocument.Parse(body);
         Assert.Empty(ReleasedJson.FindLosses(released.RootElement, today.RootElement));

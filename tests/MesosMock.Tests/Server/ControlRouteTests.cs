@@ -40,8 +40,7 @@ public sealed class ControlRouteTests
     {
         using var endpoints = new EndpointHarness(new TestCluster());
         var (_, body) = await endpoints.AskAsync(ControlEndpoint.Path + "/openapi.json");
-        using var document = JsonDocument.Parse(body);
-        return document.RootElement.GetProperty("paths").EnumerateObject()
+        return OpenApiText.Expand(body).GetProperty("paths").EnumerateObject()
             .SelectMany(path => path.Value.EnumerateObject().Select(method => (
                 Operation: $"{method.Name.ToUpperInvariant()} {path.Name}",
                 Names: NamesOf(method.Value))))

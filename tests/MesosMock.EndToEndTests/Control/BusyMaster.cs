@@ -1,0 +1,62 @@
+namespace MesosMock.EndToEndTests.Control;
+
+/// <summary>A mock master that has something in each part of its state. Its time stands.</summary>
+internal sealed class BusyMaster : IAsyncDisposable
+{
+    private readonly CancellationTokenSource _stop = new();
+    private readonly OwnMaster _master;
+    private readonly Task _framework;
+    private Subscriber? _silent;
+
+    private BusyMaster(OwnMaster master)
+    {
+        _master = master;
+        _framework = new DemoFramework(new() { Master = new($"http://127.0.0.1:{Port}") })
+            .RunAsync(_stop.Token);
+    }
+
+    public int Port => _master.Port;
+
+    public static async Task<BusyMaster> StartAsync()
+    {
+        var life = DurationDistribution.Constant(TimeSpan.FromDays(1));
+        var busy = new BusyMaster(await OwnMaster.StartAsync(options => options with
+        {
+            Speed = 10,
+            Cluster = options.Cluster with
+            {
+                Agents = [new() { Count = 4 }],
+                TaskRules = [new() { Match = "task(*)", RunFor = life }],
+            },
+        }));
+        await busy.WaitAsync("count(task(state=RUNNING)) == 8");
+
+        // It answers no offer, so the cluster waits for it.
+        busy._silent = await Subscriber.SubscribeAsync(busy.Port);
+        foreach (var line in (string[])[
+            "time pause", "fault add kill.slow", "messages hold framework(demo) --for 1h",
+            "tasks force task(db) FAILED", "agents add", "time step 10m"])
+        {
+            var (status, body) = await busy._master.Control.ActAsync(line);
+            Assert.True(status == 200, $"{line}: {body}");
+        }
+
+        return busy;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _silent?.Dispose();
+        await _stop.CancelAsync();
+        await _framework;
+        await _master.DisposeAsync();
+        _stop.Dispose();
+    }
+
+    private async Task WaitAsync(string expression)
+    {
+        var (status, body) = await _master.Control.PostAsync(
+            "wait", $$"""{"expr":"{{expression}}","timeout":"2m"}""");
+        Assert.True(status == 200, $"{body}");
+    }
+}

@@ -1,0 +1,163 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using MesosMock.Simulation.Journal;
+using MesosMock.Simulation.State;
+using MesosMock.Simulation.Targets;
+
+namespace MesosMock.EndToEndTests.Control;
+
+/// <summary><c>openapi.json</c> says what the control API does: no more and no less.</summary>
+public sealed class OpenApiTests : IDisposable
+{
+    private const string Json = "application/json";
+
+    private readonly HttpClient _http = new();
+
+    [Fact]
+    public async Task The_answer_of_each_operation_fits_its_schema()
+    {
+        await using var master = await BusyMaster.StartAsync();
+        var api = await DescribeAsync(master.Port);
+
+        var state = JsonNode.Parse(await AskAsync(api, "GET state", 200))!.AsObject();
+        foreach (var (name, operation) in api.Operations)
+        {
+            var example = operation["requestBody"]?["content"]?[Json]?["example"];
+            await AskAsync(api, name, 200, example?.ToJsonString());
+        }
+
+        Assert.Equal(
+            api.Root["components"]!["schemas"]!["ClusterState"]!["properties"]!.AsObject()
+                .Select(part => part.Key),
+            state.Where(part => part.Value is not JsonArray { Count: 0 }).Select(part => part.Key));
+    }
+
+    [Theory]
+    [InlineData("GET state?only=agnts", 400, null)]
+    [InlineData("GET journal?kind=none", 400, null)]
+    [InlineData("GET journal/stream?kind=none", 400, null)]
+    [InlineData("POST actions", 400, """{"action":"agents kil"}""")]
+    [InlineData("POST actions", 404, """{"action":"agents kill agent(S99)"}""")]
+    [InlineData("POST actions", 409, """{"action":"undo"}""")]
+    [InlineData("POST actions", 200, """{"action":"panic","targets":null,"parameters":null}""")]
+    [InlineData("POST wait", 408, """{"expr":"event(ERROR)","timeout":0.001,"after":0}""")]
+    [InlineData("POST wait", 200, """{"expr":"not event(ERROR)","timeout":null,"after":null}""")]
+    public async Task Other_answers_fit_their_schemas(string request, int status, string? body)
+    {
+        await using var master = await OwnMaster.StartAsync();
+        var api = await DescribeAsync(master.Port);
+
+        await AskAsync(api, request, status, body);
+    }
+
+    [Fact]
+    public async Task Each_operation_describes_the_refusals_that_all_have()
+    {
+        await using var master = await OwnMaster.StartAsync(
+            options => options with { ControlToken = "secret", BodyBytesMax = 1000 });
+        await using var open = await OwnMaster.StartAsync();
+        var withoutToken = await DescribeAsync(open.Port);
+        _http.DefaultRequestHeaders.Authorization = new("Bearer", "secret");
+        var api = await DescribeAsync(master.Port);
+
+        foreach (var name in api.Operations.Keys)
+        {
+            await AskAsync(api, name, 401, change: one => one.Headers.Authorization = new("No"));
+            await AskAsync(api, name, 405, change: one => one.Method = HttpMethod.Delete);
+            await AskAsync(withoutToken, name, 403, change: one => one.Headers.Host = "other.test");
+            if (name.StartsWith("POST", StringComparison.Ordinal))
+            {
+                await AskAsync(api, name, 400, change: Send("[]", Json));
+                await AskAsync(api, name, 413, change: Send(new(' ', 2000), Json));
+                await AskAsync(api, name, 415, change: Send("{}", "text/plain"));
+                await AskAsync(
+                    api, name, 403, change: one => one.Headers.Add("Origin", "http://other.test"));
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Each_body_has_an_example_that_fits_its_schema()
+    {
+        await using var master = await OwnMaster.StartAsync();
+        var api = await DescribeAsync(master.Port);
+
+        var contents = api.Operations.Values
+            .SelectMany(operation => operation["responses"]!.AsObject().Select(one => one.Value)
+                .Append(operation["requestBody"]))
+            .OfType<JsonNode>()
+            .Select(body => api.Resolve(body)["content"]!)
+            .Distinct();
+
+        Assert.All(contents, content => Assert.All(
+            content.AsObject(), type => api.Check(content, type.Key, $"{type.Value!["example"]}")));
+        Assert.Distinct(api.Operations.Values.Select(one => one["operationId"]!.ToString()));
+    }
+
+    [Theory]
+    [InlineData("AgentState", typeof(AgentStatus))]
+    [InlineData("Danger", typeof(Danger))]
+    [InlineData("FaultState", typeof(FaultState))]
+    [InlineData("JournalKind", typeof(JournalKind))]
+    [InlineData("ParameterType", typeof(ParameterType))]
+    [InlineData("TargetKind", typeof(TargetKind))]
+    [InlineData("TaskState", typeof(Protocol.V1.TaskState))]
+    [InlineData("UndoKind", typeof(UndoKind))]
+    [InlineData("WaitKind", typeof(WaitKind))]
+    public async Task An_enum_has_all_values_of_its_type(string schema, Type type)
+    {
+        await using var master = await OwnMaster.StartAsync();
+        var api = await DescribeAsync(master.Port);
+
+        var described = api.Root["components"]!["schemas"]![schema]!["enum"]!.AsArray();
+
+        Assert.Equal(
+            Enum.GetNames(type).Select(name => schema == "TaskState"
+                ? "TASK_" + JsonNamingPolicy.SnakeCaseUpper.ConvertName(name)
+                : JsonNamingPolicy.SnakeCaseLower.ConvertName(name)).Order(StringComparer.Ordinal),
+            described.Select(value => $"{value}").Order(StringComparer.Ordinal));
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    private static Action<HttpRequestMessage> Send(string body, string type) =>
+        request => request.Content = new StringContent(body, Encoding.UTF8, type);
+
+    private async Task<ApiDescription> DescribeAsync(int port) => new(
+        await _http.GetStringAsync(new Uri($"http://127.0.0.1:{port}/mesosmock/v1/openapi.json")));
+
+    /// <summary>Asks the document's first server, and checks request and answer.</summary>
+    private async Task<string> AskAsync(
+        ApiDescription api,
+        string line,
+        int status,
+        string? body = null,
+        Action<HttpRequestMessage>? change = null)
+    {
+        var operation = api.Operations[line.Split('?')[0]];
+        var words = line.Split(' ');
+        using var request = new HttpRequestMessage(
+            new(words[0]), $"{api.Root["servers"]![0]!["url"]}/{words[1]}");
+        request.Headers.Add("Last-Event-ID", "0"); // a stream begins with what there is
+        if (body is not null)
+        {
+            api.Check(operation["requestBody"]!["content"]!, Json, body);
+            Send(body, Json)(request);
+        }
+
+        change?.Invoke(request);
+        using var answer = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
+        var type = answer.Content.Headers.ContentType?.MediaType ?? "";
+        using var reader = new StreamReader(await answer.Content.ReadAsStreamAsync());
+        var text = type == "text/event-stream"
+            ? $"{await reader.ReadLineAsync()}\n{await reader.ReadLineAsync()}"
+            : await reader.ReadToEndAsync();
+
+        Assert.True(status == (int)answer.StatusCode, $"{line}: {answer.StatusCode} {text}");
+        var described = operation["responses"]![$"{status}"];
+        Assert.True(described is not null, $"{line}: {status} is not described");
+        api.Check(api.Resolve(described)["content"]!, type, text);
+        return text;
+    }
+}

@@ -1,0 +1,46 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace MesosMock.Tests;
+
+/// <summary>Brings OpenAPI documents into one form, to compare what they mean.</summary>
+internal static class OpenApiText
+{
+    /// <summary>
+    /// Puts components where they are referred to, and writes each <c>type</c>, also a choice of
+    /// types, as a list.
+    /// </summary>
+    public static JsonElement Expand(string text)
+    {
+        var root = JsonNode.Parse(text)!; // a document is an object
+        var expanded = Expand(root, root)!.AsObject();
+        expanded.Remove("components");
+        return JsonSerializer.SerializeToElement(expanded);
+    }
+
+    private static JsonNode? Expand(JsonNode? node, JsonNode root) => node switch
+    {
+        JsonArray list => new JsonArray([.. list.Select(item => Expand(item, root))]),
+        JsonObject one when (string?)one["$ref"] is { } path =>
+            Expand(path.Split('/')[1..].Aggregate(root, (at, name) => at[name]!), root),
+        JsonObject one => ListTypes(new(one.Select(
+            member => KeyValuePair.Create(member.Key, Expand(member.Value, root))))),
+        _ => node?.DeepClone(),
+    };
+
+    private static JsonObject ListTypes(JsonObject schema)
+    {
+        if (schema["oneOf"] is JsonArray choices)
+        {
+            schema["type"] = new JsonArray([.. choices
+                .SelectMany(choice => choice!["type"]!.AsArray()) // expanded already
+                .Select(type => type?.DeepClone())]);
+        }
+        else if (schema["type"] is JsonValue type)
+        {
+            schema["type"] = new JsonArray(type.DeepClone());
+        }
+
+        return schema;
+    }
+}
