@@ -28,11 +28,12 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
         Rank = 1,
         Title = "An agent is unreachable and comes back with its tasks alive",
         Target = FaultTargetKind.Agent,
-        Does = "Packets vanish. After the time of detection: RESCIND of its offers, "
-            + "TASK_UNREACHABLE (TASK_LOST without PARTITION_AWARE) for its tasks, FAILURE. When "
-            + "it is back: each task as it is by then, with REASON_AGENT_REREGISTERED.",
-        Must = "Keep the tasks as unreachable, replace them by policy, and when they are back "
-            + "decide which copy stays and kill the other.",
+        Does = "The agent's packets are lost. When the master notices, it rescinds the agent's "
+            + "offers, sends TASK_UNREACHABLE for its tasks (TASK_LOST without PARTITION_AWARE), "
+            + "then FAILURE. When the agent returns, each task's current state is sent with "
+            + "REASON_AGENT_REREGISTERED.",
+        Must = "Keep the tasks as unreachable and replace them by its policy. When they return, "
+            + "keep one copy and kill the other.",
         Heals = "Agents that are still cut off are back at once.",
         Evidence = ["d2iq-archive/marathon#5506", "DataBiosphere/toil#1553"],
         Parameters = [Detect, ReturnAfter, KillNonAware, FailureEvent],

@@ -14,9 +14,10 @@ internal sealed class AgentRestart : AgentFault
         Rank = 35,
         Title = "An agent restarts",
         Target = FaultTargetKind.Agent,
-        Does = "The socket breaks: RESCIND of its offers, and TASK_LOST at once for frameworks "
-            + "without checkpointing. The others hear nothing, unless its executors die, too.",
-        Must = "Not take a rescinded offer for a lost agent, and set checkpoint.",
+        Does = "The agent's connection breaks and its offers are rescinded. Frameworks without "
+            + "checkpointing get TASK_LOST at once. Others get no update, unless the executors "
+            + "die, too.",
+        Must = "Not conclude from a rescinded offer that the agent is lost, and set checkpoint.",
         Heals = "Agents that are still away are back at once.",
         Evidence = ["mesos/storm#106", "docs/agent-recovery.md"],
         Parameters = [Down, ExecutorsSurvive],

@@ -11,8 +11,9 @@ internal sealed class AgentReturnNewId : AgentFault
         Rank = 10,
         Title = "The same host comes back as another agent",
         Target = FaultTargetKind.Agent,
-        Does = "The agent's process ends, and its host registers anew: offers come from a new "
-            + "agent id, with the reservations and volumes of the old one, whose tasks are lost.",
+        Does = "The agent's process ends, and its host registers as a new agent. Offers come from "
+            + "the new agent id, with the old reservations and volumes. The old agent's tasks are "
+            + "lost.",
         Must = "Tell agents apart by id and not by host, keep the tasks of the new id when the old "
             + "one is lost, and release the old placement.",
         Heals = "Hosts that are still away are back at once, under their old id.",

@@ -19,8 +19,8 @@ internal sealed class AgentsMassLoss : AgentFault
         Rank = 36,
         Title = "A large part of the agents is lost",
         Target = FaultTargetKind.Agent,
-        Does = "A share of the agents is cut off and given up, one after the other; each comes "
-            + "back after a while.",
+        Does = "A share of the agents is partitioned and marked unreachable, one after the other. "
+            + "Each returns after a while.",
         Must = "Launch replacements at a bounded rate and within the constraints, and deal with "
             + "the tasks that come back.",
         Heals = "All agents are back at once.",

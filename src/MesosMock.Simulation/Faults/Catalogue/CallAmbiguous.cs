@@ -14,8 +14,8 @@ internal sealed class CallAmbiguous : CallFault
         Rank = 44,
         Title = "Nobody knows whether the call was carried out",
         Target = FaultTargetKind.Call,
-        Does = "The call is carried out (or not), and instead of its 202 the connection is reset, "
-            + "a 500 comes, or nothing at all.",
+        Does = "The call may or may not be carried out. Instead of a 202, the connection is reset, "
+            + "a 500 comes, or no answer comes.",
         Must = "Not launch again blindly, but find out by reconciliation.",
         Heals = "Later calls are answered as usual.",
         Evidence = ["Yelp/task_processing#69", "docs/reconciliation.md"],

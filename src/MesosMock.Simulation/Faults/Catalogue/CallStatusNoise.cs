@@ -22,7 +22,7 @@ internal sealed class CallStatusNoise : CallFault, ISubscribeFault
         Target = FaultTargetKind.Call,
         Does = "A call, SUBSCRIBE among them, is not carried out but answered with a 4xx or 5xx, a "
             + "Retry-After and an HTML page.",
-        Must = "Try again with pauses that grow, heed Retry-After, and not parse the page.",
+        Must = "Retry with backoff, respect Retry-After, and not parse the page.",
         Heals = "Later calls are answered as usual.",
         Evidence = ["Dataman-Cloud/swan#338", "Shopify/toxiproxy#50"],
         Parameters = [Calls, Status, RetryAfter, Body],

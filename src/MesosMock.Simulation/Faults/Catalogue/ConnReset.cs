@@ -17,11 +17,11 @@ internal sealed class ConnReset : Fault, IActiveFault
         Rank = 18,
         Title = "The stream breaks off",
         Target = FaultTargetKind.Framework,
-        Does = "The stream's connection is reset or closed. Until the framework "
-            + "subscribes again its "
-            + "calls are 403 'Framework is not subscribed', afterwards the old stream id is 400.",
-        Must = "Subscribe again with pauses that grow, use the new stream id, and hold calls back "
-            + "or let them fail meanwhile.",
+        Does = "The stream's connection is reset or closed. Until the framework subscribes again, "
+            + "its calls get 403 'Framework is not subscribed'. After that, calls with the old "
+            + "stream id get 400.",
+        Must = "Subscribe again with backoff and use the new stream id. Meanwhile, hold calls back "
+            + "or let them fail.",
         Heals = "Streams are left alone.",
         Evidence = ["mesos/mesos-go#239", "docs/scheduler-http-api.md, Disconnections"],
         Parameters = [How, Flap, FlapEvery],

@@ -28,7 +28,7 @@ internal sealed class ConnSlow : Fault, IStreamFault
         Target = FaultTargetKind.Framework,
         Does = "Events arrive late, at a low rate, or in a trickle of bytes; heartbeats may come "
             + "later still.",
-        Must = "Not give the master up before five heartbeats are missing, and not block on a "
+        Must = "Keep the connection until five heartbeats are missing, and not block on a "
             + "half-read record.",
         Heals = "What is under way arrives at once, also on streams that are open.",
         Evidence = ["d2iq-archive/marathon#4512", "docs/scheduler-http-api.md"],

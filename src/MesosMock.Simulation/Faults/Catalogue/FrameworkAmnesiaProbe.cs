@@ -18,9 +18,8 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
         Rank = 11,
         Title = "The stream breaks off while the framework learns its id",
         Target = FaultTargetKind.Framework,
-        Does = "The master registers the framework, and the stream is closed before, within or "
-            + "right after SUBSCRIBED. Whether the framework subscribes again with its id shows "
-            + "whether it keeps it.",
+        Does = "The master registers the framework, and the stream closes before, during or right "
+            + "after SUBSCRIBED. The next SUBSCRIBE shows whether the framework has stored its id.",
         Must = "Store the id before anything is launched, and subscribe again with it.",
         Heals = "Later subscriptions are left alone.",
         Evidence = ["mesos/chronos#520", "d2iq-archive/marathon#793"],

@@ -18,12 +18,12 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
         Rank = 15,
         Title = "A second scheduler takes the framework's id",
         Target = FaultTargetKind.Framework,
-        Does = "A twin subscribes with the framework's id and FrameworkInfo: the old stream gets "
-            + "ERROR 'Framework failed over' and ends, and calls with its stream id are 400. The "
-            + "twin does nothing, and leaves after a while.",
-        Must = "Step down when another took over, instead of fighting for the id; whoever wins "
+        Does = "A second scheduler subscribes with the framework's id and FrameworkInfo. The old "
+            + "stream gets ERROR 'Framework failed over' and ends, and calls with its stream id "
+            + "get 400. The second scheduler does nothing, and leaves after a while.",
+        Must = "Step down when another scheduler takes over, and not fight for the id. The winner "
             + "reconciles.",
-        Heals = "The twin leaves at once.",
+        Heals = "The second scheduler leaves at once.",
         Evidence = ["mesos/kafka#82", "src/tests/fault_tolerance_tests.cpp"],
         Parameters = [StealFor, FlipEvery],
     };

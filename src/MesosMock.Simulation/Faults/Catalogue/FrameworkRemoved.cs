@@ -11,8 +11,7 @@ internal sealed class FrameworkRemoved : Fault, IActiveFault
         Does = "The stream ends and the tasks are killed, as when the failover timeout ran out. A "
             + "SUBSCRIBE with the old id is answered with 200 and ERROR 'Framework has been "
             + "removed'.",
-        Must = "Stop retrying with the dead id, tell the operator, or subscribe anew without an "
-            + "id.",
+        Must = "Stop retrying with the removed id. Tell the operator, or subscribe without an id.",
         Heals = "Nothing is undone: a removed framework stays removed.",
         Evidence = ["d2iq-archive/marathon#1316", "mesos/chronos#344"],
     };

@@ -25,11 +25,11 @@ internal sealed class KillLost : UpdateFault, IKillFault
         Rank = 8,
         Title = "A KILL is taken, and nothing happens",
         Target = FaultTargetKind.Task,
-        Does = "The KILL gets its 202 and the task runs on; or the task is killed, but the update "
-            + "that says so never arrives and only reconciliation reveals it.",
-        Must = "Remember kills that wait, try again with growing pauses, reconcile, and keep the "
-            + "task in the books until a terminal state was seen.",
-        Heals = "The next KILL works; updates that were swallowed are sent again by the agent.",
+        Does = "The KILL is answered with 202 and the task keeps running. Or the task is killed, "
+            + "but its update never arrives and only reconciliation shows it.",
+        Must = "Remember pending kills, retry with backoff, and reconcile. Keep the task until it "
+            + "has seen a terminal state.",
+        Heals = "The next KILL works. The agent resends the updates that were dropped.",
         Evidence = ["d2iq-archive/marathon#623", "Yelp/task_processing#128"],
         Parameters = [DropFirst, Then, Answer],
     };

@@ -22,8 +22,8 @@ internal sealed class KillSlow : Fault, IKillFault
         Target = FaultTargetKind.Task,
         Does = "After the KILL the process goes on for a while: to the end of its grace period, or "
             + "beyond it. It may end TASK_FINISHED or TASK_FAILED instead of TASK_KILLED.",
-        Must = "Take any terminal state for the success of the kill, and wait for it.",
-        Heals = "Later kills are as usual; those under way take as long as they were to.",
+        Must = "Wait for a terminal state, and treat any terminal state as success of the kill.",
+        Heals = "Later kills work as usual. Kills in progress stay slow.",
         Evidence = ["d2iq-archive/marathon#2104", "docs/high-availability-framework-guide.md"],
         Parameters = [KillingFor, IgnoreGrace, End],
     };

@@ -22,8 +22,8 @@ internal sealed class KillUnknown : Fault, IKillFault
         Does = "The master forgets the task when its KILL arrives and answers as to a RECONCILE: "
             + "TASK_UNREACHABLE, TASK_GONE, TASK_GONE_BY_OPERATOR or TASK_UNKNOWN (TASK_LOST for "
             + "frameworks without PARTITION_AWARE), or not at all.",
-        Must = "Take such an answer for the end of the kill, although it may not be a change, and "
-            + "stop trying.",
+        Must = "Treat such an answer as the end of the kill and stop retrying, even if the state "
+            + "did not change.",
         Heals = "Nothing is undone: a forgotten task stays forgotten.",
         Evidence = ["d2iq-archive/marathon#4039", "src/master/master.cpp, Master::kill"],
         Parameters = [ForgetTask, AgentState],

@@ -21,11 +21,11 @@ internal sealed class LaunchDuplicateId : Fault, ILaunchFault
         Rank = 25,
         Title = "Task ids are remembered for ever",
         Target = FaultTargetKind.Task,
-        Does = "A master refuses the id of a live task only. Here every id that was ever launched "
-            + "is refused with TASK_ERROR 'Task has duplicate ID', or its task is TASK_LOST soon, "
-            + "as when an agent that recovers meets both.",
+        Does = "A master refuses only the id of a live task. With this fault, every id that was "
+            + "ever launched gets TASK_ERROR 'Task has duplicate ID'. Or the task is soon "
+            + "TASK_LOST, as when a recovering agent finds both tasks.",
         Must = "Use a new task id for each launch.",
-        Heals = "Ids of ended tasks are taken again.",
+        Heals = "Ids of ended tasks are accepted again.",
         Evidence = ["mesos/storm#106", "mesos/chronos#722"],
         Parameters = [OnDuplicate],
     };

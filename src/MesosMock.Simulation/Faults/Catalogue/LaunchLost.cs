@@ -22,13 +22,12 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         Rank = 12,
         Title = "A launch is accepted and the task never gets to its agent",
         Target = FaultTargetKind.Task,
-        Does = "ACCEPT gets its 202, the offer is used up, and no update ever comes. A RECONCILE "
-            + "with the agent's id is answered with TASK_GONE (TASK_LOST); with known_to_master "
-            + "the task is listed as staging and, once asked for, TASK_DROPPED (TASK_LOST). Of a "
-            + "task that is launched already it takes the successors: what its framework launches "
-            + "later under the same name.",
-        Must = "Wait only so long for the first update, then reconcile, and launch again with a "
-            + "new task id.",
+        Does = "The ACCEPT is answered with 202 and the offer is used, but no update ever comes. A "
+            + "RECONCILE with the agent's id gets TASK_GONE (TASK_LOST). With known_to_master the "
+            + "task is listed as staging, and a RECONCILE gets TASK_DROPPED (TASK_LOST). If the "
+            + "target is launched already, the fault affects later tasks with its name.",
+        Must = "Have a timeout for the first update. Then reconcile, and launch again with a new "
+            + "task id.",
         Heals = "Nothing is undone: a task that was lost on its way stays lost.",
         Evidence = ["docs/reconciliation.md", "HubSpot/Singularity#2066"],
         Parameters = [KnownToMaster, Reveal],

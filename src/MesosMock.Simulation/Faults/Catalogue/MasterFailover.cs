@@ -21,12 +21,13 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         Rank = 3,
         Title = "Another master leads",
         Target = FaultTargetKind.Master,
-        Does = "All streams break off. The next master, at the same address, refuses calls with "
-            + "503 until it has read its registry. It has another id, knows no offer, filter or "
-            + "suppression of the old one, and learns of tasks from their agents, which register "
-            + "again one by one; until then it answers no reconciliation of what it does not know.",
-        Must = "Subscribe again with its id and growing pauses, drop all offers, suppress again, "
-            + "and reconcile until every task was answered; silence is no loss.",
+        Does = "All streams break. The new master has the same address and another id. It answers "
+            + "calls with 503 until it has read its registry. It knows no offers, filters or "
+            + "suppressed roles of the old master. It learns of tasks as agents reregister one by "
+            + "one, and until then does not answer reconciliation of unknown tasks.",
+        Must = "Subscribe again with its id and with backoff, drop all offers, and suppress again. "
+            + "Reconcile until every task has an answer: no answer does not mean that a task is "
+            + "lost.",
         Heals = "The new master answers at once, and all agents are registered.",
         Evidence =
         [

@@ -51,13 +51,12 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
         Rank = 66,
         Title = "Messages are held on their way",
         Target = FaultTargetKind.Framework,
-        Does = "An event does not reach the framework, or a call the master, before somebody sends "
-            + "it on: as it is, changed, or never (messages list, send and drop). Others pass it "
-            + "meanwhile. A held call is answered at once, as a master answers one that it takes. "
-            + "What an agent sends again while it is held does not arrive either. When the "
-            + "framework's connection ends, what is held is lost.",
-        Must = "Get along with events that come late, in another order, or not at all, and not "
-            + "take the answer to a call for its outcome.",
+        Does = "An event or a call is held until you send it on, change it or drop it (messages "
+            + "list, send and drop). Other messages overtake it. A held call gets its usual answer "
+            + "at once. Resends of a held update do not arrive either. Held messages are lost when "
+            + "the framework's connection ends.",
+        Must = "Handle events that come late, out of order or not at all, and not treat the answer "
+            + "to a call as its outcome.",
         Heals = "What is held is sent on in its order.",
         Evidence = ["docs/reconciliation.md", "docs/scheduler-http-api.md"],
         Parameters = [Types, Task],

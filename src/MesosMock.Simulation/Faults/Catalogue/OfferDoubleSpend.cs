@@ -15,8 +15,8 @@ internal sealed class OfferDoubleSpend : Fault, ICallFault
         Target = FaultTargetKind.Call,
         Does = "The ACCEPT is carried out at once and answered late. A second ACCEPT of the same "
             + "offer meanwhile is TASK_LOST (TASK_DROPPED) with REASON_INVALID_OFFERS.",
-        Must = "Take an offer out of its books when the ACCEPT goes out, not when it is answered.",
-        Heals = "Answers come at once; those that wait come when they would have.",
+        Must = "Remove an offer from its list when it sends the ACCEPT, not when the answer comes.",
+        Heals = "Later answers come at once. Answers that are already delayed stay delayed.",
         Evidence = ["axsh/openvdc#111", "mesos/storm#5"],
         Parameters = [HoldReply],
     };

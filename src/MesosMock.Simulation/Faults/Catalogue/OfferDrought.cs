@@ -13,8 +13,8 @@ internal sealed class OfferDrought : Fault, IActiveFault, IOfferFault
         Rank = 56,
         Title = "No offers for a while, then many",
         Target = FaultTargetKind.Framework,
-        Does = "The framework is not offered anything; what it was offered before stays with it. "
-            + "Afterwards everything is offered at once.",
+        Does = "The framework gets no new offers, and keeps those that it has. Afterwards "
+            + "everything is offered at once.",
         Must = "Wait without reviving in a tight loop, and cope with the flood.",
         Heals = "Everything is offered again.",
         Evidence = ["d2iq-archive/marathon#1935", "jenkinsci/mesos-plugin#161"],

@@ -24,11 +24,12 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
         Rank = 16,
         Title = "Resources are scarce and contended",
         Target = FaultTargetKind.Framework,
-        Does = "A phantom framework takes what it is offered (finite capacity), a changing part of "
-            + "the agents is not offered at all, and offers that are held too long are rescinded.",
-        Must = "Decline what is not needed at once and for long, or suppress when idle; never sit "
-            + "on offers.",
-        Heals = "The phantom leaves with its tasks, and all agents are offered again.",
+        Does = "A simulated competing framework takes all that it is offered (with finite "
+            + "capacity). A changing part of the agents is not offered at all, and offers that are "
+            + "held too long are rescinded.",
+        Must = "Decline unneeded offers at once with a long filter, or suppress when idle. Never "
+            + "hold offers unused.",
+        Heals = "The competitor leaves with its tasks, and all agents are offered again.",
         Evidence = ["jenkinsci/mesos-plugin#183", "d2iq-archive/marathon#1931"],
         Parameters = [Competes, Scarcity, OfferTimeout],
         NeedsFiniteCapacity = "its competitor",

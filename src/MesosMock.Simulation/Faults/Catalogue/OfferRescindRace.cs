@@ -18,12 +18,12 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
         Rank = 7,
         Title = "A RESCIND crosses the ACCEPT",
         Target = FaultTargetKind.Offer,
-        Does = "An offer is taken back soon after it was made, or at the moment of its ACCEPT. "
-            + "Tasks launched on it are TASK_LOST (TASK_DROPPED for partition-aware frameworks) "
-            + "with REASON_INVALID_OFFERS.",
-        Must = "Forget a rescinded offer at once, and launch again with a new task id, without "
-            + "counting it against the task.",
-        Heals = "Offers that wait to be taken back stay.",
+        Does = "An offer is rescinded soon after it was made, or just as its ACCEPT arrives. Tasks "
+            + "launched on it are TASK_LOST (TASK_DROPPED with PARTITION_AWARE) with "
+            + "REASON_INVALID_OFFERS.",
+        Must = "Forget a rescinded offer at once. Launch again with a new task id, and not count "
+            + "this as a failure of the task.",
+        Heals = "Pending rescinds are cancelled.",
         Evidence = ["HubSpot/Singularity#1008", "d2iq-archive/dcos-commons#864"],
         Parameters = [RescindAfter, Race],
     };

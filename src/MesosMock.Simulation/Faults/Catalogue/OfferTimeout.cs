@@ -16,7 +16,7 @@ internal sealed class OfferTimeout : Fault, IOfferFault
         Target = FaultTargetKind.Offer,
         Does = "As a master with --offer_timeout: RESCIND for every offer that is neither accepted "
             + "nor declined in time.",
-        Must = "Answer offers promptly, and take a RESCIND as nothing special.",
+        Must = "Answer offers promptly, and treat a RESCIND as normal.",
         Heals = "Offers stay until they are answered.",
         Evidence = ["HubSpot/Singularity#1622", "jenkinsci/mesos-plugin#183"],
         Parameters = [Timeout, Jitter],

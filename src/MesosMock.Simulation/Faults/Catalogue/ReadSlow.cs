@@ -11,9 +11,9 @@ internal sealed class ReadSlow : ReadFault
         Rank = 67,
         Title = "The state of the cluster comes late",
         Target = FaultTargetKind.Endpoint,
-        Does = "A request for /state, /metrics/snapshot or another endpoint that is only read, or "
-            + "a GET_ call of the operator API, waits for its answer, as at a master that writes "
-            + "large ones for many readers.",
+        Does = "The answer comes late, as from a master with many readers. This affects /state, "
+            + "/metrics/snapshot, other read-only endpoints, and the GET_ calls of the operator "
+            + "API.",
         Must = "Have a timeout and go on with what is known; ask less often, not more.",
         Heals = "Later requests are answered at once; those that wait still do.",
         Evidence = ["d2iq-archive/mesos-dns#341", "Capgemini/mesos-ui#43"],

@@ -17,9 +17,9 @@ internal sealed class ReadStale : ReadFault
         Rank = 69,
         Title = "An older state of the cluster is shown",
         Target = FaultTargetKind.Endpoint,
-        Does = "What is read of the cluster is the state of when the rule was armed, and a newer "
-            + "one after each period, as from a cache in front of the master.",
-        Must = "Not take a task or an agent for lost or new because one answer says so.",
+        Does = "Readers get the state from the time when the rule was armed, and a newer one after "
+            + "each period, as from a cache in front of the master.",
+        Must = "Not treat a task or an agent as lost or new because of a single answer.",
         Heals = "Later answers show the present.",
         Evidence = ["dcos/dcos#1768", "d2iq-archive/marathon#5792"],
         Parameters = [OfCluster, Renewed],

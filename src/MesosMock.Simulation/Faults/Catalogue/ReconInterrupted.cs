@@ -20,8 +20,8 @@ internal sealed class ReconInterrupted : Fault, ICallFault
         Title = "A reconciliation is cut off",
         Target = FaultTargetKind.Framework,
         Does = "Only the first part of a RECONCILE is answered, and then the stream is reset.",
-        Must = "Give that run up, begin one new run after it subscribed again, and never hang in "
-            + "the middle.",
+        Must = "Abandon that reconciliation without hanging, and start one new one after it has "
+            + "subscribed again.",
         Heals = "Reconciliations are answered in full.",
         Evidence = ["mesosphere-backup/hdfs-deprecated#200", "d2iq-archive/marathon#288"],
         Parameters = [AfterFraction, Times],

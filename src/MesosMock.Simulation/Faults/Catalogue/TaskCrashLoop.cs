@@ -16,10 +16,10 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         Rank = 31,
         Title = "Tasks fail soon after they run",
         Target = FaultTargetKind.Task,
-        Does = "A task that runs, or is about to, fails after a few seconds, and so does every "
-            + "successor: what its framework launches later under the same name.",
-        Must = "Launch again with pauses that grow, also when a task ran for a few seconds.",
-        Heals = "Tasks that ran before live on, and those that start from then on live as usual.",
+        Does = "A running or starting task fails after a few seconds. So does every later task of "
+            + "its framework with the same name.",
+        Must = "Launch again with backoff, even when a task ran for a few seconds.",
+        Heals = "Running tasks keep running, and new tasks run as usual.",
         Evidence = ["d2iq-archive/marathon#1504", "d2iq-archive/dcos-commons#1666"],
         Parameters = [AfterTime, Until],
         TakesSuccessors = true,

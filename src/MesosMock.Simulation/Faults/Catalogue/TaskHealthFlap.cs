@@ -11,13 +11,12 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
         Rank = 53,
         Title = "The health of tasks turns over",
         Target = FaultTargetKind.Task,
-        Does = "A task that runs is healthy and unhealthy in turn, and so is every successor: what "
-            + "its framework launches later under the same name. Its health checks find out, and "
-            + "after consecutive_failures of them it is killed. Without a health check each turn "
-            + "is reported (TASK_RUNNING, REASON_TASK_HEALTH_CHECK_STATUS_UPDATED).",
+        Does = "A running task alternates between healthy and unhealthy. So does every later task "
+            + "of its framework with the same name. With a health check, it is killed after "
+            + "consecutive_failures failed checks. Without one, each change is reported "
+            + "(TASK_RUNNING, REASON_TASK_HEALTH_CHECK_STATUS_UPDATED).",
         Must = "Not kill at the first bad report, and not count a good one as a new task.",
-        Heals = "Those that are unhealthy are healthy at their next change, and all stay as they "
-            + "are then.",
+        Heals = "Unhealthy tasks become healthy at their next change, and then all stay healthy.",
         Evidence = ["d2iq-archive/marathon#3942", "d2iq-archive/marathon#2104"],
         Parameters = [Period],
         TakesSuccessors = true,

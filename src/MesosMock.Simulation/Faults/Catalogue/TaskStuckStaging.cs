@@ -21,12 +21,11 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
         Rank = 13,
         Title = "A task stages for ever, or much too long",
         Target = FaultTargetKind.Task,
-        Does = "The task stays in TASK_STAGING or TASK_STARTING. After that time it goes on, or "
-            + "fails as an agent reports an executor that never registered "
-            + "(REASON_EXECUTOR_REGISTRATION_TIMEOUT). Of a task that runs already it takes the "
-            + "successors: what its framework launches later under the same name.",
-        Must = "Be patient, but not for ever: neither kill a slow start after seconds nor wait "
-            + "without end; and let the patience be configured.",
+        Does = "The task stays in TASK_STAGING or TASK_STARTING for a time. Then it continues, or "
+            + "fails with REASON_EXECUTOR_REGISTRATION_TIMEOUT. If the target runs already, the "
+            + "fault affects later tasks with its name.",
+        Must = "Have a configurable timeout for starting tasks: long enough for a slow start, but "
+            + "not endless.",
         Heals = "Tasks that are stuck go on at once.",
         Evidence = ["d2iq-archive/marathon#1594", "d2iq-archive/marathon#2349"],
         Parameters = [State, For, Then],

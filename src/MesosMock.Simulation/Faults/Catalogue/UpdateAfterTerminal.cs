@@ -24,7 +24,7 @@ internal sealed class UpdateAfterTerminal : UpdateFault
         Does = "After its terminal update a task is reported once more, running or with another "
             + "end. The master's own records stay as they were.",
         Must = "Acknowledge it, and ignore it or treat the task as unknown; never count it twice.",
-        Heals = "Reports that are still to come do not come.",
+        Heals = "No more late updates are sent.",
         Evidence = ["d2iq-archive/marathon#3924", "src/tests/partition_tests.cpp"],
         Parameters = [State, AfterTime, NewUuid],
     };

@@ -41,7 +41,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         Does = "An UPDATE comes again with the same uuid, by default also when it was "
             + "acknowledged: the acknowledgement got lost between master and agent.",
         Must = "Handle updates idempotently, and acknowledge every copy.",
-        Heals = "Copies that are still to come do not come.",
+        Heals = "No more copies are sent.",
         Evidence = ["Yelp/task_processing#43", "d2iq-archive/usi#88"],
         Parameters = [Copies, Spacing, AfterAck, TerminalOnly, Stale],
     };

@@ -14,9 +14,9 @@ internal sealed class UpdateLost : UpdateFault
         Rank = 65,
         Title = "An update gets lost",
         Target = FaultTargetKind.Event,
-        Does = "An UPDATE does not arrive. One with a uuid is sent again by its agent, after 10 s "
-            + "and then after pauses that double; one that the master made is not, and only "
-            + "reconciliation reveals it.",
+        Does = "An UPDATE does not arrive. If it has a uuid, the agent resends it after 10 s and "
+            + "then at doubling intervals. An update from the master is not resent, and only "
+            + "reconciliation shows it.",
         Must = "Not wait for an update for ever: reconcile from time to time, above all when a "
             + "launch or a KILL stays without an answer.",
         Heals = "Later updates arrive; what was lost is sent again by its agent.",

@@ -38,9 +38,8 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
         Rank = 17,
         Title = "States and reasons that frameworks forget",
         Target = FaultTargetKind.Task,
-        Does = "A running task does not end as usual but with a state and a reason that are seldom "
-            + "seen; states that are no end (TASK_KILLING, TASK_UNREACHABLE, TASK_UNKNOWN) come "
-            + "before its usual end.",
+        Does = "A running task ends with a rare state and reason. States that are not terminal "
+            + "(TASK_KILLING, TASK_UNREACHABLE, TASK_UNKNOWN) are sent before its usual end.",
         Must = "Know every state, have a safe default for what it does not know, and release what "
             + "a task held when it ends in any way.",
         Heals = "Later tasks end as usual.",

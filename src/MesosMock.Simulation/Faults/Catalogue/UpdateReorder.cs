@@ -24,10 +24,11 @@ internal sealed class UpdateReorder : UpdateFault
         Rank = 30,
         Title = "Updates overtake each other",
         Target = FaultTargetKind.Event,
-        Does = "An update is held back until some later ones have passed: of other tasks, which is "
-            + "legal, or of the same task, which proxies and queues bring about.",
-        Must = "Not order updates of different tasks, and judge by the state machine and not by "
-            + "timestamps.",
+        Does = "An update is held back until some later ones have passed. These belong to other "
+            + "tasks, which Mesos allows, or to the same task, as can happen with proxies and "
+            + "queues.",
+        Must = "Expect no order between updates of different tasks, and follow the task state "
+            + "machine, not timestamps.",
         Heals = "What is held back goes out at once.",
         Evidence = ["docs/scheduler-http-api.md", "wickman/pesos#14"],
         Parameters = [Hold, SameTask, AtMost],

@@ -17,8 +17,8 @@ internal sealed class UpdateSparse : UpdateFault
         Rank = 21,
         Title = "Updates that are legal but minimal",
         Target = FaultTargetKind.Event,
-        Does = "Optional fields of an UPDATE are left out. One that lost its uuid needs no "
-            + "acknowledgement: the next update follows as if it had got one.",
+        Does = "Optional fields of an UPDATE are left out. An update without its uuid needs no "
+            + "acknowledgement, so the next one follows without it.",
         Must = "Not rely on optional fields, and not acknowledge an update without a uuid.",
         Heals = "Later updates are complete.",
         Evidence = ["mesos/mesos-go#156", "mesos/kafka#159"],

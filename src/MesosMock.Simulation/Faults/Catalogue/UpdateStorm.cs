@@ -22,9 +22,9 @@ internal sealed class UpdateStorm : Fault, IActiveFault
         Rank = 23,
         Title = "A burst of updates",
         Target = FaultTargetKind.Framework,
-        Does = "Thousands of updates as reconciliation sends them (no uuid), for the framework's "
-            + "own tasks in their states, or for invented ones if it has none.",
-        Must = "Not let offers wait behind updates, and bound what it does at the same time.",
+        Does = "Thousands of reconciliation updates (without uuid) arrive. They have the current "
+            + "states of the framework's tasks, or invented tasks if it has none.",
+        Must = "Not let offers wait behind updates, and limit its concurrent work.",
         Heals = "The rest of the burst does not come.",
         Evidence = ["HubSpot/Singularity#1268", "twosigma/Cook#93"],
         Parameters = [Count, Within, Mix],

@@ -18,11 +18,10 @@ internal sealed class WireCorrupt : Fault, IEventFault
         Rank = 41,
         Title = "A record is spoilt",
         Target = FaultTargetKind.Event,
-        Does = "A length line that lies or is no number, a body that is no message, bytes that are "
-            + "no UTF-8, a flipped bit, or a record that ends in its middle together with the "
-            + "connection.",
-        Must = "Close the stream and subscribe again; neither die nor spin.",
-        Heals = "Later records are sound.",
+        Does = "A record has a wrong or unreadable length, a body that is not a message, invalid "
+            + "UTF-8 or a flipped bit. Or the connection ends in the middle of a record.",
+        Must = "Close the stream and subscribe again, without a crash or a busy loop.",
+        Heals = "Later records are intact.",
         Evidence = ["mesos/mesos-go#329", "Shopify/toxiproxy#451"],
         Parameters = [Kind, Events],
     };

@@ -18,9 +18,8 @@ internal sealed class WireUnknown : Fault, IEventFault
         Rank = 40,
         Title = "Fields and events that nobody knows",
         Target = FaultTargetKind.Event,
-        Does = "An event carries a field that the framework cannot know, or an event of an unknown "
-            + "type comes before it; in JSON and in protobuf. A null is for JSON alone: protobuf "
-            + "has none.",
+        Does = "An event has an unknown field, or an event of an unknown type comes before it. "
+            + "This works in JSON and protobuf. Null values are sent in JSON only.",
         Must = "Ignore what it does not know, and carry on.",
         Heals = "Later events are as usual.",
         Evidence = ["mantl/mantl#995", "DataBiosphere/toil#1630"],

@@ -10,10 +10,9 @@ public static class FaultPage
         """
         # Faults
 
-        This page is written from the catalogue (`src/MesosMock.Simulation/Faults`): run the tests
-        with `MESOSMOCK_REWRITE=1` to write it anew. How to add a fault: `WRITING_A_FAULT.md`.
-
-        A rule is a `[[fault]]` table of the configuration:
+        What can the mock break, and what must a framework do about it? This page lists every
+        fault. Add one to a running mock with `mesosmock ctl fault add ID`, or write a rule into
+        the configuration file:
 
             [[fault]]
             fault = "update.duplicate"
@@ -21,24 +20,36 @@ public static class FaultPage
             probability = 0.1
             parameters = { copies = 3, spacing = "uniform(1s,5s)" }
 
-        - `target`: a selector, as agent(…), task(…), offer(…), framework(…), stream(…). A selector
-          of agents or frameworks also names the tasks, offers and calls that belong to them.
-        - `mode`: of faults that act by themselves, how many targets a firing takes. Of those that
-          wait, `one` and `all` take every opportunity, `N` takes those of N subjects only, `N%`
-          those of a share of the subjects.
-        - `probability`: of each opportunity; 0 is no rule at all.
-        - `at`, `every`: when it acts. One that waits is open from `at` on, and with `every` takes
-          one opportunity in each period.
-        - `skip`, `max`, `cooldown`: opportunities that pass first, firings after which it is
-          spent, rest after a firing.
-        - `for`: time after which it heals by itself.
-        - `dry_run`: firings are told of, and nothing happens.
-        - `armed`: with false it waits to be armed or fired by hand.
+        There are two kinds of faults:
 
-        A fault that acts by itself and has neither `at` nor `every` acts as soon as there is
-        something to act on, once. Every draw is keyed by the seed, the rule, the subject and how
-        often the subject came up: neither the order of calls nor another rule shifts it. A change
-        applies to streams that are open. Times are simulated, unless a parameter says real time.
+        - An **active** fault acts by itself, for example by partitioning an agent. Without `at`
+          or `every` it acts once, as soon as it has a target.
+        - A **passive** fault waits for an opportunity, such as a status update or a launch.
+
+        | key | meaning |
+        |---|---|
+        | `target` | a [selector](CONTROL.md), such as `agent(S1)` or `task(web-*)` |
+        | `mode` | how many targets: `one`, `all`, `3` or `30%` |
+        | `probability` | chance of firing at each opportunity; 0 is off |
+        | `at` | when an active fault fires, or a passive one begins |
+        | `every` | period; a passive fault fires once in each |
+        | `skip` | opportunities to let pass first |
+        | `max` | how often it fires at most |
+        | `cooldown` | pause after each firing |
+        | `for` | time after which it heals by itself |
+        | `dry_run` | only write to the journal, and break nothing |
+        | `armed` | `false` waits until you arm or fire it |
+
+        - A selector of agents or frameworks also selects their tasks, offers and calls.
+        - A passive fault takes every opportunity with the modes `one` and `all`. With `3` or
+          `30%` it affects only that many of its targets.
+        - The [seed](CONCEPTS.md#seeds) decides when a rule fires. The order of calls and other
+          rules do not change that.
+        - A changed rule also applies to streams that are already open.
+        - Times are simulated time, unless a parameter says real time.
+        - A task's *successor* is a task that the same framework launches later with the same name.
+
+        This page is generated from the code: see [Writing a fault](WRITING_A_FAULT.md).
 
         """;
 
@@ -66,8 +77,8 @@ public static class FaultPage
     {
         page.Append($"\n## {fault.Id}\n\n{fault.Title}. ");
         page.Append(fault.ActsByItself
-            ? $"Acts by itself, on {KindOf(fault)}s.\n\n"
-            : $"Waits for its opportunity: {KindOf(fault)}s.\n\n");
+            ? $"Active; acts on {KindOf(fault)}s.\n\n"
+            : $"Passive; acts on {KindOf(fault)}s.\n\n");
         page.Append($"- **Does**: {fault.Does}\n");
         page.Append($"- **A correct framework must**: {fault.Must}\n");
         page.Append($"- **Healing**: {fault.Heals}\n");
