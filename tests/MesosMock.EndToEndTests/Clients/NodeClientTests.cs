@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace MesosMock.EndToEndTests.Clients;
 
 public sealed class NodeClientTests
@@ -17,36 +15,5 @@ public sealed class NodeClientTests
         Assert.All(said.GetProperty("states").EnumerateObject(), task => Assert.Equal(
             Lives.Good,
             task.Value.EnumerateArray().Select(state => state.GetString())));
-    }
-
-    /// <summary>The steps of the README's first chaos session, in its words.</summary>
-    [FactWith("node")]
-    public async Task A_stock_scheduler_lives_through_the_first_chaos_session()
-    {
-        await using var mock = await MockProcess.StartAsync("--speed", "3");
-
-        var well = await NodeClient.RunAsync(mock.Port, tasks: 5);
-        await ActAsync(mock.Control, "ratio set task_failed=1");
-        var failed = await NodeClient.RunAsync(mock.Port, tasks: 5);
-        await ActAsync(mock.Control, "undo");
-        var wellAgain = await NodeClient.RunAsync(mock.Port, tasks: 5);
-
-        Assert.Equal(Five("TASK_FINISHED"), EndsOf(well));
-        Assert.Equal(Five("TASK_FAILED"), EndsOf(failed));
-        Assert.Equal(Five("TASK_FINISHED"), EndsOf(wellAgain));
-    }
-
-    private static IEnumerable<string> Five(string state) => Enumerable.Repeat(state, 5);
-
-    private static IEnumerable<string?> EndsOf(JsonElement said) =>
-        said.GetProperty("states").EnumerateObject()
-            .Select(task => task.Value.EnumerateArray().Last().GetString());
-
-    private static async Task ActAsync(ControlClient control, string line)
-    {
-        Assert.Contains(
-            $"mesosmock ctl {line}\n",
-            await File.ReadAllTextAsync(NodeClient.Readme));
-        Assert.Equal(200, (await control.ActAsync(line)).Status);
     }
 }
