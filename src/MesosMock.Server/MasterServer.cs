@@ -117,7 +117,7 @@ public sealed class MasterServer : IAsyncDisposable
             Files = new FileEffects(options.SaveRatios, journal, logger),
         };
         var stopping = new CancellationTokenSource();
-        var hosts = new HostCheck(options.Cluster.Hostname);
+        var hosts = new HostCheck([options.Cluster.Hostname, .. options.ControlHosts]);
         var services = new EndpointServices
         {
             Loop = loop,
@@ -132,7 +132,7 @@ public sealed class MasterServer : IAsyncDisposable
                 Traffic = new(time),
             },
             Hosts = hosts,
-            Pages = new(hosts, options.IsJsonpEnabled),
+            Pages = new(hosts, new(options.ControlToken), options.IsJsonpEnabled),
             Bodies = new RequestBodyReader(options.BodyBytesMax, logger),
             Journal = journal,
             Waits = waits,

@@ -52,6 +52,19 @@ public sealed record MasterServerOptions
     public string? ControlToken { get; init; }
 
     /// <summary>
+    /// More names and addresses that the control API answers to without a token. It always answers
+    /// to the loopback, to this computer's name and to the master's host name.
+    /// </summary>
+    /// <value>Default none.</value>
+    public IReadOnlyList<string> ControlHosts { get; init; } = [];
+
+    /// <summary>
+    /// Whether actions and operators' changes over HTTP are refused. Schedulers are not affected.
+    /// </summary>
+    /// <value>Default false.</value>
+    public bool IsControlReadOnly { get; init; }
+
+    /// <summary>
     /// Whether reading endpoints wrap their JSON into the function that <c>jsonp</c> names, which
     /// lets web pages from elsewhere read it. The official web interface needs that.
     /// </summary>

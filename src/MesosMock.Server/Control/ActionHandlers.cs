@@ -32,6 +32,11 @@ internal sealed class ActionHandlers(EndpointServices services)
             return ControlAnswer.BadRequest(problem);
         }
 
+        if (services.ForbidAction(line) is { } forbidden)
+        {
+            return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, forbidden);
+        }
+
         var reply = await services.Loop.PostAsync(new Command.Act(line)).ConfigureAwait(false);
         return reply.Content switch
         {
@@ -71,8 +76,8 @@ internal sealed class ActionHandlers(EndpointServices services)
         return ControlAnswer.Of(json =>
         {
             // Check and Foretell always get these replies.
-            ControlAnswer.WriteList(
-                json, "reasons", ((ReplyContent.Checks)checks.Content!).Reasons);
+            ControlAnswer.WriteList(json, "reasons", ((ReplyContent.Checks)checks.Content!).Reasons
+                .Zip(given, (reason, line) => services.ForbidAction(line) ?? reason));
             ControlAnswer.WriteList(
                 json, "forecasts", ((ReplyContent.Forecasts)forecasts.Content!).Texts);
         });

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
@@ -30,16 +28,14 @@ internal sealed class ControlEndpoint
     ];
 
     private readonly HostCheck _hosts;
-    private readonly byte[]? _token;
+    private readonly BearerToken _token;
     private readonly ILogger _logger;
     private readonly Dictionary<string, Dictionary<string, ControlHandler>> _routes;
 
     public ControlEndpoint(EndpointServices services)
     {
         _hosts = services.Hosts;
-        _token = services.Options.ControlToken is { } token
-            ? Encoding.UTF8.GetBytes($"Bearer {token}")
-            : null;
+        _token = new(services.Options.ControlToken);
         _logger = services.Logger;
         _routes = Routes.GroupBy(route => route.Path).ToDictionary(
             path => path.Key,
@@ -57,14 +53,13 @@ internal sealed class ControlEndpoint
     /// <returns>The answer; null if it was sent already, or the client is gone.</returns>
     private Task<ControlAnswer?> AnswerAsync(HttpContext context)
     {
-        if (!_hosts.IsMeant(context))
+        // With a token the name does not matter: a page from elsewhere does not know the token.
+        if (!_token.IsRequired && !_hosts.IsMeant(context))
         {
-            return Refuse(
-                StatusCodes.Status403Forbidden,
-                $"\"{context.Request.Host.Host}\" is no address of this listener");
+            return Refuse(StatusCodes.Status403Forbidden, HostCheck.Refusal(context));
         }
 
-        if (_token is not null && !HasToken(context, _token))
+        if (_token.IsRequired && !_token.IsIn(context))
         {
             context.Response.Headers.WWWAuthenticate = "Bearer";
             return Refuse(
@@ -96,11 +91,6 @@ internal sealed class ControlEndpoint
     private static Task<ControlAnswer?> Refuse(
         int status, string error, IReadOnlyList<string>? nearest = null) =>
         Task.FromResult<ControlAnswer?>(ControlAnswer.Refuse(status, error, nearest));
-
-    /// <summary>Compares in a time that tells nothing of the token.</summary>
-    private static bool HasToken(HttpContext context, byte[] token) =>
-        CryptographicOperations.FixedTimeEquals(
-            Encoding.UTF8.GetBytes(context.Request.Headers.Authorization.ToString()), token);
 
     /// <summary>Reports the cause of an internal error to the client, too.</summary>
     private async Task<ControlAnswer?> AnswerAsync(HttpContext context, ControlHandler handle)

@@ -36,5 +36,7 @@ internal sealed record EndpointServices
     /// <summary>The Mesos version that the master reports.</summary>
     public string Version => Options.Cluster.Version;
 
+    public AdvertisedAddresses Addresses => field ??= new(Options.Cluster);
+
     public VirtualFiles Files => field ??= VirtualFiles.Of(Options);
 }

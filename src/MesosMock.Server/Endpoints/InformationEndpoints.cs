@@ -51,7 +51,7 @@ internal sealed class RedirectEndpoint(ClusterOptions options)
 
     private const string ShortPath = "/redirect";
 
-    private readonly string _location = $"//{options.Hostname}:{options.Port}";
+    private readonly AdvertisedAddresses _addresses = new(options);
 
     public Task HandleAsync(HttpContext context)
     {
@@ -60,7 +60,10 @@ internal sealed class RedirectEndpoint(ClusterOptions options)
             return PlainResponse.SendNotFound(context);
         }
 
-        context.Response.Headers.Location = _location;
+        var leader = _addresses.Of(context) is { } address
+            ? new HostString(address.Host, address.Port)
+            : new HostString(options.Hostname, options.Port);
+        context.Response.Headers.Location = $"//{leader.ToUriComponent()}";
         return PlainResponse.SendEmpty(context, StatusCodes.Status307TemporaryRedirect);
     }
 }
@@ -104,15 +107,17 @@ internal sealed class LoggingEndpoint(EndpointServices services)
         }
         else
         {
-            await services.Loop.PostAsync(new Command.Operator(call)).ConfigureAwait(false);
-            await PlainResponse.SendEmpty(context, StatusCodes.Status200OK).ConfigureAwait(false);
+            var reply = await services.OperateAsync(call).ConfigureAwait(false);
+            await (reply.Status == StatusCodes.Status403Forbidden
+                ? PlainResponse.SendText(context, reply.Status, reply.Body)
+                : PlainResponse.SendEmpty(context, StatusCodes.Status200OK)).ConfigureAwait(false);
         }
     }
 
     private async ValueTask<uint> LevelAsync()
     {
         var call = new Call { Type = CallType.GetLoggingLevel };
-        var reply = await services.Loop.PostAsync(new Command.Operator(call)).ConfigureAwait(false);
+        var reply = await services.OperateAsync(call).ConfigureAwait(false);
         return reply.Content is ReplyContent.Operator { Response.GetLoggingLevel: { } answer }
             ? answer.Level
             : 0;

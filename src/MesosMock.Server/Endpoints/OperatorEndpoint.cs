@@ -34,7 +34,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
             await _calls.RefuseAsync(context, AcceptedFormat.Refusal).ConfigureAwait(false);
         }
         else if (call.Type == CallType.Subscribe && services.Hub.AsksBeforeSubscribe
-            && await services.Loop.PostAsync(new Command.Operator(call)).ConfigureAwait(false)
+            && await services.OperateAsync(call).ConfigureAwait(false)
                 is { Status: StatusCodes.Status503ServiceUnavailable } closed)
         {
             await _calls.RefuseAsync(context, closed).ConfigureAwait(false);
@@ -73,9 +73,9 @@ internal sealed class OperatorEndpoint(EndpointServices services)
             services.Logger.OperatorCalled(WireText.Of(call));
         }
 
-        var reply = _files.Answer(call) ?? ReadGuard.Age(context, await services.Loop
-            .PostAsync(new Command.Operator(call))
-            .ConfigureAwait(false));
+        var reply = _files.Answer(call) ?? services.Addresses.Adapt(
+            context,
+            ReadGuard.Age(context, await services.OperateAsync(call).ConfigureAwait(false)));
         if (services.Logger.IsEnabled(LogLevel.Debug))
         {
             services.Logger.OperatorAnswered(

@@ -16,8 +16,7 @@ internal delegate Call? CallOfBody(string body, out string problem);
 /// </summary>
 internal sealed class OperatorRelay(EndpointServices services)
 {
-    public async ValueTask<CallReply> AskAsync(Call call) =>
-        await services.Loop.PostAsync(new Command.Operator(call)).ConfigureAwait(false);
+    public ValueTask<CallReply> AskAsync(Call call) => services.OperateAsync(call);
 
     /// <summary>Turns the body into a call, and answers with the reply's text.</summary>
     public async Task TakeAsync(HttpContext context, CallOfBody read)

@@ -14,6 +14,7 @@ internal sealed class ViewEndpoint(EndpointServices services, ViewWriter write)
     {
         var reply = ReadGuard.Age(
             context, await services.Loop.PostAsync(new Command.View()).ConfigureAwait(false));
+        reply = services.Addresses.Adapt(context, reply);
         var view = ((ReplyContent.View)reply.Content!).Cluster; // the reply to View
         await JsonStream.SendAsync(context, services.NewPace(), async (query, stream) =>
         {

@@ -21,6 +21,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         using var stream = new SchedulerStream(streamId, format, output, services.Streams)
         {
             Framework = call.Subscribe?.FrameworkInfo.Name,
+            Address = services.Addresses.Of(context),
         };
         await RunAsync(
             context,

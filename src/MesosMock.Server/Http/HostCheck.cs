@@ -7,9 +7,16 @@ namespace MesosMock.Server.Http;
 /// Checks whether a request was meant for this listener. A web page can let its own host name
 /// resolve to this computer, but its requests still contain that name.
 /// </summary>
-internal sealed class HostCheck(string hostname)
+/// <param name="names">The names and addresses that the user has allowed.</param>
+internal sealed class HostCheck(params IEnumerable<string> names)
 {
-    private readonly string[] _names = ["localhost", hostname, Dns.GetHostName()];
+    private readonly string[] _names = ["localhost", Dns.GetHostName(), .. names.Select(Bare)];
+
+    /// <summary>Why a request for this name is refused, and what allows it.</summary>
+    public static string Refusal(HttpContext context) =>
+        $"\"{context.Request.Host.Host}\" is no address of this listener; allow it with "
+        + $"--hostname {Bare(context.Request.Host.Host)} or [control] hosts, or start the mock "
+        + "with a token (MESOSMOCK_TOKEN) and send that";
 
     public bool IsMeant(HttpContext context)
     {
@@ -19,7 +26,12 @@ internal sealed class HostCheck(string hostname)
             return true;
         }
 
-        var name = host.Host.TrimEnd('.').Trim('[', ']');
+        var name = Bare(host.Host);
+        if (_names.Contains(name, StringComparer.OrdinalIgnoreCase))
+        {
+            return true;
+        }
+
         if (IPAddress.TryParse(name, out var address))
         {
             return IPAddress.IsLoopback(address)
@@ -27,9 +39,10 @@ internal sealed class HostCheck(string hostname)
         }
 
         // No other computer can have a name that ends like this (RFC 6761).
-        return name.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase)
-            || _names.Contains(name, StringComparer.OrdinalIgnoreCase);
+        return name.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase);
     }
+
+    private static string Bare(string name) => name.TrimEnd('.').Trim('[', ']');
 
     private static IPAddress Plain(IPAddress? address) =>
         address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address ?? IPAddress.None;

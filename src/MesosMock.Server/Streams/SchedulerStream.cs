@@ -12,13 +12,17 @@ internal sealed class SchedulerStream(
     /// <summary>The name of the framework; null if it is not known.</summary>
     public string? Framework { get; init; }
 
+    /// <summary>Where the scheduler reaches the mock; null if that is as configured.</summary>
+    public ClientAddress? Address { get; init; }
+
     protected override object Heartbeat { get; } = new Event { Type = EventType.Heartbeat };
 
     /// <summary>Queues an event; dropped if the stream is over.</summary>
-    public void Send(Event @event) => Enqueue(@event);
+    public void Send(Event @event) => Enqueue(Address?.Adapt(@event) ?? @event);
 
     /// <summary>Queues an event whose bytes are corrupted.</summary>
-    public void Send(DamagedEvent damaged) => Enqueue(damaged);
+    public void Send(DamagedEvent damaged) =>
+        Enqueue(damaged with { Event = Address?.Adapt(damaged.Event) ?? damaged.Event });
 
     protected override ReadOnlyMemory<byte> Encode(object record, RecordBuffer buffer)
     {

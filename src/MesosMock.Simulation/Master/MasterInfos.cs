@@ -5,9 +5,28 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>How the master describes itself (src/master/master.cpp, Master::initialize).</summary>
-internal static class MasterInfos
+[EditorBrowsable(EditorBrowsableState.Never)]
+public static class MasterInfos
 {
-    public static MasterInfo Of(Simulator simulator)
+    /// <summary>The same master at another address.</summary>
+    /// <param name="info">The master.</param>
+    /// <param name="hostname">Its host name.</param>
+    /// <param name="ip">The address of that name.</param>
+    /// <param name="port">Its port.</param>
+    public static MasterInfo At(MasterInfo info, string hostname, string ip, int port)
+    {
+        ArgumentNullException.ThrowIfNull(info);
+        return info with
+        {
+            Ip = PackedIp(ip),
+            Port = (uint)port,
+            Pid = $"master@{hostname}:{port}",
+            Hostname = hostname,
+            Address = new() { Hostname = hostname, Ip = ip, Port = port },
+        };
+    }
+
+    internal static MasterInfo Of(Simulator simulator)
     {
         var options = simulator.Options;
         var host = IsWildcard(options.Ip) ? options.Hostname : options.Ip;

@@ -49,7 +49,7 @@ public sealed partial class ClusterView
     }
 
     /// <summary>The master itself: id, address, version, start and election.</summary>
-    public MasterView Master { get; }
+    public MasterView Master { get; private set; }
 
     /// <summary>Whether a master answers calls; false between two masters.</summary>
     public bool HasLeader { get; }
@@ -150,6 +150,14 @@ public sealed partial class ClusterView
 
     /// <summary>How many operators' event streams are open.</summary>
     public int OperatorStreams { get; }
+
+    /// <summary>The same snapshot, with a master that describes itself otherwise.</summary>
+    public ClusterView With(MasterInfo master)
+    {
+        var copy = (ClusterView)MemberwiseClone();
+        copy.Master = Master with { Info = master };
+        return copy;
+    }
 
     /// <summary>Finds an agent by its id, whatever its status; null without one.</summary>
     public AgentView? FindAgent(AgentId id) => AgentsById.GetValueOrDefault(id);

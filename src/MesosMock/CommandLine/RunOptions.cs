@@ -6,6 +6,9 @@ namespace MesosMock.CommandLine;
 /// <summary>The options of a run. The types of the file's keys check their values.</summary>
 internal sealed class RunOptions
 {
+    private const string IpKey = "ip";
+    private const string IpVariable = "MESOSMOCK_IP";
+
     // The original tool uses the spellings with one dash.
     private readonly Option<string?> _config = new("--config", "-config", "-c")
     {
@@ -24,6 +27,18 @@ internal sealed class RunOptions
         HelpName = "FILE",
     };
 
+    private readonly Option<string?> _portFile = new("--port-file")
+    {
+        Description = "Write the port to a file once the mock listens; remove it at the end.",
+        HelpName = "FILE",
+    };
+
+    private readonly Option<bool> _json = new("--json")
+    {
+        Description = "Print one line of JSON with URL, port and seed once the mock listens. "
+            + "Implies --headless.",
+    };
+
     private readonly StateOption _state = new();
 
     private readonly ConsoleFlags _console = new();
@@ -40,7 +55,16 @@ internal sealed class RunOptions
             Description = "Seed of all IDs and random draws.",
             HelpName = "N",
         }, "seed", true),
-        (new("--ip") { Description = "Address to listen on.", HelpName = "IP" }, "ip", false),
+        (new("--ip")
+        {
+            Description = $"Address to listen on. Default ${IpVariable}, else 127.0.0.1.",
+            HelpName = "IP",
+        }, IpKey, false),
+        (new("--hostname")
+        {
+            Description = "Name that clients reach the mock by, such as that of its container.",
+            HelpName = "NAME",
+        }, "hostname", false),
         (new("--port")
         {
             Description = "Port to listen on; 0 picks a free one.",
@@ -73,6 +97,8 @@ internal sealed class RunOptions
         }
 
         command.Add(_headless);
+        command.Add(_portFile);
+        command.Add(_json);
         command.Add(_record);
         _console.AddTo(command);
     }
@@ -99,6 +125,13 @@ internal sealed class RunOptions
             }
         }
 
+        // An image sets it, since arguments of "docker run" replace those of the image.
+        if (Environment.GetEnvironmentVariable(IpVariable)?.Trim() is { Length: > 0 } ip
+            && !flags.Exists(flag => flag.Key == IpKey))
+        {
+            flags.Add(new(IpKey, IpVariable, ip, IsNumber: false));
+        }
+
         var (state, mistake) = _state.Read(result);
         var loaded = _console.Complete(Load(path, flags, state), result);
         if (mistake is not null)
@@ -106,10 +139,15 @@ internal sealed class RunOptions
             return loaded with { Settings = null, Problems = [.. loaded.Problems, mistake] };
         }
 
-        if (string.IsNullOrWhiteSpace(result.GetValue(_record) ?? "-"))
+        string[] empty =
+        [
+            .. from option in (Option<string?>[])[_portFile, _record]
+               where string.IsNullOrWhiteSpace(result.GetValue(option) ?? "-")
+               select $"{option.Name}: is empty; allowed: the path of a file",
+        ];
+        if (empty.Length > 0)
         {
-            var problem = $"{_record.Name}: is empty; allowed: the path of a file";
-            return loaded with { Settings = null, Problems = [.. loaded.Problems, problem] };
+            return loaded with { Settings = null, Problems = [.. loaded.Problems, .. empty] };
         }
 
         return loaded.Settings is not { } settings
@@ -118,7 +156,9 @@ internal sealed class RunOptions
             {
                 Settings = settings with
                 {
-                    IsHeadless = result.GetValue(_headless),
+                    IsHeadless = result.GetValue(_headless) || result.GetValue(_json),
+                    PortFile = result.GetValue(_portFile),
+                    PrintsJson = result.GetValue(_json),
                     Server = settings.Server with { RecordFile = result.GetValue(_record) },
                     File = result.GetValue(_config),
                 },

@@ -71,7 +71,9 @@ internal static class ConfigurationLoader
             report.Warnings);
     }
 
-    private static byte[] ReadFile(string path)
+    /// <summary>Reads a file of at most <see cref="FileBytesMax"/> bytes.</summary>
+    /// <exception cref="IOException">It is larger, or cannot be read.</exception>
+    public static byte[] ReadFile(string path)
     {
         // Not File.ReadAllBytes, because a device or a pipe may be endless.
         using var stream = File.OpenRead(path);

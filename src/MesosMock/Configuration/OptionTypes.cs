@@ -84,6 +84,14 @@ internal static class OptionTypes
         value => TomlText.Quote(
             Array.FindLast(choices, choice => Equals(choice.Meaning, value)).Word));
 
+    /// <summary>An array of texts, or one text with commas between them.</summary>
+    public static OptionType<IReadOnlyList<string>> List(OptionType<string> item, string allowed) =>
+        new(
+            TextTypes.List(item.Text, allowed, StringSplitOptions.RemoveEmptyEntries),
+            value => value is TomlString
+                || (value is TomlArray array && array.Items.All(one => one is TomlString)),
+            values => $"[{string.Join(", ", values.Select(item.Format))}]");
+
     /// <summary>A value, or a word for null.</summary>
     public static OptionType<TOther?> OrWord<T, TOther>(
         OptionType<T> type, string word, Func<T, TOther?> convert) =>
@@ -146,7 +154,9 @@ internal sealed record OptionType<T>(
             return $"is {value.TypeName}; allowed: {Text.Allowed}";
         }
 
-        var text = TomlText.TextOf(value)!; // only single values are taken
+        var text = value is TomlArray array
+            ? string.Join(',', array.Items.Select(TomlText.TextOf))
+            : TomlText.TextOf(value)!; // no type takes a table
         return Text.Read(text, out result) is { } error ? Text.Explain(error, text) : null;
     }
 }

@@ -17,6 +17,13 @@ internal sealed record Settings
     /// <summary>Whether to run without the console. Flag <c>--headless</c>.</summary>
     public bool IsHeadless { get; init; }
 
+    /// <summary>The file that gets the port. Flag <c>--port-file</c>.</summary>
+    /// <value>A path. Default null: none.</value>
+    public string? PortFile { get; init; }
+
+    /// <summary>Whether to print where the mock listens as JSON. Flag <c>--json</c>.</summary>
+    public bool PrintsJson { get; init; }
+
     /// <summary>Whether to run the demo framework as well. Command <c>demo</c>.</summary>
     public bool IsDemo { get; init; }
 

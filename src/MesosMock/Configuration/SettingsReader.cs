@@ -15,14 +15,18 @@ internal static class SettingsReader
         OptionTypes.OrWord(OptionTypes.Long(0, long.MaxValue), "random", value => (long?)value);
 
     // The words of the original tool.
-    private static readonly OptionType<LogEventLevel> Level = OptionTypes.Choice(
+    private static readonly (string Word, LogEventLevel Meaning)[] Levels =
+    [
         ("panic", LogEventLevel.Fatal),
         ("fatal", LogEventLevel.Fatal),
         ("error", LogEventLevel.Error),
         ("warn", LogEventLevel.Warning),
         ("info", LogEventLevel.Information),
         ("debug", LogEventLevel.Debug),
-        ("trace", LogEventLevel.Verbose));
+        ("trace", LogEventLevel.Verbose),
+    ];
+
+    private static readonly OptionType<LogEventLevel> Level = OptionTypes.Choice(Levels);
 
     private static readonly OptionType<CapacityMode> Capacity = OptionTypes.Choice(
         ("infinite", CapacityMode.Infinite), ("finite", CapacityMode.Finite));
@@ -36,6 +40,9 @@ internal static class SettingsReader
         text => Uri.CheckHostName(text) == UriHostNameType.Unknown
             ? $"\"{text}\" is not a host name"
             : null);
+
+    private static readonly OptionType<IReadOnlyList<string>> Hosts = OptionTypes.List(
+        Hostname, "a list of host names or addresses without ports, such as [\"mock\"]");
 
     private static readonly OptionType<string> ThemeName = OptionTypes.Text(
         TextTypes.Text(
@@ -68,6 +75,9 @@ internal static class SettingsReader
     {
         Format = value => value is null ? "\"\"" : "\"***\"",
     };
+
+    /// <summary>The words for the level of the log.</summary>
+    public static IEnumerable<string> LevelNames => Levels.Select(level => level.Word);
 
     /// <summary>Reads the settings.</summary>
     /// <param name="report">Collects the results.</param>
@@ -226,6 +236,9 @@ internal static class SettingsReader
             ControlAddress = section.Read("ip", server.ControlAddress, OptionalIp),
             ControlPort = section.Read("port", server.ControlPort, OptionalPort),
             ControlToken = section.Read("token", server.ControlToken, Token),
+            ControlHosts = section.Read("hosts", server.ControlHosts, Hosts),
+            IsControlReadOnly = section.Read(
+                "read_only", server.IsControlReadOnly, OptionTypes.Boolean),
         };
 
     private static MasterServerOptions ReadJournal(

@@ -140,9 +140,9 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
 
     /// <summary>All processes of the mock have one level.</summary>
     private ValueTask<CallReply> SetLevelAsync(SetLoggingLevelCall set) =>
-        services.Loop.PostAsync(new Command.Operator(new()
+        services.OperateAsync(new()
         {
             Type = Protocol.V1.Master.CallType.SetLoggingLevel,
             SetLoggingLevel = new() { Level = set.Level, Duration = set.Duration },
-        }));
+        });
 }

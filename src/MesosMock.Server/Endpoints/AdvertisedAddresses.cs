@@ -1,0 +1,79 @@
+using System.Net;
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+using MesosMock.Simulation.Master;
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Endpoints;
+
+/// <summary>
+/// Tells each client an address of the master and its agents that it can reach. Differs from Mesos,
+/// which needs <c>--advertise_ip</c> and <c>--advertise_port</c> behind a container's mapped port:
+/// a test does not know that port before the container runs.
+/// </summary>
+internal sealed class AdvertisedAddresses(ClusterOptions options)
+{
+    private static readonly ClusterOptions Defaults = new();
+
+    /// <summary>The address for the client of a request.</summary>
+    /// <returns>The address; null if the configured one stands.</returns>
+    public ClientAddress? Of(HttpContext context)
+    {
+        var used = context.Request.Host;
+        if (options.Ip == Defaults.Ip || !used.HasValue)
+        {
+            return null;
+        }
+
+        // A host name that the user has set is told to everybody, as a master does.
+        var isSet = options.Hostname != Defaults.Hostname;
+        var isUsed = !isSet
+            || used.Host.Equals(options.Hostname, StringComparison.OrdinalIgnoreCase);
+        var host = isSet ? options.Hostname : used.Host.Trim('[', ']');
+        var local = context.Connection.LocalIpAddress;
+        var ip = IPAddress.TryParse(host, out var literal) ? literal
+            : host == Defaults.Hostname ? IPAddress.Loopback
+            : local is { IsIPv4MappedToIPv6: true } ? local.MapToIPv4()
+            : local;
+        var port = isUsed ? used.Port ?? options.Port : options.Port;
+        return new(host, $"{ip}", port, options.AgentAdvertiseIp);
+    }
+
+    /// <summary>Puts the client's address into what a reply shows of the cluster.</summary>
+    public CallReply Adapt(HttpContext context, CallReply reply) =>
+        reply.Content is ReplyContent.View { Cluster: var view } && Of(context) is { } address
+            ? reply with
+            {
+                Content = new ReplyContent.View(view.With(address.Adapt(view.Master.Info))),
+            }
+            : reply;
+}
+
+/// <summary>Where one client reaches the mock.</summary>
+/// <param name="Host">The name or address.</param>
+/// <param name="Ip">The address behind it.</param>
+/// <param name="Port">The master's port.</param>
+/// <param name="AgentIp">What marks agents that listen on all addresses; null if none does.</param>
+internal sealed record ClientAddress(string Host, string Ip, int Port, string? AgentIp)
+{
+    public MasterInfo Adapt(MasterInfo info) =>
+        info.Hostname == Host && info.Port == Port ? info : MasterInfos.At(info, Host, Ip, Port);
+
+    public Event Adapt(Event @event) => @event switch
+    {
+        { Subscribed: { MasterInfo: { } info } subscribed } =>
+            @event with { Subscribed = subscribed with { MasterInfo = Adapt(info) } },
+        { Offers: { } offers } when AgentIp is not null => @event with
+        {
+            Offers = offers with
+            {
+                Offers = [.. offers.Offers.Select(offer => offer with { Url = Adapt(offer.Url) })],
+            },
+        },
+        _ => @event,
+    };
+
+    private Url? Adapt(Url? url) => url is not null && url.Address.Ip == AgentIp
+        ? url with { Address = url.Address with { Hostname = Host, Ip = Ip } }
+        : url;
+}

@@ -1,0 +1,29 @@
+using MesosMock.Protocol.V1.Master;
+
+namespace MesosMock.Server.Endpoints;
+
+/// <summary>
+/// <c>[control] read_only</c>: nobody changes the cluster over HTTP, but for schedulers.
+/// </summary>
+internal static class ReadOnlyGuard
+{
+    public const string Refusal = "this mock is read-only: [control] read_only is set";
+
+    /// <summary>Why a line of the action language is forbidden; null if it is not.</summary>
+    public static string? ForbidAction(this EndpointServices services, string line) =>
+        services.Options.IsControlReadOnly
+        && ActionCatalogue.Read(line, out _) is not { IsQuestion: true }
+            ? Refusal
+            : null;
+
+    /// <summary>Passes an operator's call to the simulator, unless it is a forbidden change.
+    /// </summary>
+    public static async ValueTask<CallReply> OperateAsync(this EndpointServices services, Call call)
+    {
+        var isRead = call.Type is { } type
+            && (type == CallType.Subscribe || ReadEndpoints.OfCall(type) is not null);
+        return services.Options.IsControlReadOnly && !isRead
+            ? CallReply.Forbidden(Refusal)
+            : await services.Loop.PostAsync(new Command.Operator(call)).ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,58 @@
+namespace MesosMock.EndToEndTests.Control;
+
+/// <summary><c>[control] read_only</c>.</summary>
+public sealed class ReadOnlyTests
+{
+    private const string Actions = "/mesosmock/v1/actions";
+
+    [Theory]
+    [InlineData("POST", Actions, """{"action":"agents kill all"}""", 403)]
+    [InlineData("POST", Actions, """{"action":"time","targets":"pause"}""", 403)]
+    [InlineData("POST", "/api/v1", """{"type":"REMOVE_QUOTA","remove_quota":{"role":"r"}}""", 403)]
+    [InlineData("POST", "/teardown", "frameworkId=1", 403)]
+    [InlineData("PUT", "/weights", """[{"role":"r","weight":2}]""", 403)]
+    [InlineData("DELETE", "/quota/r", "", 403)]
+    [InlineData("POST", "/maintenance/schedule", "{}", 403)]
+    [InlineData("GET", "/logging/toggle?level=1&duration=1secs", "", 403)]
+    [InlineData("POST", Actions, """{"action":"fault list"}""", 200)]
+    [InlineData("POST", "/mesosmock/v1/wait", """{"expr":"count(agent(*)) == 2"}""", 200)]
+    [InlineData("POST", "/api/v1", """{"type":"GET_WEIGHTS"}""", 200)]
+    [InlineData("GET", "/weights", "", 200)]
+    [InlineData("GET", "/logging/toggle", "", 200)]
+    public async Task Changes_are_refused_and_reads_are_answered(
+        string method, string path, string body, int expected)
+    {
+        await using var master = await StartAsync();
+
+        var answer = await RawConnection.AskAsync(master.Port, method, path, body, Subscriber.Json);
+
+        Assert.Equal(expected, answer.Status);
+        Assert.Equal(expected == 403, answer.Body.Contains("[control] read_only"));
+    }
+
+    [Fact]
+    public async Task A_check_tells_that_a_line_would_be_refused()
+    {
+        await using var master = await StartAsync();
+
+        var (_, answer) = await master.Control.PostAsync("check", """{"lines":["time pause"]}""");
+
+        Assert.Contains("read-only", answer.GetProperty("reasons")[0].GetString());
+    }
+
+    [Fact]
+    public async Task A_framework_works_as_ever()
+    {
+        using var file = new TemporaryFile("control.read_only = true");
+        await using var mock = await MockProcess.StartAsync("-c", file.Path);
+
+        using var framework = await Subscriber.SubscribeAsync(mock.Port);
+        var (refused, _) = await mock.Control.ActAsync("frameworks remove all");
+        var teardown = await framework.CallAsync("\"type\":\"TEARDOWN\"");
+
+        Assert.Equal((403, 202), (refused, teardown.Status));
+    }
+
+    private static Task<OwnMaster> StartAsync() =>
+        OwnMaster.StartAsync(options => options with { IsControlReadOnly = true });
+}
