@@ -207,6 +207,13 @@ internal sealed class ConsoleApp
             case "!":
                 Context.Act("panic");
                 break;
+            case "D" when Context.View?.Frameworks.Count > 0:
+                // A slip of the finger must not disturb the framework under test.
+                Context.Say("there is a framework already; :demo starts the demo beside it");
+                break;
+            case "D":
+                _commands.Run("demo");
+                break;
             case "F":
                 FaultMenus.Open(Context);
                 break;

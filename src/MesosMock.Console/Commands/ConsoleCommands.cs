@@ -47,6 +47,9 @@ internal sealed class ConsoleCommands(
             case "log":
                 context.Open(new LogPage(context));
                 break;
+            case "demo":
+                StartDemo();
+                break;
             case "theme":
                 UseTheme(rest);
                 break;
@@ -141,6 +144,19 @@ internal sealed class ConsoleCommands(
         return true;
     }
 
+    private void StartDemo()
+    {
+        if (context.Sources.StartDemo is not { } start)
+        {
+            context.Say("only the mock's own console can start the demo framework", Tone.Lost);
+        }
+        else if (!context.RefusesChanges())
+        {
+            start();
+            context.Say("the demo framework runs; 4 shows its tasks, then f f fails one");
+        }
+    }
+
     private void UseTheme(string name)
     {
         if (name.Length > 0)
@@ -167,6 +183,7 @@ internal sealed class ConsoleCommands(
             .. context.Facts.Themes.Select(name =>
                 new PaletteEntry($"theme {name}", "use this theme")),
             new("theme", "a theme by its name or file") { NeedsMore = true },
+            new("demo", "starts the demo framework", "D"),
             new("log", "shows the log of the process"),
             new("readonly on", "disables actions"),
             new("readonly off", "enables actions"),

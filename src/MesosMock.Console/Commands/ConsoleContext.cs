@@ -232,6 +232,17 @@ internal sealed class ConsoleContext(TimeProvider time)
             request);
     }
 
+    /// <summary>Whether the console is read-only; says so if it is.</summary>
+    public bool RefusesChanges()
+    {
+        if (IsReadOnly)
+        {
+            Say("the console is read-only; :readonly off enables actions", Tone.Lost);
+        }
+
+        return IsReadOnly;
+    }
+
     /// <summary>Asks before a line runs, unless the cluster would refuse it.</summary>
     private void Ask(
         string line, Func<Action, Question> questionOf, ChaosRequest? request = null)
@@ -267,9 +278,8 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     private void Do(string line, ChaosRequest? request = null)
     {
-        if (IsReadOnly)
+        if (RefusesChanges())
         {
-            Say("the console is read-only; :readonly off enables actions", Tone.Lost);
             return;
         }
 

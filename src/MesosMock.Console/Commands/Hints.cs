@@ -21,6 +21,7 @@ internal static class Hints
         new("m", "", "master: failover"),
         new("T", "time", "time: pause, next event, step, resume, speed"),
         new("F", "", "faults: what is armed, on what; heal, fire, arm and disarm"),
+        new("D", "", "starts the demo framework, if there is no framework yet"),
         new("!", "", "panic: heals everything at once"),
         new("F1-F12", "", "run the lines of [keys] in the configuration"),
         new("Esc", "", "goes back: menu, detail, filter, marks, pane, zoom"),

@@ -13,6 +13,10 @@ internal sealed class ConsoleSources
     /// <summary>Address of the master; empty until it listens.</summary>
     public string Url { get; set; } = "";
 
+    /// <summary>Starts the demo framework at once; null if the mock is in another process.
+    /// </summary>
+    public Action? StartDemo { get; set; }
+
     public IClusterTraffic? Traffic { get; set; }
 
     public IClusterJournal? Journal { get; set; }

@@ -15,7 +15,8 @@ internal static class UserFile
     /// <exception cref="UnauthorizedAccessException">The same, for want of rights.</exception>
     public static void Write(string path, ReadOnlySpan<byte> content)
     {
-        var target = Path.Exists(path)
+        // /dev/stdout is a link to a pipe, which has no path.
+        var target = Path.Exists(path) && !IsDevice(path)
             ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path
             : path;
         if (IsDevice(target) || !TryWriteBeside(target, content, replaces: true))
@@ -31,8 +32,10 @@ internal static class UserFile
     public static void Create(string path, ReadOnlySpan<byte> content) =>
         TryWriteBeside(path, content, replaces: false);
 
-    private static bool IsDevice(string path) =>
-        path.StartsWith("/dev/", StringComparison.Ordinal)
+    /// <summary>Whether a path stands for a stream, not for a file.</summary>
+    public static bool IsDevice(string path) =>
+        (path.StartsWith("/dev/", StringComparison.Ordinal)
+            && !path.StartsWith("/dev/shm/", StringComparison.Ordinal))
         || path.StartsWith("/proc/", StringComparison.Ordinal);
 
     /// <returns>Whether it is done; false where the folder takes no new file, or the file is a

@@ -97,6 +97,10 @@ internal sealed class OverviewPane : TablePane<OverviewRow>
 
     protected override string NothingThere => NothingYet;
 
+    /// <summary>Whether there is no framework, and nothing else to tell.</summary>
+    private bool IsUnused => View is { Frameworks.Count: 0 } view
+        && !view.Faults.Any(fault => fault.State is FaultState.Armed or FaultState.Spent);
+
     public override void Watch(ClusterView view)
     {
         var seconds = _meter.Seconds;
@@ -133,10 +137,26 @@ internal sealed class OverviewPane : TablePane<OverviewRow>
         context.Goto(row.Line);
 
     protected override void WriteTitle(OverviewRow row, TextLine line) =>
-        line.Add("what waits, and what is broken");
+        line.Add(IsUnused ? "what to do next" : "what waits, and what is broken");
 
     protected override bool WriteDetail(OverviewRow row, int index, TextLine line) =>
-        View is { } view && WriteTrouble(view, index, line);
+        IsUnused ? WriteFirstSteps(index, line)
+        : View is { } view && WriteTrouble(view, index, line);
+
+    private bool WriteFirstSteps(int index, TextLine line)
+    {
+        _ = index switch
+        {
+            0 => line.Add("Point your framework at ").Add(Tone.Accent, _sources.Url),
+            1 => line.Add(Tone.Dim, "  it subscribes at ")
+                .Add(Tone.Dim, $"{_sources.Url}/api/v1/scheduler"),
+            2 when _sources.StartDemo is not null =>
+                line.Add("or press ").Add(Tone.Accent, "D")
+                    .Add(Tone.Text, " to start the demo framework"),
+            _ => line,
+        };
+        return index < 3;
+    }
 
     /// <summary>Writes one line, the most important first.</summary>
     private static bool WriteTrouble(ClusterView view, int index, TextLine line)

@@ -135,6 +135,9 @@ internal sealed class ConsoleHost : IDisposable
         _app.Context.Sources.Url = url;
     });
 
+    /// <summary>Lets a key start the demo framework.</summary>
+    public void OfferDemo(Action start) => Post(() => _app.Context.Sources.StartDemo = start);
+
     /// <summary>Shows a problem with the connection to a remote mock; empty for none.</summary>
     public void ShowConnection(string problem) =>
         Post(() => _app.Context.Sources.Problem = problem);

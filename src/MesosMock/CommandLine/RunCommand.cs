@@ -76,17 +76,14 @@ internal static class RunCommand
             LogFile = settings.Log.File,
         };
         await using var server = await MasterServer.StartAsync(options, loggers, time);
-        using var watcher = Watch(settings, ratios, server, level, loggers, console is null);
-        var url = $"http://{server.EndPoint}";
+        using var announcement = new Announcement(settings, server);
+        using var demo = new DemoRun(settings, server, new(announcement.Url), loggers);
+        using var watcher = Watch(settings, ratios, demo, level, loggers, console is null);
+        announcement.TellScripts();
         if (console is null)
         {
             output.Write(notes.ToString());
-            output.WriteLine($"listening on {url}");
-            output.WriteLine($"seed {settings.Cluster.Seed}");
-            if (server.ControlEndPoint is { } control)
-            {
-                output.WriteLine($"control API on http://{control}");
-            }
+            ConfigCommands.WriteLines(output, [.. announcement.Lines()]);
         }
 
         if (server.IsControlOpen)
@@ -94,14 +91,20 @@ internal static class RunCommand
             loggers.CreateLogger("MesosMock").ControlIsOpen();
         }
 
-        using var demo = DemoRun.Start(settings, server.EndPoint, loggers, stop.Token);
-        console?.Attach(server.Console, server.Traffic, server.Journal, url);
+        if (settings.IsDemo)
+        {
+            demo.Start();
+        }
+
+        console?.OfferDemo(demo.Start);
+        console?.Attach(server.Console, server.Traffic, server.Journal, announcement.Url);
         if (await WaitForEndAsync(server, console, stop.Token) is { } fault)
         {
             return (ExitCodes.Internal, $"stopped by an internal error: {fault.GetType().Name}: "
                 + fault.Message.ReplaceLineEndings(" "));
         }
 
+        demo.Stop();
         await server.DisposeAsync();
         var summary = RunSummary.Describe(time.GetElapsedTime(start), server.Summary);
         return server.HasBrokenFiles || loggers.HasBrokenFile
@@ -123,7 +126,7 @@ internal static class RunCommand
     private static ConfigurationWatcher? Watch(
         Settings settings,
         RatioFile? ratios,
-        MasterServer server,
+        DemoRun demo,
         LoggingLevelSwitch level,
         RunLoggers loggers,
         bool listens)
@@ -137,7 +140,7 @@ internal static class RunCommand
         var reload = new ConfigurationReload(settings, ratios, level, logger)
         {
             Read = read,
-            Reconfigure = server.ReconfigureAsync,
+            Reconfigure = demo.ReconfigureAsync,
         };
         return new(
             path,

@@ -1,48 +1,58 @@
-using System.Net;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
 
-/// <summary>Runs the demo framework beside the server. It only knows the server's
-/// address.</summary>
-internal sealed class DemoRun : IDisposable
+/// <summary>
+/// Runs the demo framework beside the server: from the start in a demo, or from a key of the
+/// console on. The framework only knows the server's address.
+/// </summary>
+internal sealed class DemoRun(
+    Settings settings, MasterServer server, Uri url, ILoggerFactory loggers) : IDisposable
 {
-    private readonly CancellationTokenSource _stop;
+    private readonly CancellationTokenSource _stop = new();
+    private readonly Lock _lock = new();
+    private LiveOptions _configured = LiveOptions.Of(settings.Cluster);
+    private Task? _run;
 
-    private DemoRun(CancellationTokenSource stop) => _stop = stop;
-
-    /// <summary>Starts the framework if this is a demo.</summary>
-    /// <returns>The running framework; null if this is no demo.</returns>
-    public static DemoRun? Start(
-        Settings settings,
-        IPEndPoint endPoint,
-        ILoggerFactory loggers,
-        CancellationToken cancellationToken)
+    /// <summary>Starts the framework, unless it was started before.</summary>
+    public void Start()
     {
-        if (!settings.IsDemo)
+        lock (_lock)
         {
-            return null;
+            var token = _stop.Token;
+            _run ??= Task.Run(() => RunAsync(token), token);
         }
-
-        var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        _ = RunAsync(
-            new() { Master = UrlOf(endPoint), Pace = settings.Server.Speed },
-            new(loggers.CreateLogger("MesosMock.Demo")),
-            stop.Token);
-        return new(stop);
     }
+
+    /// <summary>Applies a changed configuration, and keeps the rules for the demo's tasks.
+    /// </summary>
+    public Task ReconfigureAsync(LiveOptions options)
+    {
+        lock (_lock)
+        {
+            // The settings of a demo have these rules already.
+            _configured = options;
+            return server.ReconfigureAsync(_run is null || settings.IsDemo
+                ? options
+                : options with { TaskRules = [.. options.TaskRules, .. DemoCluster.Rules()] });
+        }
+    }
+
+    public void Stop() => _stop.Cancel();
 
     public void Dispose()
     {
-        _stop.Cancel();
+        Stop();
         _stop.Dispose();
     }
 
-    private static async Task RunAsync(
-        DemoOptions options, DemoLog log, CancellationToken cancellationToken)
+    private async Task RunAsync(CancellationToken cancellationToken)
     {
+        var log = new DemoLog(loggers.CreateLogger("MesosMock.Demo"));
         try
         {
+            await AddRulesAsync().ConfigureAwait(false);
+            var options = new DemoOptions { Master = url, Pace = settings.Server.Speed };
             await new DemoFramework(options, log.Note).RunAsync(cancellationToken)
                 .ConfigureAwait(false);
         }
@@ -53,11 +63,12 @@ internal sealed class DemoRun : IDisposable
         }
     }
 
-    private static Uri UrlOf(IPEndPoint endPoint)
+    private Task AddRulesAsync()
     {
-        var isAny = endPoint.Address.Equals(IPAddress.Any)
-            || endPoint.Address.Equals(IPAddress.IPv6Any);
-        return new($"http://{(isAny ? new(IPAddress.Loopback, endPoint.Port) : endPoint)}");
+        lock (_lock)
+        {
+            return settings.IsDemo ? Task.CompletedTask : ReconfigureAsync(_configured);
+        }
     }
 }
 
@@ -94,7 +105,8 @@ internal static class DemoCluster
         Resources = "cpus:4;mem:8192;disk:100000;ports:[31000-32000]",
     };
 
-    private static IEnumerable<TaskRuleOptions> Rules()
+    /// <summary>How long the tasks of the demo framework run.</summary>
+    public static IEnumerable<TaskRuleOptions> Rules()
     {
         var services = string.Join(",", DemoOptions.ServicesDefault);
         yield return new()

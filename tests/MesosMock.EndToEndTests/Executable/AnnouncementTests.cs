@@ -1,0 +1,71 @@
+using System.Text.Json;
+
+namespace MesosMock.EndToEndTests.Executable;
+
+/// <summary>How a script learns where the mock listens.</summary>
+public sealed class AnnouncementTests
+{
+    [Fact]
+    public async Task The_port_file_has_the_port_while_the_mock_runs()
+    {
+        using var file = new TemporaryFile("the port of an earlier run\n");
+        await using var mock = await MockProcess.StartAsync("--port-file", file.Path);
+
+        var written = await File.ReadAllTextAsync(file.Path);
+        _ = await mock.StopAsync("TERM");
+
+        Assert.Equal($"{mock.Port}\n", written);
+        Assert.False(File.Exists(file.Path));
+    }
+
+    [Fact]
+    public async Task The_port_file_may_be_a_stream()
+    {
+        await using var mock = await MockProcess.StartAsync("--port-file", "/dev/fd/1");
+
+        var (exitCode, output, _) = await mock.StopAsync("TERM");
+
+        Assert.Equal((0, $"{mock.Port}\n"), (exitCode, output));
+    }
+
+    [Fact]
+    public async Task A_port_file_that_cannot_be_written_ends_the_run_with_one_line()
+    {
+        var (exitCode, _, errors) = await MockProcess.RunAsync(
+            "--headless", "--port", "0", "--port-file", "no/such/port");
+
+        Assert.Equal(
+            (2, "--port-file: no/such/port cannot be written: there is no such directory\n"),
+            (exitCode, errors));
+    }
+
+    [Fact]
+    public async Task Json_is_one_line_and_all_of_the_output()
+    {
+        await using var mock = await MockProcess.StartAsync("--json", "--seed", "7");
+
+        var (_, output, _) = await mock.StopAsync("TERM");
+
+        var url = $"http://127.0.0.1:{mock.Port}";
+        var pid = JsonDocument.Parse(output).RootElement.GetProperty("pid");
+        Assert.Equal(
+            $$"""
+            {"url":"{{url}}","port":{{mock.Port}},"control_url":"{{url}}/mesosmock/v1",
+            """ + $"\"seed\":7,\"pid\":{pid}}}\n",
+            output);
+    }
+
+    [Theory]
+    [InlineData("", "ip = \"127.0.0.2\" +# MESOSMOCK_IP")]
+    [InlineData("--ip=127.0.0.3", "ip = \"127.0.0.3\" +# --ip")]
+    public async Task The_environment_gives_the_address_unless_a_flag_does(
+        string flag, string expected)
+    {
+        var (_, output, _) = await Programs.RunAsync(new(MockProgram.Path, $"config explain {flag}")
+        {
+            Environment = { ["MESOSMOCK_IP"] = "127.0.0.2" },
+        });
+
+        Assert.Matches(expected, output);
+    }
+}
