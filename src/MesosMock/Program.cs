@@ -8,8 +8,11 @@ using var signals = new ShutdownSignals();
 
 using var output = StandardStream.Output();
 using var errors = StandardStream.Error();
-var context = new CommandContext(
-    Console.OpenStandardInput, output, errors, RunCommand.RunAsync);
+var context = new CommandContext(Console.OpenStandardInput, output, errors, RunCommand.RunAsync)
+{
+    IsInputTerminal = () => !Console.IsInputRedirected,
+    IsOutputTerminal = () => !Console.IsOutputRedirected,
+};
 
 // Not an async Main: nothing else needs this thread, and the program starts faster.
 return CommandLineProgram.InvokeAsync(args, context, signals.Token).GetAwaiter().GetResult();

@@ -146,7 +146,14 @@ internal static class CommandLineProgram
 
 /// <summary>Input, output and runner of a command.</summary>
 internal sealed record CommandContext(
-    Func<Stream> OpenInput, TextWriter Output, TextWriter Error, Runner Run);
+    Func<Stream> OpenInput, TextWriter Output, TextWriter Error, Runner Run)
+{
+    /// <summary>Whether a person would have to type the input.</summary>
+    public Func<bool> IsInputTerminal { get; init; } = () => false;
+
+    /// <summary>Whether a person reads the output.</summary>
+    public Func<bool> IsOutputTerminal { get; init; } = () => false;
+}
 
 /// <summary>Runs the mock master until it is stopped.</summary>
 internal delegate Task<int> Runner(Settings settings, CancellationToken cancellationToken);

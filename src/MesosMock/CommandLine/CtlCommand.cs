@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Net.Http.Headers;
 using System.Text;
-using System.Text.Json.Nodes;
 
 namespace MesosMock.CommandLine;
 
@@ -15,7 +14,9 @@ internal static class CtlCommand
 
     private const string Help = "Run an action on a running mock master, such as "
         + "'agents kill agent:S2', or ask: actions, state, faults, journal, wait EXPR. "
-        + "Each action has its own --help.";
+        + "Each action has its own --help. Without a line it reads lines from standard input.";
+
+    private const string NoLine = "ctl needs a line";
 
     /// <summary>Builds the command for the help only. <see cref="CtlArguments"/> parses the
     /// words.</summary>
@@ -63,11 +64,29 @@ internal static class CtlCommand
             return CtlHelp.Print([.. read.Words.SkipLast(1)], context);
         }
 
+        if (read is { Words: [], File: null } && context.IsInputTerminal())
+        {
+            return Usage(NoLine, context);
+        }
+
         using var client = new CtlClient(address, read.Token);
         var printer = new CtlPrinter(context, read.IsJson);
         try
         {
-            return await RunAsync(read.Words, client, printer, context, cancellationToken);
+            if (read.Words.Count > 0)
+            {
+                var request = CtlRequest.Of(read.Words);
+                return request.Problem is { } mistake
+                    ? Usage(mistake, context)
+                    : printer.Print(request, await client.SendAsync(request, cancellationToken));
+            }
+
+            var script = new CtlScript(client, printer, context);
+            var code = await script.RunAsync(
+                read.File ?? CtlScript.StandardInput, cancellationToken);
+            return code == ExitCodes.Good && script.IsEmpty && read.File is null
+                ? Usage(NoLine, context)
+                : code;
         }
         catch (HttpRequestException error)
         {
@@ -76,48 +95,11 @@ internal static class CtlCommand
         }
     }
 
-    private static async Task<int> RunAsync(
-        IReadOnlyList<string> words,
-        CtlClient client,
-        CtlPrinter printer,
-        CommandContext context,
-        CancellationToken cancellationToken)
-    {
-        if (CtlQuestion.Find(words[0]) is not { } question)
-        {
-            if (!ActionCatalogue.Infos.Any(info => info.Name.Split(' ')[0] == words[0])
-                && NearestName.Find(words[0], CtlQuestion.All.Select(one => one.Name))
-                    is { } meant)
-            {
-                return Usage($"\"{words[0]}\" is unknown; did you mean \"{meant}\"?", context);
-            }
-
-            var line = ActionRequest.ToLine(words);
-            return printer.PrintAction(
-                await client.SendAsync("actions", new() { ["action"] = line }, cancellationToken));
-        }
-
-        var options = new CtlOptions(question, [.. words.Skip(1)]);
-        if (options.Problem is { } problem)
-        {
-            return Usage(problem, context);
-        }
-
-        if (question.Name == CtlQuestion.Wait)
-        {
-            return printer.PrintWait(
-                await client.SendAsync("wait", options.WaitBody(), cancellationToken));
-        }
-
-        return printer.PrintAnswer(
-            await client.SendAsync(words[0] + options.Query(), null, cancellationToken));
-    }
-
     private static int Usage(string problem, CommandContext context)
     {
         context.Error.WriteLine($"{CommandLineProgram.Name}: {problem}; usage: "
             + $"{CommandLineProgram.Name} {Name} [--url URL] [--port PORT] [--token TOKEN] "
-            + "[--json] LINE, "
+            + "[--json] LINE | --file FILE | -, "
             + "or one of: " + string.Join(", ", CtlQuestion.All.Select(question => question.Name))
             + $"; see {CommandLineProgram.Name} {Name} --help");
         return ExitCodes.Usage;
@@ -135,9 +117,9 @@ internal sealed class CtlClient(Uri address, string? token) : IDisposable
     private readonly Uri _root = new RemoteAddress(address).Of("");
 
     /// <summary>Posts a body, or gets an answer without one.</summary>
-    public async Task<CtlAnswer> SendAsync(
-        string path, JsonObject? body, CancellationToken cancellationToken)
+    public async Task<CtlAnswer> SendAsync(CtlRequest asked, CancellationToken cancellationToken)
     {
+        var (path, body) = asked;
         using var request = new HttpRequestMessage(
             body is null ? HttpMethod.Get : HttpMethod.Post, new Uri(_root, path));
         if (body is not null)
@@ -199,100 +181,4 @@ internal sealed record CtlQuestion(
 
     /// <summary>Finds a query by name; null if there is none.</summary>
     public static CtlQuestion? Find(string word) => All.FirstOrDefault(one => one.Name == word);
-}
-
-/// <summary>
-/// The arguments of <c>ctl</c>: its own options in any position, and the words of the line, which
-/// may contain other options.
-/// </summary>
-internal sealed class CtlArguments
-{
-    /// <summary>The options of <c>ctl</c>, with their descriptions.</summary>
-    public static readonly IReadOnlyList<KeyValuePair<string, string>> Options =
-    [
-        new("--url", MockAddress.UrlHelp),
-        new("--port", MockAddress.PortHelp),
-        new("--token", MockAddress.TokenHelp),
-        new("--json", "Print the response as JSON."),
-    ];
-
-    private readonly List<string> _words;
-    private string _url = MockAddress.Default;
-
-    public CtlArguments(IReadOnlyList<string> arguments)
-    {
-        _words = Split(arguments, name => name is "--url" or "--port" or "--token", Read);
-        IsJson = _words.RemoveAll(word => word == "--json") > 0;
-        Problem ??= FindProblem();
-    }
-
-    /// <summary>The words of the line.</summary>
-    public IReadOnlyList<string> Words => _words;
-
-    public bool IsJson { get; }
-
-    /// <summary>Address of the mock master or of its control API.</summary>
-    public Uri? Address => MockAddress.Read(_url);
-
-    /// <summary>The API's token; null for none.</summary>
-    public string? Token { get; private set; } = MockAddress.Token;
-
-    /// <summary>The error; null if there is none.</summary>
-    public string? Problem { get; private set; }
-
-    /// <summary>
-    /// Takes options with their values, as in <c>--limit 10</c> or <c>--limit=10</c>, out of words.
-    /// </summary>
-    /// <param name="words">The words.</param>
-    /// <param name="isOption">Whether a name is that of an option.</param>
-    /// <param name="found">Gets each option with its value; null if the value is missing.</param>
-    /// <returns>The other words.</returns>
-    public static List<string> Split(
-        IReadOnlyList<string> words, Func<string, bool> isOption, Action<string, string?> found)
-    {
-        var rest = new List<string>();
-        for (var i = 0; i < words.Count; i++)
-        {
-            var pair = words[i].Split('=', 2);
-            if (!isOption(pair[0]))
-            {
-                rest.Add(words[i]);
-            }
-            else
-            {
-                found(pair[0], pair.Length == 2 ? pair[1] : words.ElementAtOrDefault(++i));
-            }
-        }
-
-        return rest;
-    }
-
-    private void Read(string option, string? value)
-    {
-        if (value is null)
-        {
-            Problem ??= $"{option} needs a value";
-            return;
-        }
-
-        if (option == "--token")
-        {
-            Token = value;
-            return;
-        }
-
-        Problem ??= option == "--port" ? MockAddress.FindProblem(value) : null;
-        _url = option == "--url" ? value : MockAddress.OfPort(value);
-    }
-
-    private string? FindProblem() => _words switch
-    {
-        [] => "ctl needs a line",
-        [.., "--help" or "-h"] => null,
-        [['-', ..] option, ..] => $"unknown option {option} of ctl"
-            + NearestName.Suggest(option, Options.Select(one => one.Key)),
-        _ => Address is null
-            ? $"invalid URL \"{_url}\"; use http://HOST:PORT"
-            : MockAddress.FindTokenProblem(Token),
-    };
 }

@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace MesosMock.CommandLine;
 
 /// <summary>Prints responses as JSON or as readable text.</summary>
-internal sealed class CtlPrinter(CommandContext context, bool isJson)
+internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
 {
     /// <summary>Maximum length of an unknown response that is printed.</summary>
     private const int SaidMax = 200;
@@ -11,7 +11,16 @@ internal sealed class CtlPrinter(CommandContext context, bool isJson)
     /// <summary>Journal entries that the API sends if no limit is given.</summary>
     private const int EntriesShown = 1000;
 
-    public int PrintAction(CtlAnswer answer) => Print(answer, root =>
+    /// <summary>What stands before a refusal: the program's name, or file and line.</summary>
+    public string Place { get; init; } = CommandLineProgram.Name;
+
+    /// <returns>The exit code.</returns>
+    public int Print(CtlRequest request, CtlAnswer answer) =>
+        request.IsAction ? PrintAction(answer)
+        : request.IsWait ? PrintWait(answer)
+        : PrintAnswer(answer);
+
+    private int PrintAction(CtlAnswer answer) => Print(answer, root =>
     {
         WriteLine($"{root.GetProperty("seq")}: {root.GetProperty("effect")}");
         if (root.GetProperty("undo_action").GetString() is { } undo)
@@ -20,13 +29,13 @@ internal sealed class CtlPrinter(CommandContext context, bool isJson)
         }
     });
 
-    public int PrintWait(CtlAnswer answer) =>
+    private int PrintWait(CtlAnswer answer) =>
         Print(answer, root => WriteLine($"holds at {root.GetProperty("seq")}"));
 
     /// <summary>Prints lists as tables, and journal entries as lines.</summary>
-    public int PrintAnswer(CtlAnswer answer)
+    private int PrintAnswer(CtlAnswer answer)
     {
-        if (answer.IsGood && !isJson && IsLines(answer.Text))
+        if (answer.IsGood && !IsJson && IsLines(answer.Text))
         {
             var lines = answer.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
             var last = 0L;
@@ -39,7 +48,7 @@ internal sealed class CtlPrinter(CommandContext context, bool isJson)
 
             if (lines.Length == EntriesShown)
             {
-                context.Error.WriteLine(
+                Context.Error.WriteLine(
                     $"these are the oldest {EntriesShown}; later ones: --after {last}");
             }
 
@@ -51,7 +60,7 @@ internal sealed class CtlPrinter(CommandContext context, bool isJson)
 
     /// <summary>Names come from frameworks: nothing in them may act on the terminal, or begin a
     /// line of its own.</summary>
-    private void WriteLine(string line) => context.Output.WriteLine(SafeText.Of(line));
+    private void WriteLine(string line) => Context.Output.WriteLine(SafeText.Of(line));
 
     // An empty journal is an empty text. Entries start with their number.
     private static bool IsLines(string text) =>
@@ -59,9 +68,9 @@ internal sealed class CtlPrinter(CommandContext context, bool isJson)
 
     private int Print(CtlAnswer answer, Action<JsonElement> print)
     {
-        if (isJson)
+        if (IsJson)
         {
-            context.Output.WriteLine(answer.Text.TrimEnd('\n'));
+            Context.Output.WriteLine(answer.Text.TrimEnd('\n'));
             return CodeOf(answer);
         }
 
@@ -81,8 +90,8 @@ internal sealed class CtlPrinter(CommandContext context, bool isJson)
         {
             // Another server, or a mock without a control API, listens there.
             var said = answer.Text.Split('\n', 2)[0].Trim();
-            context.Error.WriteLine(
-                $"{CommandLineProgram.Name}: no control API at this address (HTTP {answer.Status})"
+            Context.Error.WriteLine(
+                $"{Place}: no control API at this address (HTTP {answer.Status})"
                     + (said.Length is > 0 and <= SaidMax ? $": {SafeText.Of(said)}" : ""));
         }
 
@@ -101,12 +110,12 @@ internal sealed class CtlPrinter(CommandContext context, bool isJson)
     private void PrintRefusal(JsonElement root)
     {
         var error = $"{root.GetProperty("error")}";
-        context.Error.WriteLine($"{CommandLineProgram.Name}: {SafeText.Of(error)}");
+        Context.Error.WriteLine($"{Place}: {SafeText.Of(error)}");
         foreach (var near in root.GetProperty("nearest").EnumerateArray())
         {
             if (!error.Contains($"\"{near}\"", StringComparison.Ordinal))
             {
-                context.Error.WriteLine($"  {SafeText.Of($"{near}")}");
+                Context.Error.WriteLine($"  {SafeText.Of($"{near}")}");
             }
         }
     }

@@ -66,7 +66,7 @@ internal static class RemoteConsole
     /// <summary>Reads the seed of the mock; 0 if the response has none.</summary>
     private static async Task<ulong> ReadSeedAsync(CtlClient client, CancellationToken cancellation)
     {
-        var answer = await client.SendAsync("state?only=seed", null, cancellation);
+        var answer = await client.SendAsync(new("state?only=seed", null), cancellation);
         try
         {
             return answer.IsGood ? (ulong?)JsonNode.Parse(answer.Text)?["seed"] ?? 0 : 0;

@@ -1,0 +1,121 @@
+namespace MesosMock.CommandLine;
+
+/// <summary>
+/// The arguments of <c>ctl</c>: its own options in any position, and the words of the line, which
+/// may contain other options.
+/// </summary>
+internal sealed class CtlArguments
+{
+    /// <summary>The options of <c>ctl</c>, with their descriptions.</summary>
+    public static readonly IReadOnlyList<KeyValuePair<string, string>> Options =
+    [
+        new("--url", MockAddress.UrlHelp),
+        new("--port", MockAddress.PortHelp),
+        new("--token", MockAddress.TokenHelp),
+        new("--file", "Run the lines of a file, one after the other; - is standard input."),
+        new("--json", "Print the response as JSON."),
+    ];
+
+    private readonly List<string> _words;
+    private string _url = MockAddress.Default;
+
+    public CtlArguments(IReadOnlyList<string> arguments)
+    {
+        _words = Split(arguments, name => name is "--url" or "--port" or "--token", Read);
+        IsJson = _words.RemoveAll(word => word == "--json") > 0;
+
+        // Only in front: behind other words --file belongs to the line, as in "record start".
+        if (_words is [var first, ..] && first.Split('=')[0] is "--file" or "-f")
+        {
+            _words = Split(_words, name => name is "--file" or "-f", Read);
+        }
+        else if (_words is [CtlScript.StandardInput])
+        {
+            (File, _words) = (CtlScript.StandardInput, []);
+        }
+
+        Problem ??= FindProblem();
+    }
+
+    /// <summary>The words of the line.</summary>
+    public IReadOnlyList<string> Words => _words;
+
+    public bool IsJson { get; }
+
+    /// <summary>The file of lines; null if there is none.</summary>
+    public string? File { get; private set; }
+
+    /// <summary>Address of the mock master or of its control API.</summary>
+    public Uri? Address => MockAddress.Read(_url);
+
+    /// <summary>The API's token; null for none.</summary>
+    public string? Token { get; private set; } = MockAddress.Token;
+
+    /// <summary>The error; null if there is none.</summary>
+    public string? Problem { get; private set; }
+
+    /// <summary>
+    /// Takes options with their values, as in <c>--limit 10</c> or <c>--limit=10</c>, out of words.
+    /// </summary>
+    /// <param name="words">The words.</param>
+    /// <param name="isOption">Whether a name is that of an option.</param>
+    /// <param name="found">Gets each option with its value; null if the value is missing.</param>
+    /// <returns>The other words.</returns>
+    public static List<string> Split(
+        IReadOnlyList<string> words, Func<string, bool> isOption, Action<string, string?> found)
+    {
+        var rest = new List<string>();
+        for (var i = 0; i < words.Count; i++)
+        {
+            var pair = words[i].Split('=', 2);
+            if (!isOption(pair[0]))
+            {
+                rest.Add(words[i]);
+            }
+            else
+            {
+                found(pair[0], pair.Length == 2 ? pair[1] : words.ElementAtOrDefault(++i));
+            }
+        }
+
+        return rest;
+    }
+
+    private void Read(string option, string? value)
+    {
+        if (value is null)
+        {
+            Problem ??= $"{option} needs a value";
+            return;
+        }
+
+        if (option is "--file" or "-f")
+        {
+            Problem ??= File is not null ? "--file is given more than once"
+                : value.Length == 0 ? "--file is empty"
+                : null;
+            File = value;
+            return;
+        }
+
+        if (option == "--token")
+        {
+            Token = value;
+            return;
+        }
+
+        Problem ??= option == "--port" ? MockAddress.FindProblem(value) : null;
+        _url = option == "--url" ? value : MockAddress.OfPort(value);
+    }
+
+    private string? FindProblem() => _words switch
+    {
+        [.., "--help" or "-h"] => null,
+        [var word, ..] when File is not null => $"\"{word}\" is not expected beside --file",
+        [['-', ..] option, ..] => $"unknown option {option} of ctl"
+            + NearestName.Suggest(option, Options.Select(one => one.Key)),
+        _ => Address is null
+            ? $"invalid URL \"{_url}\"; use http://HOST:PORT"
+            : MockAddress.FindTokenProblem(Token),
+    };
+}

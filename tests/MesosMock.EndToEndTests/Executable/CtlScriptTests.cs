@@ -1,0 +1,107 @@
+using System.Diagnostics;
+using System.Text;
+
+namespace MesosMock.EndToEndTests.Executable;
+
+/// <summary><c>mesosmock ctl</c> with lines from a file or from standard input.</summary>
+public sealed class CtlScriptTests
+{
+    private const string Lines =
+        """
+        # An agent is cut off, and comes back.
+
+        agents partition agent(S1) --detect 0s   # at once
+        wait count(agent(state=unreachable)) == 1 --timeout 1m
+          mesosmock ctl undo
+        mesosmock ctl wait 'count(agent(state=registered)) == 2'
+        state --only clock
+        """;
+
+    [Theory]
+    [InlineData("utf-8", "\n")]
+    [InlineData("utf-8", "\r\n")]
+    [InlineData("utf-8", "\r")]
+    [InlineData("utf-16", "\r\n")]
+    public async Task A_file_runs_however_it_was_saved(string encoding, string lineEnd)
+    {
+        await using var mock = await MockProcess.StartAsync();
+        using var file = new TemporaryFile();
+        await File.WriteAllTextAsync(
+            file.Path, Lines.ReplaceLineEndings(lineEnd), Encoding.GetEncoding(encoding));
+
+        var (exitCode, output, errors) = await RunAsync(mock, $"--file {file.Path}");
+
+        Assert.Equal((0, ""), (exitCode, errors));
+        Assert.Matches("(?s)S1 partitioned.*holds at.*holds at.*clock: ", output);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("-")]
+    [InlineData("--file -")]
+    public async Task Standard_input_is_read_like_a_file(string arguments)
+    {
+        await using var mock = await MockProcess.StartAsync();
+
+        var (exitCode, output, _) = await RunAsync(mock, arguments, Lines);
+
+        Assert.Equal(0, exitCode);
+        Assert.Matches("(?s)S1 partitioned.*holds at.*holds at.*clock: ", output);
+    }
+
+    [Fact]
+    public async Task All_mistakes_of_a_file_are_told_and_nothing_is_done()
+    {
+        await using var mock = await MockProcess.StartAsync();
+        using var file = new TemporaryFile(
+            "time pause\nagents kil all\n\nwait cont(task(*)) == 1\nstat\n");
+
+        var (exitCode, output, errors) = await RunAsync(mock, $"--file={file.Path}");
+
+        Assert.Equal((2, ""), (exitCode, output));
+        Assert.Matches(
+            $"^{file.Path}:2: .*\"kill\".*\n{file.Path}:4: .*\"count\".*\n"
+                + $"{file.Path}:5: .*\"state\".*\n$",
+            errors);
+    }
+
+    [Fact]
+    public async Task The_first_refused_line_ends_the_run()
+    {
+        await using var mock = await MockProcess.StartAsync();
+
+        var (exitCode, output, errors) = await RunAsync(
+            mock, "-", "time pause\nagents kill agent:S9\ntime resume\n");
+
+        Assert.Equal(1, exitCode);
+        Assert.StartsWith("standard input:2: ", errors);
+        Assert.Matches(@"^\d+: [^\n]*\nundo [^\n]*\n$", output);
+    }
+
+    [Fact]
+    public async Task A_wait_sees_what_the_action_before_it_caused()
+    {
+        await using var mock = await MockProcess.StartAsync();
+        using var framework = await Subscriber.SubscribeAsync(mock.Port);
+
+        var (exitCode, _, _) = await RunAsync(
+            mock, "-", "frameworks error all \"no # comment\"\nwait event(ERROR)\n");
+        var (_, journal) = await mock.Control.ReadAsync("journal?kind=action");
+
+        Assert.Equal(0, exitCode);
+        Assert.Contains("no # comment", journal);
+    }
+
+    [Fact]
+    public async Task A_missing_file_is_named()
+    {
+        var (exitCode, _, errors) = await MockProcess.RunAsync("ctl", "--file", "no/lines.txt");
+
+        Assert.Equal(
+            (2, "no/lines.txt: cannot be read: there is no such file\n"), (exitCode, errors));
+    }
+
+    private static Task<(int ExitCode, string Output, string Errors)> RunAsync(
+        MockProcess mock, string arguments, string input = "") => Programs.RunAsync(
+            new ProcessStartInfo(MockProgram.Path, $"ctl --port {mock.Port} {arguments}"), input);
+}
