@@ -117,6 +117,8 @@ internal static class CommandLineProgram
         root.Add(CtlCommand.Create(context));
         root.Add(ConsoleCommand.Create(context));
         root.Add(DoctorCommand.Create(context, options));
+        root.Add(HelpCommand.Create(context));
+        root.Add(CompletionCommand.Create(context));
         HelpWithExamples.AddTo(root);
         return root;
     }

@@ -3,8 +3,8 @@ namespace MesosMock.CommandLine;
 /// <summary>Help for actions: <c>ctl agents kill --help</c>. Needs no running mock.</summary>
 internal static class CtlHelp
 {
-    private const string Page = "docs/CONTROL.md";
-    private const string FaultPage = "docs/FAULTS.md";
+    private const string Page = "mesosmock help control";
+    private const string FaultPage = "mesosmock help faults";
     private const string AddFault = "fault add";
 
     /// <summary>Prints all actions whose names start with the given words.</summary>

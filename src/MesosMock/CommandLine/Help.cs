@@ -12,8 +12,9 @@ internal sealed record HelpPage(
 /// <summary>Examples and documentation pages of all commands.</summary>
 internal static class HelpPages
 {
-    private const string CommandLine = "docs/COMMAND_LINE.md";
-    private const string Control = "docs/CONTROL.md";
+    private const string CommandLine = "mesosmock help command-line";
+    private const string Control = "mesosmock help control";
+    private const string Configuration = "mesosmock help configuration";
 
     private static readonly Dictionary<string, HelpPage> ByCommand = new(StringComparer.Ordinal)
     {
@@ -24,17 +25,20 @@ internal static class HelpPages
                 ("mesosmock demo", "the same with a framework whose tasks you can break"),
                 ("mesosmock --headless --port 0 --seed 7", "for tests: any port, the same results"),
                 ("mesosmock ctl ratio set task_failed=0.5 for 30s", "break a running one"),
+                ("mesosmock help", "the pages of the manual"),
             ]),
         ["run"] = new(
             CommandLine,
             [
                 ("mesosmock run -c config.toml", "with a configuration file"),
                 ("mesosmock run --speed 20 --record run.log", "faster, and recorded for a replay"),
+                ("mesosmock run --port 0 --port-file port", "tells a script where it listens"),
+                ("mesosmock run --ip 0.0.0.0 --hostname mock", "in a container named mock"),
                 ("mesosmock run --from-state state.json", "with the agents of a real cluster"),
                 ("mesosmock run --from-state state.json --with-tasks", "and with its tasks"),
             ]),
         ["demo"] = new(
-            "README.md, The demo",
+            "mesosmock help console",
             [
                 ("mesosmock demo", "press 3, then x p: partitions an agent, and its tasks move"),
                 ("mesosmock demo --headless --port 0", "without a console, on any port"),
@@ -46,9 +50,9 @@ internal static class HelpPages
                 ("mesosmock doctor -c config.toml --port 5051", "the same with these options"),
             ]),
         ["config"] = new(
-            "config.example.toml", [("mesosmock config init", "begin with a file of all keys")]),
+            Configuration, [("mesosmock config init", "begin with a file of all keys")]),
         ["config init"] = new(
-            "config.example.toml",
+            Configuration,
             [
                 ("mesosmock config init", "writes ./config.toml"),
                 ("mesosmock config init - | less", "to look at"),
@@ -60,10 +64,10 @@ internal static class HelpPages
                 ("curl http://master:5050/state | mesosmock config import -", "to look at"),
             ]),
         ["config validate"] = new(
-            "config.example.toml",
+            Configuration,
             [("mesosmock config validate config.toml", "lists all problems")]),
         ["config explain"] = new(
-            "config.example.toml",
+            Configuration,
             [
                 ("mesosmock config explain config.toml", "the effective configuration"),
                 ("mesosmock config explain --seed 7", "with flags, too"),
@@ -83,6 +87,19 @@ internal static class HelpPages
                 ("mesosmock console --url http://host:5050", "for a mock in a container"),
                 ("mesosmock console --port 5051 --read-only", "without actions"),
             ]),
+        ["help"] = new(
+            CommandLine,
+            [
+                ("mesosmock help", "lists the pages"),
+                ("mesosmock help faults", "one page"),
+                ("mesosmock help agents partition", "one action"),
+            ]),
+        ["completion"] = new(
+            CommandLine,
+            [
+                ("mesosmock completion bash", "for ~/.bashrc: eval \"$(…)\"; zsh is the same"),
+                ("mesosmock completion fish | source", "for config.fish"),
+            ]),
         ["ctl"] = new(
             Control,
             [
@@ -91,6 +108,7 @@ internal static class HelpPages
                 ("mesosmock ctl actions", "all actions"),
                 ("mesosmock ctl state --only tasks", "ask"),
                 ("mesosmock ctl wait 'count(task(state=RUNNING)) == 6'", "wait"),
+                ("mesosmock ctl --file chaos.txt", "a line after the other, until one fails"),
                 ("mesosmock ctl --url http://host:5050 undo", "on another host"),
             ]),
     };

@@ -1,41 +1,85 @@
 using System.Diagnostics;
+using MesosMock.EndToEndTests.Terminal;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>The function for bash that the page on the command line shows.</summary>
+/// <summary>Real shells complete words after the lines of the page on the command line.</summary>
 public sealed class CompletionTests
 {
-    private const string Page = "docs/COMMAND_LINE.md";
+    [FactWith("tmux", "bash")]
+    public Task Bash_completes_at_the_key() => PressTabAsync("", "bash");
 
-    [Theory]
-    [InlineData("mesosmock con", "config")]
-    [InlineData("mesosmock config ex", "explain")]
-    [InlineData("mesosmock run --spe", "--speed")]
-    public async Task Bash_completes_words(string line, string expected)
+    [FactWith("tmux", "zsh")]
+    public Task Zsh_completes_at_the_key() => PressTabAsync("zsh -f", "zsh");
+
+    [FactWith("fish")]
+    public async Task Fish_completes()
     {
-        var words = line.Split(' ');
-        var script =
-            $"""
-            {FunctionOfThePage()}
-            COMP_LINE='{line}' COMP_POINT={line.Length} COMP_CWORD={words.Length - 1}
-            COMP_WORDS=({line})
-            _mesosmock
-            echo $COMPREPLY
-            """;
+        var output = await RunAsync("fish", "--no-config", "-c", $"""
+            {LineOfThePage("fish")}
+            complete -C 'mesosmock ctl agents parti'
+            complete -C 'mesosmock config validate config.ex'
+            """);
 
-        var start = new ProcessStartInfo("bash", ["-c", script])
-        {
-            Environment = { ["PATH"] = MockProgram.SearchPath },
-        };
-        var (_, output, _) = await Programs.RunAsync(start);
-
-        Assert.Equal(expected, output.Trim());
+        Assert.Matches("^partition\nconfig.example.toml", output);
     }
 
-    private static string FunctionOfThePage()
+    [FactWith("pwsh")]
+    public async Task PowerShell_completes()
     {
-        var lines = File.ReadAllLines(Path.Combine(Pages.Root, Page));
-        var start = Array.IndexOf(lines, "    _mesosmock() {");
-        return string.Join('\n', lines.Skip(start).TakeWhile(line => line.StartsWith("    ")));
+        var output = await RunAsync("pwsh", "-NoProfile", "-Command", $$"""
+            {{LineOfThePage("pwsh")}}
+            foreach ($line in 'mesosmock ctl agents parti', 'mesosmock ctl record ') {
+                (TabExpansion2 $line $line.Length).CompletionMatches.CompletionText
+            }
+            """);
+
+        Assert.Equal("partition\nstart\nstop\n", output);
+    }
+
+    [Fact]
+    public async Task Scripts_of_earlier_versions_are_still_answered()
+    {
+        var (_, output, _) = await MockProcess.RunAsync("[suggest:19]", "mesosmock config ex");
+
+        Assert.Contains("explain", output.Split('\n'));
+    }
+
+    private static async Task PressTabAsync(string start, string shell)
+    {
+        await using var screen = await TmuxScreen.OpenAsync();
+        var folder = Path.GetDirectoryName(MockProgram.Path);
+        await screen.EnterAsync($"PATH={folder}:$PATH HOME={screen.Folder}; cd {Pages.Root}");
+        await screen.EnterAsync(start);
+        await screen.EnterAsync($"{LineOfThePage(shell)}; echo $((6 * 7)) is ready");
+        await screen.WaitForAsync("42 is ready");
+
+        await screen.TypeAsync("mesosmock ct\tagents parti\tage\tS1 --ret\t1m");
+        await screen.WaitForAsync("mesosmock ctl agents partition agent:S1 --return-after 1m");
+        await screen.PressAsync("C-u");
+        await screen.TypeAsync("mesosmock run -c config.ex\t--spe\t2");
+        await screen.WaitForAsync("mesosmock run -c config.example.toml --speed 2");
+    }
+
+    private static string LineOfThePage(string shell) => Pages.Blocks
+        .Where(block => block.OtherTest == nameof(CompletionTests))
+        .SelectMany(block => block.Lines)
+        .Single(line => line.Contains($"completion {shell}", StringComparison.Ordinal))
+        .Split(" #")[0];
+
+    private static async Task<string> RunAsync(string shell, params string[] arguments)
+    {
+        var (_, output, errors) = await Programs.RunAsync(new ProcessStartInfo(shell, arguments)
+        {
+            WorkingDirectory = Pages.Root,
+            Environment =
+            {
+                ["PATH"] = MockProgram.SearchPath,
+                ["POWERSHELL_TELEMETRY_OPTOUT"] = "1",
+                ["POWERSHELL_UPDATECHECK"] = "Off",
+            },
+        });
+        Assert.Empty(errors);
+        return output;
     }
 }

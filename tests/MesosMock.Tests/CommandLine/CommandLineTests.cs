@@ -77,13 +77,14 @@ public sealed class CommandLineTests
     [InlineData("-x", "unknown option \"-x\"")]
     [InlineData(
         "rn",
-        "unknown command \"rn\"; known: run, demo, config, replay, ctl, console, doctor; "
-            + "did you mean \"run\"?")]
+        "unknown command \"rn\"; known: run, demo, config, replay, ctl, console, doctor, help, "
+            + "completion; did you mean \"run\"?")]
     [InlineData("decode", "unknown command \"decode\"; did you mean \"config decode\"?")]
     [InlineData("run x", "unexpected argument \"x\"", " run")]
     [InlineData(
         "@x",
-        "unknown command \"@x\"; known: run, demo, config, replay, ctl, console, doctor")]
+        "unknown command \"@x\"; known: run, demo, config, replay, ctl, console, doctor, help, "
+            + "completion")]
     [InlineData("--port", "option \"--port\" needs a value")]
     [InlineData("--port=", "option \"--port\" needs a value")]
     [InlineData("-c a -c b", "option \"--config\" is given more than once")]
@@ -233,9 +234,9 @@ public sealed class CommandLineTests
     [Fact]
     public async Task Shells_may_ask_for_completions()
     {
-        var answer = await CommandLineHarness.InvokeAsync(["[suggest]", "--po"]);
+        var answer = await CommandLineHarness.InvokeAsync(["[suggest]", "--spe"]);
 
-        Assert.Equal((0, "--port\n"), (answer.Code, answer.Output.ReplaceLineEndings("\n")));
+        Assert.Equal((0, "--speed\n"), (answer.Code, answer.Output.ReplaceLineEndings("\n")));
     }
 
     [Fact]

@@ -1,0 +1,109 @@
+using System.CommandLine;
+using System.Text;
+
+namespace MesosMock.CommandLine;
+
+/// <summary>
+/// <c>mesosmock completion</c>: prints a script for a shell. The script asks the program for the
+/// words (<c>--line</c>), so it need not change with the version.
+/// </summary>
+internal static class CompletionCommand
+{
+    public const string Name = "completion";
+
+    private static readonly (string Shell, string File)[] Scripts =
+    [
+        ("bash", "mesosmock.bash"), ("zsh", "mesosmock.zsh"), ("fish", "mesosmock.fish"),
+        ("pwsh", "mesosmock.ps1"),
+    ];
+
+    private static IEnumerable<string> Shells => Scripts.Select(script => script.Shell);
+
+    public static Command Create(CommandContext context)
+    {
+        var shell = new Argument<string>("SHELL") { Description = "bash, zsh, fish or pwsh." };
+        var line = new Option<string?>("--line") { Hidden = true };
+        var command = new Command(Name, "Print a script that completes words in a shell.")
+        {
+            shell, line,
+        };
+        command.SetAction(result =>
+        {
+            if (result.GetValue(line) is not { } typed)
+            {
+                return PrintScript(result.GetRequiredValue(shell), context);
+            }
+
+            foreach (var word in Complete(result.RootCommandResult.Command, typed))
+            {
+                context.Output.WriteLine(word);
+            }
+
+            return ExitCodes.Good;
+        });
+        return command;
+    }
+
+    private static int PrintScript(string shell, CommandContext context)
+    {
+        var name = shell == "powershell" ? "pwsh" : shell;
+        if (Array.Find(Scripts, script => script.Shell == name).File is not { } file)
+        {
+            context.Error.WriteLine(
+                $"{CommandLineProgram.Name}: unknown shell \"{SafeText.Of(shell)}\"; known: "
+                + string.Join(", ", Shells) + NearestName.Suggest(shell, Shells));
+            return ExitCodes.Usage;
+        }
+
+        context.Output.Write(Encoding.UTF8.GetString(TextFile.ReadEmbedded($"completion/{file}")));
+        return ExitCodes.Good;
+    }
+
+    /// <summary>The words that can stand at the end of a line; none where a file is meant.
+    /// </summary>
+    private static IEnumerable<string> Complete(Command root, string line)
+    {
+        var words = line.TrimStart().Split(' ');
+        var begun = words[^1];
+        var before = words.Skip(1).SkipLast(1).Where(word => word.Length > 0).ToArray();
+        return Candidates(root, before, isOption: begun.StartsWith('-'))
+            .Where(word => word.StartsWith(begun, StringComparison.Ordinal))
+            .Distinct().Order(StringComparer.Ordinal);
+    }
+
+    private static IEnumerable<string> Candidates(Command command, string[] before, bool isOption)
+    {
+        if (before is [var first, .. var rest]
+            && command.Subcommands.FirstOrDefault(child => child.Name == first) is { } inner)
+        {
+            return Candidates(inner, rest, isOption);
+        }
+
+        if (command.Options.FirstOrDefault(option => option.ValueType != typeof(bool)
+            && option.Aliases.Append(option.Name).Contains(before.LastOrDefault())) is { } asking)
+        {
+            return ValuesOf(asking.Name);
+        }
+
+        var options = command.Options.Where(option => !option.Hidden)
+            .Select(option => option.Name).Append("--help");
+        return (command.Name, isOption) switch
+        {
+            (CtlCommand.Name, true) => options.Concat(CtlWords.OptionsOf(before)),
+            (CtlCommand.Name, _) => CtlWords.After(before),
+            (_, true) => options,
+            (Name, _) when before is [] => Shells,
+            (HelpCommand.Name, _) when before is [] => Topics.Names,
+            (HelpCommand.Name, _) => CtlWords.After(before),
+            _ when before is [] => command.Subcommands.Select(child => child.Name),
+            _ => [],
+        };
+    }
+
+    private static IEnumerable<string> ValuesOf(string option) => option switch
+    {
+        "--theme" => ThemeFiles.Names,
+        "--log-level" => SettingsReader.LevelNames,
+        _ => [],
+    };
+}

@@ -1,0 +1,20 @@
+#compdef mesosmock
+# Completion of mesosmock for zsh. In ~/.zshrc, after compinit: eval "$(mesosmock completion zsh)"
+_mesosmock() {
+    local line="${words[1,CURRENT-1]} $PREFIX"
+    local -a found
+    found=(${(f)"$("${words[1]}" completion zsh --line "$line" 2>/dev/null)"})
+    if (( ! $#found )); then
+        _files
+        return
+    fi
+    compadd -- ${found:#*[=:]}
+    # A value follows without a space.
+    compadd -S '' -- ${(M)found:#*[=:]}
+}
+# As a file on $fpath this is the function itself.
+if [[ ${funcstack[1]} == _mesosmock ]]; then
+    _mesosmock
+else
+    compdef _mesosmock mesosmock
+fi

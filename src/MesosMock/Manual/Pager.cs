@@ -1,0 +1,57 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Text;
+
+namespace MesosMock.Manual;
+
+/// <summary>Shows a long text in the user's pager.</summary>
+internal static class Pager
+{
+    // What a shell answers if there is no such program.
+    private const int NotFound = 127;
+
+    /// <returns>Whether it was shown; false if there is no pager.</returns>
+    public static bool TryShow(string text)
+    {
+        var command = Environment.GetEnvironmentVariable("PAGER") ?? "less";
+        if (OperatingSystem.IsWindows() || string.IsNullOrWhiteSpace(command))
+        {
+            return false;
+        }
+
+        var start = new ProcessStartInfo("sh", ["-c", $"exec 2>/dev/null; {command}"])
+        {
+            RedirectStandardInput = true,
+            StandardInputEncoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false),
+        };
+
+        // less ends by itself if the text fits on the screen, and at Ctrl-C.
+        _ = start.Environment.TryAdd("LESS", "FRXK");
+        _ = start.Environment.TryAdd("LESSCHARSET", "utf-8");
+        try
+        {
+            using var pager = Process.Start(start)!; // a program that cannot be started throws
+            Feed(pager, text);
+            pager.WaitForExit();
+            return pager.ExitCode != NotFound;
+        }
+        catch (Win32Exception)
+        {
+            // There is no shell; the caller prints the text.
+            return false;
+        }
+    }
+
+    private static void Feed(Process pager, string text)
+    {
+        try
+        {
+            using var input = pager.StandardInput;
+            input.Write(text);
+        }
+        catch (IOException)
+        {
+            // The user has left the pager before the end of the text.
+        }
+    }
+}

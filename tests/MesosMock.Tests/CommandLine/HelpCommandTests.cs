@@ -1,0 +1,116 @@
+using MesosMock.Manual;
+using MesosMock.Tests.Conventions;
+
+namespace MesosMock.Tests.CommandLine;
+
+/// <summary><c>mesosmock help</c> and <c>completion</c>.</summary>
+public sealed class HelpCommandTests
+{
+    [Fact]
+    public async Task Every_page_of_the_manual_is_listed_and_printed_as_plain_text()
+    {
+        var pages = Directory.GetFiles(Path.Combine(SourceTree.Root, "docs"), "*.md");
+        var list = await InvokeAsync("help");
+
+        Assert.NotEmpty(pages);
+        foreach (var topic in pages.Select(Topics.NameOf))
+        {
+            var page = await InvokeAsync($"help {topic}");
+
+            Assert.Contains($"\n  {topic} ", list.Output);
+            Assert.StartsWith(Topics.TitleOf(topic) + "\n===", page.Output);
+            Assert.DoesNotMatch(@"<!--|```|\|---|\]\(\w+\.md", page.Output);
+        }
+    }
+
+    [Theory]
+    [InlineData("help docs/COMMAND_LINE.md", "The command line\n")]
+    [InlineData("help command line", "The command line\n")]
+    [InlineData("help config init", "mesosmock config init")]
+    [InlineData("help agents partition", "--return-after")]
+    [InlineData("help update.duplicate", "copies=")]
+    public async Task A_topic_is_a_page_a_command_an_action_or_a_fault(string line, string expected)
+    {
+        var answer = await InvokeAsync(line);
+
+        Assert.Equal((0, ""), (answer.Code, answer.Error));
+        Assert.Contains(expected, answer.Output);
+    }
+
+    [Theory]
+    [InlineData("help fualts", "did you mean \"faults\"?")]
+    [InlineData("completion bsh", "did you mean \"bash\"?")]
+    [InlineData("completion", "needs SHELL")]
+    public async Task A_mistake_is_one_line_with_the_nearest_name(string line, string expected)
+    {
+        var answer = await InvokeAsync(line);
+
+        Assert.Equal(2, answer.Code);
+        Assert.Contains(expected, Assert.Single(answer.Error.TrimEnd().Split('\n')));
+    }
+
+    [Fact]
+    public void A_page_is_laid_out_for_a_terminal()
+    {
+        var text = PageWriter.Write(
+            $"""
+            ## Faults
+
+            See [the *faults*](FAULTS.md#x) and `a|b`.
+
+            <!-- run by: Nobody -->
+
+                mesosmock demo
+
+            | key | meaning |
+            |---|---|
+            | `q` | quits |
+
+            | key | meaning | undo |
+            |---|---|---|
+            | `k` | kills {new string('x', 70)} | no |
+            """);
+
+        Assert.Equal(
+            $"""
+            Faults
+            ------
+                See the faults (mesosmock help faults) and `a|b`.
+
+                    mesosmock demo
+
+                key  meaning
+                `q`  quits
+
+                `k`
+                    meaning: kills
+                    {new string('x', 70)}
+                    undo: no
+
+            """,
+            text);
+    }
+
+    [Theory]
+    [InlineData("mesosmock con", "config console")]
+    [InlineData("./mesosmock  config ex", "explain")]
+    [InlineData("mesosmock demo --por", "--port --port-file")]
+    [InlineData("mesosmock --theme d", "dark deuteranopia")]
+    [InlineData("mesosmock --config ", "")]
+    [InlineData("mesosmock help fau", "faults")]
+    [InlineData("mesosmock completion ", "bash fish pwsh zsh")]
+    [InlineData("mesosmock ctl --port 1 ti", "time")]
+    [InlineData("mesosmock ctl fault add update.d", "update.duplicate")]
+    [InlineData("mesosmock ctl fault add update.duplicate c", "copies=")]
+    [InlineData("mesosmock ctl tasks force all FA", "FAILED")]
+    [InlineData("mesosmock ctl wait x --t", "--timeout --token")]
+    public async Task Words_are_completed(string line, string expected)
+    {
+        var answer = await CommandLineHarness.InvokeAsync(["completion", "bash", "--line", line]);
+
+        Assert.Equal(expected, answer.Output.Replace('\n', ' ').Trim());
+    }
+
+    private static Task<CommandLineAnswer> InvokeAsync(string line) =>
+        CommandLineHarness.InvokeAsync(line.Split(' '));
+}
