@@ -14,7 +14,7 @@ public sealed class ControlException : Exception
         Nearest = nearest;
     }
 
-    /// <summary>The HTTP status: 400, 403, 404, 409, 415.</summary>
+    /// <summary>The HTTP status: 400, 401, 403, 404, 409, 413, 500, 503.</summary>
     public int Status { get; }
 
     /// <summary>Similar valid names; often empty.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
 using System.Text.Encodings.Web;
@@ -23,12 +24,20 @@ internal sealed class Expectations(ControlClient control, Uri url)
     /// <summary>Completes on an internal error of the mock; null for a remote mock.</summary>
     public Task<Exception>? Broken { get; init; }
 
+    /// <summary>The test that made the cluster; null if none did, as in a fixture.</summary>
+    public string? Test { get; init; }
+
+    /// <summary>The frameworks that the cluster started. A failure shows their output.</summary>
+    public ConcurrentQueue<RunningFramework> Frameworks { get; } = new();
+
     /// <summary>Waits until an expression holds.</summary>
     /// <returns>The number of the journal's newest entry when it held.</returns>
     /// <exception cref="ExpectationException">It did not hold in time.</exception>
     public async Task<long> HoldsAsync(
         string expression, TimeSpan? within, long? after, CancellationToken cancellationToken)
     {
+        // After the first await the test is no longer on the stack.
+        var test = TestRun.FindName();
         var patience = within ?? Patience;
         var report = await WaitAsync(expression, patience, after, cancellationToken)
             .ConfigureAwait(false);
@@ -40,6 +49,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
                     expression,
                     report.Nearest,
                     after),
+                test,
                 cancellationToken).ConfigureAwait(false);
     }
 
@@ -48,6 +58,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
     public async Task NeverHoldsAsync(
         string expression, TimeSpan during, long? after, CancellationToken cancellationToken)
     {
+        var test = TestRun.FindName();
         var report = await WaitAsync(expression, during, after, cancellationToken)
             .ConfigureAwait(false);
         if (report.IsMet || report.Forgotten)
@@ -58,6 +69,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
                     $"never {expression}",
                     report.IsMet ? [$"it held at journal entry {report.Sequence}"] : report.Nearest,
                     after),
+                test,
                 cancellationToken).ConfigureAwait(false);
         }
     }
@@ -85,7 +97,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
     }
 
     private async Task<ExpectationException> FailAsync(
-        FailedExpectation failed, CancellationToken cancellationToken)
+        FailedExpectation failed, string? test, CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         stop.CancelAfter(GraceToTell);
@@ -95,9 +107,16 @@ internal sealed class Expectations(ControlClient control, Uri url)
         var journal = await control.GetJournalAsync(
             limit: JournalFile.EntriesMax, cancellationToken: stop.Token).ConfigureAwait(false);
         var file = JournalFile.Write(JournalFolder, url.Port, journal);
-        var after = failed.After ?? Start;
-        return new(
-            FailureText.Of(failed with { After = after }, url, state, journal, file), journal);
+        var command = TestRun.CommandFor(test ?? Test, Broken is null ? null : state.Seed);
+        failed = failed with
+        {
+            After = failed.After ?? Start,
+            Frameworks = [.. Frameworks],
+            Repeat = Broken is null
+                ? [command, $"after a new start of the mock with --seed {state.Seed}"]
+                : [command],
+        };
+        return new(FailureText.Of(failed, url, state, journal, file), journal);
     }
 }
 
@@ -123,13 +142,21 @@ public sealed class ExpectationException : Exception
 /// <param name="Misses">What happened instead.</param>
 /// <param name="After">Only calls and events after this journal entry count.</param>
 internal sealed record FailedExpectation(
-    string Time, string Expression, IReadOnlyList<string> Misses, long? After);
+    string Time, string Expression, IReadOnlyList<string> Misses, long? After)
+{
+    /// <summary>The frameworks that the cluster started.</summary>
+    public IReadOnlyList<RunningFramework> Frameworks { get; init; } = [];
+
+    /// <summary>Lines that say how to run the test again.</summary>
+    public IReadOnlyList<string> Repeat { get; init; } = [];
+}
 
 /// <summary>Formats the report of a failed expectation.</summary>
 internal static class FailureText
 {
     private const int MessagesMax = 20;
     private const int NamesMax = 8;
+    private const int OutputLinesMax = 10;
     private const int WaitsMax = 3;
     private const string Nearest = "; nearest: ";
 
@@ -162,7 +189,17 @@ internal static class FailureText
             }
         }
 
+        for (var i = 0; i < failed.Repeat.Count; i++)
+        {
+            Add(text, i == 0 ? "repeat" : "", failed.Repeat[i]);
+        }
+
         AddState(text, state);
+        foreach (var framework in failed.Frameworks)
+        {
+            AddOutput(text, framework);
+        }
+
         AddMessages(text, journal);
         Add(text, "journal", file);
         return text.ToString().TrimEnd();
@@ -195,6 +232,15 @@ internal static class FailureText
             CultureInfo.InvariantCulture,
             $"{state.Clock.Now:HH:mm:ss.fff}, {state.Clock.Speed}x")
             + (state.Clock.Paused ? ", paused" : ""));
+    }
+
+    private static void AddOutput(StringBuilder text, RunningFramework framework)
+    {
+        Add(text, "started", $"{framework.Name} {framework.Status}");
+        foreach (var line in framework.Output.TakeLast(OutputLinesMax))
+        {
+            Add(text, "", $"| {line}");
+        }
     }
 
     private static void AddMessages(StringBuilder text, IReadOnlyList<MockJournalEntry> journal)

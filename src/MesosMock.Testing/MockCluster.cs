@@ -1,4 +1,7 @@
+using System.ComponentModel;
+using System.Diagnostics;
 using System.Net;
+using MesosMock.Demo;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.Testing;
@@ -9,15 +12,22 @@ namespace MesosMock.Testing;
 /// </summary>
 /// <example>
 /// <code>
-/// await using var cluster = await MockCluster.StartAsync(new() { Seed = 7, Agents = 3 });
-/// var framework = MyFramework.Connect(cluster.Url);
+/// await using var cluster = await MockCluster.StartAsync(new() { KeepTasksRunning = true });
+/// cluster.StartDemoFramework();
 /// await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
-/// await cluster.Agents("S1").PartitionAsync(returnAfter: TimeSpan.FromSeconds(60));
+/// await cluster.Agents("S0").KillAsync();
+/// await cluster.Tasks("web-*", "agent=S1").ExpectAsync(TaskState.Running, count: 3);
 /// </code>
 /// </example>
 public sealed class MockCluster : IAsyncDisposable
 {
     internal static readonly TimeSpan PatienceDefault = TimeSpan.FromSeconds(10);
+
+    private static readonly TaskRuleOptions RunForAYear = new()
+    {
+        Match = "task(*)",
+        RunFor = DurationDistribution.Constant(TimeSpan.FromDays(365)),
+    };
 
     private readonly MasterServer? _server;
     private readonly Expectations _expectations;
@@ -63,6 +73,8 @@ public sealed class MockCluster : IAsyncDisposable
     /// <summary>Events and calls that a fault holds.</summary>
     public MessageActions Messages { get; }
 
+    private double Speed { get; init; } = 1;
+
     /// <summary>Starts a cluster in this process, on a free port of 127.0.0.1.</summary>
     /// <param name="options">Settings of the cluster; null for the defaults.</param>
     /// <param name="cancellationToken">Cancels the start.</param>
@@ -74,17 +86,8 @@ public sealed class MockCluster : IAsyncDisposable
     {
         options ??= new();
         cancellationToken.ThrowIfCancellationRequested();
-        var cluster = new ClusterOptions
-        {
-            Seed = options.Seed,
-            Agents = [new() { Count = options.Agents }],
-        };
-        cluster = options.Configure?.Invoke(cluster) ?? cluster;
-        foreach (var group in cluster.Agents)
-        {
-            Check(group);
-        }
-
+        var test = TestRun.FindName();
+        var cluster = ClusterOf(options);
         var server = await MasterServer.StartAsync(
             new()
             {
@@ -102,7 +105,11 @@ public sealed class MockCluster : IAsyncDisposable
             Patience = options.Patience,
             JournalFolder = options.JournalFolder,
             Broken = server.Fault,
-        });
+            Test = test,
+        })
+        {
+            Speed = options.Speed,
+        };
     }
 
     /// <summary>
@@ -119,6 +126,7 @@ public sealed class MockCluster : IAsyncDisposable
         Uri url, MockClusterOptions? options = null, CancellationToken cancellationToken = default)
     {
         options ??= new();
+        var test = TestRun.FindName();
         var control = new ControlClient(url, options.Token);
         try
         {
@@ -130,6 +138,7 @@ public sealed class MockCluster : IAsyncDisposable
                 Patience = options.Patience,
                 JournalFolder = options.JournalFolder,
                 Start = now.Sequence ?? 0,
+                Test = test,
             });
         }
         catch
@@ -137,6 +146,65 @@ public sealed class MockCluster : IAsyncDisposable
             control.Dispose();
             throw;
         }
+    }
+
+    /// <summary>
+    /// Starts the framework of <c>mesosmock demo</c> in this process. It keeps the tasks
+    /// <c>web-1</c>, <c>web-2</c> and <c>web-3</c> running, and is named <c>demo</c>.
+    /// </summary>
+    /// <returns>The framework. It ends with the cluster.</returns>
+    public RunningFramework StartDemoFramework() => Keep(new(new DemoOptions
+    {
+        Master = Url,
+        Services = ["web-1", "web-2", "web-3"],
+        BatchSlots = 0,
+        Pace = Speed,
+    }));
+
+    /// <summary>Starts a framework's program, in the folder of the test project.</summary>
+    /// <param name="program">A name on the search path, or a path.</param>
+    /// <param name="arguments">
+    /// <c>{url}</c> in them stands for the master's URL, such as <c>http://127.0.0.1:34567</c>. The
+    /// environment variable <c>MESOSMOCK_URL</c> has it, too.
+    /// </param>
+    /// <returns>The framework. It is killed when the cluster ends.</returns>
+    /// <exception cref="Win32Exception">The program cannot be started.</exception>
+    public RunningFramework StartFramework(string program, params string[] arguments)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(program);
+        var folder = TestRun.ProjectFolder ?? Environment.CurrentDirectory;
+        var path = Path.GetFileName(program) == program
+            ? program
+            : Path.GetFullPath(program, folder);
+        return StartFramework(new ProcessStartInfo(path, arguments) { WorkingDirectory = folder });
+    }
+
+    /// <summary>Starts a framework's program with a folder and an environment of its own.</summary>
+    /// <param name="start">
+    /// How to start it. <c>{url}</c> in arguments and in the environment stands for the master's
+    /// URL. It is changed, so use it for one cluster only.
+    /// </param>
+    /// <returns>The framework. It is killed when the cluster ends.</returns>
+    /// <exception cref="Win32Exception">The program cannot be started.</exception>
+    public RunningFramework StartFramework(ProcessStartInfo start)
+    {
+        ArgumentNullException.ThrowIfNull(start);
+        var url = Url.GetLeftPart(UriPartial.Authority);
+        string Fill(string text) => text.Replace("{url}", url, StringComparison.Ordinal);
+
+        start.Arguments = Fill(start.Arguments);
+        for (var i = 0; i < start.ArgumentList.Count; i++)
+        {
+            start.ArgumentList[i] = Fill(start.ArgumentList[i]);
+        }
+
+        foreach (var (name, value) in start.Environment.ToArray())
+        {
+            start.Environment[name] = value is null ? null : Fill(value);
+        }
+
+        start.Environment["MESOSMOCK_URL"] = url;
+        return Keep(new(start));
     }
 
     /// <summary>Selects agents.</summary>
@@ -321,14 +389,54 @@ public sealed class MockCluster : IAsyncDisposable
     internal static MockCluster Over(ControlClient control, Uri url) =>
         new(url, null, control, new(control, url) { Patience = PatienceDefault });
 
-    /// <summary>Stops the cluster, or disconnects from a mock in another process.</summary>
+    /// <summary>
+    /// Stops the frameworks that it started. Then stops the cluster, or disconnects from a mock in
+    /// another process.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
-        Control.Dispose();
-        if (_server is not null)
+        try
         {
-            await _server.DisposeAsync().ConfigureAwait(false);
+            await Task.WhenAll(_expectations.Frameworks.Select(one => one.DisposeAsync().AsTask()))
+                .ConfigureAwait(false);
         }
+        finally
+        {
+            Control.Dispose();
+            if (_server is not null)
+            {
+                await _server.DisposeAsync().ConfigureAwait(false);
+            }
+        }
+    }
+
+    private static ClusterOptions ClusterOf(MockClusterOptions options)
+    {
+        var cluster = new ClusterOptions
+        {
+            Seed = options.Seed,
+            Agents = [new() { Count = options.Agents }],
+        };
+        cluster = options.Configure?.Invoke(cluster) ?? cluster;
+        foreach (var group in cluster.Agents)
+        {
+            Check(group);
+        }
+
+        var seed = TestRun.ReadSeed(Environment.GetEnvironmentVariable(TestRun.SeedVariable));
+        return cluster with
+        {
+            Seed = seed ?? cluster.Seed,
+            TaskRules = options.KeepTasksRunning
+                ? [.. cluster.TaskRules, RunForAYear]
+                : cluster.TaskRules,
+        };
+    }
+
+    private RunningFramework Keep(RunningFramework framework)
+    {
+        _expectations.Frameworks.Enqueue(framework);
+        return framework;
     }
 
     private static string Fields(params (string Name, string? Glob)[] fields) => string.Concat(

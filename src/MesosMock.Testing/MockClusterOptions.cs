@@ -6,7 +6,10 @@ namespace MesosMock.Testing;
 public sealed record MockClusterOptions
 {
     /// <summary>Seed of all IDs, UUIDs and random draws.</summary>
-    /// <value>0 to 9223372036854775807. Default 1, so that a test does the same each time.</value>
+    /// <value>
+    /// 0 to 9223372036854775807. Default 1, so that a test does the same each time. The environment
+    /// variable <c>MESOSMOCK_SEED</c> replaces it, to repeat a failure.
+    /// </value>
     public ulong Seed { get; init; } = 1;
 
     /// <summary>Number of agents. All are alike.</summary>
@@ -16,6 +19,13 @@ public sealed record MockClusterOptions
     /// <summary>Simulated seconds per real second.</summary>
     /// <value>Above 0. Default 1.</value>
     public double Speed { get; init; } = 1;
+
+    /// <summary>
+    /// Whether tasks run until something breaks or kills them, as services do. Task rules of
+    /// <see cref="Configure"/> come first.
+    /// </summary>
+    /// <value>Default false: a task finishes after 5 s.</value>
+    public bool KeepTasksRunning { get; init; }
 
     /// <summary>Changes other settings: delays, ratios, groups of agents.</summary>
     /// <value>Gets the defaults with seed and agents set. Default null: no change.</value>

@@ -19,12 +19,14 @@ public sealed partial class PageTests
     }
 
     [Fact]
-    public void Code_in_C_sharp_is_that_of_a_sample()
+    public void Code_in_C_sharp_is_that_of_a_sample_or_is_run_by_a_test()
     {
         var sources = Directory
             .EnumerateFiles(
                 Path.Combine(Pages.Root, "samples"), "*.cs", SearchOption.AllDirectories)
-            .Select(path => string.Join('\n', File.ReadAllLines(path).Select(Plain)))
+            .Select(File.ReadAllLines)
+            .Concat(Pages.Blocks.Where(one => one.OtherTest is not null).Select(one => one.Lines))
+            .Select(lines => string.Join('\n', lines.Select(Plain)))
             .ToArray();
         var blocks = Pages.Blocks.Where(one => one is { Language: "csharp", Excuse: null })
             .ToArray();

@@ -7,24 +7,36 @@ namespace MesosMock.EndToEndTests.Packages;
 /// The test library as its users meet it: packed from what is built, installed from a local
 /// folder without a network, and used.
 /// </summary>
-public sealed class LibraryPackageTests : IDisposable
+[Collection(PackedLibrary.Users)]
+public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
 {
     private readonly PackageFolder _folder = new();
 
     [Fact]
     public async Task The_library_works_in_a_project_that_knows_nothing_else_of_us()
     {
-        await _folder.PackAsync("MesosMock.Testing");
+        library.CopyTo(_folder.Path);
         var project = CopySample();
 
         var start = _folder.StartOf(
             "dotnet", "test", project, "--nologo", "-p:UseSharedCompilation=false");
         start.Environment["NUGET_PACKAGES"] = Path.Combine(_folder.Path, "cache");
-        await PackageFolder.RunAsync(start);
-        var needs = NuspecOf("MesosMock.Testing").Descendants()
-            .Where(element => element.Name.LocalName == "dependency");
+        var output = await PackageFolder.RunAsync(start);
 
-        Assert.Empty(needs);
+        Assert.Contains("KeepAlive.Tests.dll", output);
+    }
+
+    [Fact]
+    public void The_package_needs_ASP_NET_Core_and_no_other_package()
+    {
+        using var zip = ZipFile.OpenRead(library.File);
+        using var nuspec = zip.GetEntry("MesosMock.Testing.nuspec")!.Open(); // each package has one
+
+        var needs = XDocument.Load(nuspec).Descendants()
+            .Where(element => element.Name.LocalName is "dependency" or "frameworkReference")
+            .Select(element => element.FirstAttribute?.Value);
+
+        Assert.Equal(["Microsoft.AspNetCore.App"], needs);
     }
 
     public void Dispose() => _folder.Dispose();
@@ -50,7 +62,7 @@ public sealed class LibraryPackageTests : IDisposable
             .ToDictionary(
                 one => (string?)one.Attribute("Include") ?? "",
                 one => (string?)one.Attribute("Version"));
-        versions["MesosMock.Testing"] = PackageFolder.Version;
+        versions["MesosMock.Testing"] = PackedLibrary.Version;
         string[] packages =
             ["MesosMock.Testing", "Microsoft.NET.Test.Sdk", "xunit", "xunit.runner.visualstudio"];
         File.WriteAllText(
@@ -80,13 +92,5 @@ public sealed class LibraryPackageTests : IDisposable
             </configuration>
             """);
         return target;
-    }
-
-    private XDocument NuspecOf(string package)
-    {
-        using var zip = ZipFile.OpenRead(
-            Path.Combine(_folder.Path, $"{package}.{PackageFolder.Version}.nupkg"));
-        using var nuspec = zip.GetEntry($"{package}.nuspec")!.Open(); // every package has one
-        return XDocument.Load(nuspec);
     }
 }

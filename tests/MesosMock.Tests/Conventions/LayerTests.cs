@@ -17,7 +17,7 @@ public sealed partial class LayerTests
     [InlineData("MesosMock.Console", "MesosMock.Simulation")]
     [InlineData("MesosMock.Demo")]
     [InlineData("MesosMock", "MesosMock.Console", "MesosMock.Demo", "MesosMock.Server")]
-    [InlineData("MesosMock.Testing", "MesosMock.Server")]
+    [InlineData("MesosMock.Testing", "MesosMock.Demo", "MesosMock.Server")]
     public void A_project_refers_to_the_layers_below_it_only(
         string project, params string[] allowed)
     {
