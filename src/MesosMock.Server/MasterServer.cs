@@ -88,7 +88,9 @@ public sealed class MasterServer : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(time);
         var start = new Instant(time.GetUtcNow().UtcTicks - DateTime.UnixEpoch.Ticks);
-        var socket = Bind(options.Address, options.Port);
+        var opened = new OpenedParts();
+        await using var closing = opened.ConfigureAwait(false);
+        var socket = opened.Add(Bind(options.Address, options.Port));
         var endPoint = (IPEndPoint)socket.LocalEndPoint!; // A bound socket has one.
         var addressed = options.Cluster with { Port = endPoint.Port };
         options = options with
@@ -105,18 +107,19 @@ public sealed class MasterServer : IAsyncDisposable
             TaskCreationOptions.RunContinuationsAsynchronously);
         var hub = new StreamHub(logger);
         var clock = new SimulationClock(time, start, options.Speed);
-        var log = CommandLog.Create(options, start, logger);
-        var journal = new JournalStore(
-            options.JournalEntriesMax, options.JournalFile, time, logger.JournalFileEnded);
+        var log = opened.Add(CommandLog.Create(options, start, logger));
+        var journal = opened.Add(new JournalStore(
+            options.JournalEntriesMax, options.JournalFile, time, logger.JournalFileEnded));
         var waits = new PendingWaits(journal);
         var cluster = new Cluster(options.Cluster, start, journal);
-        var agents = options.Cluster.AgentPort is null ? null : new AgentListeners(logger);
-        var loop = new ClusterLoop(cluster, clock, hub, fault, log, waits)
+        var agents = opened.Add(
+            options.Cluster.AgentPort is null ? null : new AgentListeners(logger));
+        var loop = opened.Add(new ClusterLoop(cluster, clock, hub, fault, log, waits)
         {
             Agents = agents,
             Files = new FileEffects(options.SaveRatios, journal, logger),
-        };
-        var stopping = new CancellationTokenSource();
+        });
+        var stopping = opened.Add(new CancellationTokenSource());
         var hosts = new HostCheck([options.Cluster.Hostname, .. options.ControlHosts]);
         var services = new EndpointServices
         {
@@ -140,14 +143,11 @@ public sealed class MasterServer : IAsyncDisposable
             Options = options,
             Logger = logger,
         };
-        var kestrel = KestrelFactory.Create(options, socket, loggers);
+        var kestrel = opened.Add(KestrelFactory.Create(options, socket, loggers));
         var application = new MasterApplication(EndpointTable.Create(services), services.Pages);
         loop.Tick();
         if (agents?.Problem is { } problem)
         {
-            await agents.DisposeAsync().ConfigureAwait(false);
-            loop.Dispose();
-            socket.Dispose();
             throw new IOException(problem);
         }
 
@@ -157,7 +157,8 @@ public sealed class MasterServer : IAsyncDisposable
         }
 
         await kestrel.StartAsync(application, CancellationToken.None).ConfigureAwait(false);
-        var server = new MasterServer(endPoint, kestrel, services, log, stopping);
+        opened.Release();
+        var server = opened.Add(new MasterServer(endPoint, kestrel, services, log, stopping));
         if (agents is not null)
         {
             server._agents = KestrelFactory.CreateForAgents(options, agents, loggers);
@@ -174,6 +175,7 @@ public sealed class MasterServer : IAsyncDisposable
         server.IsControlOpen = options.IsControlEnabled
             && options.ControlToken is null
             && !IPAddress.IsLoopback((server.ControlEndPoint ?? endPoint).Address);
+        opened.Release();
         return server;
     }
 
@@ -232,7 +234,6 @@ public sealed class MasterServer : IAsyncDisposable
         }
         catch (SocketException error)
         {
-            await DisposeAsync().ConfigureAwait(false);
             throw new IOException(
                 $"the control API cannot listen on {new IPEndPoint(address, port)}: "
                     + $"{error.Message}; see [control]",

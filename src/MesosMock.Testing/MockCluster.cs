@@ -79,8 +79,8 @@ public sealed class MockCluster : IAsyncDisposable
     /// <param name="options">Settings of the cluster; null for the defaults.</param>
     /// <param name="cancellationToken">Cancels the start.</param>
     /// <returns>The cluster. It accepts connections, and its agents are registered.</returns>
-    /// <exception cref="ArgumentException">Resources or attributes of an agent are
-    /// invalid.</exception>
+    /// <exception cref="ArgumentException">Resources or attributes of an agent, the selector of a
+    /// task rule, or <c>MESOSMOCK_SEED</c> are invalid.</exception>
     public static async Task<MockCluster> StartAsync(
         MockClusterOptions? options = null, CancellationToken cancellationToken = default)
     {
@@ -421,6 +421,14 @@ public sealed class MockCluster : IAsyncDisposable
         foreach (var group in cluster.Agents)
         {
             Check(group);
+        }
+
+        foreach (var rule in cluster.TaskRules)
+        {
+            if (!Simulation.Targets.Selector.TryParse(rule.Match, out _, out var error))
+            {
+                throw new ArgumentException($"Task rule {rule.Match}: {error}");
+            }
         }
 
         var seed = TestRun.ReadSeed(Environment.GetEnvironmentVariable(TestRun.SeedVariable));

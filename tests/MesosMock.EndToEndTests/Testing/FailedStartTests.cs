@@ -1,0 +1,53 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text.RegularExpressions;
+using MesosMock.Testing;
+
+namespace MesosMock.EndToEndTests.Testing;
+
+/// <summary>A test process goes on after a start that failed, so nothing may stay open.</summary>
+public sealed partial class FailedStartTests : IDisposable
+{
+    private static readonly TaskRuleOptions Invalid = new() { Match = "task(" };
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("mesosmock-");
+
+    [Fact]
+    public async Task A_server_that_fails_to_start_closes_its_port_and_its_files()
+    {
+        var record = Path.Combine(_folder.FullName, "record.jsonl");
+        var journal = Path.Combine(_folder.FullName, "journal.jsonl");
+
+        await Assert.ThrowsAnyAsync<Exception>(() => OwnMaster.StartAsync(options => options with
+        {
+            RecordFile = record,
+            JournalFile = journal,
+            Cluster = options.Cluster with { TaskRules = [Invalid] },
+        }));
+
+        // Each of these throws while somebody else has the thing open.
+        File.Open(journal, FileMode.Open, FileAccess.ReadWrite, FileShare.None).Dispose();
+        using var reader = new StreamReader(
+            File.Open(record, FileMode.Open, FileAccess.ReadWrite, FileShare.None));
+        var port = Port().Match(await reader.ReadToEndAsync()).Groups[1].Value;
+
+        // For ProtocolType.Tcp, .NET would share the port with a socket that does not listen.
+        using var socket = new Socket(
+            AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Unspecified);
+        socket.Bind(IPEndPoint.Parse($"127.0.0.1:{port}"));
+    }
+
+    [Fact]
+    public async Task A_task_rule_with_an_invalid_selector_is_named()
+    {
+        var error = await Assert.ThrowsAsync<ArgumentException>(() => MockCluster.StartAsync(
+            new() { Configure = options => options with { TaskRules = [Invalid] } }));
+
+        Assert.StartsWith("Task rule task(: ", error.Message);
+    }
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    [GeneratedRegex("\"port\":([1-9][0-9]*)", RegexOptions.IgnoreCase)]
+    private static partial Regex Port();
+}
