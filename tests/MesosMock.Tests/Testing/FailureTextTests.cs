@@ -14,7 +14,10 @@ public sealed class FailureTextTests
             "within 2 s",
             "call(ACKNOWLEDGE, task=web-1) >= 1",
             ["call(ACKNOWLEDGE, task=web-1) came 0 times, not >= 1; nearest: ACKNOWLEDGE web-2"],
-            17);
+            17)
+        {
+            Repeat = ["dotnet test -e MESOSMOCK_SEED=7"],
+        };
         var state = new MockState
         {
             Seed = 7,
@@ -44,6 +47,7 @@ public sealed class FailureTextTests
               expected:      call(ACKNOWLEDGE, task=web-1) >= 1 (calls and events after 17)
               seen:          call(ACKNOWLEDGE, task=web-1) came 0 times, not >= 1
               nearest:       ACKNOWLEDGE web-2
+              repeat:        dotnet test -e MESOSMOCK_SEED=7
               frameworks:    web connected
               agents:        1 registered, 1 unreachable (partitioned)
               tasks:         2 TASK_RUNNING
@@ -93,6 +97,14 @@ public sealed class FailureTextTests
         Assert.Contains("E31\n", text);
         Assert.Contains("E50\n", text);
     }
+
+    [Theory]
+    [InlineData("-1")]
+    [InlineData("seven")]
+    public void A_seed_of_the_environment_that_is_no_number_is_refused(string text) =>
+        Assert.Equal(
+            $"MESOSMOCK_SEED must be a number from 0, not \"{text}\"",
+            Assert.Throws<ArgumentException>(() => TestRun.ReadSeed(text)).Message);
 
     private static MockJournalEntry Entry(int number, string kind, string text) => new()
     {

@@ -1,0 +1,117 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Globalization;
+using MesosMock.Testing;
+
+namespace MesosMock.EndToEndTests.Testing;
+
+/// <summary>Frameworks that a cluster of the test library starts.</summary>
+public sealed class RunningFrameworkTests : IDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("mesosmock-");
+
+    [Fact]
+    public async Task Tasks_of_the_demo_keep_running_and_one_is_where_a_first_test_strikes()
+    {
+        await using var cluster = await StartAsync();
+        var demo = cluster.StartDemoFramework();
+        await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
+
+        await demo.DisposeAsync();
+        await cluster.Time.StepAsync(TimeSpan.FromMinutes(10));
+
+        var tasks = (await cluster.GetStateAsync()).Tasks;
+        Assert.All(tasks, task => Assert.Equal(TaskState.Running, task.State));
+        Assert.Contains(tasks, task => task.AgentId.EndsWith("-S0", StringComparison.Ordinal));
+        Assert.NotEmpty(demo.Output);
+    }
+
+    [FactWith("bash", "curl")]
+    public async Task A_program_gets_the_URL_and_ends_with_the_cluster()
+    {
+        var cluster = await StartAsync();
+        var start = new ProcessStartInfo("bash",
+        [
+            "-c",
+            """
+            echo $$ $0 $MESOSMOCK_URL $MASTER
+            exec curl -sN --noproxy '*' {url}/api/v1/scheduler -H Content-Type:application/json \
+              -d '{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"n"}}}'
+            """,
+            "{url}",
+        ])
+        {
+            Environment = { ["MASTER"] = "{url}" },
+        };
+        RunningFramework framework;
+
+        await using (cluster)
+        {
+            framework = cluster.StartFramework(start);
+            await cluster.ExpectCallAsync("SUBSCRIBE");
+        }
+
+        var words = framework.Output[0].Split(' ');
+        Assert.Equal(Enumerable.Repeat($"http://127.0.0.1:{cluster.Url.Port}", 3), words[1..]);
+        Assert.Throws<ArgumentException>(
+            () => Process.GetProcessById(int.Parse(words[0], CultureInfo.InvariantCulture)));
+    }
+
+    [FactWith("bash")]
+    public async Task A_failure_shows_how_a_program_ended_and_what_it_wrote()
+    {
+        await using var cluster = await StartAsync();
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        cluster.StartFramework("bash", "-c", "echo no master in ${PWD##*/} >&2; exit 3");
+
+        var text = "";
+        while (!text.Contains("ended", StringComparison.Ordinal))
+        {
+            text = (await Assert.ThrowsAsync<ExpectationException>(() => cluster.ExpectCallAsync(
+                "SUBSCRIBE",
+                within: TimeSpan.FromMilliseconds(50),
+                cancellationToken: patience.Token))).Message;
+        }
+
+        Assert.Contains(
+            """
+              started:       bash ended with exit code 3
+                             | no master in MesosMock.EndToEndTests
+            """,
+            text.ReplaceLineEndings("\n"));
+    }
+
+    [Fact]
+    public async Task A_program_that_is_missing_is_named()
+    {
+        await using var cluster = await StartAsync();
+
+        var error = Assert.Throws<Win32Exception>(() => cluster.StartFramework("./not-built"));
+
+        Assert.Contains(Path.Combine("MesosMock.EndToEndTests", "not-built"), error.Message);
+    }
+
+    [Fact]
+    public async Task A_failure_names_the_test_even_if_a_helper_made_the_cluster()
+    {
+        await using var cluster = await Task.Run(StartAsync);
+
+        var failure = await Assert.ThrowsAsync<ExpectationException>(
+            () => cluster.ExpectCallAsync("SUBSCRIBE", within: TimeSpan.FromMilliseconds(1)));
+
+        Assert.Contains(
+            $"--filter \"FullyQualifiedName~{GetType().FullName}."
+                + $"{nameof(A_failure_names_the_test_even_if_a_helper_made_the_cluster)}\" "
+                + "-e MESOSMOCK_SEED=1",
+            failure.Message);
+    }
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    private Task<MockCluster> StartAsync() => MockCluster.StartAsync(new()
+    {
+        KeepTasksRunning = true,
+        Patience = TimeSpan.FromMinutes(2),
+        JournalFolder = _folder.FullName,
+    });
+}
