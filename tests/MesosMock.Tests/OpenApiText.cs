@@ -7,14 +7,16 @@ namespace MesosMock.Tests;
 internal static class OpenApiText
 {
     /// <summary>
-    /// Puts components where they are referred to, and writes each <c>type</c>, also a choice of
-    /// types, as a list.
+    /// Puts components where they are referred to, writes each <c>type</c>, also a choice of
+    /// types, as a list, and leaves only the path of the server.
     /// </summary>
     public static JsonElement Expand(string text)
     {
         var root = JsonNode.Parse(text)!; // a document is an object
         var expanded = Expand(root, root)!.AsObject();
         expanded.Remove("components");
+        var server = expanded["servers"]![0]!;
+        server["url"] = new Uri(new("http://mock"), $"{server["url"]}").AbsolutePath;
         return JsonSerializer.SerializeToElement(expanded);
     }
 
@@ -35,6 +37,7 @@ internal static class OpenApiText
             schema["type"] = new JsonArray([.. choices
                 .SelectMany(choice => choice!["type"]!.AsArray()) // expanded already
                 .Select(type => type?.DeepClone())]);
+            schema["default"] ??= choices[0]?["default"]?.DeepClone();
         }
         else if (schema["type"] is JsonValue type)
         {

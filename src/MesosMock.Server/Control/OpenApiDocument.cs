@@ -8,21 +8,20 @@ namespace MesosMock.Server.Control;
 internal static class OpenApiDocument
 {
     private const string ResourceName = "MesosMock.Server.Control.openapi.json";
-    private const string Servers = "\"servers\": [";
+    private const string Server = "\"servers\": [{ \"url\": \"";
 
-    private static readonly string[] Halves = Read().Split(Servers, 2);
+    private static readonly string[] Halves = Read().Split(Server, 2);
 
     /// <summary>
-    /// Sends the document. Its first server is the address that the client used, since most
+    /// Sends the document. Its server is the address that the client used, since most
     /// generators make a client without an address from a relative one.
     /// </summary>
     public static async Task<ControlAnswer?> SendAsync(HttpContext context)
     {
         var host = context.Request.Host;
-        var url = JsonEncodedText.Encode(
-            $"http://{host}{ControlEndpoint.Path}", JournalJson.Options.Encoder);
-        var server = host.HasValue ? $$"""{ "url": "{{url}}" }, """ : "";
-        var body = Encoding.UTF8.GetBytes(Halves[0] + Servers + server + Halves[1]);
+        var origin = JsonEncodedText.Encode(
+            host.HasValue ? $"http://{host}" : "", JournalJson.Options.Encoder);
+        var body = Encoding.UTF8.GetBytes($"{Halves[0]}{Server}{origin}{Halves[1]}");
         await PlainResponse.SendAsync(context, StatusCodes.Status200OK, MediaType.Json, body)
             .ConfigureAwait(false);
         return null;

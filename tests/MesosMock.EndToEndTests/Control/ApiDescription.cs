@@ -82,7 +82,8 @@ internal sealed class ApiDescription(string text)
             closed["additionalProperties"] = false;
         }
 
-        // These formats are OpenAPI's; JSON Schema does not know them.
+        // JSON Schema knows neither this hint for Kiota nor OpenAPI's formats of numbers.
+        closed.Remove("x-ms-primary-error-message");
         if (closed["format"] is JsonValue format && $"{format}" is "int32" or "int64" or "double")
         {
             closed.Remove("format");

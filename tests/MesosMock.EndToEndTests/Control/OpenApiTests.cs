@@ -78,6 +78,16 @@ public sealed class OpenApiTests : IDisposable
     }
 
     [Fact]
+    public async Task The_refusal_of_a_mock_that_is_read_only_is_described()
+    {
+        await using var master = await OwnMaster.StartAsync(
+            options => options with { IsControlReadOnly = true });
+
+        await AskAsync(
+            await DescribeAsync(master.Port), "POST actions", 403, """{"action":"panic"}""");
+    }
+
+    [Fact]
     public async Task Each_body_has_an_example_that_fits_its_schema()
     {
         await using var master = await OwnMaster.StartAsync();
@@ -127,7 +137,7 @@ public sealed class OpenApiTests : IDisposable
     private async Task<ApiDescription> DescribeAsync(int port) => new(
         await _http.GetStringAsync(new Uri($"http://127.0.0.1:{port}/mesosmock/v1/openapi.json")));
 
-    /// <summary>Asks the document's first server, and checks request and answer.</summary>
+    /// <summary>Asks the document's server, and checks request and answer.</summary>
     private async Task<string> AskAsync(
         ApiDescription api,
         string line,

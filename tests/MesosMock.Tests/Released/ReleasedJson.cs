@@ -9,8 +9,8 @@ internal static class ReleasedJson
     private static readonly string[] Prose = ["description", "help", "range", "summary", "title"];
 
     /// <summary>
-    /// Today's document may have more. In a list an object is found by its name, id, number or
-    /// URL, and a value by itself.
+    /// Today's document may have more. In a list an object is found by its name, its id or its
+    /// number, and a value by itself.
     /// </summary>
     /// <returns>One line for each loss, with its place; none when nothing is lost.</returns>
     public static IEnumerable<string> FindLosses(
@@ -61,7 +61,7 @@ internal static class ReleasedJson
 
     private static string KeyOf(JsonElement item)
     {
-        foreach (var name in (string[])["name", "id", "number", "url"])
+        foreach (var name in (string[])["name", "id", "number"])
         {
             if (item.ValueKind == JsonValueKind.Object && item.TryGetProperty(name, out var key))
             {
