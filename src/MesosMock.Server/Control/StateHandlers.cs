@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Numerics;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
@@ -6,26 +7,38 @@ namespace MesosMock.Server.Control;
 /// <summary><c>state</c> and <c>faults</c>: the cluster as it is now.</summary>
 internal sealed class StateHandlers(EndpointServices services)
 {
+    // The part for the web page. It is sent only to those who name it.
+    private const string Overview = "overview";
+
     private static readonly string[] Parts =
     [
         "seed", "clock", "ratios", "agents", "frameworks", "tasks", "offers", "faults", "waits",
         "messages",
     ];
 
+    private readonly string _run = Guid.NewGuid().ToString("N");
+
     public async Task<ControlAnswer?> StateAsync(HttpContext context)
     {
         var query = RequestQuery.Of(context);
-        return Read(query, out var parts, out var offset, out var limit, out var nearest)
-            is { } problem
-            ? ControlAnswer.BadRequest(problem, nearest)
-            : await ShowAsync([.. Parts.Where(parts.Contains)], offset, limit)
-                .ConfigureAwait(false);
+        var after = 0L;
+        if ((Read(query, out var parts, out var offset, out var limit, out var nearest)
+            ?? ReadNumber(query, "after", ref after)) is { } problem)
+        {
+            return ControlAnswer.BadRequest(problem, nearest);
+        }
+
+        var overview =
+            parts.Contains(Overview) ? new OverviewQuery(query["match"] ?? "", after) : null;
+        return await ShowAsync([.. Parts.Where(parts.Contains)], offset, limit, overview)
+            .ConfigureAwait(false);
     }
 
     public Task<ControlAnswer?> FaultsAsync(HttpContext context) =>
-        ShowAsync(["faults"], 0, int.MaxValue);
+        ShowAsync(["faults"], 0, int.MaxValue, null);
 
-    private async Task<ControlAnswer?> ShowAsync(string[] parts, int offset, int limit)
+    private async Task<ControlAnswer?> ShowAsync(
+        string[] parts, int offset, int limit, OverviewQuery? overview)
     {
         var reply = await services.Loop.PostAsync(new Command.View()).ConfigureAwait(false);
         var view = ((ReplyContent.View)reply.Content!).Cluster; // The reply to View.
@@ -35,6 +48,11 @@ internal sealed class StateHandlers(EndpointServices services)
             foreach (var part in parts)
             {
                 writer.Write(part);
+            }
+
+            if (overview is not null)
+            {
+                new OverviewWriter(view, json, overview).Write(_run, services);
             }
         });
     }
@@ -51,7 +69,7 @@ internal sealed class StateHandlers(EndpointServices services)
         parts = query["only"] is { Length: > 0 } only
             ? only.Split(',', StringSplitOptions.TrimEntries)
             : Parts;
-        if (parts.FirstOrDefault(part => !Parts.Contains(part)) is { } stray)
+        if (parts.FirstOrDefault(part => part != Overview && !Parts.Contains(part)) is { } stray)
         {
             nearest = NearestName.FindAll(stray, Parts);
             return $"\"{stray}\" is no part of the state; allowed: {string.Join(", ", Parts)}"
@@ -61,9 +79,10 @@ internal sealed class StateHandlers(EndpointServices services)
         return ReadNumber(query, "offset", ref offset) ?? ReadNumber(query, "limit", ref limit);
     }
 
-    private static string? ReadNumber(RequestQuery query, string name, ref int number) =>
+    private static string? ReadNumber<T>(RequestQuery query, string name, ref T number)
+        where T : struct, IBinaryInteger<T> =>
         query[name] is { } text
-        && !int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number)
+        && !T.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number)
             ? $"{name} must be a number from 0"
             : null;
 }

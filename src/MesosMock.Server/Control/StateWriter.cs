@@ -28,6 +28,27 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
         }
     }
 
+    /// <summary>Writes the members of a rule for a fault.</summary>
+    public void Write(FaultView fault)
+    {
+        json.WriteNumber("number"u8, fault.Number);
+        json.WriteString("fault"u8, fault.FaultId);
+        json.WriteString("target"u8, fault.Target);
+        json.WriteString("state"u8, JournalJson.NameOf(fault.State));
+        json.WriteNumber("probability"u8, fault.Probability);
+        json.WriteNumber("opportunities"u8, fault.Opportunities);
+        json.WriteNumber("fired"u8, fault.Fired);
+        json.WriteString(
+            "heals_at"u8, fault.HealsAt is { } at ? JournalJson.TimeOf(at) : null);
+        json.WriteStartObject("parameters"u8);
+        foreach (var (name, value) in fault.Parameters)
+        {
+            json.WriteString(name, value);
+        }
+
+        json.WriteEndObject();
+    }
+
     private void WriteList<T>(IEnumerable<T> items, Action<T> write)
     {
         json.WriteStartArray();
@@ -111,26 +132,6 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
         json.WriteString("agent_id"u8, offer.AgentId.Value);
         json.WriteString("role"u8, offer.Role);
         json.WriteString("resources"u8, offer.Resources.Text);
-    }
-
-    private void Write(FaultView fault)
-    {
-        json.WriteNumber("number"u8, fault.Number);
-        json.WriteString("fault"u8, fault.FaultId);
-        json.WriteString("target"u8, fault.Target);
-        json.WriteString("state"u8, JournalJson.NameOf(fault.State));
-        json.WriteNumber("probability"u8, fault.Probability);
-        json.WriteNumber("opportunities"u8, fault.Opportunities);
-        json.WriteNumber("fired"u8, fault.Fired);
-        json.WriteString(
-            "heals_at"u8, fault.HealsAt is { } at ? JournalJson.TimeOf(at) : null);
-        json.WriteStartObject("parameters"u8);
-        foreach (var (name, value) in fault.Parameters)
-        {
-            json.WriteString(name, value);
-        }
-
-        json.WriteEndObject();
     }
 
     private void Write(FrameworkWait wait)

@@ -88,7 +88,7 @@ internal static class EndpointTable
     /// <summary>Endpoints that only the mock has, or that differ from a master's.</summary>
     public static readonly IReadOnlyList<EndpointRow> Own =
     [
-        new("/", Any, "", services => new LandingEndpoint(services).HandleAsync),
+        new("/", Any, "", services => new PageEndpoint(services, isAtMaster: true).HandleAsync),
         new("/help", Any, "", _ => new HelpEndpoint().HandleAsync),
         new(PrometheusEndpoint.Path, Any, "The mock's own figures for Prometheus.",
             services => new PrometheusEndpoint(services).HandleAsync),
@@ -101,14 +101,18 @@ internal static class EndpointTable
     private static readonly EndpointRow Control =
         new(ControlEndpoint.Path, Any, "", services => new ControlEndpoint(services).HandleAsync);
 
+    private static readonly EndpointRow ControlPage =
+        new("/", Any, "", services => new PageEndpoint(services, isAtMaster: false).HandleAsync);
+
     public static EndpointMap Create(EndpointServices services)
     {
         var rows = OfMaster.Concat(Own);
         return new(services.Options.IsControlHere ? rows.Append(Control) : rows, services);
     }
 
-    /// <summary>Creates the endpoints of a listener for the control API alone.</summary>
-    public static EndpointMap CreateControl(EndpointServices services) => new([Control], services);
+    /// <summary>Creates the endpoints of a listener for the control API and its page.</summary>
+    public static EndpointMap CreateControl(EndpointServices services) =>
+        new([Control, ControlPage], services);
 
     /// <summary>An endpoint that only turns posted bodies into calls.</summary>
     private static EndpointRow Form(string path, string help, CallOfBody read) =>

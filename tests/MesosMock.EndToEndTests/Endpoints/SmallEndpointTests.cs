@@ -224,7 +224,8 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
     {
         var response = await AskAsync("GET", "/");
 
-        var links = response.Body.Split("href=\"").Skip(1).Select(text => text.Split('"')[0]);
+        var links = response.Body.Split("<a href=\"")[1..].Select(text => text.Split('"')[0]);
+        Assert.Contains("/master/state", links);
         foreach (var link in links)
         {
             // Those that want a parameter say so.

@@ -1,0 +1,220 @@
+using System.Globalization;
+using System.Text.Json;
+using MesosMock.Protocol.V1;
+using MesosMock.Simulation.State;
+
+namespace MesosMock.Server.Control;
+
+/// <summary>What the web page asks of the part <c>overview</c> of the state.</summary>
+/// <param name="Match">Text in the agents and tasks that are listed; empty for all.</param>
+/// <param name="After">The last entry of the journal that the page knows.</param>
+internal sealed record OverviewQuery(string Match, long After);
+
+/// <summary>
+/// Writes all that the web page shows: counts of everything, and short lists. Its size does not
+/// grow with the cluster.
+/// </summary>
+internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, OverviewQuery query)
+{
+    private const int AgentsMax = 48;
+    private const int CellsMax = 30;
+    private const int RowsMax = 50;
+    private const int WaitsMax = 5;
+    private const int EventsMax = 50;
+    private const int LettersMax = 300;
+
+    // Entries of the journal that one request looks at. The journal is locked meanwhile.
+    private const int EntriesMax = 4000;
+
+    /// <param name="run">Differs after a restart, when the journal's numbers begin anew.</param>
+    /// <param name="services">Its options and journal are read.</param>
+    public void Write(string run, EndpointServices services)
+    {
+        json.WriteStartObject("overview"u8);
+        json.WriteString("run"u8, run);
+
+        // As text, since numbers of JavaScript have only 53 bits.
+        json.WriteString("seed"u8, view.Options.Seed.ToString(CultureInfo.InvariantCulture));
+        json.WriteBoolean("read_only"u8, services.Options.IsControlReadOnly);
+        json.WriteBoolean("has_leader"u8, view.HasLeader);
+        var state = new StateWriter(view, json, 0, WaitsMax);
+        state.Write("clock");
+        state.Write("ratios");
+        state.Write("waits");
+        WriteCounts();
+        WriteAgents();
+        WriteTasks();
+        WriteList("frameworks", view.Frameworks.Take(RowsMax), view.Frameworks.Count, Write);
+        var faults = view.Faults
+            .Where(fault => fault.State is not (FaultState.Healed or FaultState.Expired)).ToArray();
+        WriteList("faults", faults.Take(RowsMax), faults.Length, state.Write);
+        WriteEvents(services.Journal);
+        json.WriteEndObject();
+    }
+
+    private static bool IsWell(AgentView agent) => agent.IsConnected && !agent.IsPartitioned;
+
+    private static bool IsOver(AgentView agent) =>
+        agent.Status is AgentStatus.Gone or AgentStatus.Removed;
+
+    /// <summary>Leaves out the routine of a healthy cluster, which would hide the rest.</summary>
+    private static bool IsNews(JournalEntry entry) => entry.Kind switch
+    {
+        JournalKind.Call => entry.Type is "KILL" or "TEARDOWN" or "SHUTDOWN",
+        JournalKind.Event => entry.Type is "FAILURE" or "ERROR"
+            || (entry.Type is "UPDATE" && entry.Reason is not "REASON_RECONCILIATION"
+                && entry.State is not ("TASK_STAGING" or "TASK_STARTING")),
+        JournalKind.Refusal or JournalKind.Fault or JournalKind.End or JournalKind.Note => true,
+        _ => false,
+    };
+
+    /// <summary>Frameworks choose names of any length.</summary>
+    private static string Clip(string text) => text.Length <= LettersMax
+        ? text
+        : $"{text[..(char.IsLowSurrogate(text[LettersMax]) ? LettersMax - 1 : LettersMax)]}…";
+
+    private void WriteCounts()
+    {
+        json.WriteStartObject("counts"u8);
+        json.WriteNumber("agents"u8, view.AllAgents.Count(agent => !IsOver(agent)));
+        json.WriteNumber("agents_well"u8, view.AllAgents.Count(IsWell));
+        json.WriteNumber("connected"u8, view.Frameworks.Count(one => one.IsConnected));
+        json.WriteNumber("offers"u8, view.Frameworks.Sum(one => one.Offers.Count));
+        json.WriteNumber("living"u8, view.Frameworks.Sum(one => one.LivingTasks));
+        json.WriteNumber(
+            "running"u8,
+            view.Frameworks.Sum(one => one.Tasks.Count(task => task.State == TaskState.Running)));
+        json.WriteNumber("unreachable"u8, view.Frameworks.Sum(one => one.UnreachableTasks.Count));
+        json.WriteNumber("waits"u8, view.WaitCount);
+        json.WriteNumber("held_messages"u8, view.HeldMessages.Count);
+        json.WriteNumber("faults_fired"u8, view.Faults.Sum(fault => fault.Fired));
+        json.WriteStartObject("ends"u8);
+        foreach (var (state, count) in view.TaskEnds)
+        {
+            if (state != TaskState.Unreachable)
+            {
+                json.WriteNumber(EnumNames<TaskState>.Name(state), count);
+            }
+        }
+
+        json.WriteEndObject();
+        json.WriteEndObject();
+    }
+
+    /// <summary>Agents keep their places, unless only some can be listed.</summary>
+    private void WriteAgents()
+    {
+        var agents = view.AllAgents.Where(agent => Has(agent.Hostname) || Has(agent.Id)).ToArray();
+        var shown = agents.Length <= AgentsMax
+            ? agents
+            : agents.OrderBy(agent => IsOver(agent) ? 2 : IsWell(agent) ? 1 : 0).Take(AgentsMax);
+        WriteList("agents", shown, agents.Length, Write);
+    }
+
+    /// <summary>Lists unreachable tasks, the others, and then those that ended last.</summary>
+    private void WriteTasks()
+    {
+        var tasks = view.Frameworks.SelectMany(one => one.UnreachableTasks)
+            .Concat(view.Frameworks.SelectMany(one => one.Tasks))
+            .Concat(view.Frameworks.SelectMany(one => one.CompletedTasks.Reverse()))
+            .Where(task => Has(task.Id.Value) || Has(task.Info.Name) || Has(task.AgentId)
+                || Has(EnumNames<TaskState>.Name(task.State)));
+        var shown = new List<TaskView>(RowsMax);
+        var total = 0;
+        foreach (var task in tasks)
+        {
+            if (total++ < RowsMax)
+            {
+                shown.Add(task);
+            }
+        }
+
+        WriteList("tasks", shown, total, task =>
+        {
+            Write(task);
+            json.WriteString("agent_id"u8, task.AgentId.Value);
+            json.WriteString(
+                "framework"u8, Clip(view.FindFramework(task.FrameworkId)?.Info.Name ?? ""));
+            json.WriteString("launched"u8, JournalJson.TimeOf(task.LaunchedAt));
+        });
+    }
+
+    private void WriteEvents(JournalStore journal)
+    {
+        var after = Math.Max(query.After, journal.Last - EntriesMax);
+        var entries = journal.Read(after, EntriesMax, JournalQuery.All);
+        json.WriteNumber("last_event"u8, entries.Count > 0 ? entries[^1].Sequence : after);
+        json.WriteStartArray("events"u8);
+        foreach (var entry in entries.Where(IsNews).TakeLast(EventsMax))
+        {
+            json.WriteStartObject();
+            json.WriteNumber("seq"u8, entry.Sequence);
+            json.WriteString("time"u8, JournalJson.TimeOf(entry.Time));
+            json.WriteString("kind"u8, JournalJson.NameOf(entry.Kind));
+            json.WriteString("type"u8, entry.Type);
+            json.WriteString("state"u8, entry.State);
+            json.WriteString("text"u8, Clip(entry.Text));
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+    }
+
+    private bool Has(string text) => text.Contains(query.Match, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Only the end of an id counts: all agents share its beginning.</summary>
+    private bool Has(AgentId id) =>
+        id.Value.EndsWith(query.Match, StringComparison.OrdinalIgnoreCase);
+
+    private void WriteList<T>(string name, IEnumerable<T> items, int total, Action<T> write)
+    {
+        json.WriteStartObject(name);
+        json.WriteNumber("total"u8, total);
+        json.WriteStartArray("items"u8);
+        foreach (var item in items)
+        {
+            json.WriteStartObject();
+            write(item);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+        json.WriteEndObject();
+    }
+
+    private void Write(AgentView agent)
+    {
+        json.WriteString("id"u8, agent.Id.Value);
+        json.WriteString("hostname"u8, Clip(agent.Hostname));
+        json.WriteString("state"u8, agent switch
+        {
+            { IsConnected: false } => JournalJson.NameOf(agent.Status),
+            { IsPartitioned: true } => "partitioned",
+            { Drain: not null } => "draining",
+            { IsDeactivated: true } => "deactivated",
+            { IsWithheld: true } => "withheld",
+            _ => "registered",
+        });
+        json.WriteNumber("cpus"u8, agent.Total.Cpus);
+        json.WriteNumber("used_cpus"u8, agent.Used.Cpus);
+        var away = view.FindUnreachableTasks(agent.Id);
+        var shown = away.Concat(agent.Tasks).Take(CellsMax);
+        WriteList("tasks", shown, away.Count + agent.Tasks.Count, Write);
+    }
+
+    private void Write(TaskView task)
+    {
+        json.WriteString("id"u8, task.Id.Value);
+        json.WriteString("framework_id"u8, task.FrameworkId.Value);
+        json.WriteString("state"u8, EnumNames<TaskState>.Name(task.State));
+    }
+
+    private void Write(FrameworkView framework)
+    {
+        json.WriteString("id"u8, framework.Id.Value);
+        json.WriteString("name"u8, Clip(framework.Info.Name));
+        json.WriteString("state"u8, framework.IsConnected ? "connected" : "disconnected");
+        json.WriteNumber("tasks"u8, framework.LivingTasks);
+        json.WriteNumber("offers"u8, framework.Offers.Count);
+    }
+}

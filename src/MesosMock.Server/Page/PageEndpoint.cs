@@ -1,0 +1,118 @@
+using System.Globalization;
+using System.Net;
+using System.Text;
+using MesosMock.Protocol.V1;
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Page;
+
+/// <summary>
+/// <c>/</c>: the web page. It shows the cluster through the control API; where that is not, it has
+/// only some figures. Differs from Mesos, which serves its web interface.
+/// </summary>
+/// <param name="services">What it needs.</param>
+/// <param name="isAtMaster">False at a listener for the control API alone.</param>
+internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
+{
+    private readonly MasterServerOptions _options = services.Options;
+
+    public async Task HandleAsync(HttpContext context)
+    {
+        var own = context.Request.Host.HasValue
+            ? context.Request.Host
+            : new($"{context.Connection.LocalIpAddress}", context.Connection.LocalPort);
+
+        // The client's own words hold behind a mapped port, too.
+        var master = Url(isAtMaster ? own : Beside(own, _options.Address, _options.Cluster.Port));
+        var isLive = !isAtMaster || _options.IsControlHere;
+        var nonce = Guid.NewGuid().ToString("N");
+        var page = PageFiles.Fill(new Dictionary<string, string>
+        {
+            ["nonce"] = nonce,
+            ["mode"] = isLive ? "live" : "still",
+            ["version"] = WebUtility.HtmlEncode(services.Version),
+            ["master"] = master,
+            ["notice"] = isLive ? "" : WhyStill(own),
+
+            // The master tells these to everybody; the control API's listener only with its token.
+            ["figures"] = isAtMaster ? await FiguresAsync().ConfigureAwait(false) : "",
+            ["control"] = isLive ? ControlRows() : "",
+            ["reading"] = Rows(isAtMaster ? "" : master, isForReading: true),
+            ["changing"] = Rows("", isForReading: false),
+        });
+        var headers = context.Response.Headers;
+        headers.ContentSecurityPolicy = PageFiles.PolicyWith(nonce);
+        headers.XContentTypeOptions = "nosniff";
+        headers.CacheControl = "no-store";
+        await PlainResponse.SendAsync(
+            context,
+            StatusCodes.Status200OK,
+            "text/html; charset=utf-8",
+            Encoding.UTF8.GetBytes(page)).ConfigureAwait(false);
+    }
+
+    private static string Url(HostString host) => WebUtility.HtmlEncode($"http://{host.Value}");
+
+    /// <summary>Names the mock's other listener for a client that has reached this one.</summary>
+    private HostString Beside(HostString own, IPAddress address, int port)
+    {
+        var hasOwnName = address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any)
+            || _options.Address.Equals(_options.ControlAddress ?? _options.Address);
+        return new(hasOwnName && own.Host.Length > 0 ? own.Host : $"{address}", port);
+    }
+
+    private string WhyStill(HostString own)
+    {
+        if (!_options.IsControlEnabled)
+        {
+            return "The control API is switched off, so this page is not live and has no buttons. "
+                + "Reload it for new figures.";
+        }
+
+        const string Moved = "The control API has its own listener, and the live page is there";
+        if ((_options.ControlPort ?? _options.Port) is not (> 0 and var port))
+        {
+            return $"{Moved}. The mock names its address when it starts.";
+        }
+
+        var url = Url(Beside(own, _options.ControlAddress ?? _options.Address, port));
+        return $"{Moved}: <a href=\"{url}/\">{url}</a>";
+    }
+
+    private async Task<string> FiguresAsync()
+    {
+        var reply = await services.Loop.PostAsync(new Command.Read(Reading.Figures))
+            .ConfigureAwait(false);
+        var figures = ((ReplyContent.Figures)reply.Content!).Values; // The reply to Figures.
+        return Figure("agents", figures.Agents.FirstOrDefault(one => one.Key == "registered").Value)
+            + Figure("frameworks", figures.FrameworksConnected)
+            + Figure("offers", figures.Offers)
+            + Figure(
+                "tasks running",
+                figures.Tasks.FirstOrDefault(task => task.Key == TaskState.Running).Value)
+            + Figure("tasks ended", figures.TaskEnds.Sum(end => end.Value))
+            + Figure("faults fired", figures.FaultsFired);
+    }
+
+    private static string Figure(string name, long count) =>
+        $"<li><b>{count.ToString("N0", CultureInfo.InvariantCulture)}</b>{name}</li>\n";
+
+    private static string ControlRows() =>
+        Link("", $"{ControlEndpoint.Path}/openapi.json", "The control API, for programs.")
+        + Link("", $"{ControlEndpoint.Path}/actions", "All actions.")
+        + Link("", $"{ControlEndpoint.Path}/state", "The state of the mock.")
+        + Link("", $"{ControlEndpoint.Path}/journal", "What happened so far.");
+
+    private static string Rows(string root, bool isForReading) => string.Concat(
+        from endpoint in EndpointTable.OfMaster.Concat(EndpointTable.Own)
+        where endpoint.Help.Length > 0 && endpoint.IsForReading == isForReading
+        select isForReading
+            ? Link(root, endpoint.Path, endpoint.Help)
+            : Row($"<code>{endpoint.Path}</code>", endpoint.Help));
+
+    private static string Link(string root, string path, string help) =>
+        Row($"<a href=\"{root}{path}\"><code>{path}</code></a>", help);
+
+    private static string Row(string name, string help) =>
+        $"<dt>{name}</dt><dd>{WebUtility.HtmlEncode(help)}</dd>\n";
+}

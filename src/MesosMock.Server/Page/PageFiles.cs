@@ -1,0 +1,46 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Server.Page;
+
+/// <summary>
+/// The embedded files of the web page. Style and script stand inside the page, so that it needs no
+/// other path, and the policy allows just these two by a nonce.
+/// </summary>
+internal static partial class PageFiles
+{
+    private static readonly string Html = Read("page.html");
+    private static readonly string Style = Read("page.css");
+
+    // One module: later files use the names of earlier ones.
+    private static readonly string Script =
+        Read("dom.js") + Read("api.js") + Read("cluster.js") + Read("chaos.js") + Read("main.js");
+
+    /// <summary>The value of <c>Content-Security-Policy</c>.</summary>
+    /// <remarks>A hash would need OpenSSL, which the native program may not find.</remarks>
+    public static string PolicyWith(string nonce) =>
+        $"default-src 'none'; script-src 'nonce-{nonce}'; style-src 'nonce-{nonce}'; "
+        + "connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; "
+        + "frame-ancestors 'none'; require-trusted-types-for 'script'";
+
+    /// <summary>Writes the page, in one pass: a value is never searched for places.</summary>
+    /// <param name="values">The HTML for each <c>{{name}}</c> in it.</param>
+    public static string Fill(IReadOnlyDictionary<string, string> values) =>
+        Place().Replace(Html, place => place.Groups[1].Value switch
+        {
+            "style" => Style,
+            "script" => Script,
+            var name => values[name],
+        });
+
+    private static string Read(string name)
+    {
+        using var stream = typeof(PageFiles).Assembly.GetManifestResourceStream(
+            $"MesosMock.Server.Page.{name}")!; // The project file embeds it.
+        using var reader = new StreamReader(stream, Encoding.UTF8);
+        return reader.ReadToEnd();
+    }
+
+    [GeneratedRegex(@"\{\{([a-z]+)\}\}")]
+    private static partial Regex Place();
+}

@@ -1,0 +1,53 @@
+// Calls the control API of the listener that served the page.
+
+const PATIENCE_MS = 10_000;
+const TOKEN_KEY = "mesosmock.token";
+
+let token = withStorage(storage => storage.getItem(TOKEN_KEY)) ?? "";
+
+function withStorage(use) {
+  try {
+    return use(sessionStorage);
+  } catch {
+    // The browser forbids storage: the token then lasts until the next reload.
+    return null;
+  }
+}
+
+function keepToken(given) {
+  token = given;
+  withStorage(storage => storage.setItem(TOKEN_KEY, given));
+}
+
+/** Resolves to `{ status, body }`, or to `{ status, error }`; status 0 means no answer. */
+async function call(path, request) {
+  const headers = request ? { "Content-Type": "application/json" } : {};
+
+  // A header takes bytes, not letters.
+  if (token) {
+    headers.Authorization = `Bearer ${String.fromCharCode(...new TextEncoder().encode(token))}`;
+  }
+
+  let response, text;
+  try {
+    response = await fetch(`mesosmock/v1/${path}`, {
+      method: request ? "POST" : "GET",
+      body: request && JSON.stringify(request),
+      headers,
+      cache: "no-store",
+      signal: AbortSignal.timeout(PATIENCE_MS),
+    });
+    text = await response.text();
+  } catch {
+    return { status: 0, error: "The mock does not answer." };
+  }
+
+  const status = response.status;
+  try {
+    const body = JSON.parse(text);
+    return response.ok ? { status, body } : { status, error: body.error ?? `HTTP ${status}` };
+  } catch {
+    // Refusals of the master and of proxies are no JSON.
+    return { status, error: text.slice(0, 400) || `HTTP ${status}` };
+  }
+}

@@ -1,0 +1,187 @@
+// The buttons that break the cluster. Each sends a line of the action language.
+
+// A button is its label, its line and its look. @ stands for the target.
+const GROUPS = [
+  {
+    title: "Task", kind: "task", random: "task:state=RUNNING --mode one",
+    buttons: [["Fail task", "tasks force @ TASK_FAILED"], ["Kill task", "tasks kill @"]],
+  },
+  {
+    title: "Agent", kind: "agent", random: "agent:state=registered --mode one",
+    buttons: [
+      ["Partition", "agents partition @ --return-after 30s"],
+      ["Kill agent", "agents kill @", "final"],
+      ["Heal agent", "agents heal @", "mend"],
+    ],
+  },
+  {
+    title: "Framework", kind: "framework", random: "framework:state=connected --mode one",
+    buttons: [
+      ["Disconnect", "frameworks disconnect @"],
+      ["Remove", "frameworks remove @", "final"],
+    ],
+  },
+  {
+    title: "Faults", note: "for 30 seconds",
+    buttons: [
+      ["Half of tasks fail", "ratio set task_failed=0.5 for 30s"],
+      ["No offers", "fault add offer.drought --mode all --for 30s"],
+      ["Updates twice", "fault add update.duplicate --for 30s"],
+      ["Lose launches", "fault add launch.lost --for 30s"],
+    ],
+  },
+  {
+    title: "Cluster",
+    buttons: [
+      ["Master failover", "master failover"],
+      ["Pause time", "time pause"],
+      ["Undo", "undo"],
+      ["Heal everything", "panic", "mend"],
+    ],
+  },
+];
+
+const groupUpdates = [];
+let catalogue = [];
+let isActing = false;
+
+/** Why the buttons are off; empty while they work. */
+function whyOff() {
+  if (!isLive) return "The buttons are off until the mock answers.";
+  return latest.read_only ? "The buttons are off: the mock has [control] read_only." : "";
+}
+
+function selectorOf(kind, item) {
+  const quote = text => /^[\w.-]+$/.test(text) ? text : `"${text.replaceAll('"', '""')}"`;
+  const owner = kind === "task" ? `,framework=${quote(item.framework_id)}` : "";
+  return `${kind}(id=${quote(item.id)}${owner})`;
+}
+
+function press({ kind, random }, line) {
+  const item = chosen[kind];
+
+  // To heal a random agent would mostly heal nothing.
+  const target = item ? selectorOf(kind, item) : line.startsWith("agents heal") ? "all" : random;
+
+  // Selectors cannot escape these signs.
+  const warning = item && /[*?]/.test(target) ? "The id has * or ?, so others may match, too." : "";
+  return act(line.replace("@", () => target), warning);
+}
+
+function buildGroup(group) {
+  const [note, clear] = [element("span", "", group.note ?? ""), element("button", "pick", "clear")];
+  const node = element("div", "group", element("p", "", element("b", "", group.title), note));
+  node.setAttribute("role", "group");
+  node.setAttribute("aria-label", group.title);
+  for (const [label, line, look = ""] of group.buttons) {
+    const button = element("button", `act ${look}`, label);
+    button.setAttribute("aria-describedby", "chaos-hint");
+    button.onclick = () => press(group, line);
+    node.append(button);
+    if (line === "time pause") groupUpdates.push(() => showPause(button));
+  }
+
+  if (group.kind) {
+    node.firstChild.append(clear);
+    clear.setAttribute("aria-label", `Clear the selected ${group.kind}`);
+    clear.onclick = () => {
+      choose(group.kind, null);
+      node.querySelector(".act").focus();
+    };
+    groupUpdates.push(() => {
+      const item = chosen[group.kind];
+      setText(note, item ? item.name || shorten(item.id) : "a random one");
+      setClass(note, item ? "chosen" : "");
+      clear.hidden = !item;
+    });
+  }
+
+  return node;
+}
+
+function showPause(button) {
+  const { paused } = latest.clock;
+  setText(button, paused ? "Resume time" : "Pause time");
+  button.onclick = () => act(paused ? "time resume" : "time pause");
+}
+
+function showChaos() {
+  const reason = whyOff();
+  setText(byId("chaos-hint"), reason || "Select a task, an agent or a framework to aim at it.");
+  setClass(byId("chaos-hint"), reason ? "notice" : "hint");
+  byId("line").readOnly = latest.read_only;
+  for (const update of groupUpdates) update();
+  for (const button of document.querySelectorAll(".act, #run")) {
+    button.setAttribute("aria-disabled", reason !== "");
+  }
+}
+
+async function loadCatalogue() {
+  catalogue = (await call("actions")).body?.actions ?? [];
+  showList(byId("lines"), catalogue, action => action.name, () => {
+    const option = element("option");
+    return [option, action => Object.assign(option, { value: action.name, label: action.title })];
+  });
+}
+
+/** Runs a line, one at a time, and shows what came of it. Resolves to whether it was run. */
+async function act(line, warning = "") {
+  if (whyOff() || isActing) return false;
+  isActing = true;
+  try {
+    if (!await mayRun(line, warning)) return false;
+    const { status, body, error } = await call("actions", { action: line });
+    if (body) showResult("good", body.action, `Done: ${body.effect}`);
+    else if (status === 0) showResult("warn", line, `${error} The action may have run.`);
+    else showResult("bad", line, `Refused: ${error}`);
+    refresh();
+    return body !== undefined;
+  } finally {
+    isActing = false;
+  }
+}
+
+/** Asks first if the action is final, or if the page has no catalogue to tell by. */
+async function mayRun(line, warning) {
+  const words = `${line.toLowerCase().split(/\s+/).join(" ")} `;
+  const action = catalogue.find(one => words.startsWith(`${one.name} `));
+  if (catalogue.length > 0 && action?.danger !== "final" && !warning) return true;
+
+  const { body, error } = await call("check", { lines: [line] });
+  const refusal = error ?? body.reasons[0];
+  if (refusal) {
+    showResult("bad", line, `Refused: ${refusal}`);
+    return false;
+  }
+
+  const forecast = body.forecasts[0] ? `This ${body.forecasts[0]}.` : action?.help;
+  return ask(line, [warning, forecast].filter(Boolean).join(" "));
+}
+
+function ask(line, text) {
+  const dialog = byId("ask");
+  setText(byId("ask-line"), shorten(line));
+  setText(byId("ask-text"), text);
+  dialog.returnValue = "";
+  dialog.showModal();
+  return new Promise(resolve => dialog.onclose = () => resolve(dialog.returnValue === "yes"));
+}
+
+function showResult(tone, line, text) {
+  setClass(byId("result"), tone);
+  setText(byId("result-line"), shorten(line));
+  setText(byId("result-text"), text);
+  byId("result").scrollIntoView({ block: "nearest" });
+}
+
+function buildChaos() {
+  byId("buttons").append(...GROUPS.map(buildGroup));
+  byId("ask-no").onclick = () => byId("ask").close();
+  byId("ask-yes").onclick = () => byId("ask").close("yes");
+  byId("command").onsubmit = async event => {
+    event.preventDefault();
+    const field = byId("line");
+    const line = field.value.trim();
+    if (line && await act(line) && field.value.trim() === line) field.value = "";
+  };
+}

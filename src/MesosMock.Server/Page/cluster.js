@@ -1,0 +1,226 @@
+// Shows the part `overview` of the state, and keeps what the user has selected in it.
+
+const EVENTS_MAX = 50;
+
+// With more tasks than this in all, cells have no room for names.
+const NAMED_CELLS_MAX = 60;
+
+const TONES = {
+  TASK_RUNNING: "good", TASK_STAGING: "busy", TASK_STARTING: "busy", TASK_KILLING: "busy",
+  TASK_UNREACHABLE: "warn", TASK_UNKNOWN: "warn", TASK_FINISHED: "over", TASK_KILLED: "over",
+  registered: "good", partitioned: "warn", awaited: "warn", draining: "busy", deactivated: "busy",
+  withheld: "busy", gone: "over", removed: "over", connected: "good",
+  armed: "bad", spent: "over", disarmed: "over",
+};
+
+const toneOf = state => TONES[state] ?? "bad";
+const wordOf = state => state.replace("TASK_", "").replaceAll("_", " ").toLowerCase();
+const timeOf = moment => moment.slice(11, 19);
+const keyOf = item => JSON.stringify([item.id, item.framework_id]);
+
+/** What the buttons act on: an item of each kind, or null for a random one. */
+const chosen = { task: null, agent: null, framework: null };
+let events = [];
+
+const isChosen = (kind, item) => chosen[kind] !== null && keyOf(chosen[kind]) === keyOf(item);
+
+function choose(kind, item) {
+  chosen[kind] = item === null || isChosen(kind, item) ? null : item;
+  show();
+}
+
+function forgetRun() {
+  events = [];
+  for (const kind in chosen) chosen[kind] = null;
+}
+
+function addEvents(news) {
+  events = [...news.reverse(), ...events].slice(0, EVENTS_MAX);
+}
+
+function showCluster(overview) {
+  const { clock, counts, agents, tasks, frameworks, waits } = overview;
+  setText(byId("clock"), `${timeOf(clock.now)} UTC`);
+  setText(byId("speed"), clock.paused ? "paused" : clock.speed === 1 ? "" : `${clock.speed}×`);
+  setText(byId("seed"), overview.seed);
+  byId("welcome").hidden = frameworks.total > 0;
+  byId("tasks-box").hidden = tasks.total === 0;
+  showList(byId("tiles"), tilesOf(overview), tile => tile.name, tileRow);
+  showList(byId("agents"), agents.items, keyOf, agentCard);
+  showList(byId("tasks"), tasks.items, task => keyOf(task) + task.launched, taskRow);
+  showList(byId("frameworks"), frameworks.items, keyOf, frameworkRow);
+  showList(byId("waits"), withoutRepeatedAdvice(waits), wait => wait.place, waitRow);
+  showFaults(overview);
+  showList(byId("events"), events, event => `${overview.run} ${event.seq}`, eventRow);
+  const none = byId("find").value.trim() ? "None matches." : "None.";
+  showCount("agents", agents.items.length, agents.total, none, ", those in trouble first");
+  showCount("tasks", tasks.items.length, tasks.total, none);
+  showCount("frameworks", frameworks.items.length, frameworks.total, "None.");
+  showCount("waits", waits.length, counts.waits, "Nothing waits.");
+  setText(byId("events-count"), events.length > 0 ? "newest first" : "None yet.");
+}
+
+function showCount(name, listed, total, none, order = "") {
+  const text = listed < total ? `${number(listed)} of ${number(total)}${order}` : number(total);
+  setText(byId(`${name}-count`), total === 0 ? none : text);
+}
+
+function tilesOf({ counts, frameworks, faults }) {
+  const ends = Object.entries(counts.ends);
+  const sum = some => some.reduce((all, [, count]) => all + count, 0);
+  const broken = sum(ends.filter(([state]) => toneOf(state) === "bad"));
+  const [away, absent] = [counts.agents - counts.agents_well, frameworks.total - counts.connected];
+  const tile = (name, value, note, tone) => ({ name, value, note, tone: tone || "" });
+  return [
+    tile("agents up", counts.agents_well, `of ${number(counts.agents)}`, away && "bad"),
+    tile("frameworks", counts.connected,
+      absent ? `${number(absent)} disconnected` : `${counted(counts.offers, "offer")} out`,
+      absent && "bad"),
+    tile("tasks running", counts.running,
+      counts.unreachable
+        ? `${number(counts.unreachable)} unreachable`
+        : `of ${number(counts.living)}`,
+      counts.unreachable && "warn"),
+    tile("tasks ended", sum(ends), `${number(broken)} failed or lost`),
+    tile("waiting", counts.waits, "for the framework", counts.waits && "warn"),
+    tile("faults", faults.total, `${number(counts.faults_fired)} fired`, faults.total && "warn"),
+  ];
+}
+
+function tileRow() {
+  const [value, name, note] = [element("b"), element("span"), element("span", "hint")];
+  const node = element("li", "", value, name, note);
+  return [node, tile => {
+    setClass(node, tile.tone);
+    setText(value, number(tile.value));
+    setText(name, tile.value === 1 ? tile.name.replace(/s\b/, "") : tile.name);
+    setText(note, tile.note);
+  }];
+}
+
+/** A button that selects its item for the chaos buttons. */
+function picker(kind) {
+  const button = element("button", "pick");
+  return [button, (item, name) => {
+    setText(button, name);
+    button.title = `Select ${kind} ${name}`;
+    button.setAttribute("aria-pressed", isChosen(kind, item));
+    button.onclick = () => choose(kind, item);
+  }];
+}
+
+function agentCard() {
+  const [button, pick] = picker("agent");
+  const [badge, host, load] = [element("span"), element("p", "hint"), element("i")];
+  const [cells, more] = [element("div", "cells"), element("p", "hint")];
+  const top = element("div", "top", button, badge);
+  const node = element("li", "", top, host, element("div", "load", load), cells, more);
+
+  // Cells are a picture and a short cut for the mouse. The list of tasks serves the keyboard.
+  cells.setAttribute("role", "img");
+  return [node, agent => {
+    const { items, total } = agent.tasks;
+    setClass(node, `agent ${toneOf(agent.state)}`);
+    pick(agent, shorten(agent.id));
+    setBadge(badge, toneOf(agent.state), agent.state);
+    setText(host, agent.hostname);
+    host.title = `${agent.hostname}: ${agent.used_cpus} of ${agent.cpus} CPUs in use`;
+    load.style.width = `${Math.min(100, 100 * agent.used_cpus / agent.cpus || 0)}%`;
+    cells.setAttribute("aria-label", counted(total, "task"));
+    showList(cells, items, keyOf, taskCell);
+    setText(more, items.length < total ? `${items.length} of ${number(total)} tasks` : "");
+  }];
+}
+
+function taskCell() {
+  const node = element("span");
+  return [node, task => {
+    const { living, unreachable } = latest.counts;
+    setClass(node, `cell ${toneOf(task.state)}`);
+    setText(node, living + unreachable <= NAMED_CELLS_MAX ? task.id : "");
+    node.title = `${task.id}: ${task.state}`;
+    node.dataset.chosen = isChosen("task", task);
+    node.onclick = () => choose("task", task);
+  }];
+}
+
+function taskRow() {
+  const [button, pick] = picker("task");
+  const [badge, agent, framework] = [element("span"), element("td"), element("td", "wide")];
+  const node = element("tr", "", element("td", "", button), element("td", "", badge));
+  node.append(agent, framework);
+  return [node, task => {
+    pick(task, task.id);
+    setBadge(badge, toneOf(task.state), wordOf(task.state));
+    setText(agent, shorten(task.agent_id));
+    setText(framework, task.framework);
+  }];
+}
+
+function frameworkRow() {
+  const [button, pick] = picker("framework");
+  const [badge, note] = [element("span"), element("span", "hint")];
+  return [element("li", "", button, badge, note), framework => {
+    pick(framework, framework.name || shorten(framework.id));
+    setBadge(badge, toneOf(framework.state), framework.state);
+    setText(note, `${counted(framework.tasks, "task")}, ${counted(framework.offers, "offer")}`);
+  }];
+}
+
+const withoutRepeatedAdvice = waits => waits.map(({ text, advice }, place) =>
+  ({ place, text, advice: advice === waits[place - 1]?.advice ? "" : advice }));
+
+function waitRow() {
+  const [text, advice] = [element("b"), element("span", "hint")];
+  return [element("li", "", text, advice), wait => {
+    setText(text, wait.text);
+    setText(advice, wait.advice);
+  }];
+}
+
+/** Ratios above 0 and held messages break things as rules do, so they stand beside them. */
+function showFaults({ faults, ratios, counts }) {
+  const rules = faults.items.map(rule => ({
+    name: `${rule.number}. ${rule.fault}`,
+    state: rule.state,
+    note: [
+      rule.target && shorten(rule.target),
+      `fired ${counted(rule.fired, "time")}`,
+      rule.heals_at && `until ${timeOf(rule.heals_at)}`,
+    ].filter(Boolean).join(", "),
+    cure: `fault heal ${rule.number}`,
+  }));
+  const others = Object.entries(ratios).filter(([, share]) => share > 0).map(([name, share]) => ({
+    name, state: "armed", note: `ratio ${share}`, cure: `ratio set ${name}=0`,
+  }));
+  if (counts.held_messages > 0) {
+    others.push({ name: "messages", state: "held", note: number(counts.held_messages) });
+  }
+
+  showList(byId("faults"), [...rules, ...others], fault => fault.name, faultRow);
+  showCount("faults", rules.length + others.length, faults.total + others.length, "None armed.");
+}
+
+function faultRow() {
+  const [name, badge, note] = [element("b"), element("span"), element("span", "hint")];
+  const heal = element("button", "mend act", "Heal");
+  return [element("li", "", name, badge, note, heal), fault => {
+    setText(name, fault.name);
+    setBadge(badge, toneOf(fault.state), fault.state);
+    setText(note, fault.note);
+    heal.hidden = !fault.cure;
+    heal.setAttribute("aria-label", `Heal ${fault.name}`);
+    heal.onclick = () => act(fault.cure);
+  }];
+}
+
+function eventRow() {
+  const [time, text] = [element("time"), element("span")];
+  return [element("li", "", time, text), event => {
+    const isUpdate = event.type === "UPDATE";
+    const tone = isUpdate ? toneOf(event.state) : { note: "busy", call: "" }[event.kind] ?? "bad";
+    setText(time, timeOf(event.time));
+    setClass(text, tone);
+    setText(text, shorten(isUpdate ? event.text.replace(/^UPDATE /, "") : event.text));
+  }];
+}

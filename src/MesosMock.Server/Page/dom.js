@@ -1,0 +1,63 @@
+// Builds and updates elements. All that comes from the mock is written as text, never as HTML.
+
+const byId = id => document.getElementById(id);
+const number = value => value.toLocaleString("en-US");
+const counted = (count, noun) => `${number(count)} ${noun}${count === 1 ? "" : "s"}`;
+
+/** All ids of a run begin alike; actions and the console use their ends, such as S2. */
+const shorten = text => text.replace(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}-(?=[SO]?\d)/g, "");
+
+function element(tag, className = "", ...children) {
+  const made = document.createElement(tag);
+  setClass(made, className);
+  made.append(...children);
+  return made;
+}
+
+/** Leaves unchanged text alone: it may be selected, or be read aloud again. */
+function setText(node, text) {
+  if (node.textContent !== text) node.textContent = text;
+}
+
+function setClass(node, className) {
+  if (node.className !== className) node.className = className;
+}
+
+function setBadge(node, tone, text) {
+  setClass(node, `badge ${tone}`);
+  setText(node, text);
+}
+
+const rowsOfLists = new WeakMap();
+
+/**
+ * Makes a list show the items. An item keeps its element as long as it has the same key, and so
+ * the focus and the selection stay. `create` returns the element and a function that updates it.
+ */
+function showList(list, items, keyOf, create) {
+  const before = rowsOfLists.get(list) ?? new Map();
+  const rows = new Map();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (rows.has(key)) continue;
+    const [node, update] = before.get(key) ?? create();
+    update(item);
+    rows.set(key, [node, update]);
+  }
+
+  const focused = list.contains(document.activeElement) ? document.activeElement : null;
+  for (const [key, [node]] of before) {
+    if (!rows.has(key)) node.remove();
+  }
+
+  let next = list.firstElementChild;
+  for (const [node] of rows.values()) {
+    if (node === next) next = next.nextElementSibling;
+    else list.insertBefore(node, next);
+  }
+
+  rowsOfLists.set(list, rows);
+  if (focused && focused !== document.activeElement) {
+    (focused.isConnected ? focused : list.closest("[tabindex]")).focus({ preventScroll: true });
+  }
+}

@@ -1,0 +1,101 @@
+// Keeps the page up to date: one request at a time, and none while the page is hidden.
+
+const PAUSE_MS = 1000;
+const PAUSE_MAX_MS = 5000;
+
+/** The last overview; null before the first. It stays on show while the mock is gone. */
+let latest = null;
+let isLive = false;
+let timer = 0;
+let isAsking = false;
+let isWantedAgain = false;
+
+/** Asks now, or as soon as the request that is under way has ended. */
+async function refresh() {
+  clearTimeout(timer);
+  isWantedAgain = isAsking;
+  if (isAsking || document.hidden) return;
+
+  isAsking = true;
+  const start = performance.now();
+  try {
+    await update();
+  } finally {
+    isAsking = false;
+
+    // A mock that is slow to answer is asked less often.
+    const pause = Math.min(Math.max(PAUSE_MS, 5 * (performance.now() - start)), PAUSE_MAX_MS);
+    timer = setTimeout(refresh, isWantedAgain ? 0 : pause);
+  }
+}
+
+async function update() {
+  const [sentToken, after] = [token, latest?.last_event ?? 0];
+  const match = byId("find").value.trim();
+  const answer = await call(`state?${new URLSearchParams({ only: "overview", match, after })}`);
+  const overview = answer.body?.overview;
+  if (!overview) {
+    if (sentToken === token) showTrouble(answer);
+    return;
+  }
+
+  if (latest && overview.run !== latest.run) {
+    // Another mock answers now, and its journal has other numbers.
+    forgetRun();
+    Object.assign(overview, { events: [], last_event: 0 });
+    catalogue = [];
+    isWantedAgain = true;
+  }
+
+  if (catalogue.length === 0) await loadCatalogue();
+  addEvents(overview.events);
+  [latest, isLive] = [overview, true];
+  byId("live").hidden = byId("facts").hidden = false;
+  byId("figures").hidden = byId("unlock").hidden = true;
+  if (overview.has_leader) showLink("good", "Live", "");
+  else showLink("warn", "Live: the master fails over", "");
+  show();
+}
+
+function showTrouble({ status, error }) {
+  const wasLocked = !byId("unlock").hidden;
+  isLive = false;
+  byId("unlock").hidden = status !== 401;
+  if (status === 401) {
+    showLink("warn", "Locked", token ? "The mock does not take this token." : "");
+    if (!wasLocked) byId("token").focus();
+  } else if (status === 403) {
+    showLink("bad", "Refused", `The mock refuses this page: ${error}`);
+  } else {
+    const what = status === 0 ? error : `The control API does not answer here (HTTP ${status}).`;
+    const old = latest ? ` This is its state at ${timeOf(latest.clock.now)}.` : "";
+    showLink("bad", "Mock is gone", `${what}${old} The page goes on by itself when it is back.`);
+  }
+
+  show();
+}
+
+function showLink(tone, text, notice) {
+  setBadge(byId("link"), tone, text);
+  setText(byId("notice"), notice);
+}
+
+function show() {
+  if (!latest) return;
+  setClass(byId("live"), isLive ? "" : "stale");
+  showCluster(latest);
+  showChaos();
+}
+
+if (document.body.dataset.mode === "live") {
+  buildChaos();
+  byId("find").oninput = refresh;
+  byId("unlock").onsubmit = event => {
+    event.preventDefault();
+    keepToken(byId("token").value.trim());
+    byId("token").value = "";
+    refresh();
+  };
+  document.addEventListener("visibilitychange", refresh);
+  refresh();
+}

@@ -1,0 +1,40 @@
+using System.Diagnostics;
+
+namespace MesosMock.EndToEndTests.Page;
+
+/// <summary>The web page in Chromium. The scripts beside this file hold the steps.</summary>
+public sealed class BrowserTests
+{
+    [BrowserTheory]
+    [InlineData("watching.mjs")]
+    [InlineData("breaking.mjs")]
+    [InlineData("guarding.mjs")]
+    public async Task The_page_works_in_a_browser(string script)
+    {
+        var start = new ProcessStartInfo("node", ["--test-reporter=tap", script])
+        {
+            WorkingDirectory = Path.Combine(Pages.Root, "tests", "MesosMock.EndToEndTests", "Page"),
+            Environment = { ["MESOSMOCK_PROGRAM"] = Path.GetFullPath(MockProgram.Path) },
+        };
+
+        var (exitCode, output, errors) = await Programs.RunAsync(start);
+
+        Assert.True(exitCode == 0, output + errors);
+        Assert.Matches("# pass [1-9]", output);
+    }
+}
+
+/// <summary>A test that needs Chromium and its driver; see <see cref="FactWithAttribute"/>.
+/// </summary>
+public sealed class BrowserTheoryAttribute : TheoryAttribute
+{
+    public BrowserTheoryAttribute()
+    {
+        var folder =
+            Path.Combine(Pages.Root, "tests", "MesosMock.EndToEndTests", "Clients", "browser");
+        var mustRun = Environment.GetEnvironmentVariable("CI") == "true"
+            || Path.Exists(Path.Combine(folder, "node_modules"));
+        Skip = Programs.Missing(["node", "chromium"])
+            ?? (mustRun ? null : $"needs the browser's driver: npm ci --prefix {folder}");
+    }
+}

@@ -1,0 +1,58 @@
+namespace MesosMock.EndToEndTests.Page;
+
+/// <summary>What the server sends for the web page; no browser is needed.</summary>
+public sealed class PageEndpointTests
+{
+    [Fact]
+    public async Task The_policy_allows_only_the_script_and_style_of_this_answer()
+    {
+        await using var master = await OwnMaster.StartAsync();
+        using var http = new HttpClient();
+        var url = new Uri($"http://127.0.0.1:{master.Port}/");
+
+        using var response = await http.GetAsync(url);
+        var next = await http.GetStringAsync(url);
+
+        var page = await response.Content.ReadAsStringAsync();
+        var nonce = page.Split("<style nonce=\"")[1].Split('"')[0];
+        Assert.Equal(
+            $"default-src 'none'; script-src 'nonce-{nonce}'; style-src 'nonce-{nonce}'; "
+                + "connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; "
+                + "frame-ancestors 'none'; require-trusted-types-for 'script'",
+            Assert.Single(response.Headers.GetValues("Content-Security-Policy")));
+        Assert.Equal(["nosniff"], response.Headers.GetValues("X-Content-Type-Options"));
+        Assert.DoesNotContain(nonce, next, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_overview_is_sent_only_to_those_who_name_it()
+    {
+        await using var master = await OwnMaster.StartAsync();
+
+        var (_, all) = await master.Control.GetAsync("state");
+        var (_, named) = await master.Control.GetAsync("state?only=overview&match=s1");
+
+        Assert.False(all.TryGetProperty("overview", out _));
+        var agents = named.GetProperty("overview").GetProperty("agents").GetProperty("items");
+        Assert.Equal(
+            "mesos-agent-1",
+            Assert.Single(agents.EnumerateArray()).GetProperty("hostname").GetString());
+    }
+
+    [Fact]
+    public async Task The_overview_has_only_events_that_the_page_does_not_know()
+    {
+        await using var master = await OwnMaster.StartAsync();
+        await master.Control.ActAsync("time pause");
+        var (_, first) = await master.Control.GetAsync("state?only=overview");
+        var last = first.GetProperty("overview").GetProperty("last_event").GetInt64();
+        await master.Control.ActAsync("time resume");
+
+        var (_, second) = await master.Control.GetAsync($"state?only=overview&after={last}");
+
+        var news = Assert.Single(second.GetProperty("overview").GetProperty("events")
+            .EnumerateArray());
+        Assert.StartsWith(
+            "time resume", news.GetProperty("text").GetString(), StringComparison.Ordinal);
+    }
+}

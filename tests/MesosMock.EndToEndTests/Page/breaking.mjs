@@ -1,0 +1,87 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { assertAccessible, button, open, sees } from "../Clients/browser/browser.mjs";
+import { launch, startMock } from "./mock.mjs";
+
+const hasFocus = locator => locator.evaluate(node => node === document.activeElement);
+
+test("every button does what it says", async t => {
+  const mock = await startMock(t);
+  await launch(mock, "shop", ["web-1", "web-2", "web-3"]);
+  const page = await open(t, mock.url);
+  await sees(page, "#tiles li", /^3tasks running/);
+  const press = async (name, line, isFinal = false) => {
+    await button(page, name).click();
+    if (isFinal) await button(page, "Run it").click();
+    await sees(page, "#result", line);
+    assert.match(await page.locator("#result-text").innerText(), /^Done: /, name);
+    return mock.state();
+  };
+
+  await press("Fail task", "force");
+  await sees(page, "#tasks tr", "failed");
+  await press("Kill task", "tasks kill");
+  await sees(page, "#tasks tr", "killed");
+
+  // From here on nothing heals by itself.
+  assert.ok((await press("Pause time", "time pause")).clock.paused);
+  assert.ok((await press("Partition", "partition")).agents.some(agent => agent.partitioned));
+  assert.ok(!(await press("Heal agent", "heal")).agents.some(agent => agent.partitioned));
+  assert.equal((await press("Half of tasks fail", "ratio set")).ratios.task_failed, 0.5);
+  assert.equal((await press("Undo", "undid")).ratios.task_failed, 0);
+  await press("No offers", "offer.drought");
+  await press("Updates twice", "update.duplicate");
+  assert.equal((await press("Lose launches", "launch.lost")).faults.length, 3);
+  assert.equal((await press("Heal 3. launch.lost", "fault heal 3")).faults[2].state, "healed");
+  await press("Heal everything", "panic");
+  await sees(page, "#faults-count", "None armed");
+  assert.equal((await press("Disconnect", "disconnect")).frameworks[0].state, "disconnected");
+  await button(page, "shop").click();
+  assert.deepEqual((await press("Remove", "frameworks remove", true)).frameworks, []);
+
+  // To heal everything has resumed time.
+  await press("Pause time", "time pause");
+  await press("Master failover", "master failover");
+  await sees(page, "#link", "fails over");
+  assert.ok(!(await press("Resume time", "time resume")).clock.paused);
+  assert.deepEqual(page.errors, []);
+});
+
+test("by keyboard: focus and selection stay, and a final action asks first", async t => {
+  const mock = await startMock(t);
+  const page = await open(t, mock.url);
+  const agent = button(page, "S1");
+
+  await agent.press("Space");
+  await mock.act("agents add 2");
+  await sees(page, "#agents-count", "4");
+  assert.ok(await hasFocus(agent));
+  assert.equal(await agent.getAttribute("aria-pressed"), "true");
+
+  await button(page, "Kill agent").press("Enter");
+  await sees(page, "dialog", "kills S1 for good");
+  await assertAccessible(page);
+  assert.ok(await hasFocus(button(page, "Cancel")));
+  await page.keyboard.press("Escape");
+  await page.locator("dialog").waitFor({ state: "hidden" });
+  await mock.act("agents add 1");
+  await sees(page, "#agents-count", "5");
+  assert.equal((await mock.state()).agents[1].state, "registered");
+
+  await page.keyboard.press("Enter");
+  await sees(page, "dialog", "kills S1 for good");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  await sees(page, "#result", "agent S1 killed");
+  await sees(page, "#agents li", /S1\s*unreachable/);
+
+  const field = page.getByLabel("Any action");
+  await field.fill("agents restrat agent:S0");
+  await field.press("Enter");
+  await sees(page, "#result", /Refused: .*restart/);
+  assert.equal(await field.inputValue(), "agents restrat agent:S0");
+  await field.fill("agents  gone agent:S0");
+  await field.press("Enter");
+  await button(page, "Run it").click();
+  await sees(page, "#agents li", /S0\s*gone/);
+});
