@@ -60,7 +60,7 @@ internal static class Programs
         }
     }
 
-    private static bool IsThere(string program) =>
+    public static bool IsThere(string program) =>
         (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
             .Any(folder => File.Exists(Path.Combine(folder, program)));
 }
