@@ -1,0 +1,22 @@
+# The mock and a sample framework: `docker compose up --build`. See docs/CONTAINERS.md.
+# Tests check its syntax and run its commands. It has not been run in containers.
+
+services:
+  mesos:
+    # A checkout of MesosMock, or a git URL.
+    build: ${MESOSMOCK_SOURCE:-.}
+    command: ["--hostname", "mesos", "--config", "/samples/services.toml"]
+    volumes: ["./samples:/samples:ro"]
+    ports: ["127.0.0.1:5050:5050"]
+    healthcheck:
+      test: ["CMD", "mesosmock", "ctl", "state", "--only", "clock"]
+      interval: 2s
+      start_period: 30s
+
+  framework:
+    image: python:3-slim
+    command: ["python3", "/samples/python/framework.py", "http://mesos:5050"]
+    volumes: ["./samples:/samples:ro"]
+    depends_on:
+      mesos:
+        condition: service_healthy
