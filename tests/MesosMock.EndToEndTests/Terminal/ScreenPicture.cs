@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.EndToEndTests.Terminal;
 
-/// <summary>Makes a drawing (SVG) of a screen that a terminal has shown.</summary>
+/// <summary>Makes a moving picture (SVG) of screens that a terminal has shown.</summary>
 internal sealed class ScreenPicture
 {
     private const double CellWidth = 8.4;
@@ -13,6 +13,10 @@ internal sealed class ScreenPicture
     private const int Margin = 12;
     private const string Ink = "#e6edf3";
     private const string Paper = "#0d1117";
+    private const int SceneSeconds = 3;
+
+    // Bold and reversed.
+    private const string Caption = "\u001b[0;1;7m";
 
     private readonly StringBuilder _boxes = new();
     private readonly StringBuilder _texts = new();
@@ -25,31 +29,47 @@ internal sealed class ScreenPicture
     {
     }
 
-    /// <summary>Draws a screen.</summary>
-    /// <param name="captured">Its lines, with the sequences for colours.</param>
-    public static string Draw(string captured)
+    /// <summary>
+    /// Draws screens that follow each other without end. Who wants no motion sees the last one.
+    /// </summary>
+    /// <param name="scenes">Each screen with the sequences for colours, and what to say below it.
+    /// </param>
+    public static string Draw(IReadOnlyList<(string Screen, string Caption)> scenes)
     {
-        var lines = captured.TrimEnd('\n').Split('\n');
-        var picture = new ScreenPicture();
-        var columns = 0;
-        for (var y = 0; y < lines.Length; y++)
+        var frames = new StringBuilder();
+        var (columns, rows) = (0, 0);
+        foreach (var (index, (screen, caption)) in scenes.Index())
         {
-            columns = Math.Max(columns, picture.Add(lines[y], y));
+            string[] lines = [.. screen.TrimEnd('\n').Split('\n'), "", $"{Caption} {caption} "];
+            var picture = new ScreenPicture();
+            columns = Math.Max(columns, lines.Select(picture.Add).Max());
+            rows = Math.Max(rows, lines.Length);
+            _ = frames.Append(CultureInfo.InvariantCulture,
+                    $"<g style=\"animation-delay:{index * SceneSeconds}s\">\n")
+                .Append(picture._boxes).Append(picture._texts).Append("</g>\n");
         }
 
-        var (width, height) = ((columns * CellWidth) + (2 * Margin),
-            (lines.Length * CellHeight) + (2 * Margin));
-        return string.Create(CultureInfo.InvariantCulture, $"""
-            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width:0.#} {height}"
+        var (width, height) =
+            ((columns * CellWidth) + (2 * Margin), (rows * CellHeight) + (2 * Margin));
+        return string.Create(CultureInfo.InvariantCulture, $$"""
+            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {{width:0.#}} {{height}}"
              font-family="DejaVu Sans Mono, Menlo, Consolas, monospace" font-size="14">
-            <rect width="100%" height="100%" rx="8" fill="{Paper}"/>
-            {Trim(picture._boxes)}
-            {Trim(picture._texts)}
-            </svg>
+            <style>
+            text { white-space: pre }
+            g { visibility: hidden }
+            g { animation: show {{scenes.Count * SceneSeconds}}s step-end infinite }
+            @keyframes show {
+              0% { visibility: visible }
+              {{100.0 / scenes.Count:0.###}}%, 100% { visibility: hidden }
+            }
+            @media (prefers-reduced-motion) {
+              g { animation: none } g:last-of-type { visibility: visible }
+            }
+            </style>
+            <rect width="100%" height="100%" rx="8" fill="{{Paper}}"/>
+            {{frames}}</svg>
 
             """);
-
-        static string Trim(StringBuilder text) => text.ToString().TrimEnd('\n');
     }
 
     /// <returns>Columns of the line.</returns>
