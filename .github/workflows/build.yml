@@ -26,7 +26,8 @@ jobs:
         with:
           node-version: 22
       # With these no test is skipped; where CI=true they would fail instead.
-      - run: sudo apt-get update && sudo apt-get install -y tmux prometheus curl python3
+      - run: sudo apt-get update && sudo apt-get install -y tmux prometheus chromium zsh fish
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
 
   # The product is made on Linux; elsewhere this only tells how it does.
