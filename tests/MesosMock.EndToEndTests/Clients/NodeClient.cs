@@ -11,9 +11,6 @@ internal static class NodeClient
 
     public static bool IsInstalled => Path.Exists(Path.Combine(Folder, "node_modules"));
 
-    /// <summary>The project's README, whose sessions the tests run.</summary>
-    public static string Readme { get; } = Path.Combine(Pages.Root, "README.md");
-
     /// <summary>Runs tasks through it and returns what it says of them.</summary>
     public static async Task<JsonElement> RunAsync(int port, int tasks)
     {

@@ -6,16 +6,38 @@ namespace MesosMock.EndToEndTests.Documentation;
 /// <summary>What the pages say is true, as far as a machine can tell.</summary>
 public sealed partial class PageTests
 {
+    private const string Script = ".ci/run";
+
     [Fact]
     public void Commands_that_are_not_run_say_why_and_others_name_a_test_that_there_is()
     {
         var tests = typeof(PageTests).Assembly.GetTypes().Select(type => type.Name).ToHashSet();
+        var script = File.ReadAllText(Path.Combine(Pages.Root, Script));
         var wrong = Pages.Blocks
-            .Where(block => block.Excuse is "" || (block.OtherTest is { } test
-                && !tests.Contains(test)))
+            .Where(block => block.Excuse is "" || block.OtherTest switch
+            {
+                null => false,
+                Script => !block.Lines.All(script.Contains),
+                var test => !tests.Contains(test),
+            })
             .Select(block => $"{block.Place}: {block.Mark}");
 
         Assert.Empty(wrong);
+    }
+
+    /// <summary>Those tests run the blocks of the manual.</summary>
+    [Fact]
+    public void What_the_readme_repeats_of_the_manual_is_the_same()
+    {
+        var blocks = Pages.Blocks.Where(block => block.OtherTest is not (null or "PictureTests"))
+            .ToLookup(block => block.Page == "README.md");
+
+        var different = blocks[true].Where(block => !blocks[false].Any(original =>
+            original.OtherTest == block.OtherTest
+            && original.Text.Contains(block.Text, StringComparison.Ordinal)));
+
+        Assert.NotEmpty(blocks[true]);
+        Assert.Empty(different.Select(block => block.Place));
     }
 
     [Fact]

@@ -1,12 +1,12 @@
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>The demo as a user starts it, and the lines that the README breaks it with.</summary>
+/// <summary>The demo as a user starts it without a terminal.</summary>
 public sealed class DemoCommandTests
 {
     private const string ServicesRun = "count(task(state=RUNNING,name=web-*)) == 3";
 
     [Fact]
-    public async Task What_the_readme_breaks_runs_again()
+    public async Task What_is_broken_runs_again()
     {
         await using var mock = await MockProcess.StartAsync("demo", "--speed", "20");
         await WaitAsync(mock.Control, ServicesRun);
@@ -25,8 +25,6 @@ public sealed class DemoCommandTests
 
     private static async Task ActAsync(ControlClient control, string line)
     {
-        var readme = await File.ReadAllTextAsync(NodeClient.Readme);
-        Assert.Contains($"    mesosmock ctl {line}\n", readme);
         var (status, body) = await control.ActAsync(line);
         Assert.True(status == 200, $"{line}: {body}");
     }

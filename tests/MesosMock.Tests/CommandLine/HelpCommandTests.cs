@@ -1,5 +1,4 @@
 using MesosMock.Manual;
-using MesosMock.Tests.Conventions;
 
 namespace MesosMock.Tests.CommandLine;
 
