@@ -1,0 +1,41 @@
+using System.Reflection.Emit;
+using MesosMock.Testing;
+
+namespace MesosMock.Tests.Testing;
+
+/// <summary>The command that repeats a test.</summary>
+public sealed class TestRunTests
+{
+    /// <summary>NUnit and MSTest call a set-up method in this way.</summary>
+    [Fact]
+    public void The_test_is_found_behind_a_method_that_is_called_by_reflection_again_and_again()
+    {
+        var setUp = new Func<string?>(TestRun.FindName).Method;
+
+        for (var i = 0; i < 3; i++)
+        {
+            Assert.StartsWith($"{GetType().FullName}.The_test", (string?)setUp.Invoke(null, null));
+        }
+    }
+
+    [Fact]
+    public void The_test_is_found_behind_a_dynamic_method()
+    {
+        var stub = new DynamicMethod("Stub", typeof(string), [], restrictedSkipVisibility: true);
+        var code = stub.GetILGenerator();
+        code.Emit(OpCodes.Call, new Func<string?>(TestRun.FindName).Method);
+
+        // Work after the call keeps the frame on the stack.
+        code.Emit(OpCodes.Call, new Func<string, string>(string.Intern).Method);
+        code.Emit(OpCodes.Ret);
+
+        Assert.EndsWith("behind_a_dynamic_method", stub.CreateDelegate<Func<string>>()());
+    }
+
+    [Theory]
+    [InlineData("/home/my tests", "\"/home/my tests\"")]
+    [InlineData("/home/$me", "'/home/$me'")]
+    [InlineData("/home/`me`", "'/home/`me`'")]
+    public void A_folder_is_quoted_so_that_a_shell_expands_nothing(string folder, string quoted) =>
+        Assert.Equal(quoted, TestRun.Quote(folder));
+}
