@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
 
 namespace MesosMock.Testing;
 
@@ -152,8 +153,9 @@ internal sealed record FailedExpectation(
 }
 
 /// <summary>Formats the report of a failed expectation.</summary>
-internal static class FailureText
+internal static partial class FailureText
 {
+    private const int ActionsMax = 5;
     private const int MessagesMax = 20;
     private const int NamesMax = 8;
     private const int OutputLinesMax = 10;
@@ -182,10 +184,10 @@ internal static class FailureText
         foreach (var miss in failed.Misses)
         {
             var parts = miss.Split(Nearest, 2);
-            Add(text, "seen", parts[0]);
+            Add(text, "seen", SpelledAs(failed.Expression, parts[0]));
             if (parts.Length == 2)
             {
-                Add(text, "nearest", parts[1]);
+                Add(text, "nearest", ShortId.Shorten(parts[1]));
             }
         }
 
@@ -194,15 +196,38 @@ internal static class FailureText
             Add(text, i == 0 ? "repeat" : "", failed.Repeat[i]);
         }
 
+        // The journal is read after the state, and simulated time runs on in between.
+        var told = journal
+            .Where(entry => Kinds.Contains(entry.Kind) && entry.Time <= state.Clock.Now).ToArray();
+        AddActions(text, told);
         AddState(text, state);
         foreach (var framework in failed.Frameworks)
         {
             AddOutput(text, framework);
         }
 
-        AddMessages(text, journal);
+        AddMessages(text, told);
         Add(text, "journal", file);
         return text.ToString().TrimEnd();
+    }
+
+    /// <summary>The mock writes <c>task(web-*)</c> as <c>task:web-*</c>.</summary>
+    private static string SpelledAs(string expression, string miss) => ShortCount().Replace(
+        miss,
+        count => expression.Contains(count.Value, StringComparison.Ordinal)
+            ? count.Value
+            : count.Result("count(${kind}(${matches}))"));
+
+    /// <summary>A framework's routine soon pushes them out of the last messages.</summary>
+    private static void AddActions(StringBuilder text, MockJournalEntry[] told)
+    {
+        var actions = told.Where(entry => entry.Kind == "action").TakeLast(ActionsMax).ToArray();
+        for (var i = 0; i < actions.Length; i++)
+        {
+            Add(text, i == 0 ? "actions" : "", string.Create(
+                CultureInfo.InvariantCulture,
+                $"{actions[i].Time:HH:mm:ss.fff}  {ShortId.Shorten(actions[i].Text)}"));
+        }
     }
 
     private static void AddState(StringBuilder text, MockState state)
@@ -213,8 +238,8 @@ internal static class FailureText
         Add(text, "tasks", Counts(state.Tasks.Select(one => EnumNames<TaskState>.Name(one.State))));
         if (state.Tasks.Count is > 0 and <= NamesMax)
         {
-            Add(text, "", List(state.Tasks.Select(
-                one => $"{one.Id} {EnumNames<TaskState>.Name(one.State)}")));
+            Add(text, "", List(state.Tasks.Select(one =>
+                $"{one.Id} {EnumNames<TaskState>.Name(one.State)} on {ShortId.Of(one.AgentId)}")));
         }
 
         if (state.Faults.Count > 0)
@@ -225,12 +250,12 @@ internal static class FailureText
 
         for (var i = 0; i < state.Waits.Count && i < WaitsMax; i++)
         {
-            Add(text, i == 0 ? "waits" : "", state.Waits[i].Text);
+            Add(text, i == 0 ? "waits" : "", ShortId.Shorten(state.Waits[i].Text));
         }
 
         Add(text, "clock", string.Create(
             CultureInfo.InvariantCulture,
-            $"{state.Clock.Now:HH:mm:ss.fff}, {state.Clock.Speed}x")
+            $"{state.Clock.Now:HH:mm:ss.fff} in simulated time, {state.Clock.Speed}x")
             + (state.Clock.Paused ? ", paused" : ""));
     }
 
@@ -243,9 +268,8 @@ internal static class FailureText
         }
     }
 
-    private static void AddMessages(StringBuilder text, IReadOnlyList<MockJournalEntry> journal)
+    private static void AddMessages(StringBuilder text, MockJournalEntry[] told)
     {
-        var told = journal.Where(entry => Kinds.Contains(entry.Kind)).ToArray();
         Add(text, "last messages", told.Length == 0
             ? "none"
             : $"{Math.Min(told.Length, MessagesMax)} of {told.Length}");
@@ -254,7 +278,7 @@ internal static class FailureText
             text.Append(CultureInfo.InvariantCulture, $"    {entry.Sequence,6}  ");
             text.Append(CultureInfo.InvariantCulture, $"{entry.Time:HH:mm:ss.fff}  ");
             text.Append(CultureInfo.InvariantCulture, $"{Arrow(entry.Kind)} {entry.Kind,-8} ");
-            text.AppendLine(entry.Text);
+            text.AppendLine(Printable(ShortId.Shorten(entry.Text)));
         }
     }
 
@@ -269,8 +293,14 @@ internal static class FailureText
     {
         var label = title.Length > 0 ? title + ":" : "";
         text.Append(CultureInfo.InvariantCulture, $"  {label,-14} ");
-        text.AppendLine(content);
+        text.AppendLine(Printable(content));
     }
+
+    /// <summary>
+    /// A framework's output and names must not steer the terminal, nor break a report in XML.
+    /// </summary>
+    private static string Printable(string text) =>
+        Control().Replace(Colour().Replace(text, "").Replace('\t', ' '), "·");
 
     private static string Counts(IEnumerable<string> words)
     {
@@ -289,6 +319,16 @@ internal static class FailureText
             : string.Join(", ", all.Take(NamesMax))
                 + (all.Length > NamesMax ? $" and {all.Length - NamesMax} more" : "");
     }
+
+    [GeneratedRegex(@"^count\((?<kind>[a-z]+):(?<matches>.*)\)(?= is [0-9])")]
+    private static partial Regex ShortCount();
+
+    [GeneratedRegex(@"\e\[[0-9;]*m")]
+    private static partial Regex Colour();
+
+    // Also the characters that change the writing direction.
+    [GeneratedRegex(@"[\p{Cc}\u202A-\u202E\u2066-\u2069]")]
+    private static partial Regex Control();
 }
 
 /// <summary>Writes a journal to a file that remains after the test.</summary>

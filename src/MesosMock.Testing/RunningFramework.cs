@@ -7,10 +7,16 @@ namespace MesosMock.Testing;
 /// A framework that a cluster has started. It ends with the cluster, or earlier when it is
 /// disposed: without a goodbye, as in a crash.
 /// </summary>
+/// <remarks>
+/// A process whose parent has exited is not killed. So a script must <c>exec</c> the framework or
+/// wait for it, and not leave it in the background.
+/// </remarks>
 public sealed class RunningFramework : IAsyncDisposable
 {
     // Older lines are dropped.
     private const int LinesMax = 1000;
+
+    private const string Runs = "runs";
 
     // A process that has left its parent can hold the pipes open for ever.
     private static readonly TimeSpan OutputPatience = TimeSpan.FromSeconds(2);
@@ -19,7 +25,7 @@ public sealed class RunningFramework : IAsyncDisposable
     private readonly Queue<string> _lines = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _run;
-    private volatile string _status = "runs";
+    private volatile string _status = Runs;
     private int _isDisposed;
 
     /// <summary>Starts a program.</summary>
@@ -59,7 +65,10 @@ public sealed class RunningFramework : IAsyncDisposable
     /// <summary>Whether it still runs, in words.</summary>
     internal string Status => _status;
 
-    /// <summary>Kills it and the processes that it started, and waits for its end.</summary>
+    /// <summary>
+    /// Kills it and its descendants, and waits for its end. Processes whose parent has exited are
+    /// no longer its descendants, and run on.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
         if (Interlocked.Exchange(ref _isDisposed, 1) == 1)
@@ -71,7 +80,10 @@ public sealed class RunningFramework : IAsyncDisposable
         {
             await _stop.CancelAsync().ConfigureAwait(false);
             await _run.ConfigureAwait(false);
-            _status = "was stopped by the test";
+            if (_status == Runs)
+            {
+                _status = "was stopped by the test";
+            }
         }
     }
 
@@ -83,8 +95,16 @@ public sealed class RunningFramework : IAsyncDisposable
             process.ErrorDataReceived += (_, line) => Add(line.Data);
             process.BeginOutputReadLine();
             process.BeginErrorReadLine();
+
+            // WaitForExitAsync also waits for the end of the output, which a child can hold open.
+            var exit = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            process.Exited += (_, _) => exit.TrySetResult();
+            process.EnableRaisingEvents = true;
             try
             {
+                await exit.Task.WaitAsync(_stop.Token).ConfigureAwait(false);
+                _status = $"exited with code {process.ExitCode}, but its output is still open: "
+                    + "a process that it started may run on, and is not killed";
                 await process.WaitForExitAsync(_stop.Token).ConfigureAwait(false);
                 _status = $"ended with exit code {process.ExitCode}";
             }

@@ -61,17 +61,10 @@ public sealed class RunningFrameworkTests : IDisposable
     public async Task A_failure_shows_how_a_program_ended_and_what_it_wrote()
     {
         await using var cluster = await StartAsync();
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-        cluster.StartFramework("bash", "-c", "echo no master in ${PWD##*/} >&2; exit 3");
+        cluster.StartFramework(
+            "bash", "-c", @"printf '\e[31mno master\e[0m in %s\n' ${PWD##*/} >&2; exit 3");
 
-        var text = "";
-        while (!text.Contains("ended", StringComparison.Ordinal))
-        {
-            text = (await Assert.ThrowsAsync<ExpectationException>(() => cluster.ExpectCallAsync(
-                "SUBSCRIBE",
-                within: TimeSpan.FromMilliseconds(50),
-                cancellationToken: patience.Token))).Message;
-        }
+        var text = await FailUntilAsync(cluster, "ended");
 
         Assert.Contains(
             """
@@ -79,6 +72,22 @@ public sealed class RunningFrameworkTests : IDisposable
                              | no master in MesosMock.EndToEndTests
             """,
             text.ReplaceLineEndings("\n"));
+    }
+
+    [FactWith("bash")]
+    public async Task A_launcher_that_has_left_a_child_behind_is_not_said_to_run()
+    {
+        await using var cluster = await StartAsync();
+        var mark = Path.Combine(_folder.FullName, "mark");
+        await File.WriteAllTextAsync(mark, "");
+
+        // The child ends when the file is gone.
+        cluster.StartFramework("bash", "-c", "while [ -e \"$0\" ]; do sleep 0.1; done &", mark);
+        var text = await FailUntilAsync(cluster, "bash exited");
+        File.Delete(mark);
+
+        Assert.Contains("bash exited with code 0, but its output is still open", text);
+        await FailUntilAsync(cluster, "bash ended with exit code 0");
     }
 
     [Fact]
@@ -107,6 +116,22 @@ public sealed class RunningFrameworkTests : IDisposable
     }
 
     public void Dispose() => _folder.Delete(recursive: true);
+
+    /// <summary>The first text of a failure that has these words.</summary>
+    private static async Task<string> FailUntilAsync(MockCluster cluster, string words)
+    {
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        var text = "";
+        while (!text.Contains(words, StringComparison.Ordinal))
+        {
+            text = (await Assert.ThrowsAsync<ExpectationException>(() => cluster.ExpectCallAsync(
+                "SUBSCRIBE",
+                within: TimeSpan.FromMilliseconds(50),
+                cancellationToken: patience.Token))).Message;
+        }
+
+        return text;
+    }
 
     private Task<MockCluster> StartAsync() => MockCluster.StartAsync(new()
     {

@@ -5,7 +5,11 @@ namespace MesosMock.Tests.Testing;
 /// <summary>What a test prints when the cluster did not see what it expects.</summary>
 public sealed class FailureTextTests
 {
+    private const string Master = "51921b8c-b8a8-4d3c-a093-391785fcb200";
+
     private static readonly DateTimeOffset Noon = new(2026, 1, 2, 12, 0, 0, TimeSpan.Zero);
+
+    private static readonly MockState AtOne = new() { Clock = new() { Now = Noon.AddHours(1) } };
 
     [Fact]
     public void A_failure_shows_what_was_expected_and_what_came_instead()
@@ -21,7 +25,7 @@ public sealed class FailureTextTests
         var state = new MockState
         {
             Seed = 7,
-            Clock = new() { Now = Noon, Speed = 20, Paused = true },
+            Clock = new() { Now = Noon.AddSeconds(3), Speed = 20, Paused = true },
             Frameworks = [new() { Name = "web", State = "connected" }],
             Agents =
             [
@@ -30,15 +34,16 @@ public sealed class FailureTextTests
             ],
             Tasks =
             [
-                new() { Id = "web-1", State = TaskState.Running },
-                new() { Id = "web-2", State = TaskState.Running },
+                new() { Id = "web-1", State = TaskState.Running, AgentId = $"{Master}-S0" },
+                new() { Id = "web-2", State = TaskState.Running, AgentId = $"{Master}-S1" },
             ],
             Faults = [new() { Number = 1, Fault = "kill.lost", State = "armed", Fired = 3 }],
         };
 
         var text = FailureText.Of(
             failed, new("http://127.0.0.1:5050"), state, [Entry(1, "call", "SUBSCRIBE by web"),
-                Entry(2, "timer", "timer allocation"), Entry(3, "event", "OFFERS (2) of web")],
+                Entry(2, "timer", "timer allocation"), Entry(3, "event", $"RESCIND {Master}-O2"),
+                Entry(4, "call", "later than the state")],
             "/tmp/journal.jsonl");
 
         Assert.Equal(
@@ -51,12 +56,12 @@ public sealed class FailureTextTests
               frameworks:    web connected
               agents:        1 registered, 1 unreachable (partitioned)
               tasks:         2 TASK_RUNNING
-                             web-1 TASK_RUNNING, web-2 TASK_RUNNING
+                             web-1 TASK_RUNNING on S0, web-2 TASK_RUNNING on S1
               faults:        1 kill.lost armed, fired 3
-              clock:         12:00:00.000, 20x, paused
+              clock:         12:00:03.000 in simulated time, 20x, paused
               last messages: 2 of 2
                      1  12:00:01.000  -> call     SUBSCRIBE by web
-                     3  12:00:03.000  <- event    OFFERS (2) of web
+                     3  12:00:03.000  <- event    RESCIND O2
               journal:       /tmp/journal.jsonl
             """,
             text);
@@ -90,12 +95,55 @@ public sealed class FailureTextTests
         var journal = Enumerable.Range(1, 50).Select(i => Entry(i, "event", $"E{i}")).ToArray();
 
         var text = FailureText.Of(
-            new("within 1 s", "event(ERROR)", [], 0), new("http://mock"), new(), journal, "none");
+            new("within 1 s", "event(ERROR)", [], 0), new("http://mock"), AtOne, journal, "none");
 
         Assert.Contains("last messages: 20 of 50", text);
         Assert.DoesNotContain("E30\n", text);
         Assert.Contains("E31\n", text);
         Assert.Contains("E50\n", text);
+    }
+
+    [Fact]
+    public void The_last_actions_are_shown_however_old_they_are()
+    {
+        var journal = Enumerable.Range(1, 50)
+            .Select(i => Entry(i, i <= 6 ? "action" : "call", $"E{i}")).ToArray();
+
+        var text = FailureText.Of(
+            new("within 1 s", "event(ERROR)", [], 0), new("http://mock"), AtOne, journal, "none");
+
+        Assert.Contains("  actions:       12:00:02.000  E2\n", text);
+        Assert.Contains("12:00:06.000  E6\n  frameworks:", text);
+    }
+
+    [Theory]
+    [InlineData("count(task(web-*,agent=S1))")]
+    [InlineData("count(task:web-*,agent=S1)")]
+    public void What_was_seen_is_spelled_as_what_was_expected(string count)
+    {
+        var failed = new FailedExpectation(
+            "within 1 s", $"{count} >= 4", ["count(task:web-*,agent=S1) is 3, not >= 4"], 0);
+
+        var text = FailureText.Of(failed, new("http://mock"), AtOne, [], "none");
+
+        Assert.Contains($"seen:          {count} is 3, not >= 4", text);
+    }
+
+    [Fact]
+    public void Control_characters_do_not_pass()
+    {
+        const string Name = "\e[31mred\e[0m\t\e[2J\a\u009b\r";
+        var state = AtOne with { Frameworks = [new() { Name = Name }] };
+
+        var text = FailureText.Of(
+            new("within 1 s", "event(ERROR)", [], 0),
+            new("http://mock"),
+            state,
+            [Entry(1, "call", Name)],
+            "none");
+
+        Assert.Contains("frameworks:    red ·[2J···", text);
+        Assert.Contains("call     red ·[2J···", text);
     }
 
     [Theory]
