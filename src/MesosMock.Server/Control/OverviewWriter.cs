@@ -84,7 +84,10 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         json.WriteNumber(
             "running"u8,
             view.Frameworks.Sum(one => one.Tasks.Count(task => task.State == TaskState.Running)));
-        json.WriteNumber("unreachable"u8, view.Frameworks.Sum(one => one.UnreachableTasks.Count));
+
+        // For a framework that is not PARTITION_AWARE they are TASK_LOST, and count as ended.
+        json.WriteNumber("unreachable"u8, view.Frameworks.Sum(
+            one => one.UnreachableTasks.Count(task => task.State == TaskState.Unreachable)));
         json.WriteNumber("waits"u8, view.WaitCount);
         json.WriteNumber("held_messages"u8, view.HeldMessages.Count);
         json.WriteNumber("faults_fired"u8, view.Faults.Sum(fault => fault.Fired));

@@ -1,13 +1,17 @@
 // The buttons that break the cluster. Each sends a line of the action language.
 
+const REFUSAL_MS = 15_000;
+
 // A button is its label, its line and its look. @ stands for the target.
 const GROUPS = [
   {
     title: "Task", kind: "task", random: "task:state=RUNNING --mode one",
+    none: "No task is running. Wait until one runs, or select one.",
     buttons: [["Fail task", "tasks force @ TASK_FAILED"], ["Kill task", "tasks kill @"]],
   },
   {
     title: "Agent", kind: "agent", random: "agent:state=registered --mode one",
+    none: "No agent is registered.",
     buttons: [
       ["Partition", "agents partition @ --return-after 30s"],
       ["Kill agent", "agents kill @", "final"],
@@ -16,6 +20,7 @@ const GROUPS = [
   },
   {
     title: "Framework", kind: "framework", random: "framework:state=connected --mode one",
+    none: "No framework is connected.",
     buttons: [
       ["Disconnect", "frameworks disconnect @"],
       ["Remove", "frameworks remove @", "final"],
@@ -44,6 +49,7 @@ const GROUPS = [
 const groupUpdates = [];
 let catalogue = [];
 let isActing = false;
+let resultTimer = 0;
 
 /** Why the buttons are off; empty while they work. */
 function whyOff() {
@@ -57,7 +63,7 @@ function selectorOf(kind, item) {
   return `${kind}(id=${quote(item.id)}${owner})`;
 }
 
-function press({ kind, random }, line) {
+function press({ kind, random, none }, line) {
   const item = chosen[kind];
 
   // To heal a random agent would mostly heal nothing.
@@ -65,7 +71,7 @@ function press({ kind, random }, line) {
 
   // Selectors cannot escape these signs.
   const warning = item && /[*?]/.test(target) ? "The id has * or ?, so others may match, too." : "";
-  return act(line.replace("@", () => target), warning);
+  return act(line.replace("@", () => target), warning, target === random ? none : undefined);
 }
 
 function buildGroup(group) {
@@ -124,16 +130,19 @@ async function loadCatalogue() {
   });
 }
 
-/** Runs a line, one at a time, and shows what came of it. Resolves to whether it was run. */
-async function act(line, warning = "") {
+/**
+ * Runs a line, one at a time, and shows what came of it. Resolves to whether it was run.
+ * `none` is said in place of the mock's words if the line's selector matches nothing.
+ */
+async function act(line, warning = "", none = undefined) {
   if (whyOff() || isActing) return false;
   isActing = true;
   try {
-    if (!await mayRun(line, warning)) return false;
+    if (!await mayRun(line, warning, none)) return false;
     const { status, body, error } = await call("actions", { action: line });
     if (body) showResult("good", body.action, `Done: ${body.effect}`);
     else if (status === 0) showResult("warn", line, `${error} The action may have run.`);
-    else showResult("bad", line, `Refused: ${error}`);
+    else showRefusal(line, error, none);
     refresh();
     return body !== undefined;
   } finally {
@@ -142,7 +151,7 @@ async function act(line, warning = "") {
 }
 
 /** Asks first if the action is final, or if the page has no catalogue to tell by. */
-async function mayRun(line, warning) {
+async function mayRun(line, warning, none) {
   const words = `${line.toLowerCase().split(/\s+/).join(" ")} `;
   const action = catalogue.find(one => words.startsWith(`${one.name} `));
   if (catalogue.length > 0 && action?.danger !== "final" && !warning) return true;
@@ -150,7 +159,7 @@ async function mayRun(line, warning) {
   const { body, error } = await call("check", { lines: [line] });
   const refusal = error ?? body.reasons[0];
   if (refusal) {
-    showResult("bad", line, `Refused: ${refusal}`);
+    showRefusal(line, refusal, none);
     return false;
   }
 
@@ -167,7 +176,19 @@ function ask(line, text) {
   return new Promise(resolve => dialog.onclose = () => resolve(dialog.returnValue === "yes"));
 }
 
+/** A refusal goes away: what it says of the cluster is soon no longer true. */
+function showRefusal(line, reason, none) {
+  if (none && reason.includes(" matches no ")) showResult("warn", "", none);
+  else showResult("bad", line, `Refused: ${reason}`);
+  resultTimer = setTimeout(() => {
+    byId("result").removeAttribute("class");
+    setText(byId("result-line"), "");
+    setText(byId("result-text"), "");
+  }, REFUSAL_MS);
+}
+
 function showResult(tone, line, text) {
+  clearTimeout(resultTimer);
   setClass(byId("result"), tone);
   setText(byId("result-line"), shorten(line));
   setText(byId("result-text"), text);

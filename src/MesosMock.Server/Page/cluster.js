@@ -2,7 +2,7 @@
 
 const EVENTS_MAX = 50;
 
-// With more tasks than this in all, cells have no room for names.
+// With more tasks than this on the listed agents, cells have no room for names.
 const NAMED_CELLS_MAX = 60;
 
 const TONES = {
@@ -135,9 +135,9 @@ function agentCard() {
 function taskCell() {
   const node = element("span");
   return [node, task => {
-    const { living, unreachable } = latest.counts;
+    const count = latest.agents.items.reduce((sum, agent) => sum + agent.tasks.total, 0);
     setClass(node, `cell ${toneOf(task.state)}`);
-    setText(node, living + unreachable <= NAMED_CELLS_MAX ? task.id : "");
+    setText(node, count <= NAMED_CELLS_MAX ? task.id : "");
     node.title = `${task.id}: ${task.state}`;
     node.dataset.chosen = isChosen("task", task);
     node.onclick = () => choose("task", task);

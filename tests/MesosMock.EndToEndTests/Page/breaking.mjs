@@ -47,6 +47,43 @@ test("every button does what it says", async t => {
   assert.deepEqual(page.errors, []);
 });
 
+test("a button without a target says so in plain words, for a while", async t => {
+  const mock = await startMock(t);
+  const page = await open(t, "about:blank");
+  const logged = [];
+  page.on("console", message => logged.push(`${message.text()} ${message.location().url}`));
+  await page.clock.install();
+  await page.goto(mock.url);
+  await sees(page, "#link", "Live");
+  assert.deepEqual(logged, []);
+
+  await button(page, "Remove").click();
+  await sees(page, "#result", "No framework is connected.");
+  await button(page, "Fail task").click();
+  await sees(page, "#result", "No task is running.");
+  await page.clock.fastForward(15_000);
+
+  assert.equal((await page.locator("#result").textContent()).trim(), "");
+});
+
+test("tasks behind a partition are unreachable or lost, never both", async t => {
+  for (const [isAware, running, ended, row] of [
+    [true, /^0tasks running2 unreachable/, /^0tasks ended/, /web-1\s*unreachable/],
+    [false, /^0tasks runningof 0/, /^2tasks ended2 failed or lost/, /web-1\s*lost/],
+  ]) {
+    const mock = await startMock(t);
+    await launch(mock, "shop", ["web-1", "web-2"], undefined, isAware);
+    const page = await open(t, mock.url);
+    await sees(page, "#tiles li", /^2tasks running/);
+
+    await mock.act("agents partition agent:S0 --detect 0s --return-after 1h");
+
+    await sees(page, "#tasks tr", row);
+    await sees(page, "#tiles li", running);
+    await sees(page, "#tiles li", ended);
+  }
+});
+
 test("by keyboard: focus and selection stay, and a final action asks first", async t => {
   const mock = await startMock(t);
   const page = await open(t, mock.url);

@@ -52,11 +52,10 @@ const post = (url, body, headers = {}) => fetch(url, {
 });
 
 /** Subscribes, launches tasks on the first agent, and acknowledges the updates of some. */
-export async function launch(mock, name, ids, acknowledged = ids) {
+export async function launch(mock, name, ids, acknowledged = ids, isAware = true) {
   const url = `${mock.url}/api/v1/scheduler`;
-  const info = {
-    user: "me", name, failover_timeout: 3600, capabilities: [{ type: "PARTITION_AWARE" }],
-  };
+  const capabilities = isAware ? [{ type: "PARTITION_AWARE" }] : [];
+  const info = { user: "me", name, failover_timeout: 3600, capabilities };
   const stream = await post(url, { type: "SUBSCRIBE", subscribe: { framework_info: info } });
   const events = eventsOf(stream.body);
   let event;
