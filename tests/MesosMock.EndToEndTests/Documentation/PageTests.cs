@@ -8,6 +8,10 @@ public sealed partial class PageTests
 {
     private const string Script = ".ci/run";
 
+    // These compile the blocks of C# that name them.
+    private static readonly string[] Compilers =
+        [nameof(Packages.TestingManualTests), nameof(Packages.GeneratedClientTests)];
+
     [Fact]
     public void Commands_that_are_not_run_say_why_and_others_name_a_test_that_there_is()
     {
@@ -47,7 +51,8 @@ public sealed partial class PageTests
             .EnumerateFiles(
                 Path.Combine(Pages.Root, "samples"), "*.cs", SearchOption.AllDirectories)
             .Select(File.ReadAllLines)
-            .Concat(Pages.Blocks.Where(one => one.OtherTest is not null).Select(one => one.Lines))
+            .Concat(Pages.Blocks.Where(one => Compilers.Contains(one.OtherTest))
+                .Select(one => one.Lines))
             .Select(lines => string.Join('\n', lines.Select(Plain)))
             .ToArray();
         var blocks = Pages.Blocks.Where(one => one is { Language: "csharp", Excuse: null })

@@ -6,6 +6,9 @@ using MesosMock.Testing;
 namespace MesosMock.EndToEndTests.Testing;
 
 /// <summary>A test process goes on after a start that failed, so nothing may stay open.</summary>
+/// <remarks>It runs alone: another test could take the port that has become free.</remarks>
+[CollectionDefinition(nameof(FailedStartTests), DisableParallelization = true)]
+[Collection(nameof(FailedStartTests))]
 public sealed partial class FailedStartTests : IDisposable
 {
     private static readonly TaskRuleOptions Invalid = new() { Match = "task(" };

@@ -16,6 +16,21 @@ public sealed class ReleasedControlApiTests
         Assert.Empty(ReleasedJson.FindLosses(released, OpenApiText.Expand(body)));
     }
 
+    [Theory]
+    [InlineData("requestBody", 0)]
+    [InlineData("parameters", 0)]
+    [InlineData("responses", 1)]
+    public void Only_what_a_client_sends_may_become_nullable(string part, int losses)
+    {
+        JsonElement With(string type) => OpenApiText.Expand($$"""
+            { "servers": [{ "url": "/" }], "post": { "{{part}}": { "type": {{type}} } } }
+            """);
+
+        var found = ReleasedJson.FindLosses(With("\"string\""), With("""["string", "null"]"""));
+
+        Assert.Equal(losses, found.Count());
+    }
+
     [Fact]
     public async Task Every_action_is_still_listed()
     {
