@@ -64,7 +64,8 @@ internal sealed class ControlEndpoint
             context.Response.Headers.WWWAuthenticate = "Bearer";
             return Refuse(
                 StatusCodes.Status401Unauthorized,
-                "this control API needs its token: ctl --token, or MESOSMOCK_TOKEN");
+                "this control API needs its token: ctl --token, or MESOSMOCK_TOKEN; "
+                    + "other clients send the header Authorization: Bearer TOKEN");
         }
 
         var path = context.Request.Path.Value ?? "";

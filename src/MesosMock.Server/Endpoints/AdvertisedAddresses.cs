@@ -13,6 +13,8 @@ namespace MesosMock.Server.Endpoints;
 /// </summary>
 internal sealed class AdvertisedAddresses(ClusterOptions options)
 {
+    private const int HttpPort = 80;
+
     private static readonly ClusterOptions Defaults = new();
 
     /// <summary>The address for the client of a request.</summary>
@@ -25,17 +27,22 @@ internal sealed class AdvertisedAddresses(ClusterOptions options)
             return null;
         }
 
-        // A host name that the user has set is told to everybody, as a master does.
-        var isSet = options.Hostname != Defaults.Hostname;
-        var isUsed = !isSet
-            || used.Host.Equals(options.Hostname, StringComparison.OrdinalIgnoreCase);
-        var host = isSet ? options.Hostname : used.Host.Trim('[', ']');
+        // Without a port a client means that of HTTP, unless it is here and has set Host itself.
+        var isOutside = !IPAddress.IsLoopback(context.Connection.RemoteIpAddress ?? IPAddress.None);
+        var port = used.Port is > 0 and <= ushort.MaxValue ? used.Port.Value
+            : isOutside ? HttpPort
+            : options.Port;
+        var host = used.Host.Trim('[', ']');
+
+        // A host name that the user has set is told as a master tells it, except to a client that
+        // came through a mapped port: that one cannot know the name.
+        var isMapped = port != options.Port || (isOutside && IsLoopback(host));
+        host = options.Hostname == Defaults.Hostname || isMapped ? host : options.Hostname;
         var local = context.Connection.LocalIpAddress;
         var ip = IPAddress.TryParse(host, out var literal) ? literal
-            : host == Defaults.Hostname ? IPAddress.Loopback
+            : IsLoopback(host) ? IPAddress.Loopback
             : local is { IsIPv4MappedToIPv6: true } ? local.MapToIPv4()
             : local;
-        var port = isUsed ? used.Port ?? options.Port : options.Port;
         return new(host, $"{ip}", port, options.AgentAdvertiseIp);
     }
 
@@ -47,6 +54,9 @@ internal sealed class AdvertisedAddresses(ClusterOptions options)
                 Content = new ReplyContent.View(view.With(address.Adapt(view.Master.Info))),
             }
             : reply;
+
+    private static bool IsLoopback(string host) => host == Defaults.Hostname
+        || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
 }
 
 /// <summary>Where one client reaches the mock.</summary>

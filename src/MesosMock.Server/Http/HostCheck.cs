@@ -34,7 +34,7 @@ internal sealed class HostCheck(params IEnumerable<string> names)
 
         if (IPAddress.TryParse(name, out var address))
         {
-            return IPAddress.IsLoopback(address)
+            return IPAddress.IsLoopback(address) || address.Equals(IPAddress.Any)
                 || Plain(address).Equals(Plain(context.Connection.LocalIpAddress));
         }
 

@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using MesosMock.Server.Endpoints;
+using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.EndToEndTests.Http;
 
@@ -18,6 +20,7 @@ public sealed class HostNameTests
     [InlineData("screen:32768", 200)]
     [InlineData("192.0.2.7:5050", 200)]
     [InlineData("[2001:db8::7]:5050", 200)]
+    [InlineData("0.0.0.0:5050", 200)]
     [InlineData("other:5050", 403)]
     [InlineData("192.0.2.8:5050", 403)]
     public async Task The_control_api_answers_to_the_names_that_it_was_given(
@@ -77,15 +80,34 @@ public sealed class HostNameTests
     [InlineData("localhost", "mock:32768", "mock:32768")]
     [InlineData("localhost", "[::1]:32768", "[::1]:32768")]
     [InlineData("mock", "mock:32768", "mock:32768")]
-    [InlineData("mock", "localhost:32768", "mock:PORT")]
+    [InlineData("mock", "localhost:32768", "localhost:32768")]
+    [InlineData("mock", "localhost:PORT", "mock:PORT")]
+    [InlineData("localhost", "mock:0", "mock:PORT")]
     public async Task A_redirect_leads_to_where_the_client_is(
         string hostname, string host, string expected)
     {
         await using var master = await StartForAllAsync(hostname);
 
-        var answer = await AskAsync(master.Port, host, "/master/redirect");
+        var answer = await AskAsync(
+            master.Port, host.Replace("PORT", $"{master.Port}"), "/master/redirect");
 
         Assert.Equal($"//{expected.Replace("PORT", $"{master.Port}")}", answer.Header("Location"));
+    }
+
+    [Theory]
+    [InlineData("localhost:5050", "localhost", 5050)]
+    [InlineData("other:5050", "mock", 5050)]
+    [InlineData("other", "other", 80)]
+    public void A_client_on_another_computer_is_told_what_leads_through_its_mapped_port(
+        string used, string host, int port)
+    {
+        var context = new DefaultHttpContext { Request = { Host = new(used) } };
+        context.Connection.RemoteIpAddress = IPAddress.Parse("192.0.2.1");
+
+        var address = new AdvertisedAddresses(new() { Ip = "0.0.0.0", Hostname = "mock" })
+            .Of(context);
+
+        Assert.Equal((host, port), (address?.Host, address?.Port));
     }
 
     [Fact]
@@ -124,6 +146,7 @@ public sealed class HostNameTests
         await using var master = await OwnMaster.StartAsync(options => options with
         {
             Address = IPAddress.Any,
+            IsControlEnabled = false,
             Cluster = options.Cluster with { Ip = "0.0.0.0", AgentPort = 0 },
         });
         var stream = Send(master.Port, "mock:32768", Subscriber.Path, Subscribe, []);
