@@ -87,7 +87,6 @@ public sealed class MasterServer : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(time);
-        var start = new Instant(time.GetUtcNow().UtcTicks - DateTime.UnixEpoch.Ticks);
         var opened = new OpenedParts();
         await using var closing = opened.ConfigureAwait(false);
         var socket = opened.Add(Bind(options.Address, options.Port));
@@ -102,47 +101,9 @@ public sealed class MasterServer : IAsyncDisposable
             },
         };
 
-        var logger = loggers.CreateLogger("MesosMock.Server");
-        var fault = new TaskCompletionSource<Exception>(
-            TaskCreationOptions.RunContinuationsAsynchronously);
-        var hub = new StreamHub(logger);
-        var clock = new SimulationClock(time, start, options.Speed);
-        var log = opened.Add(CommandLog.Create(options, start, logger));
-        var journal = opened.Add(new JournalStore(
-            options.JournalEntriesMax, options.JournalFile, time, logger.JournalFileEnded));
-        var waits = new PendingWaits(journal);
-        var cluster = new Cluster(options.Cluster, start, journal);
-        var agents = opened.Add(
-            options.Cluster.AgentPort is null ? null : new AgentListeners(logger));
-        var loop = opened.Add(new ClusterLoop(cluster, clock, hub, fault, log, waits)
-        {
-            Agents = agents,
-            Files = new FileEffects(options.SaveRatios, journal, logger),
-        });
         var stopping = opened.Add(new CancellationTokenSource());
-        var hosts = new HostCheck([options.Cluster.Hostname, .. options.ControlHosts]);
-        var services = new EndpointServices
-        {
-            Loop = loop,
-            Hub = hub,
-            Streams = new(
-                options.Cluster.HeartbeatInterval,
-                options.StreamBacklogBytesMax,
-                time,
-                fault,
-                logger)
-            {
-                Traffic = new(time),
-            },
-            Hosts = hosts,
-            Pages = new(hosts, new(options.ControlToken), options.IsJsonpEnabled),
-            Bodies = new RequestBodyReader(options.BodyBytesMax, logger),
-            Journal = journal,
-            Waits = waits,
-            Stopping = stopping.Token,
-            Options = options,
-            Logger = logger,
-        };
+        var (services, log) = Assemble(options, loggers, time, opened, stopping.Token);
+        var (loop, agents) = (services.Loop, services.Loop.Agents);
         var kestrel = opened.Add(KestrelFactory.Create(options, socket, loggers));
         var application = new MasterApplication(EndpointTable.Create(services), services.Pages);
         loop.Tick();
@@ -220,6 +181,58 @@ public sealed class MasterServer : IAsyncDisposable
         _agents?.Dispose();
         _services.Journal.Dispose();
         _stopping.Dispose();
+    }
+
+    /// <summary>Creates the cluster, its loop, and all else that endpoints need.</summary>
+    private static (EndpointServices Services, CommandLog? Log) Assemble(
+        MasterServerOptions options,
+        ILoggerFactory loggers,
+        TimeProvider time,
+        OpenedParts opened,
+        CancellationToken stopping)
+    {
+        var start = new Instant(time.GetUtcNow().UtcTicks - DateTime.UnixEpoch.Ticks);
+        var logger = loggers.CreateLogger("MesosMock.Server");
+        var fault = new TaskCompletionSource<Exception>(
+            TaskCreationOptions.RunContinuationsAsynchronously);
+        var hub = new StreamHub(logger);
+        var clock = new SimulationClock(time, start, options.Speed);
+        var log = opened.Add(CommandLog.Create(options, start, logger));
+        var journal = opened.Add(new JournalStore(
+            options.JournalEntriesMax, options.JournalFile, time, logger.JournalFileEnded));
+        var waits = new PendingWaits(journal);
+        var cluster = new Cluster(options.Cluster, start, journal);
+        var agents = opened.Add(
+            options.Cluster.AgentPort is null ? null : new AgentListeners(logger));
+        var loop = opened.Add(new ClusterLoop(cluster, clock, hub, fault, log, waits)
+        {
+            Agents = agents,
+            Files = new FileEffects(options.SaveRatios, journal, logger),
+        });
+        var hosts = new HostCheck([options.Cluster.Hostname, .. options.ControlHosts]);
+        var services = new EndpointServices
+        {
+            Loop = loop,
+            Hub = hub,
+            Streams = new(
+                options.Cluster.HeartbeatInterval,
+                options.StreamBacklogBytesMax,
+                time,
+                fault,
+                logger)
+            {
+                Traffic = new(time),
+            },
+            Hosts = hosts,
+            Pages = new(hosts, new(options.ControlToken), options.IsJsonpEnabled),
+            Bodies = new RequestBodyReader(options.BodyBytesMax, logger),
+            Journal = journal,
+            Waits = waits,
+            Stopping = stopping,
+            Options = options,
+            Logger = logger,
+        };
+        return (services, log);
     }
 
     private async Task StartControlAsync(ILoggerFactory loggers)
