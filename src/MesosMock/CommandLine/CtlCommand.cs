@@ -84,8 +84,10 @@ internal static class CtlCommand
             var script = new CtlScript(client, printer, context);
             var code = await script.RunAsync(
                 read.File ?? CtlScript.StandardInput, cancellationToken);
-            return code == ExitCodes.Good && script.IsEmpty && read.File is null
-                ? Usage(NoLine, context)
+
+            // A job whose file came empty must not pass without having tried anything.
+            return code == ExitCodes.Good && script.IsEmpty
+                ? Usage(read.File is null ? NoLine : $"{read.File} has no line", context)
                 : code;
         }
         catch (HttpRequestException error)

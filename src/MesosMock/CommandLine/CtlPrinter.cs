@@ -71,6 +71,11 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         if (IsJson)
         {
             Context.Output.WriteLine(answer.Text.TrimEnd('\n'));
+            if (!answer.IsGood && Place != CommandLineProgram.Name)
+            {
+                Context.Error.WriteLine($"{Place}: this line failed");
+            }
+
             return CodeOf(answer);
         }
 

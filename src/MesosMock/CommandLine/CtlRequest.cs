@@ -10,7 +10,7 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
     private const string Actions = "actions";
 
     /// <summary>Why the line cannot be sent; null if it can.</summary>
-    public string? Problem { get; private init; }
+    public string? Problem { get; init; }
 
     public bool IsAction => Path == Actions && Body is not null;
 
@@ -19,6 +19,11 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
     /// <summary>Reads words that a shell has split; a single one may be a whole action.</summary>
     public static CtlRequest Of(IReadOnlyList<string> words)
     {
+        if (IsList(words))
+        {
+            return Of(["state", "--only", words[0], .. words.Skip(2)]);
+        }
+
         if (CtlQuestion.Find(words[0]) is { } question)
         {
             var options = new CtlOptions(question, [.. words.Skip(1)]);
@@ -36,8 +41,10 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
     /// </summary>
     public static CtlRequest Of(string line)
     {
-        if (ActionLexer.Split(line) is { Count: > 0 } words
-            && (CtlQuestion.Find(words[0]) is not null || FindMeantQuestion(words[0]) is not null))
+        if (ActionLexer.Split(line) is [var first, ..] words
+            && (IsList(words)
+                || CtlQuestion.Find(first) is not null
+                || FindMeantQuestion(first) is not null))
         {
             // Quotes inside of a word, as in task("a b"), belong to the expression.
             var request = Of(
@@ -48,10 +55,14 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
                 : request;
         }
 
-        return ActionLineParser.Parse(line, out _) is { } refusal
-            ? Refused(refusal.Message)
-            : Of([line]);
+        var problem = ActionLineParser.Parse(line, out var parsed)?.Message
+            ?? KeyLines.FindPairProblem(line, parsed!.Action.Info); // not refused, so parsed
+        return problem is null ? Of([line]) : Refused(problem);
     }
+
+    /// <summary>What users try who know <c>fault list</c>.</summary>
+    private static bool IsList(IReadOnlyList<string> words) =>
+        words is ["agents" or "frameworks" or "offers" or "tasks", "list", ..];
 
     private static CtlRequest Refused(string problem) => new("", null) { Problem = problem };
 

@@ -37,7 +37,10 @@ internal sealed class CtlScript(CtlClient client, CtlPrinter printer, CommandCon
         var line = text.TrimStart('\uFEFF').Trim();
         line = line.StartsWith(Command, StringComparison.Ordinal) ? line[Command.Length..] : line;
         line = WithoutComment(line);
-        return line.Length == 0 ? null : CtlRequest.Of(line);
+        var request = line.Length == 0 ? null : CtlRequest.Of(line);
+        return request?.Problem is not null && line.AsSpan().ContainsAny("“”‘’")
+            ? request with { Problem = "the line has curly quotes; use \" or '" }
+            : request;
     }
 
     /// <summary>A # begins a comment where a word could begin, unless a number follows.</summary>

@@ -33,6 +33,12 @@ internal static class KeyLines
                 + NearestName.Suggest(string.Join(' ', line.Split(' ').Take(2)), names);
         }
 
+        return FindPairProblem(action, info);
+    }
+
+    /// <summary>What is wrong with the pairs and the fault of a line; null for nothing.</summary>
+    public static string? FindPairProblem(string action, ActionInfo info)
+    {
         if (!info.TakesPairs)
         {
             return null;

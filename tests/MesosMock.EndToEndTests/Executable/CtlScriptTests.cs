@@ -14,6 +14,7 @@ public sealed class CtlScriptTests
         wait count(agent(state=unreachable)) == 1 --timeout 1m
           mesosmock ctl undo
         mesosmock ctl wait 'count(agent(state=registered)) == 2'
+        agents list --limit 1
         state --only clock
         """;
 
@@ -54,14 +55,16 @@ public sealed class CtlScriptTests
     {
         await using var mock = await MockProcess.StartAsync();
         using var file = new TemporaryFile(
-            "time pause\nagents kil all\n\nwait cont(task(*)) == 1\nstat\n");
+            "time pause\nagents kil all\n\nwait cont(task(*)) == 1\nstat\n"
+                + "fault add update.duplicat\nwait “event(ERROR)”\ntasks list\n");
 
         var (exitCode, output, errors) = await RunAsync(mock, $"--file={file.Path}");
 
         Assert.Equal((2, ""), (exitCode, output));
         Assert.Matches(
             $"^{file.Path}:2: .*\"kill\".*\n{file.Path}:4: .*\"count\".*\n"
-                + $"{file.Path}:5: .*\"state\".*\n$",
+                + $"{file.Path}:5: .*\"state\".*\n{file.Path}:6: .*\"update.duplicate\".*\n"
+                + $"{file.Path}:7: .*curly quotes.*\n$",
             errors);
     }
 
@@ -90,6 +93,17 @@ public sealed class CtlScriptTests
 
         Assert.Equal(0, exitCode);
         Assert.Contains("no # comment", journal);
+    }
+
+    [Fact]
+    public async Task A_file_without_a_line_does_not_pass()
+    {
+        using var file = new TemporaryFile("# nothing\n");
+
+        var (exitCode, _, errors) = await MockProcess.RunAsync("ctl", "--file", file.Path);
+
+        Assert.Equal(2, exitCode);
+        Assert.Contains("has no line", errors);
     }
 
     [Fact]
