@@ -97,7 +97,8 @@ internal static class HelpPages
         ["completion"] = new(
             CommandLine,
             [
-                ("mesosmock completion bash", "for ~/.bashrc: eval \"$(…)\"; zsh is the same"),
+                ("mesosmock completion bash",
+                    "in ~/.bashrc: eval \"$(mesosmock completion bash)\""),
                 ("mesosmock completion fish | source", "for config.fish"),
             ]),
         ["ctl"] = new(

@@ -37,10 +37,10 @@ internal static class HelpCommand
         var name = Topics.NameOf(string.Join(' ', words));
         if (Topics.Read(name) is { } page)
         {
-            var text = PageWriter.Write(page);
-            if (!context.IsOutputTerminal() || !Pager.TryShow(text))
+            var plain = PageWriter.Write(page);
+            if (!context.IsOutputTerminal() || !Pager.TryShow(plain))
             {
-                await context.Output.WriteAsync(text);
+                await context.Output.WriteAsync(plain);
             }
 
             return ExitCodes.Good;
@@ -62,10 +62,19 @@ internal static class HelpCommand
             return CtlHelp.Print(words, context);
         }
 
+        var text = string.Join(' ', words);
+        string[] mentions = [.. Topics.Names.Where(topic => Topics.Mentions(topic, text))];
+        if (mentions.Length > 0)
+        {
+            await context.Output.WriteLineAsync(
+                $"\"{SafeText.Of(text)}\" is in these pages: {string.Join(", ", mentions)}");
+            return ExitCodes.Good;
+        }
+
         var known = Topics.Names.Concat(root.Subcommands.Select(command => command.Name))
             .Concat(FaultCatalogue.All.Select(fault => fault.Id));
         await context.Error.WriteLineAsync(
-            $"{CommandLineProgram.Name}: unknown topic \"{SafeText.Of(string.Join(' ', words))}\"; "
+            $"{CommandLineProgram.Name}: unknown topic \"{SafeText.Of(text)}\"; "
             + $"known: {string.Join(", ", Topics.Names)}{NearestName.Suggest(name, known)}");
         return ExitCodes.Usage;
     }

@@ -28,6 +28,9 @@ internal static class Topics
             ? Encoding.UTF8.GetString(TextFile.ReadEmbedded(found))
             : null;
 
+    public static bool Mentions(string name, string text) =>
+        Read(name)?.Contains(text, StringComparison.OrdinalIgnoreCase) == true;
+
     /// <summary>The first heading of a page.</summary>
     public static string TitleOf(string name) =>
         (Read(name) ?? "").Split('\n', 2)[0].TrimStart('#').Trim().Replace("`", "");

@@ -54,7 +54,7 @@ public sealed class CompletionTests
         await screen.EnterAsync($"{LineOfThePage(shell)}; echo $((6 * 7)) is ready");
         await screen.WaitForAsync("42 is ready");
 
-        await screen.TypeAsync("mesosmock ct\tagents parti\tage\tS1 --ret\t1m");
+        await screen.TypeAsync("mesosmock ct\tagents parti\tage\t\tS1 --ret\t1m");
         await screen.WaitForAsync("mesosmock ctl agents partition agent:S1 --return-after 1m");
         await screen.PressAsync("C-u");
         await screen.TypeAsync("mesosmock run -c config.ex\t--spe\t2");

@@ -28,6 +28,7 @@ public sealed class HelpCommandTests
     [InlineData("help config init", "mesosmock config init")]
     [InlineData("help agents partition", "--return-after")]
     [InlineData("help update.duplicate", "copies=")]
+    [InlineData("help task_rule", "configuration")]
     public async Task A_topic_is_a_page_a_command_an_action_or_a_fault(string line, string expected)
     {
         var answer = await InvokeAsync(line);
