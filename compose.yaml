@@ -5,8 +5,7 @@ services:
   mesos:
     # A checkout of MesosMock, or a git URL.
     build: ${MESOSMOCK_SOURCE:-.}
-    command: ["--hostname", "mesos", "--config", "/samples/services.toml"]
-    volumes: ["./samples:/samples:ro"]
+    command: ["--hostname", "mesos", "--keep-tasks-running"]
     ports: ["127.0.0.1:5050:5050"]
     healthcheck:
       test: ["CMD", "mesosmock", "ctl", "state", "--only", "clock"]

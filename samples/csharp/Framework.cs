@@ -245,7 +245,7 @@ internal sealed class Framework(Uri home, CancellationToken stop)
         if (state == "TASK_FINISHED" && !_hasHinted)
         {
             _hasHinted = true;
-            Log("hint: tasks run on with `mesosmock --config samples/services.toml`");
+            Log("hint: tasks run on with `mesosmock --keep-tasks-running`");
         }
     }
 

@@ -275,7 +275,7 @@ func (f *framework) onUpdate(u status) {
 	}
 	if u.State == "TASK_FINISHED" && !f.hinted {
 		f.hinted = true
-		log("hint: tasks run on with `mesosmock --config samples/services.toml`")
+		log("hint: tasks run on with `mesosmock --keep-tasks-running`")
 	}
 }
 

@@ -203,7 +203,7 @@ public class Framework {
         }
         if (state.equals("TASK_FINISHED") && !hinted) {
             hinted = true;
-            log("hint: tasks run on with `mesosmock --config samples/services.toml`");
+            log("hint: tasks run on with `mesosmock --keep-tasks-running`");
         }
     }
 

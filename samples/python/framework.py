@@ -165,7 +165,7 @@ class Framework:
             self.call("ACKNOWLEDGE", {key: status[key] for key in ("agent_id", "task_id", "uuid")})
         if state == "TASK_FINISHED" and not self.hinted:
             self.hinted = True
-            log("hint: tasks run on with `mesosmock --config samples/services.toml`")
+            log("hint: tasks run on with `mesosmock --keep-tasks-running`")
 
     def on_error(self, message):
         if message == "Framework failed over":

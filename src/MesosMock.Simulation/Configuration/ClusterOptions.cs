@@ -166,6 +166,20 @@ public sealed record ClusterOptions
     /// </summary>
     /// <value>0 and above. Default 1000.</value>
     public int UnreachableTasksPerFrameworkMax { get; init; } = 1000;
+
+    /// <summary>The same cluster, in which tasks without a rule run for a year.</summary>
+    public ClusterOptions KeepingTasksRunning() => this with
+    {
+        TaskRules =
+        [
+            .. TaskRules,
+            new()
+            {
+                Match = "task(*)",
+                RunFor = DurationDistribution.Constant(TimeSpan.FromDays(365)),
+            },
+        ],
+    };
 }
 
 /// <summary>The options that may change while a cluster runs.</summary>

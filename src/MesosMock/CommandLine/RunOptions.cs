@@ -12,13 +12,19 @@ internal sealed class RunOptions
     // The original tool uses the spellings with one dash.
     private readonly Option<string?> _config = new("--config", "-config", "-c")
     {
-        Description = "Configuration file (TOML); also --config. Without it, the defaults apply.",
+        Description = "Configuration file (TOML). The long form is --config.",
         HelpName = "FILE",
     };
 
     private readonly Option<bool> _headless = new("--headless")
     {
         Description = "Do not open the console; log to standard error.",
+    };
+
+    private readonly Option<bool> _keepsTasks = new("--keep-tasks-running")
+    {
+        Description = "Let tasks run until something ends them, unless a [[task_rule]] says "
+            + "otherwise. Without it they finish after a few seconds.",
     };
 
     private readonly Option<string?> _record = new("--record")
@@ -96,6 +102,7 @@ internal sealed class RunOptions
             command.Add(option);
         }
 
+        command.Add(_keepsTasks);
         command.Add(_headless);
         command.Add(_portFile);
         command.Add(_json);
@@ -129,7 +136,7 @@ internal sealed class RunOptions
         if (Environment.GetEnvironmentVariable(IpVariable)?.Trim() is { Length: > 0 } ip
             && !flags.Exists(flag => flag.Key == IpKey))
         {
-            flags.Add(new(IpKey, IpVariable, ip, IsNumber: false));
+            flags.Add(new(IpKey, IpVariable, ip, IsNumber: false) { IsFallback = true });
         }
 
         var (state, mistake) = _state.Read(result);
@@ -160,6 +167,9 @@ internal sealed class RunOptions
                     PortFile = result.GetValue(_portFile),
                     PrintsJson = result.GetValue(_json),
                     Server = settings.Server with { RecordFile = result.GetValue(_record) },
+                    Cluster = result.GetValue(_keepsTasks)
+                        ? settings.Cluster.KeepingTasksRunning()
+                        : settings.Cluster,
                     File = result.GetValue(_config),
                 },
             };

@@ -33,7 +33,7 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
             }
         }
 
-        if (report.FindFlag(PathOf(key)) is { } flag)
+        if (report.FindFlag(PathOf(key)) is { } flag && !(flag.IsFallback && entry is not null))
         {
             if (type.Text.Read(flag.Value, out var converted) is { } error)
             {

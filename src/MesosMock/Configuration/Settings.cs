@@ -92,6 +92,9 @@ internal sealed record LogSettings
 /// <param name="IsNumber">Whether the key is a number.</param>
 internal sealed record FlagValue(string Key, string Flag, string Text, bool IsNumber)
 {
+    /// <summary>Whether it only replaces the default, and not a value of the file.</summary>
+    public bool IsFallback { get; init; }
+
     /// <summary>The value; a number may have any form of TOML, such as <c>0x13ba</c>.</summary>
     public string Value
     {

@@ -58,10 +58,14 @@ public sealed class AnnouncementTests
     [Theory]
     [InlineData("", "ip = \"127.0.0.2\" +# MESOSMOCK_IP")]
     [InlineData("--ip=127.0.0.3", "ip = \"127.0.0.3\" +# --ip")]
-    public async Task The_environment_gives_the_address_unless_a_flag_does(
+    [InlineData("FILE", "ip = \"127.0.0.4\" +# .*:1")]
+    public async Task The_environment_gives_the_address_unless_a_flag_or_the_file_does(
         string flag, string expected)
     {
-        var (_, output, _) = await Programs.RunAsync(new(MockProgram.Path, $"config explain {flag}")
+        using var file = new TemporaryFile("ip = '127.0.0.4'");
+        var line = $"config explain {flag.Replace("FILE", file.Path)}";
+
+        var (_, output, _) = await Programs.RunAsync(new(MockProgram.Path, line)
         {
             Environment = { ["MESOSMOCK_IP"] = "127.0.0.2" },
         });

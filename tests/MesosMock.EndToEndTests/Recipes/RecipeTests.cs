@@ -52,7 +52,7 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
 
         string[] CommandOf(string service)
         {
-            var volume = $"{services.At($"{service}.volumes.0")}".Split(':');
+            var volume = $"{services.At("framework.volumes.0")}".Split(':');
             return [.. services.At($"{service}.command").Words()
                 .Select(word => word.Replace(volume[1], Path.Combine(Pages.Root, volume[0])))];
         }

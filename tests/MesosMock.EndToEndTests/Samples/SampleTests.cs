@@ -46,10 +46,9 @@ public sealed class SampleTests
     [Sample("dotnet")]
     public async Task A_sample_keeps_three_tasks_running_whatever_breaks(string program)
     {
-        var services = Path.Combine(Pages.Root, CommandOf("mesosmock --config").Split(' ')[^1]);
-        using var configuration = new TemporaryFile(File.ReadAllText(services) + Hurry);
+        using var configuration = new TemporaryFile(Hurry);
         await using var mock = await MockProcess.StartAsync(
-            "--config", configuration.Path, "--seed", "7");
+            Commands[0].Split(' ')[^1], "--config", configuration.Path, "--seed", "7");
         var command = CommandOf(program).Replace(Master, $"http://127.0.0.1:{mock.Port}");
         await using var sample = new BackgroundProgram(command.Split(' '), Pages.Root, NoServers());
         var subscribed = (await sample.LineWithAsync("subscribed as ")).Split(' ')[^1];
