@@ -33,7 +33,8 @@ public sealed partial class PageTests
     [Fact]
     public void What_the_readme_repeats_of_the_manual_is_the_same()
     {
-        var blocks = Pages.Blocks.Where(block => block.OtherTest is not (null or "PictureTests"))
+        var blocks = Pages.Blocks.Where(block => block.OtherTest
+                is not (null or "PictureTests" or nameof(ReadmeScriptTests)))
             .ToLookup(block => block.Page == "README.md");
 
         var different = blocks[true].Where(block => !blocks[false].Any(original =>
