@@ -23,6 +23,7 @@ public sealed class InstallTests : IDisposable
         tasks force task:web-1 FAILED
         wait event(UPDATE, task=web-1.2, state=RUNNING) --timeout 2m
         END
+        $program config init && $program config validate config.toml
         $program help install
         $program completion fish
         kill $mock; wait $mock
@@ -31,7 +32,7 @@ public sealed class InstallTests : IDisposable
 
     private readonly PackageFolder _folder = new();
 
-    [Fact]
+    [FactWith("bash")]
     public async Task The_tool_is_installed_from_a_package_of_this_build()
     {
         await _folder.PackAsync("MesosMock");
@@ -67,7 +68,8 @@ public sealed class InstallTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     private static void AssertWorks(string output) => Assert.Matches(
-        "(?s)holds at.*forced to TASK_FAILED.*holds at.*Install\n=======.*complete -c mesosmock",
+        "(?s)holds at.*forced to TASK_FAILED.*holds at.*config.toml: ok.*Install\n=======.*"
+            + "complete -c mesosmock",
         output);
 
     private static string PublishLineOfImage() => Regex.Match(
