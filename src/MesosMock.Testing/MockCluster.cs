@@ -23,12 +23,6 @@ public sealed class MockCluster : IAsyncDisposable
 {
     internal static readonly TimeSpan PatienceDefault = TimeSpan.FromSeconds(10);
 
-    private static readonly TaskRuleOptions RunForAYear = new()
-    {
-        Match = "task(*)",
-        RunFor = DurationDistribution.Constant(TimeSpan.FromDays(365)),
-    };
-
     private readonly MasterServer? _server;
     private readonly Expectations _expectations;
 
@@ -432,13 +426,8 @@ public sealed class MockCluster : IAsyncDisposable
         }
 
         var seed = TestRun.ReadSeed(Environment.GetEnvironmentVariable(TestRun.SeedVariable));
-        return cluster with
-        {
-            Seed = seed ?? cluster.Seed,
-            TaskRules = options.KeepTasksRunning
-                ? [.. cluster.TaskRules, RunForAYear]
-                : cluster.TaskRules,
-        };
+        cluster = cluster with { Seed = seed ?? cluster.Seed };
+        return options.KeepTasksRunning ? cluster.KeepingTasksRunning() : cluster;
     }
 
     private RunningFramework Keep(RunningFramework framework)
