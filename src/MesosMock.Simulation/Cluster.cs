@@ -64,6 +64,9 @@ public sealed class Cluster
 
     internal Simulator Simulator => _simulator;
 
+    /// <summary>Lets a linter look on from now on. Call it before the first command.</summary>
+    public Linter StartLinter(LintOptions options) => _simulator.Linter = new(_simulator, options);
+
     /// <summary>Advances the time and fires all timers that are due on the way, in order.</summary>
     /// <param name="instant">The new time; one before <see cref="Now"/> changes nothing.</param>
     public void AdvanceTo(Instant instant)
@@ -76,7 +79,9 @@ public sealed class Cluster
             }
 
             _simulator.Journal.BeginTimer(timer);
+            _simulator.Linter?.Turn.Begin(timer);
             timer.Fire(_simulator);
+            _simulator.Linter?.Turn.End();
             _simulator.AgentProcesses.Report();
         }
 
@@ -91,7 +96,11 @@ public sealed class Cluster
     /// <returns>The answer; <see cref="CallReply.Accepted"/> for a command without one.</returns>
     public CallReply Apply(Command command)
     {
+        _simulator.Journal.Enter(command);
+        var turn = _simulator.Linter?.Turn;
+        var entry = turn?.Begin(command) ?? 0;
         var reply = Handle(command);
+        turn?.End(command, entry, reply);
         _simulator.AgentProcesses.Report();
         return reply;
     }
@@ -101,9 +110,11 @@ public sealed class Cluster
 
     private CallReply Handle(Command command)
     {
-        _simulator.Journal.Enter(command);
         switch (command)
         {
+            case Command.Observe or Command.Report:
+                // They are for the linter and the journal alone.
+                break;
             case Command.Subscribe subscribe:
                 _simulator.Frameworks.Subscribe(subscribe.StreamId, subscribe.Call);
                 break;

@@ -97,6 +97,22 @@ public abstract record Command
     /// <param name="Options">The new configuration, validated as at a start.</param>
     public sealed record Reconfigure(LiveOptions Options) : Command;
 
+    /// <summary>Shows the linter a request that the web server knows more of. Changes nothing.
+    /// </summary>
+    public sealed record Observe(SeenRequest Request) : Command;
+
+    /// <summary>
+    /// Writes a finding into the journal. It is a command, and so part of a record, because it
+    /// takes a number there, and later lines such as <c>undo 12</c> depend on these numbers.
+    /// </summary>
+    /// <param name="Rule">The id of its rule.</param>
+    /// <param name="Severity">How bad it is.</param>
+    /// <param name="Framework">The framework's name.</param>
+    /// <param name="Message">What happened.</param>
+    /// <param name="Cause">The last entry of its evidence; 0 for none.</param>
+    public sealed record Report(
+        string Rule, Severity Severity, string Framework, string Message, long Cause) : Command;
+
     // The commands below change agents without an action or an operator call. They are for drivers
     // of the simulator, such as a fuzzer.
 

@@ -163,6 +163,9 @@ internal sealed class Simulator
 
     public JournalWriter Journal { get; }
 
+    /// <summary>Judges frameworks; null if nobody does.</summary>
+    public Linter? Linter { get; set; }
+
     /// <summary>Which master leads, and what it knows.</summary>
     public LeaderElection Masters { get; }
 
@@ -199,6 +202,7 @@ internal sealed class Simulator
             return;
         }
 
+        Linter?.Turn.OnMade(message);
         if (Faults.Events is { } faults)
         {
             FaultInjector.Send(faults, framework, message, this);
@@ -235,8 +239,11 @@ internal sealed class Simulator
     }
 
     /// <summary>Sends an event to a stream that no framework is bound to.</summary>
-    public void SendTo(string streamId, Event message) =>
+    public void SendTo(string streamId, Event message)
+    {
+        Linter?.Turn.OnMade(message);
         Emit(new Effect.Send(streamId, message));
+    }
 
     public void Elect(string masterId)
     {
@@ -259,6 +266,7 @@ internal sealed class Simulator
     public void Emit(Effect effect)
     {
         Journal.Leave(effect);
+        Linter?.Turn.OnEffect(effect);
         _effects.Add(effect);
     }
 

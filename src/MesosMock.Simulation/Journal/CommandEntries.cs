@@ -31,6 +31,14 @@ internal static class CommandEntries
             Type = "closed by client",
             Framework = simulator.FrameworkTable.FindByStream(closed.StreamId)?.Info.Name,
         },
+        Command.Report report => new()
+        {
+            Kind = JournalKind.Lint,
+            Type = report.Rule,
+            Framework = report.Framework,
+            State = Severities.NameOf(report.Severity),
+            Detail = report.Message,
+        },
         _ => new() { Kind = JournalKind.Operator, Type = command.GetType().Name },
     };
 

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Journal;
 
 /// <summary>
-/// Counts events, calls or refused calls: <c>event(UPDATE, task=web-*, state=FAILED)</c>.
+/// Counts events, calls, refusals or findings: <c>event(UPDATE, task=web-*, state=FAILED)</c>.
 /// </summary>
 internal sealed class EntryCondition(
     JournalKind kind,
@@ -16,13 +16,15 @@ internal sealed class EntryCondition(
     public static readonly string[] Fields =
         ["framework", "agent", "task", State, "reason", "subject", "detail"];
 
+    public static readonly string[] LintFields = ["framework", "detail"];
+
     private int _count;
     private bool _hasMissed;
     private (int Fields, string? Text) _nearest;
 
     public override void Observe(in JournalEntry entry)
     {
-        if (!IsKind(entry.Kind) || (type != AnyType && entry.Type != type))
+        if (!IsKind(entry.Kind) || !IsType(entry))
         {
             return;
         }
@@ -68,6 +70,12 @@ internal sealed class EntryCondition(
 
     private bool IsKind(JournalKind other) =>
         other == kind || (kind == JournalKind.Event && other == JournalKind.Publish);
+
+    /// <summary>Findings are named by their rule, or by a severity that they reach.</summary>
+    private bool IsType(in JournalEntry entry) =>
+        kind != JournalKind.Lint ? type == AnyType || entry.Type == type
+        : Severities.Find(type) is { } least ? Severities.Find(entry.State) >= least
+        : new Glob(type).Matches(entry.Type);
 
     private bool? IsMet() =>
         _hasMissed ? comparison.HoldsFrom(_count) : comparison.Holds(_count);

@@ -99,6 +99,10 @@ public enum JournalKind
 
     /// <summary>A line was written to the master's log.</summary>
     Note,
+
+    /// <summary>The linter has a new or a worse finding. The entry's state is its severity.
+    /// </summary>
+    Lint,
 }
 
 /// <summary>The result of an action, from the note that follows it in the journal.</summary>
@@ -152,6 +156,8 @@ internal static class JournalTexts
         {
             case JournalKind.Action or JournalKind.Note:
                 return entry.Detail ?? "";
+            case JournalKind.Lint:
+                return $"{entry.State} {entry.Type}: {entry.Detail}";
             case JournalKind.Draw:
                 parts.Add(string.Create(
                     CultureInfo.InvariantCulture, $"{entry.Type} drew {entry.Value:0.######}"));

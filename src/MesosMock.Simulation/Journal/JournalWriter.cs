@@ -20,6 +20,9 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
 
     public bool IsKept => journal is not null;
 
+    /// <summary>The number of the newest entry.</summary>
+    public long Last => _sequence;
+
     /// <summary>A timer fires; it is journalled as soon as it has an effect.</summary>
     public void BeginTimer(Timer timer)
     {
@@ -31,10 +34,10 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
     public void Enter(Command command)
     {
         _fired = null;
-        Cause = 0;
+        Cause = (command as Command.Report)?.Cause ?? 0;
         if (journal is not null
             && command is not (Command.Act or Command.View or Command.ViewAgent or Command.Check
-                or Command.Foretell or Command.Read))
+                or Command.Foretell or Command.Read or Command.Observe))
         {
             Cause = Add(CommandEntries.Of(command, simulator));
         }

@@ -15,9 +15,10 @@ internal sealed class WaitParser(string text)
     public const int DepthMax = 100;
 
     private const string Form = "allowed: count(SELECTOR) OP N, event(TYPE, field=glob…), "
-        + "call(TYPE, field=glob…), refusal(TYPE, field=glob…), joined by and, or, not";
+        + "call(TYPE, field=glob…), refusal(TYPE, field=glob…), lint(SEVERITY or RULE), "
+        + "joined by and, or, not";
 
-    private static readonly string[] Functions = ["count", "event", "call", "refusal"];
+    private static readonly string[] Functions = ["count", "event", "call", "refusal", "lint"];
 
     private static readonly string[] TaskStates =
     [
@@ -151,26 +152,22 @@ internal sealed class WaitParser(string text)
     private WaitNode? EntryOf(JournalKind kind, string arguments, Comparison comparison)
     {
         var parts = arguments.Split(',', StringSplitOptions.TrimEntries);
-        var types = kind == JournalKind.Event
-            ? [.. EnumNames<EventType>.All, .. EnumNames<MasterEventType>.All]
-            : EnumNames<CallType>.All;
-        var type = parts[0].ToUpperInvariant();
-        if (type != EntryCondition.AnyType && !types.Contains(type))
+        if (FindTypeProblem(kind, parts[0]) is { } problem)
         {
-            var what = kind == JournalKind.Event ? "event" : "call";
-            return Fail($"\"{parts[0]}\" is no type of {what}"
-                + NearestName.Suggest(type, types));
+            return Fail(problem);
         }
 
+        var isSeverity = kind == JournalKind.Lint && Severities.Find(parts[0]) is not null;
+        var type = isSeverity ? parts[0].ToLowerInvariant() : parts[0].ToUpperInvariant();
+        var known = kind == JournalKind.Lint ? EntryCondition.LintFields : EntryCondition.Fields;
         var fields = new List<(string Field, Glob Glob)>();
         foreach (var part in parts.Skip(1))
         {
             var pair = part.Split('=', 2, StringSplitOptions.TrimEntries);
-            if (pair.Length < 2 || !EntryCondition.Fields.Contains(pair[0]))
+            if (pair.Length < 2 || !known.Contains(pair[0]))
             {
                 return Fail($"\"{part}\" is not FIELD=GLOB; allowed fields: "
-                    + string.Join(", ", EntryCondition.Fields)
-                    + NearestName.Suggest(pair[0], EntryCondition.Fields));
+                    + string.Join(", ", known) + NearestName.Suggest(pair[0], known));
             }
 
             var glob = new Glob(pair[1].Trim('"'));
@@ -185,6 +182,25 @@ internal sealed class WaitParser(string text)
         }
 
         return new EntryCondition(kind, type, fields, comparison);
+    }
+
+    private static string? FindTypeProblem(JournalKind kind, string text)
+    {
+        if (kind == JournalKind.Lint)
+        {
+            return Severities.Find(text) is not null ? null
+                : NearestName.Find(text, Severities.Names) is not null ? Severities.Explain(text)
+                : LintCatalogue.FindProblem(text);
+        }
+
+        var types = kind == JournalKind.Event
+            ? [.. EnumNames<EventType>.All, .. EnumNames<MasterEventType>.All]
+            : EnumNames<CallType>.All;
+        var type = text.ToUpperInvariant();
+        return type == EntryCondition.AnyType || types.Contains(type)
+            ? null
+            : $"\"{text}\" is no type of {(kind == JournalKind.Event ? "event" : "call")}"
+                + NearestName.Suggest(type, types);
     }
 
     /// <summary>Parses an operator and a number; both may be missing.</summary>

@@ -322,7 +322,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
             simulator, framework, subscribe.SuppressedRoles, subscribe.OfferConstraints);
         if (framework.StreamId is { } old)
         {
-            simulator.Send(framework, Error("Framework failed over"));
+            simulator.Send(framework, Error(SubscriptionRules.FailedOver));
             simulator.EndStream(old);
             simulator.Messages.OnDisconnected(framework);
             simulator.Offers.DiscardAll(framework);

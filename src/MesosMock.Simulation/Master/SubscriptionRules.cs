@@ -10,6 +10,12 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal static class SubscriptionRules
 {
+    /// <summary>The ERROR for an id that the master has removed.</summary>
+    public const string Removed = "Framework has been removed";
+
+    /// <summary>The ERROR for a stream whose framework has subscribed on another one.</summary>
+    public const string FailedOver = "Framework failed over";
+
     public static string? Refuse(
         Simulator simulator,
         FrameworkInfo info,
@@ -25,7 +31,7 @@ internal static class SubscriptionRules
         }
 
         return info.Id is { } id && simulator.FrameworkTable.WasRemoved(id)
-            ? "Framework has been removed"
+            ? Removed
             : null;
     }
 

@@ -15,6 +15,29 @@ internal static class RecordCopies
         codec.Real(source.Speed),
         codec.Flag(source.IsPaused));
 
+    public static LintView Of(ViewCodec codec, LintView? source) => new(
+        codec.List(source?.Findings, (part, one) => part.Shared(Shapes.Finding, one, "finding")),
+        codec.Number(source?.Dropped),
+        codec.Flag(source?.IsEnabled));
+
+    public static Finding Of(ViewCodec codec, Finding? source) => new()
+    {
+        Number = codec.Number(source?.Number),
+        Rule = codec.Text(source?.Rule),
+        Severity = codec.Number(source?.Severity),
+        Framework = codec.Text(source?.Framework),
+        Subject = codec.Text(source?.Subject),
+        Message = codec.Text(source?.Message),
+        Remedy = codec.Text(source?.Remedy),
+        Source = codec.Text(source?.Source),
+        Count = codec.Number(source?.Count),
+        First = codec.Number(source?.First),
+        Last = codec.Number(source?.Last),
+        LastEntry = codec.Number(source?.LastEntry),
+        Evidence = codec.List(source?.Evidence, (part, one) => part.Number<long>(one, "entry")),
+        IsIgnored = codec.Flag(source?.IsIgnored),
+    };
+
     public static Drain Of(ViewCodec codec, Drain? source) => new()
     {
         StartedAt = codec.Number(source?.StartedAt),

@@ -81,6 +81,10 @@ internal static class Shapes
 
     public static readonly Shape<HeldMessageView[]> HeldMessages = PageOf(32, HeldMessage);
 
+    public static readonly Shape<Finding> Finding = new(33, RecordCopies.Of);
+
+    public static readonly Shape<LintView> Lint = new(34, RecordCopies.Of);
+
     private static Shape<T> OfMessage<T>(byte number)
         where T : class, IWireMessage<T> => new(number, (codec, one) => codec.Message(one));
 

@@ -46,7 +46,11 @@ public sealed partial class ClusterView
         Settings = simulator.Roles;
         Unacknowledged = simulator.PendingStatuses.Views;
         HeldMessages = simulator.Messages.Views;
+        Lint = simulator.Linter?.View ?? LintView.Off;
     }
+
+    /// <summary>What the linter has found.</summary>
+    public LintView Lint { get; }
 
     /// <summary>The master itself: id, address, version, start and election.</summary>
     public MasterView Master { get; private set; }

@@ -28,6 +28,7 @@ public sealed partial class ClusterView
         Settings = codec.Shared(Shapes.Settings, source?.Settings);
         Unacknowledged = codec.Views(Shapes.Waits, source?.Unacknowledged);
         HeldMessages = codec.Views(Shapes.HeldMessages, source?.HeldMessages);
+        Lint = codec.Shared(Shapes.Lint, source?.Lint);
     }
 }
 

@@ -18,6 +18,7 @@ internal static class FaultInjector
             verdict = fault.OnCall(framework, call);
             if (!verdict.IsPass)
             {
+                simulator.Linter?.Turn.OnIntercepted();
                 break;
             }
         }

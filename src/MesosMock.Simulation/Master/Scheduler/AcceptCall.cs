@@ -101,6 +101,7 @@ internal static class AcceptHandler
         OfferOperation operation, string malformed, OfferedResources grant, Simulator simulator)
     {
         var tasks = LaunchedTasks.Of(operation);
+        TaskErrors.NoteInvalid(tasks.AsSpan(), malformed, simulator);
         switch (operation.Type)
         {
             case OfferOperationType.Launch:

@@ -22,7 +22,9 @@ internal static class LaunchOperation
     private static void Launch(
         TaskInfo task, LaunchContext context, OfferedResources grant, Simulator simulator)
     {
-        var refusal = TaskValidation.Validate(task, context)
+        var invalid = TaskValidation.Validate(task, context);
+        TaskErrors.NoteInvalid([task], invalid, simulator);
+        var refusal = invalid
             ?? FaultInjector.Refuse(simulator.Faults.Launches, grant.Framework, task)
             ?? (EmulatedErrors.IsDrawn(task, grant.Framework, simulator) ? "Emulated task error"
                 : null);
@@ -85,8 +87,9 @@ internal static class LaunchGroupOperation
     {
         var group = Complete(launch);
         var context = new LaunchContext(grant, isGroup: true);
-        var refusal = TaskGroupValidation.Validate(group.TaskGroup, group.Executor, context)
-            ?? Draw(group, grant, simulator);
+        var invalid = TaskGroupValidation.Validate(group.TaskGroup, group.Executor, context);
+        TaskErrors.NoteInvalid(group.TaskGroup.Tasks.AsSpan(), invalid, simulator);
+        var refusal = invalid ?? Draw(group, grant, simulator);
         if (refusal is null)
         {
             Launch(group, grant, simulator);
@@ -261,6 +264,20 @@ internal static class TaskLauncher
 /// <summary>TASK_ERROR for tasks that a master refuses to launch: it never tracks them.</summary>
 internal static class TaskErrors
 {
+    /// <summary>Tells the linter of a refusal that no fault and no draw has caused.</summary>
+    public static void NoteInvalid(ReadOnlySpan<TaskInfo> tasks, string? why, Simulator simulator)
+    {
+        if (why is null)
+        {
+            return;
+        }
+
+        foreach (var task in tasks)
+        {
+            simulator.Linter?.Turn.OnInvalid(task, why);
+        }
+    }
+
     public static void Send(
         Repeated<TaskInfo> tasks,
         TaskStatusReason reason,

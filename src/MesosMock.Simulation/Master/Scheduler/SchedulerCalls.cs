@@ -6,6 +6,8 @@ namespace MesosMock.Simulation.Master;
 /// <summary>Scheduler calls: the last checks, and one line for each call.</summary>
 internal static class SchedulerCalls
 {
+    public const string UnknownFramework = "Framework cannot be found";
+
     /// <summary>
     /// Carries out a call after a master's checks, in its order: does the framework exist, is it
     /// connected, is this its stream (src/master/http.cpp, Master::Http::_scheduler).
@@ -20,7 +22,7 @@ internal static class SchedulerCalls
         var id = call.FrameworkId ?? default;
         if (id.Value is null || !simulator.FrameworkTable.TryFind(id, out var framework))
         {
-            return CallReply.BadRequest("Framework cannot be found");
+            return CallReply.BadRequest(UnknownFramework);
         }
 
         var type = call.Type ?? CallType.Unknown;

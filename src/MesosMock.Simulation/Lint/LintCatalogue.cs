@@ -1,0 +1,67 @@
+namespace MesosMock.Simulation.Lint;
+
+/// <summary>All rules of the linter.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public static class LintCatalogue
+{
+    private static readonly Func<LintRule>[] Rules =
+    [
+        () => new SubNewId(),
+        () => new SubDeadId(),
+        () => new SubNoFailover(),
+        () => new SubStreamId(),
+        () => new SubRefused(),
+        () => new SubHotLoop(),
+        () => new SubFight(),
+        () => new SubNotPartitionAware(),
+        () => new SubNoCheckpoint(),
+        () => new HbIgnored(),
+        () => new HbHasty(),
+        () => new CallStreamId(),
+        () => new CallDeaf(),
+        () => new CallMalformed(),
+        () => new CallUnknownId(),
+        () => new CallNoTimeout(),
+        () => new OfferRescinded(),
+        () => new OfferOldMaster(),
+        () => new OfferTwice(),
+        () => new OfferMixed(),
+        () => new OfferHeld(),
+        () => new OfferDeclineLoop(),
+        () => new OfferReviveStorm(),
+        () => new LaunchSameId(),
+        () => new LaunchInvalid(),
+        () => new LaunchUnconfirmed(),
+        () => new LaunchNoPause(),
+        () => new AckMissing(),
+        () => new AckUnknown(),
+        () => new OpAckMissing(),
+        () => new KillStorm(),
+        () => new KillEnded(),
+        () => new KillForgotten(),
+        () => new KillReconnected(),
+        () => new ReconMissing(),
+        () => new ReconNever(),
+        () => new ReconStorm(),
+        () => new TaskTwoCopies(),
+        () => new EventFatal(),
+        () => new SlowReader(),
+    ];
+
+    /// <summary>The rules in the order of the manual.</summary>
+    public static IReadOnlyList<LintRuleInfo> All { get; } = [.. Rules.Select(make => make().Info)];
+
+    /// <summary>Why a pattern names no rule; null if it names one or more.</summary>
+    /// <param name="pattern">An id in any case, with or without wildcards.</param>
+    public static string? FindProblem(string pattern)
+    {
+        ArgumentNullException.ThrowIfNull(pattern);
+        var glob = new Glob(pattern);
+        return All.Any(rule => glob.Matches(rule.Id, ignoreCase: true))
+            ? null
+            : $"\"{pattern}\" is no rule of the linter"
+                + NearestName.Suggest(pattern.ToUpperInvariant(), All.Select(rule => rule.Id));
+    }
+
+    internal static IEnumerable<T> Create<T>() => Rules.Select(make => make()).OfType<T>();
+}

@@ -1,0 +1,105 @@
+namespace MesosMock.Simulation.Lint;
+
+/// <summary>Describes a rule of the linter.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record LintRuleInfo
+{
+    /// <summary>Such as <c>ACK-MISSING</c>.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>The severity of its findings, unless <see cref="Fires"/> names another.</summary>
+    public required Severity Severity { get; init; }
+
+    /// <summary>When it fires.</summary>
+    public required string Fires { get; init; }
+
+    /// <summary>What looks alike and is not held against a framework.</summary>
+    public required string Spares { get; init; }
+
+    /// <summary>What a framework should do instead.</summary>
+    public required string Remedy { get; init; }
+
+    /// <summary>Where Mesos demands that, or where it hurt somebody.</summary>
+    public required string Source { get; init; }
+}
+
+/// <summary>A rule. One that cannot prove its case from what it saw says nothing.</summary>
+internal abstract class LintRule
+{
+    protected const string HttpApi = "docs/scheduler-http-api.md";
+    protected const string Reconciliation = "docs/reconciliation.md";
+    protected const string HighAvailability = "docs/high-availability-framework-guide.md";
+    protected const string MasterValidation = "src/master/validation.cpp";
+
+    public abstract LintRuleInfo Info { get; }
+
+    protected static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);
+
+    protected static string Text(TimeSpan span) => SpanText.Rough(span);
+
+    protected static string Short(string id) => $"{ShortId.Of(id)}";
+
+    protected static string Count(long count, string noun) =>
+        count == 1 ? $"1 {noun}" : $"{count} {noun}s";
+}
+
+/// <summary>
+/// A rule about one framework id; each has an instance of its own. It sees a call or an event after
+/// the master has acted on it, and before the framework's books have it.
+/// </summary>
+internal abstract class FrameworkRule : LintRule
+{
+    public WatchedFramework Framework { get; set; } = null!; // set before anything is seen
+
+    /// <summary>Real time.</summary>
+    protected TimeSpan Now => Framework.Now;
+
+    protected string Name => Framework.Name;
+
+    protected Simulator Simulator => Framework.Simulator;
+
+    public virtual void OnSubscribed(SeenStream stream)
+    {
+    }
+
+    public virtual void OnCall(in SeenCall seen)
+    {
+    }
+
+    public virtual void OnEvent(in SeenEvent seen)
+    {
+    }
+
+    public virtual void OnRequest(SeenRequest request)
+    {
+    }
+
+    public virtual void OnEnded(SeenStream stream)
+    {
+    }
+
+    /// <summary>Called about once a second while the framework is subscribed.</summary>
+    public virtual void OnTick(SeenStream stream)
+    {
+    }
+
+    protected void Report(Claim claim) =>
+        Framework.Findings.Add(Info, Framework.Id.Value, Name, claim);
+
+    protected void Report(string subject, string message, params long[] evidence) =>
+        Report(new(subject, message, evidence));
+}
+
+/// <summary>
+/// A rule about attempts to subscribe. These may have no id, so each name has an instance.
+/// </summary>
+internal abstract class AttemptRule : LintRule
+{
+    public WatchedName Caller { get; set; } = null!; // set before anything is seen
+
+    protected string Name => Caller.Name;
+
+    public abstract void OnAttempt(Attempt attempt);
+
+    protected void Report(Claim claim) => Caller.Findings.Add(Info, Name, Name, claim);
+}

@@ -1,0 +1,237 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation.Lint;
+
+/// <summary>
+/// Judges whether frameworks follow the protocol. It only looks on: it changes nothing in the
+/// cluster, and is no part of a record. What a framework owes is measured in real time, which the
+/// host hands in. One caller at a time, the one that drives the cluster.
+/// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed class Linter
+{
+    // So many frameworks without a stream, and so many names, are remembered.
+    private const int RememberedMax = 1000;
+
+    // A longer gap between two ticks means that this process did not run.
+    private static readonly TimeSpan TickGapMax = TimeSpan.FromSeconds(3);
+
+    private readonly Dictionary<string, SeenStream> _streams = [];
+    private readonly Dictionary<FrameworkId, WatchedFramework> _frameworks = [];
+    private readonly Dictionary<string, WatchedName> _names = [];
+    private TimeSpan _lastTick;
+
+    internal Linter(Simulator simulator, LintOptions options)
+    {
+        Simulator = simulator;
+        Findings = new(simulator, options);
+        Turn = new(this);
+    }
+
+    /// <summary>How often the host calls <see cref="Tick"/>.</summary>
+    public static TimeSpan TickInterval { get; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>Real time since any fixed moment. The host sets it before each command.</summary>
+    public TimeSpan Now
+    {
+        get;
+        set
+        {
+            field = value;
+            if (value - _lastTick > TickGapMax)
+            {
+                // The framework's answers may have waited for this process.
+                _lastTick = value;
+                foreach (var stream in _streams.Values)
+                {
+                    stream.Framework?.RestartLimits();
+                    stream.StalledSince = null;
+                }
+            }
+        }
+    }
+
+    /// <summary>Whether ticks are of any use: some stream is open.</summary>
+    public bool IsWatching => _streams.Count > 0;
+
+    /// <summary>The findings so far.</summary>
+    public LintView View => Findings.View;
+
+    internal Simulator Simulator { get; }
+
+    internal FindingTable Findings { get; }
+
+    internal LintTurn Turn { get; }
+
+    /// <summary>Finds what frameworks have owed for too long.</summary>
+    /// <param name="isStalled">Whether the socket of a stream takes no more bytes.</param>
+    public void Tick(Func<string, bool> isStalled)
+    {
+        ArgumentNullException.ThrowIfNull(isStalled);
+        _lastTick = Now;
+        foreach (var stream in _streams.Values)
+        {
+            stream.StalledSince = isStalled(stream.Id) ? stream.StalledSince ?? Now : null;
+            if (stream is { Framework: { } framework, EndedAt: null })
+            {
+                framework.OnTick(stream);
+            }
+        }
+    }
+
+    /// <summary>Takes the findings that the log and the journal have not been told yet.</summary>
+    public IReadOnlyList<LintNews> TakeNews() => Findings.TakeNews();
+
+    internal void OnRequest(SeenRequest request)
+    {
+        if (request is SeenRequest.SubscribeWithStreamId { Info: var info })
+        {
+            NameOf(info).OnAttempt(new(info, Now, 0) { HasStreamId = true });
+        }
+        else
+        {
+            FindByStream(request.StreamId)?.OnRequest(request);
+        }
+    }
+
+    /// <summary>A SUBSCRIBE was answered with another status than 200, or not at all.</summary>
+    internal void OnTurnedAway(FrameworkInfo info, long entry) =>
+        NameOf(info).OnAttempt(new(info, Now, entry));
+
+    /// <summary>A SUBSCRIBE arrives, and the master has not acted on it yet.</summary>
+    internal void OnSubscribe(string streamId, FrameworkInfo info, long entry)
+    {
+        _ = NameOf(info);
+        var held = info.Id is { } id ? Simulator.FrameworkTable.Known.Find(id) : null;
+        _streams[streamId] = new(streamId, new(info, Now, entry))
+        {
+            TakesOver = held is { IsConnected: true },
+            TakesOverTwin = held is { IsConnected: true, IsPhantom: true },
+        };
+    }
+
+    internal void OnCall(in SeenCall seen)
+    {
+        var framework = seen.Call.FrameworkId is { } id ? _frameworks.GetValueOrDefault(id) : null;
+        (framework ?? FindByStream(seen.StreamId))?.OnCall(seen);
+    }
+
+    internal void OnEvent(string streamId, SeenEvent seen)
+    {
+        if (!_streams.TryGetValue(streamId, out var stream))
+        {
+            return;
+        }
+
+        stream.IsSpoilt |= seen.Damage is not (null or RecordDamageKind.UnknownField
+            or RecordDamageKind.NullField or RecordDamageKind.UnknownType);
+        stream.WasDisturbed |= stream.IsSpoilt;
+        stream.LastEventAt = Now;
+        stream.Error = seen.Event.Error?.Message ?? stream.Error;
+        if (stream.Framework is null)
+        {
+            Open(stream, seen);
+        }
+
+        // Without SUBSCRIBED, which a fault may have taken, it is told something all the same.
+        var framework = stream.Framework ?? FindByRecord(streamId);
+        var arrives = stream is { Framework: not null, Shape.Discards: false, IsSpoilt: false };
+        framework?.OnEvent(seen with { IsGenuine = seen.IsGenuine && arrives });
+    }
+
+    internal void OnShape(string streamId, StreamShape shape, long entry)
+    {
+        if (!_streams.TryGetValue(streamId, out var stream))
+        {
+            return;
+        }
+
+        var isSilent = shape is { IsSilent: true, KeepsHeartbeats: false };
+        stream.SilenceEntry = stream.SilentSince is null ? entry : stream.SilenceEntry;
+        stream.SilentSince = isSilent ? stream.SilentSince ?? Now : null;
+        (stream.Shape, stream.WasDisturbed) = (shape, true);
+        stream.Framework?.RestartLimits();
+
+        // conn.one-way: the master has given the stream up, and it stays open.
+        if (stream.Framework is { } framework && framework.Record.StreamId != streamId)
+        {
+            framework.OnEnded(stream, entry, isByClient: false);
+        }
+    }
+
+    internal void OnEnded(string streamId, long entry, bool isByClient)
+    {
+        if (_streams.Remove(streamId, out var stream))
+        {
+            stream.Framework?.OnEnded(stream, entry, isByClient);
+        }
+    }
+
+    private void Open(SeenStream stream, in SeenEvent seen)
+    {
+        var attempt = stream.Attempt with { AnswerEntry = seen.Entry };
+        var record = Simulator.FrameworkTable.FindByStream(stream.Id);
+        if (seen.Event.Type == EventType.Error && record is null)
+        {
+            NameOf(attempt.Info).OnAttempt(
+                attempt with { Error = seen.IsGenuine ? stream.Error : null });
+        }
+        else if (seen.Event.Type == EventType.Subscribed && record is not null)
+        {
+            var name = NameOf(attempt.Info);
+            if (!_frameworks.TryGetValue(record.Id, out var framework))
+            {
+                ForgetOldest();
+                framework = new(this, record, name) { IsForeign = attempt.Id is not null };
+                _frameworks.Add(record.Id, framework);
+            }
+
+            (framework.Record, stream.Framework) = (record, framework);
+            (stream.SubscribedAt, stream.SubscribedEntry) = (Now, seen.Entry);
+            framework.OnSubscribed(stream);
+            name.OnAttempt(attempt with { Framework = framework });
+        }
+    }
+
+    private WatchedFramework? FindByStream(string? streamId) =>
+        streamId is null ? null : _streams.GetValueOrDefault(streamId)?.Framework;
+
+    private WatchedFramework? FindByRecord(string streamId) =>
+        Simulator.FrameworkTable.FindByStream(streamId) is { } record
+            ? _frameworks.GetValueOrDefault(record.Id)
+            : null;
+
+    private WatchedName NameOf(FrameworkInfo info)
+    {
+        if (!_names.TryGetValue(info.Name, out var name))
+        {
+            if (_names.Count >= RememberedMax)
+            {
+                _names.Remove(_names.MinBy(one => one.Value.LastAttemptAt).Key);
+            }
+
+            _names.Add(info.Name, name = new(info.Name, Findings));
+        }
+
+        name.LastAttemptAt = Now;
+        return name;
+    }
+
+    /// <summary>
+    /// Forgets frameworks that are gone for good, since their books are large, and beyond a limit
+    /// those that are only away.
+    /// </summary>
+    private void ForgetOldest()
+    {
+        var away = _frameworks.Values.Where(framework => framework.Stream is null)
+            .OrderByDescending(framework => framework.Streams[^1].EndedAt).ToArray();
+        var removed = away.Where(framework => framework.Record.UnregisteredAt is not null);
+        foreach (var framework in removed.Skip(Simulator.Options.CompletedFrameworksMax + 1)
+            .Concat(away.Skip(RememberedMax)))
+        {
+            _frameworks.Remove(framework.Id);
+            framework.Caller.Forget(framework);
+        }
+    }
+}

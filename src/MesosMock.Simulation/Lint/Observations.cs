@@ -1,0 +1,109 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation.Lint;
+
+/// <summary>A call that reached the master, with its answer.</summary>
+/// <param name="Call">The call.</param>
+/// <param name="StreamId">Its <c>Mesos-Stream-Id</c>; null without one.</param>
+/// <param name="Entry">Its number in the journal.</param>
+internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry)
+{
+    public CallReply Reply { get; init; }
+
+    /// <summary>Whether a fault refused, held or lost it, or took its answer.</summary>
+    public bool IsIntercepted { get; init; }
+
+    /// <summary>Whether any fault fired while it was carried out.</summary>
+    public bool IsTouched { get; init; }
+
+    /// <summary>The tasks that the master found invalid, with its words; null for none.</summary>
+    public IReadOnlyList<(TaskInfo Task, string Why)>? Invalid { get; init; }
+
+    /// <summary>Whether the master took it, and the framework was told so.</summary>
+    public bool IsTaken => Reply.IsSuccess && !IsIntercepted;
+
+    /// <summary>An ACCEPT that uses its offers: one without operations declines them.</summary>
+    public AcceptCall? Use => Call is { Type: CallType.Accept, Accept.Operations.IsEmpty: false }
+        ? Call.Accept
+        : null;
+
+    public IEnumerable<TaskInfo> Launches =>
+        Use?.Operations.SelectMany(operation => LaunchedTasks.Of(operation)) ?? [];
+
+    public KillCall? Kill => Call.Type == CallType.Kill ? Call.Kill : null;
+
+    public ReconcileCall? Reconcile => Call.Type == CallType.Reconcile ? Call.Reconcile : null;
+
+    public string TypeName => EnumNames<CallType>.Name(Call.Type ?? CallType.Unknown);
+}
+
+/// <summary>An event that was sent to a framework.</summary>
+/// <param name="Event">The event.</param>
+/// <param name="Entry">Its number in the journal.</param>
+/// <param name="IsGenuine">
+/// Whether it is as the master made it, and will arrive. Otherwise it may excuse the framework, but
+/// is never held against it.
+/// </param>
+/// <param name="Damage">What a fault does to its bytes; null for nothing.</param>
+internal readonly record struct SeenEvent(
+    Event Event, long Entry, bool IsGenuine, RecordDamageKind? Damage)
+{
+    public TaskStatusInfo? Status => Event.Update?.Status;
+
+    /// <summary>The update of a task, if it is genuine.</summary>
+    public TaskStatusInfo? GenuineStatus => IsGenuine ? Status : null;
+}
+
+/// <summary>What only the web server knows of a request.</summary>
+/// <param name="StreamId">Its <c>Mesos-Stream-Id</c>; null without one.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public abstract record SeenRequest(string? StreamId)
+{
+    /// <summary>A request was refused for its form.</summary>
+    /// <param name="StreamId">Its <c>Mesos-Stream-Id</c>; null without one.</param>
+    /// <param name="Status">The status of the answer.</param>
+    /// <param name="Text">The body of the answer.</param>
+    public sealed record Malformed(string? StreamId, int Status, string Text)
+        : SeenRequest(StreamId)
+    {
+        /// <summary>Whether an acknowledgement has no UUID where it needs one.</summary>
+        internal bool IsAboutUuid => Text.Contains("uuid", StringComparison.OrdinalIgnoreCase);
+    }
+
+    /// <summary>A valid SUBSCRIBE was refused because it has a stream id.</summary>
+    /// <param name="StreamId">That id.</param>
+    /// <param name="Info">What the framework says of itself.</param>
+    public sealed record SubscribeWithStreamId(string? StreamId, FrameworkInfo Info)
+        : SeenRequest(StreamId);
+
+    /// <summary>A client still waits for an answer after <see cref="Limit"/>.</summary>
+    /// <param name="StreamId">Its <c>Mesos-Stream-Id</c>; null without one.</param>
+    /// <param name="Type">The type of its call.</param>
+    public sealed record Unanswered(string? StreamId, CallType Type) : SeenRequest(StreamId)
+    {
+        /// <summary>After this time Mesos's own client gives a call up.</summary>
+        public static TimeSpan Limit { get; } = TimeSpan.FromSeconds(75);
+    }
+}
+
+/// <summary>A SUBSCRIBE, and what came of it.</summary>
+/// <param name="Info">What the framework says of itself.</param>
+/// <param name="At">When it came, in real time.</param>
+/// <param name="Entry">Its number in the journal; 0 if it has none.</param>
+internal sealed record Attempt(FrameworkInfo Info, TimeSpan At, long Entry)
+{
+    /// <summary>The id that it came with; null without one.</summary>
+    public string? Id => Info.Id is { Value: { Length: > 0 } id } ? id : null;
+
+    /// <summary>The framework that it subscribed; null if it failed.</summary>
+    public WatchedFramework? Framework { get; init; }
+
+    /// <summary>The ERROR that the master itself answered with; null without one.</summary>
+    public string? Error { get; init; }
+
+    public bool HasStreamId { get; init; }
+
+    /// <summary>The number of its answer in the journal; 0 if that has none.</summary>
+    public long AnswerEntry { get; init; }
+}

@@ -1,0 +1,35 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class AckMissing : AcknowledgementRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "ACK-MISSING",
+        Severity = Severity.Warning,
+        Fires = "An update with a uuid has no ACKNOWLEDGE for 10 s. It is an error after 30 s.",
+        Spares = "require_acknowledgement is false; the stream is blocked.",
+        Remedy = "Acknowledge each update that has a uuid.",
+        Source = HttpApi,
+    };
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnEvent(in SeenEvent seen)
+    {
+        if (Simulator.Options.RequireAcknowledgement
+            && seen.GenuineStatus is { Uuid: { } uuid, AgentId: not null } status)
+        {
+            Owe(status.TaskId.Value, uuid, EnumNames<TaskState>.Name(status.State), seen.Entry);
+        }
+    }
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Call.Acknowledge is { } acknowledge)
+        {
+            Settle(acknowledge.TaskId.Value, acknowledge.Uuid);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class AckUnknown : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "ACK-UNKNOWN",
+        Severity = Severity.Error,
+        Fires = "ACKNOWLEDGE has a uuid that was never sent for that task, or has none.",
+        Spares = "A second ACKNOWLEDGE of an update; tasks from before this mock.",
+        Remedy = "Send back the uuid of the update as it came. Do not acknowledge an update "
+            + "without one.",
+        Source = "src/master/master.cpp, Master::acknowledge",
+    };
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Call is not { Type: CallType.Acknowledge, Acknowledge: { } acknowledge })
+        {
+            return;
+        }
+
+        var isUnknown = Framework.Tasks.Find(acknowledge.TaskId) is { } task
+            ? task.LaunchedAt is not null && !task.Uuids.MayContain(acknowledge.Uuid)
+            : !Framework.IsForeign && !Framework.Tasks.HasForgotten;
+        if (isUnknown && !Framework.Streams.Any(stream => stream.IsSpoilt))
+        {
+            var id = acknowledge.TaskId.Value;
+            Report(id, $"{Name} acknowledged {id} with a uuid that it never got", seen.Entry);
+        }
+    }
+
+    public override void OnRequest(SeenRequest request)
+    {
+        if (request is SeenRequest.Malformed { IsAboutUuid: true, Text: var text }
+            && !Framework.Streams.Any(stream => stream.IsSpoilt))
+        {
+            Report("", $"an acknowledgement of {Name} was refused: \"{text}\"");
+        }
+    }
+}

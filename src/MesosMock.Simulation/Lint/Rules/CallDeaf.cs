@@ -1,0 +1,41 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class CallDeaf : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "CALL-DEAF",
+        Severity = Severity.Error,
+        Fires = "5 calls over 15 s are refused with 403 \"Framework is not subscribed\", and no "
+            + "SUBSCRIBE is among them.",
+        Spares = "Calls that were in flight when the stream ended.",
+        Remedy = "Subscribe again at once after that 403.",
+        Source = HttpApi,
+    };
+
+    private Repeats _refused;
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen is not { Reply.Status: 403, IsIntercepted: false }
+            || !(Now - Framework.Streams[^1].EndedAt > WatchedFramework.InFlight))
+        {
+            return;
+        }
+
+        _refused = (Framework.Caller.LastAttemptAt >= _refused.First ? default : _refused)
+            .With(Now, seen.Entry, TimeSpan.MaxValue);
+        if (_refused.Count >= 5 && _refused.Span >= Seconds(15))
+        {
+            Report(
+                "",
+                $"{Name} has made {_refused.Count} calls in {Text(_refused.Span)} without a "
+                    + "subscription",
+                _refused.FirstEntry,
+                seen.Entry);
+            _refused = default;
+        }
+    }
+}

@@ -1,0 +1,35 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class CallMalformed : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "CALL-MALFORMED",
+        Severity = Severity.Error,
+        Fires = "A call with the stream id of a framework is refused with 400, 406 or 415 for its "
+            + "form.",
+        Spares = "Refusals for stream ids, uuids and unknown frameworks, which have rules of "
+            + "their own.",
+        Remedy = "Correct the call as the message says.",
+        Source = "src/master/http.cpp, Master::Http::scheduler",
+    };
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnRequest(SeenRequest request)
+    {
+        if (request is not SeenRequest.Malformed
+            { Status: 400 or 406 or 415, IsAboutUuid: false } refused)
+        {
+            return;
+        }
+
+        var message = $"a call of {Name} was refused with {refused.Status}: \"{refused.Text}\"";
+        Report(new($"{refused.Status}", message)
+        {
+            Remedy = refused.Status == 415
+                ? "Send Content-Type: application/json or application/x-protobuf, without charset."
+                : null,
+        });
+    }
+}

@@ -1,0 +1,46 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class CallUnknownId : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "CALL-UNKNOWN-ID",
+        Severity = Severity.Error,
+        Fires = "3 calls have a framework id that the master does not know.",
+        Spares = "Calls within 10 s of a TEARDOWN, a removal or a failover, or of an attempt to "
+            + "subscribe.",
+        Remedy = "Subscribe first, and use the id of SUBSCRIBED.",
+        Source = "src/master/http.cpp, Master::Http::scheduler",
+    };
+
+    private static readonly TimeSpan Grace = Seconds(10);
+
+    private Repeats _refused;
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        var id = seen.Call.FrameworkId?.Value ?? "";
+        var isSettled = Framework.Stream is null
+            ? Now - Framework.Streams[^1].EndedAt > Grace
+                && Now - Framework.Caller.LastAttemptAt > Grace
+            : Framework.Knows(Framework.Stream.SubscribedAt);
+        if (seen.Reply.Body != SchedulerCalls.UnknownFramework || !isSettled)
+        {
+            return;
+        }
+
+        _refused = _refused.With(Now, seen.Entry, TimeSpan.MaxValue);
+        if (_refused.Count >= 3)
+        {
+            Report(
+                id,
+                $"{Name} calls with the id \"{id}\", which is not subscribed here",
+                _refused.FirstEntry,
+                seen.Entry);
+        }
+    }
+
+    public override void OnSubscribed(SeenStream stream) => _refused = default;
+}

@@ -1,0 +1,69 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class EventFatal : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "EVENT-FATAL",
+        Severity = Severity.Error,
+        Fires = "Twice a framework drops its stream within 2 s of an event of one kind: a type, a "
+            + "state, or an unknown field.",
+        Spares = "ERROR; events of other kinds came in those 2 s; it has survived that kind "
+            + "before; the mock ended the stream.",
+        Remedy = "Have a default for what you do not know, and carry on.",
+        Source = "mesos/chronos#569",
+    };
+
+    private readonly Dictionary<string, (TimeSpan First, TimeSpan Last, long Entry)> _kinds = [];
+    private readonly Dictionary<string, long> _fatal = [];
+    private readonly HashSet<string> _survived = [];
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnSubscribed(SeenStream stream) => _kinds.Clear();
+
+    public override void OnEvent(in SeenEvent seen)
+    {
+        var kind = seen switch
+        {
+            { Damage: RecordDamageKind.UnknownType } => "an event of an unknown type",
+            { Damage: RecordDamageKind.UnknownField } => "an unknown field",
+            { Damage: RecordDamageKind.NullField } => "a field that is null",
+            { Status: { } status } => EnumNames<TaskState>.Name(status.State),
+            { Event.Type: EventType.Heartbeat } => null,
+            _ => EnumNames<EventType>.Name(seen.Event.Type ?? EventType.Unknown),
+        };
+        if (kind is not null)
+        {
+            var first = _kinds.TryGetValue(kind, out var times) ? times.First : Now;
+            _kinds[kind] = (first, Now, seen.Entry);
+        }
+    }
+
+    public override void OnEnded(SeenStream stream)
+    {
+        var since = Now - WatchedFramework.InFlight;
+        _survived.UnionWith(_kinds.Where(one => one.Value.First < since).Select(one => one.Key));
+        var recent = _kinds.Where(one => one.Value.Last >= since).ToArray();
+        if (stream is not { IsEndedByClient: true, IsBlocked: false, Error: null }
+            || stream.SubscribedAt >= since
+            || recent is not [var (kind, (_, _, entry))]
+            || _survived.Contains(kind))
+        {
+            return;
+        }
+
+        if (!_fatal.TryAdd(kind, entry))
+        {
+            Report(
+                kind,
+                $"{Name} twice dropped its connection right after {kind}",
+                _fatal[kind],
+                entry,
+                stream.EndEntry);
+        }
+    }
+}

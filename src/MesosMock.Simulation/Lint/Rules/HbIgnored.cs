@@ -1,0 +1,35 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class HbIgnored : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "HB-IGNORED",
+        Severity = Severity.Error,
+        Fires = "A stream without heartbeats is kept for 90 s and for 5 intervals. It is a "
+            + "warning from 5 intervals and 5 s on.",
+        Spares = "Heartbeats come; the framework has closed the stream or subscribed again.",
+        Remedy = "Subscribe again when 5 heartbeats are missing; heartbeat_interval_seconds tells "
+            + "their interval.",
+        Source = HttpApi,
+    };
+
+    private (TimeSpan? Since, Severity Severity) _reported;
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnTick(SeenStream stream)
+    {
+        var silence = Now - stream.SilentSince ?? TimeSpan.Zero;
+        var limit = (5 * Simulator.Options.HeartbeatInterval) + Seconds(5);
+        var severity = silence > Seconds(90) ? Severity.Error : Severity.Warning;
+        if (silence <= limit || _reported == (stream.SilentSince, severity))
+        {
+            return;
+        }
+
+        _reported = (stream.SilentSince, severity);
+        var message = $"{Name} has not noticed in {Text(silence)} that its stream is dead";
+        Report(new("", message, stream.SilenceEntry) { Severity = severity });
+    }
+}

@@ -1,0 +1,38 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class KillEnded : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "KILL-ENDED",
+        Severity = Severity.Warning,
+        Fires = "The third KILL of a task after its end, TASK_GONE or TASK_UNKNOWN was told.",
+        Spares = "The first two; KILLs in flight; a lost task that may come back.",
+        Remedy = "Take every end, and TASK_UNKNOWN, as the success of a KILL.",
+        Source = "d2iq-archive/marathon#4039",
+    };
+
+    private readonly RecentMap<(long End, int Count)> _kills = new();
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen is not { Kill: { } kill, IsTaken: true }
+            || Framework.Tasks.Find(kill.TaskId) is not { IsEnded: true, IsDisturbed: false } task
+            || !Framework.Knows(task.StateSince)
+            || Framework.Record.UnreachableTasks.Contains(task.Id))
+        {
+            return;
+        }
+
+        var id = task.Id.Value;
+        var (end, count) = _kills.Find(id);
+        count = end == task.StateEntry ? count + 1 : 1;
+        _kills.Set(id, (task.StateEntry, count));
+        if (count >= 3)
+        {
+            Report(id, $"{id} has ended, and {Name} still kills it", task.StateEntry, seen.Entry);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class KillForgotten : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "KILL-FORGOTTEN",
+        Severity = Severity.Error,
+        Fires = "A KILL was lost, the task runs on for 2 min, and neither KILL nor RECONCILE "
+            + "follows.",
+        Spares = "The task is being killed, however slowly.",
+        Remedy = "Remember a KILL until an end is told, and repeat it.",
+        Source = "d2iq-archive/marathon#623",
+    };
+
+    private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _lost = [];
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Kill is { } kill)
+        {
+            // Only a KILL that was answered with 202 lets a framework believe in it.
+            var isRepeated = _lost.Remove(kill.TaskId) || Framework.Tasks.Find(kill.TaskId)
+                is not { IsKillAsked: false };
+            if (!isRepeated && seen is { IsTouched: true, Reply.IsSuccess: true })
+            {
+                _lost.Add(kill.TaskId, (Now, seen.Entry));
+            }
+        }
+        else if (seen.Reconcile is { Tasks.IsEmpty: true })
+        {
+            _lost.Clear();
+        }
+
+        foreach (var task in seen.Reconcile?.Tasks ?? [])
+        {
+            _lost.Remove(task.TaskId);
+        }
+    }
+
+    public override void OnTick(SeenStream stream)
+    {
+        foreach (var (id, (at, entry)) in _lost)
+        {
+            if (Framework.Since(at) > Seconds(120)
+                && _lost.Remove(id)
+                && Framework.Tasks.Find(id) is { State: TaskState.Running } task
+                && Framework.Tasks.FindRunning(task) is not null)
+            {
+                Report(id.Value, $"{Name} asked once to kill {id.Value}, which still runs", entry);
+            }
+        }
+    }
+}

@@ -1,0 +1,73 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class KillReconnected : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "KILL-RECONNECTED",
+        Severity = Severity.Warning,
+        Fires = "Within 10 s of subscribing again, a framework kills two or more tasks, at least "
+            + "half of those that run, and launches the same work anew.",
+        Spares = "The killed tasks were second copies; it launches nothing, as in a shutdown.",
+        Remedy = "Tasks live on while you are away: reconcile them, and adopt them.",
+        Source = HighAvailability,
+    };
+
+    private readonly Dictionary<string, long> _killed = [];
+    private Dictionary<string, int>? _copies;
+    private int _running;
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnSubscribed(SeenStream stream)
+    {
+        _killed.Clear();
+        _running = Framework.Streams.Count > 1
+            ? Framework.Record.TaskCounts.Tracked(TaskState.Running)
+            : 0;
+        _copies = null;
+    }
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (_running < 2 || Framework.Stream is not { } stream || !seen.IsTaken)
+        {
+            return;
+        }
+
+        var age = Now - stream.SubscribedAt;
+        if (age <= Seconds(10) && seen.Kill is { } kill)
+        {
+            NoteKill(kill.TaskId, stream, seen.Entry);
+        }
+
+        if (age <= Repeats.Minute && _killed.Count >= 2 && 2 * _killed.Count >= _running
+            && seen.Launches.FirstOrDefault(task => _killed.ContainsKey(task.Name)) is { } again)
+        {
+            Report(
+                "",
+                $"{Name} killed {_killed.Count} of {_running} healthy tasks after it reconnected, "
+                    + "and launches them anew",
+                stream.SubscribedEntry,
+                _killed[again.Name],
+                seen.Entry);
+            _running = 0;
+        }
+    }
+
+    private void NoteKill(TaskId id, SeenStream stream, long entry)
+    {
+        // Tasks that came back with an agent while it was away are in the master's books only.
+        _copies ??= Framework.Record.Tasks.Concat(Framework.Record.UnreachableTasks)
+            .CountBy(task => task.Info.Name).ToDictionary();
+        if (Framework.Tasks.Find(id) is { State: TaskState.Running, Name: { } name } task
+            && task is { IsKillAsked: false, IsDisturbed: false }
+            && task.StateSince < stream.SubscribedAt
+            && _copies.GetValueOrDefault(name) == 1)
+        {
+            _killed[name] = entry;
+        }
+    }
+}

@@ -1,0 +1,39 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class KillStorm : FrameworkRule
+{
+    private const int KillsMin = 10;
+
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "KILL-STORM",
+        Severity = Severity.Warning,
+        Fires = "10 KILLs of one task within 60 s.",
+        Spares = "Pauses that double; KILLs that were refused.",
+        Remedy = "Wait for the answer, and repeat a KILL with growing pauses.",
+        Source = "d2iq-archive/marathon#4039",
+    };
+
+    private readonly RecentMap<Repeats> _kills = new();
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen is not { Kill.TaskId.Value: { } id, IsTaken: true })
+        {
+            return;
+        }
+
+        var kills = _kills.Find(id).With(Now, seen.Entry, Repeats.Minute);
+        _kills.Set(id, kills.Count < KillsMin ? kills : default);
+        if (kills is { Count: KillsMin, PausesGrow: false })
+        {
+            Report(
+                id,
+                $"{Name} sent {KillsMin} KILLs for {id} in {Text(kills.Span)}",
+                kills.FirstEntry,
+                seen.Entry);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class LaunchNoPause : FrameworkRule
+{
+    private const int FailuresMin = 10;
+
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "LAUNCH-NO-PAUSE",
+        Severity = Severity.Warning,
+        Fires = "The same work fails within 5 s of its launch 10 times in 60 s, and the pauses "
+            + "before its launches do not grow.",
+        Spares = "Launches that were dropped for their offer; tasks that fail side by side; "
+            + "pauses that have grown.",
+        Remedy = "Let the pause grow after each failure.",
+        Source = "d2iq-archive/marathon#1504",
+    };
+
+    private readonly RecentMap<Chain> _chains = new();
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnEvent(in SeenEvent seen)
+    {
+        if (seen.Status is not { State: TaskState.Failed or TaskState.Error } status
+            || Framework.Tasks.Find(status.TaskId)
+                is not { IsEnded: false, LaunchedAt: { } launched, Work: { } work } task
+            || Now - launched > Seconds(5))
+        {
+            return;
+        }
+
+        // Each launch of a chain follows the failure of the one before.
+        var before = _chains.Find(work);
+        var pause = launched - before.Failures.Last;
+        var isNext = before.Failures.Count > 0 && pause >= TimeSpan.Zero && pause < Repeats.Minute;
+        var chain = isNext ? before.After(pause) : default;
+        var failures = chain.Failures.With(Now, task.LaunchEntry, Repeats.Minute);
+        chain = chain with { Failures = failures };
+        if (chain is { Failures.Count: FailuresMin, HasGrown: false })
+        {
+            Report(
+                task.Name ?? "",
+                $"{task.Name} was launched {FailuresMin} times in {Text(chain.Failures.Span)}, and "
+                    + "failed at once each time",
+                chain.Failures.FirstEntry,
+                task.LaunchEntry,
+                seen.Entry);
+        }
+
+        _chains.Set(work, chain);
+    }
+
+    private readonly record struct Chain(Repeats Failures, TimeSpan? FirstPause, bool HasGrown)
+    {
+        /// <summary>The wait for the next offer makes pauses differ a little by itself.</summary>
+        public Chain After(TimeSpan pause) => this with
+        {
+            FirstPause = FirstPause ?? pause,
+            HasGrown = HasGrown || pause > (2 * FirstPause) + Seconds(1),
+        };
+    }
+}

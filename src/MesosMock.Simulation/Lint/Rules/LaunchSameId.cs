@@ -1,0 +1,57 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class LaunchSameId : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "LAUNCH-SAME-ID",
+        Severity = Severity.Error,
+        Fires = "A launch has the id of a live or unreachable task. It is a warning for the id of "
+            + "a task that has ended.",
+        Spares = "The first repetition of an ACCEPT that got no answer.",
+        Remedy = "Give each launch an id of its own, such as web-1.2.",
+        Source = MasterValidation,
+    };
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Use is null || !seen.IsTaken)
+        {
+            return;
+        }
+
+        foreach (var info in seen.Launches)
+        {
+            var former = Framework.Tasks.Find(info.TaskId);
+            var id = info.TaskId.Value;
+            if (former is { IsLaunchIntercepted: true, IsDisturbed: false })
+            {
+                continue;
+            }
+
+            if (seen.Invalid?.Any(one => one.Task.TaskId == info.TaskId && IsAboutId(one.Why, id))
+                == true)
+            {
+                Report(id, $"the task id {id} is in use", former?.LaunchEntry ?? 0, seen.Entry);
+            }
+            else if (former is { IsEnded: true, IsDisturbed: false, LaunchedAt: not null })
+            {
+                var message = $"{Name} launched {id} again after its end; late updates of the "
+                    + "first launch look like those of the second";
+                Report(new(id, message, former.LaunchEntry, former.StateEntry, seen.Entry)
+                {
+                    Severity = Severity.Warning,
+                });
+            }
+        }
+    }
+
+    /// <summary>Whether the master refused a launch for the id of a task.</summary>
+    public static bool IsAboutId(string why, string id = "") =>
+        why.Contains($"duplicate ID: {id}", StringComparison.Ordinal)
+        || why.Contains($"ID of an unreachable task: {id}", StringComparison.Ordinal);
+}

@@ -1,0 +1,74 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class LaunchUnconfirmed : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "LAUNCH-UNCONFIRMED",
+        Severity = Severity.Warning,
+        Fires = "A launch has no update for 5 min, and no RECONCILE or KILL covers it.",
+        Spares = "Any of these came; the framework was away; the cluster is paused or slowed.",
+        Remedy = "Reconcile launches that stay silent, and then launch anew.",
+        Source = Reconciliation,
+    };
+
+    private static readonly TimeSpan Limit = Seconds(300);
+
+    private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _silent = [];
+    private TimeSpan _runningSince;
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen is { Use: not null, Reply.IsSuccess: true })
+        {
+            foreach (var task in seen.Launches)
+            {
+                _silent[task.TaskId] = (Now, seen.Entry);
+            }
+        }
+        else if (seen.Kill is { } kill)
+        {
+            _silent.Remove(kill.TaskId);
+        }
+        else if (seen.Reconcile is { Tasks.IsEmpty: true })
+        {
+            _silent.Clear();
+        }
+
+        foreach (var task in seen.Reconcile?.Tasks ?? [])
+        {
+            _silent.Remove(task.TaskId);
+        }
+    }
+
+    public override void OnEvent(in SeenEvent seen)
+    {
+        if (seen.Status is { } status)
+        {
+            _silent.Remove(status.TaskId);
+        }
+    }
+
+    public override void OnTick(SeenStream stream)
+    {
+        // No update can be expected of a cluster that stands still.
+        _runningSince = Simulator.Clock is { IsPaused: false, Speed: >= 1 } ? _runningSince : Now;
+        if (Framework.Since(_runningSince) <= Limit)
+        {
+            return;
+        }
+
+        foreach (var (id, (at, entry)) in _silent)
+        {
+            if (Framework.Since(at) > Limit && _silent.Remove(id))
+            {
+                var message = $"{id.Value} was launched {Text(Now - at)} ago, and never heard of";
+                Report(id.Value, message, entry);
+            }
+        }
+    }
+}

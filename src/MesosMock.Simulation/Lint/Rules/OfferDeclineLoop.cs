@@ -1,0 +1,60 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class OfferDeclineLoop : FrameworkRule
+{
+    private const int DeclinesMin = 30;
+
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "OFFER-DECLINE-LOOP",
+        Severity = Severity.Warning,
+        Fires = "30 DECLINEs for one agent within 60 s, and no launch in that time.",
+        Spares = "refuse_seconds is 2 or more; the framework has launched something.",
+        Remedy = "Give a refuse_seconds such as 60 and REVIVE when there is work, or SUPPRESS.",
+        Source = HighAvailability,
+    };
+
+    private readonly Dictionary<AgentId, Repeats> _declines = [];
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Use is not null)
+        {
+            _declines.Clear();
+        }
+
+        if (seen is not { IsTaken: true, Call: { Type: CallType.Decline, Decline: { } decline } }
+            || decline.Filters?.RefuseSeconds is not (>= 0 and < 2))
+        {
+            return;
+        }
+
+        foreach (var id in decline.OfferIds)
+        {
+            if (Framework.Offers.Find(id) is { Fate: OfferFate.Open, IsDisturbed: false } offer)
+            {
+                Add(offer.Agent, seen.Entry);
+            }
+        }
+    }
+
+    private void Add(AgentId agent, long entry)
+    {
+        var declines = _declines.GetValueOrDefault(agent).With(Now, entry, Repeats.Minute);
+        _declines[agent] = declines.Count < DeclinesMin ? declines : default;
+        if (declines.Count == DeclinesMin)
+        {
+            Report(
+                "",
+                $"{Name} declined {Short(agent.Value)} {DeclinesMin} times in "
+                    + Text(declines.Span),
+                declines.FirstEntry,
+                entry);
+        }
+    }
+}

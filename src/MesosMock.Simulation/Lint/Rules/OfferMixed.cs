@@ -1,0 +1,37 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class OfferMixed : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "OFFER-MIXED",
+        Severity = Severity.Error,
+        Fires = "One ACCEPT has offers of several agents.",
+        Spares = "Several offers of one agent.",
+        Remedy = "Send one ACCEPT for each agent.",
+        Source = MasterValidation,
+    };
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Use is not { OfferIds.Count: > 1 } accept)
+        {
+            return;
+        }
+
+        var offers = accept.OfferIds.Select(Framework.Offers.Find).OfType<SeenOffer>()
+            .Where(offer => !offer.IsDisturbed).DistinctBy(offer => offer.Agent).ToArray();
+        if (offers is [var one, var other, ..])
+        {
+            Report(
+                "",
+                $"one ACCEPT of {Name} has offers of {Short(one.Agent.Value)} and "
+                    + $"{Short(other.Agent.Value)}, so none of its tasks was launched",
+                one.Entry,
+                other.Entry,
+                seen.Entry);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class OfferReviveStorm : FrameworkRule
+{
+    private const int RevivesMin = 30;
+
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "OFFER-REVIVE-STORM",
+        Severity = Severity.Warning,
+        Fires = "30 REVIVEs within 60 s, and no launch among them.",
+        Spares = "REVIVEs that are followed by a launch.",
+        Remedy = "REVIVE once when work arrives, and then with growing pauses.",
+        Source = HttpApi,
+    };
+
+    private Repeats _revives;
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Use is not null)
+        {
+            _revives = default;
+        }
+        else if (seen is { IsTaken: true, Call.Type: CallType.Revive })
+        {
+            _revives = _revives.With(Now, seen.Entry, Repeats.Minute);
+        }
+
+        if (_revives.Count == RevivesMin)
+        {
+            Report(
+                "",
+                $"{Name} revived {RevivesMin} times in {Text(_revives.Span)}",
+                _revives.FirstEntry,
+                seen.Entry);
+            _revives = default;
+        }
+    }
+}

@@ -1,0 +1,33 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class OfferTwice : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "OFFER-TWICE",
+        Severity = Severity.Error,
+        Fires = "An offer is in a second ACCEPT, or in an ACCEPT after its DECLINE.",
+        Spares = "The first call was refused, or got no answer.",
+        Remedy = "Take an offer out of your books when the call goes out.",
+        Source = MasterValidation,
+    };
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        foreach (var id in seen.Use?.OfferIds ?? [])
+        {
+            if (Framework.Offers.Find(id)
+                is { Fate: OfferFate.Accepted or OfferFate.Declined, IsDisturbed: false } offer)
+            {
+                var name = Short(id.Value);
+                Report(
+                    name,
+                    $"{Name} used offer {name} after it had {$"{offer.Fate}".ToLowerInvariant()} it",
+                    offer.FateEntry,
+                    seen.Entry);
+            }
+        }
+    }
+}

@@ -1,0 +1,36 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class OpAckMissing : AcknowledgementRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "OP-ACK-MISSING",
+        Severity = Severity.Warning,
+        Fires = "The status of an operation has a uuid, and no acknowledgement for 10 s. It is an "
+            + "error after 30 s.",
+        Spares = "It has no uuid; the stream is blocked.",
+        Remedy = "Answer each such status with ACKNOWLEDGE_OPERATION_STATUS.",
+        Source = HttpApi,
+    };
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnEvent(in SeenEvent seen)
+    {
+        if (seen.IsGenuine && seen.Event.UpdateOperationStatus?.Status
+            is { Uuid: { } uuid, OperationId: { } id } status)
+        {
+            Owe(id.Value, uuid.Value, EnumNames<OperationState>.Name(status.State), seen.Entry);
+        }
+    }
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Call.AcknowledgeOperationStatus is { } acknowledge)
+        {
+            Settle(acknowledge.OperationId.Value, acknowledge.Uuid);
+        }
+    }
+}

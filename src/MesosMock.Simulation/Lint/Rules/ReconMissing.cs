@@ -1,0 +1,46 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class ReconMissing : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "RECON-MISSING",
+        Severity = Severity.Warning,
+        Fires = "A framework returns with its id, has live tasks, and sends no RECONCILE in 2 "
+            + "min. It is an error if a task has ended and it was never told.",
+        Spares = "Its first subscription; it has no tasks.",
+        Remedy = "Send RECONCILE after each SUBSCRIBED.",
+        Source = Reconciliation,
+    };
+
+    private bool _isOwed;
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnSubscribed(SeenStream stream) => _isOwed = stream.Attempt.Id is not null;
+
+    public override void OnCall(in SeenCall seen) => _isOwed &= seen.Reconcile is null;
+
+    public override void OnTick(SeenStream stream)
+    {
+        if (!_isOwed || Framework.Since(stream.SubscribedAt) <= Seconds(120))
+        {
+            return;
+        }
+
+        _isOwed = false;
+        var message = $"{Name} did not reconcile after it reconnected";
+        if (Framework.Tasks.FindUntoldEnd() is { } ended && ended.ToldAt < stream.SubscribedAt)
+        {
+            message += $", and does not know that {ended.Id.Value} has ended";
+            Report(new("", message, ended.StateEntry, stream.SubscribedEntry)
+            {
+                Severity = Severity.Error,
+            });
+        }
+        else if (Framework.Tasks.All.Any(one => one.IsLive && one.LaunchedAt < stream.Attempt.At))
+        {
+            Report("", message, stream.SubscribedEntry);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class ReconNever : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "RECON-NEVER",
+        Severity = Severity.Hint,
+        Fires = "A framework is connected for 15 min without a RECONCILE, and the update of a "
+            + "task's end was lost meanwhile.",
+        Spares = "Nothing was lost.",
+        Remedy = "Reconcile every 15 min or so.",
+        Source = Reconciliation,
+    };
+
+    private TimeSpan _quietSince;
+    private TimeSpan _searchedAt;
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnCall(in SeenCall seen) =>
+        _quietSince = seen.Reconcile is null ? _quietSince : Now;
+
+    public override void OnTick(SeenStream stream)
+    {
+        // The search goes through all tasks, so it is made once a minute.
+        if (Framework.Since(_quietSince) <= Seconds(900) || Now - _searchedAt < Repeats.Minute)
+        {
+            return;
+        }
+
+        _searchedAt = Now;
+        if (Framework.Tasks.FindUntoldEnd() is { } task)
+        {
+            var id = task.Id.Value;
+            Report(id, $"nobody told {Name} that {id} has ended", task.StateEntry);
+            _quietSince = Now;
+        }
+    }
+}

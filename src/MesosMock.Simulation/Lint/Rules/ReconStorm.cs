@@ -1,0 +1,62 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class ReconStorm : FrameworkRule
+{
+    private const int CallsMin = 10;
+    private const string All = "";
+
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "RECON-STORM",
+        Severity = Severity.Warning,
+        Fires = "The same task, or all tasks, are reconciled 10 times within 60 s although each "
+            + "call was answered.",
+        Spares = "One call for each of many tasks; calls without an answer; growing pauses.",
+        Remedy = "Once a task is answered, wait for minutes before you ask again.",
+        Source = Reconciliation,
+    };
+
+    private readonly RecentMap<Repeats> _calls = new();
+
+    public override LintRuleInfo Info => Definition;
+
+    /// <summary>Each subscription has to reconcile.</summary>
+    public override void OnSubscribed(SeenStream stream) => _calls.Clear();
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Reconcile is not { } reconcile)
+        {
+            return;
+        }
+
+        var arrives = seen is { IsTaken: true, IsTouched: false }
+            && Framework.Stream is { IsBlocked: false };
+        if (reconcile.Tasks.IsEmpty)
+        {
+            Add(All, isAnswered: arrives, seen.Entry);
+        }
+
+        foreach (var task in reconcile.Tasks)
+        {
+            var id = task.TaskId.Value;
+            var isAnswered = Framework.Tasks.Find(task.TaskId)?.ToldAt >= _calls.Find(id).Last;
+            Add(id, arrives && isAnswered, seen.Entry);
+        }
+    }
+
+    private void Add(string id, bool isAnswered, long entry)
+    {
+        var calls = (isAnswered ? _calls.Find(id) : default).With(Now, entry, Repeats.Minute);
+        _calls.Set(id, calls.Count < CallsMin ? calls : default);
+        if (calls is { Count: CallsMin, PausesGrow: false })
+        {
+            Report(
+                id,
+                $"{Name} reconciled {(id == All ? "all tasks" : id)} {CallsMin} times in "
+                    + Text(calls.Span),
+                calls.FirstEntry,
+                entry);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class SubNoCheckpoint : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "SUB-NO-CHECKPOINT",
+        Severity = Severity.Hint,
+        Fires = "checkpoint is false, and the restart of an agent has cost tasks.",
+        Spares = "Nothing was lost; the agent did not come back.",
+        Remedy = "Set checkpoint in the FrameworkInfo.",
+        Source = "docs/agent-recovery.md",
+    };
+
+    private readonly Dictionary<Agent, (int Tasks, long Entry)> _lost = [];
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnEvent(in SeenEvent seen)
+    {
+        if (!Framework.Record.Info.Checkpoint && seen.GenuineStatus is
+            { State: TaskState.Lost, Reason: TaskStatusReason.AgentDisconnected } status
+            && Simulator.AgentTable.TryFind(status.AgentId, out var agent)
+            && !agent.IsConnected)
+        {
+            _lost[agent] = (_lost.GetValueOrDefault(agent).Tasks + 1, seen.Entry);
+        }
+    }
+
+    public override void OnTick(SeenStream stream)
+    {
+        foreach (var (agent, (tasks, entry)) in _lost)
+        {
+            // An agent that the master has given up would have cost its tasks in any case.
+            if (agent.Status == AgentStatus.Disconnected || !_lost.Remove(agent))
+            {
+                continue;
+            }
+
+            if (agent.IsConnected)
+            {
+                var name = Short(agent.Id.Value);
+                Report(name, $"the restart of {name} cost {Name} {Count(tasks, "task")}", entry);
+            }
+        }
+    }
+}

@@ -1,0 +1,40 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class SubNoFailover : AttemptRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "SUB-NO-FAILOVER",
+        Severity = Severity.Warning,
+        Fires = "A stream ends without TEARDOWN, its running tasks are killed because "
+            + "failover_timeout is 0, and the same name subscribes again within 60 s.",
+        Spares = "Nobody comes back; no task ran; the stream ended with ERROR.",
+        Remedy = "Set failover_timeout to the time that you need to come back, such as a week.",
+        Source = HighAvailability,
+    };
+
+    private SeenStream? _reported;
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnAttempt(Attempt attempt)
+    {
+        var old = Caller.Frameworks.LastOrDefault(one => one != attempt.Framework);
+        if (Caller.IsShared
+            || old is not { Record: { UnregisteredAt: not null, Info.FailoverTimeout: not > 0 } }
+            || old.Streams[^1] is not { RunningAtEnd: > 0, Error: null } last
+            || attempt.At - last.EndedAt > Repeats.Minute
+            || last == _reported)
+        {
+            return;
+        }
+
+        _reported = last;
+        Report(new(
+            "",
+            $"a broken connection killed {Count(last.RunningAtEnd, "task")} of {Name}, since its "
+                + "failover_timeout is 0",
+            last.EndEntry,
+            attempt.Entry));
+    }
+}

@@ -1,0 +1,34 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class SubNotPartitionAware : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "SUB-NOT-PARTITION-AWARE",
+        Severity = Severity.Hint,
+        Fires = "A task was reported TASK_LOST because its agent was unreachable, and it runs "
+            + "again.",
+        Spares = "The framework has the capability; the task did not come back.",
+        Remedy = "Add the capability PARTITION_AWARE to learn whether a task may come back.",
+        Source = HighAvailability,
+    };
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnEvent(in SeenEvent seen)
+    {
+        if (seen.GenuineStatus is { State: TaskState.Running } status
+            && !Framework.Record.Has(Capabilities.PartitionAware)
+            && Framework.Tasks.Find(status.TaskId)
+                is { State: TaskState.Lost, IsDisturbed: false } task)
+        {
+            Report(
+                task.Id.Value,
+                $"{task.Id.Value} was reported lost, and runs again",
+                task.StateEntry,
+                seen.Entry);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class TaskTwoCopies : FrameworkRule
+{
+    private static readonly LintRuleInfo Definition = new()
+    {
+        Id = "TASK-TWO-COPIES",
+        Severity = Severity.Error,
+        Fires = "A task was told unreachable or lost, was replaced, and is told running again, "
+            + "and both copies have run for 60 s.",
+        Spares = "Tasks that only share a name; one of the two is being killed.",
+        Remedy = "Decide for one copy, and KILL the other.",
+        Source = HighAvailability,
+    };
+
+    private readonly Dictionary<SeenTask, Return> _back = [];
+
+    public override LintRuleInfo Info => Definition;
+
+    public override void OnEvent(in SeenEvent seen)
+    {
+        if (seen.GenuineStatus is { State: TaskState.Running } status
+            && Framework.Tasks.Find(status.TaskId) is
+            { State: TaskState.Unreachable or TaskState.Lost, Name: not null } task)
+        {
+            _back[task] = new(task.StateSince, task.StateEntry, Now, seen.Entry);
+        }
+    }
+
+    public override void OnTick(SeenStream stream)
+    {
+        ILookup<string?, SeenTask>? byName = null;
+        foreach (var (old, back) in _back)
+        {
+            if (Framework.Since(back.At) <= Repeats.Minute)
+            {
+                continue;
+            }
+
+            byName ??= Framework.Tasks.All.ToLookup(task => task.Name);
+            var copy = Runs(old) ? FindReplacement(old, back, byName[old.Name]) : null;
+            var isYoung = copy is not null
+                && (!Runs(copy) || Framework.Since(copy.StateSince) <= Repeats.Minute);
+            if (isYoung || !_back.Remove(old) || copy is null)
+            {
+                continue;
+            }
+
+            Report(
+                old.Id.Value,
+                $"{old.Id.Value} came back {Text(Now - back.At)} ago, and {copy.Id.Value}, which "
+                    + "replaced it, runs too",
+                back.LostEntry,
+                copy.LaunchEntry,
+                back.Entry);
+        }
+    }
+
+    /// <summary>The one other live task of this work, if no two ever shared the name.</summary>
+    private static SeenTask? FindReplacement(SeenTask old, Return back, IEnumerable<SeenTask> named)
+    {
+        var others = named.Where(task => task != old).ToArray();
+        var isShared = others.Any(task => task.LaunchedAt < back.LostAt
+            && (task.IsLive || task.StateSince > old.LaunchedAt));
+        return !isShared && others.Where(task => task.IsLive).ToArray() is [var copy]
+            && copy is { IsKillAsked: false } && copy.Work == old.Work && copy.LaunchedAt <= back.At
+            ? copy
+            : null;
+    }
+
+    private bool Runs(SeenTask task) => task is { State: TaskState.Running, IsKillAsked: false }
+        && Framework.Tasks.FindRunning(task) is not null;
+
+    private readonly record struct Return(TimeSpan LostAt, long LostEntry, TimeSpan At, long Entry);
+}

@@ -1,0 +1,58 @@
+namespace MesosMock.Simulation.Lint;
+
+/// <summary>The stream of one SUBSCRIBE. All times are real.</summary>
+internal sealed class SeenStream(string id, Attempt attempt)
+{
+    public string Id => id;
+
+    public Attempt Attempt => attempt;
+
+    /// <summary>Null until SUBSCRIBED is sent.</summary>
+    public WatchedFramework? Framework { get; set; }
+
+    /// <summary>Whether another stream had the framework's id when this one asked for it.</summary>
+    public bool TakesOver { get; init; }
+
+    /// <summary>Whether that other stream was of a fault's twin.</summary>
+    public bool TakesOverTwin { get; init; }
+
+    public TimeSpan SubscribedAt { get; set; }
+
+    public long SubscribedEntry { get; set; }
+
+    public TimeSpan LastEventAt { get; set; }
+
+    public StreamShape Shape { get; set; } = StreamShape.Usual;
+
+    /// <summary>Since when not even heartbeats are sent; null while they are.</summary>
+    public TimeSpan? SilentSince { get; set; }
+
+    public long SilenceEntry { get; set; }
+
+    /// <summary>Since when its socket takes no more bytes; null while it does.</summary>
+    public TimeSpan? StalledSince { get; set; }
+
+    /// <summary>Whether a record was corrupted, so that no later one may be understood.</summary>
+    public bool IsSpoilt { get; set; }
+
+    /// <summary>Whether a fault ever changed the stream, or intercepted a call.</summary>
+    public bool WasDisturbed { get; set; }
+
+    /// <summary>The text of its ERROR event; null without one.</summary>
+    public string? Error { get; set; }
+
+    /// <summary>Null while it is open.</summary>
+    public TimeSpan? EndedAt { get; set; }
+
+    public long EndEntry { get; set; }
+
+    public bool IsEndedByClient { get; set; }
+
+    /// <summary>The running tasks that the framework had when it ended.</summary>
+    public int RunningAtEnd { get; set; }
+
+    /// <summary>Whether what is sent now may arrive late, or never.</summary>
+    public bool IsBlocked => IsSpoilt || StalledSince is not null || Shape is { IsSilent: true }
+        or { BytesPerSecond: not null } or { Coalesce: > 1 } or { Latency.Ticks: > 0 }
+        or { Jitter.Ticks: > 0 } or { PieceGap.Ticks: > 0 };
+}

@@ -1,0 +1,200 @@
+using System.Text.RegularExpressions;
+using MesosMock.Protocol;
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Lint;
+
+/// <summary>What a framework has launched, and what it was told of its tasks.</summary>
+internal sealed class TaskBook(WatchedFramework framework)
+{
+    // So many tasks that the master no longer has are remembered.
+    private const int EndedMax = 10_000;
+
+    private readonly Dictionary<string, SeenTask> _tasks = [];
+    private long _changes;
+    private int _sweepAt = 2 * EndedMax;
+
+    /// <summary>Whether a task that is not here may have existed all the same.</summary>
+    public bool HasForgotten { get; private set; }
+
+    public IEnumerable<SeenTask> All => _tasks.Values;
+
+    public SeenTask? Find(TaskId id) => _tasks.GetValueOrDefault(id.Value);
+
+    /// <summary>The master's record of a task that runs and that nobody kills; else null.</summary>
+    public ClusterTask? FindRunning(SeenTask task) =>
+        framework.Record.Tasks.Find(task.Id) is { State: TaskState.Running, Kill: null } running
+            ? running
+            : null;
+
+    /// <summary>A task that the framework takes for running, and the master has ended.</summary>
+    public SeenTask? FindUntoldEnd() => framework.Simulator.Masters.IsAwaitingAgents
+        ? null
+        : All.FirstOrDefault(task => task.State == TaskState.Running
+            && !framework.Record.Tasks.Contains(task.Id)
+            && !framework.Record.UnreachableTasks.Contains(task.Id));
+
+    public void OnCall(in SeenCall seen)
+    {
+        if (seen.Kill is { } kill && Find(kill.TaskId) is { } killed)
+        {
+            killed.IsKillAsked = true;
+        }
+
+        if (seen.Use is null || (!seen.Reply.IsSuccess && !seen.IsIntercepted))
+        {
+            return;
+        }
+
+        foreach (var info in seen.Launches)
+        {
+            // A second launch of a live id leaves the first one as it is.
+            var former = Find(info.TaskId);
+            if (former is not null && framework.Record.Tasks.Find(info.TaskId) is { } live
+                && live.LaunchedAt < framework.Simulator.Now && seen.Invalid is not null)
+            {
+                former.IsDisturbed = true;
+                continue;
+            }
+
+            Put(new(info.TaskId)
+            {
+                Name = info.Name,
+                LaunchedAt = framework.Now,
+                LaunchEntry = seen.Entry,
+                IsLaunchIntercepted = seen.IsIntercepted,
+                Uuids = former?.Uuids ?? default,
+            });
+        }
+    }
+
+    public void OnEvent(in SeenEvent seen)
+    {
+        if (seen.Status is not { } status)
+        {
+            return;
+        }
+
+        var task = Find(status.TaskId) ?? Put(new(status.TaskId));
+        task.Change = ++_changes;
+        task.Tell(status, framework.Now, seen.Entry);
+        task.IsDisturbed |= !seen.IsGenuine;
+    }
+
+    private SeenTask Put(SeenTask task)
+    {
+        task.Change = ++_changes;
+        _tasks[task.Id.Value] = task;
+        if (_tasks.Count >= _sweepAt)
+        {
+            Sweep();
+        }
+
+        return task;
+    }
+
+    private void Sweep()
+    {
+        var record = framework.Record;
+        foreach (var (id, task) in _tasks)
+        {
+            if (task.Change < _changes - EndedMax
+                && !record.Tasks.Contains(task.Id)
+                && !record.UnreachableTasks.Contains(task.Id))
+            {
+                HasForgotten |= _tasks.Remove(id);
+            }
+        }
+
+        _sweepAt = Math.Max(2 * EndedMax, 2 * _tasks.Count);
+    }
+}
+
+/// <summary>One task as its framework knows it. All times are real.</summary>
+internal sealed partial class SeenTask(TaskId id)
+{
+    public TaskId Id => id;
+
+    /// <summary>Null if its launch was not seen.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>Null if its launch was not seen.</summary>
+    public TimeSpan? LaunchedAt { get; init; }
+
+    public long LaunchEntry { get; init; }
+
+    /// <summary>Whether the framework cannot know if the master got its launch.</summary>
+    public bool IsLaunchIntercepted { get; init; }
+
+    /// <summary>The last state that was told; null before the first update.</summary>
+    public TaskState? State { get; private set; }
+
+    /// <summary>When that state was first told.</summary>
+    public TimeSpan StateSince { get; private set; }
+
+    public long StateEntry { get; private set; }
+
+    /// <summary>When the last update was sent.</summary>
+    public TimeSpan ToldAt { get; private set; }
+
+    /// <summary>Whether a fault has changed or made up one of its updates.</summary>
+    public bool IsDisturbed { get; set; }
+
+    public bool IsKillAsked { get; set; }
+
+    public UuidSet Uuids { get; set; }
+
+    /// <summary>Orders the tasks by their last change.</summary>
+    public long Change { get; set; }
+
+    public bool IsLive => State is null || (!IsEnded && State != TaskState.Unreachable);
+
+    /// <summary>Whether it was told that the task has ended, or that nobody knows it.</summary>
+    public bool IsEnded => State is { } state && (state.IsTerminal() || state == TaskState.Unknown);
+
+    /// <summary>
+    /// What it is for, whatever the launch: its name, and its id without a last part that only
+    /// counts. Null if its launch was not seen.
+    /// </summary>
+    public string? Work => Name is null ? null : $"{Name}\n{Counter().Replace(id.Value, "")}";
+
+    public void Tell(TaskStatusInfo status, TimeSpan now, long entry)
+    {
+        // Answers to RECONCILE and KILL call the same end by other names.
+        var isSameEnd = IsEnded && status.Reason == TaskStatusReason.Reconciliation
+            && status.State is TaskState.Lost or TaskState.Gone or TaskState.Unknown;
+        if (status.State != State && !isSameEnd)
+        {
+            (State, StateSince, StateEntry) = (status.State, now, entry);
+        }
+
+        ToldAt = now;
+        Uuids = status.Uuid is { } uuid ? Uuids.With(uuid) : Uuids;
+    }
+
+    [GeneratedRegex("[._:-]([0-9]+|[0-9a-fA-F]{6,}|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4,12}){4})$")]
+    private static partial Regex Counter();
+}
+
+/// <summary>
+/// The uuids of a task's updates, as a Bloom filter of constant size. It may take a wrong uuid for
+/// one of them, which costs a finding, but never the other way round.
+/// </summary>
+internal readonly record struct UuidSet(UInt128 Bits)
+{
+    public UuidSet With(Bytes uuid) => new(Bits | BitsOf(uuid));
+
+    public bool MayContain(Bytes uuid) => (BitsOf(uuid) & ~Bits) == 0;
+
+    /// <summary>Three bits, each chosen by a third of the bytes, which are random.</summary>
+    private static UInt128 BitsOf(Bytes uuid)
+    {
+        Span<byte> places = stackalloc byte[3];
+        for (var i = 0; i < uuid.Length; i++)
+        {
+            places[i % 3] += uuid.Span[i];
+        }
+
+        return (UInt128.One << places[0]) | (UInt128.One << places[1]) | (UInt128.One << places[2]);
+    }
+}

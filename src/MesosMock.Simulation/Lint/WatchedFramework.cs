@@ -1,0 +1,181 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation.Lint;
+
+/// <summary>What the linter knows of one framework id. All times are real.</summary>
+internal sealed class WatchedFramework
+{
+    private const int StreamsMax = 8;
+
+    /// <summary>A call that arrives so soon after an event may have been sent before it.</summary>
+    public static readonly TimeSpan InFlight = TimeSpan.FromSeconds(2);
+
+    private readonly Linter _linter;
+    private readonly FrameworkRule[] _rules;
+    private readonly List<SeenStream> _streams = [];
+
+    // Since when events reach it without delay.
+    private TimeSpan _clearSince;
+
+    public WatchedFramework(Linter linter, Framework record, WatchedName caller)
+    {
+        (_linter, Record, Caller) = (linter, record, caller);
+        Tasks = new(this);
+        _rules = [.. LintCatalogue.Create<FrameworkRule>()];
+        Array.ForEach(_rules, rule => rule.Framework = this);
+    }
+
+    /// <summary>The master's record: what is true, whatever the framework was told.</summary>
+    public Framework Record { get; set; }
+
+    public WatchedName Caller { get; }
+
+    public FrameworkId Id => Record.Id;
+
+    public string Name => Record.Info.Name;
+
+    public TimeSpan Now => _linter.Now;
+
+    public Simulator Simulator => _linter.Simulator;
+
+    public FindingTable Findings => _linter.Findings;
+
+    public TaskBook Tasks { get; }
+
+    public OfferBook Offers { get; } = new();
+
+    /// <summary>Whether it has a past that the linter did not see.</summary>
+    public bool IsForeign { get; set; }
+
+    /// <summary>Its last streams, the newest last; never empty.</summary>
+    public IReadOnlyList<SeenStream> Streams => _streams;
+
+    /// <summary>Its subscription; null while it has none.</summary>
+    public SeenStream? Stream => _streams is [.., { EndedAt: null } open] ? open : null;
+
+    public TimeSpan? LastCallAt { get; private set; }
+
+    /// <summary>
+    /// How long it has had the chance to act on an event. Limits begin anew at each SUBSCRIBED, and
+    /// after anything that kept events from it.
+    /// </summary>
+    public TimeSpan Since(TimeSpan sent) => Stream is { IsBlocked: false }
+        ? Now - (sent > _clearSince ? sent : _clearSince)
+        : TimeSpan.Zero;
+
+    /// <summary>Whether a call that arrives now was sent after an event had arrived.</summary>
+    public bool Knows(TimeSpan sent) => Since(sent) > InFlight;
+
+    public void RestartLimits() => _clearSince = Now;
+
+    public void OnSubscribed(SeenStream stream)
+    {
+        if (Stream is { } replaced)
+        {
+            OnEnded(replaced, stream.SubscribedEntry, isByClient: false);
+        }
+
+        _streams.Add(stream);
+        _streams.RemoveRange(0, Math.Max(0, _streams.Count - StreamsMax));
+        RestartLimits();
+        Array.ForEach(_rules, rule => rule.OnSubscribed(stream));
+    }
+
+    public void OnCall(in SeenCall seen)
+    {
+        foreach (var rule in _rules)
+        {
+            rule.OnCall(seen);
+        }
+
+        LastCallAt = Now;
+        Stream?.WasDisturbed |= seen.IsIntercepted;
+        Tasks.OnCall(seen);
+        Offers.OnCall(seen, Now);
+    }
+
+    public void OnEvent(in SeenEvent seen)
+    {
+        foreach (var rule in _rules)
+        {
+            rule.OnEvent(seen);
+        }
+
+        Tasks.OnEvent(seen);
+        Offers.OnEvent(seen, Now);
+    }
+
+    public void OnRequest(SeenRequest request) =>
+        Array.ForEach(_rules, rule => rule.OnRequest(request));
+
+    public void OnEnded(SeenStream stream, long entry, bool isByClient)
+    {
+        if (stream.EndedAt is not null)
+        {
+            return;
+        }
+
+        (stream.EndedAt, stream.EndEntry, stream.IsEndedByClient) = (Now, entry, isByClient);
+        stream.RunningAtEnd = Record.TaskCounts.Tracked(TaskState.Running);
+
+        // A twin of a fault acts in the framework's name.
+        IsForeign |= Record.IsPhantom;
+        Array.ForEach(_rules, rule => rule.OnEnded(stream));
+        Offers.VoidAll(Now, entry);
+    }
+
+    public void OnTick(SeenStream stream)
+    {
+        if (stream.IsBlocked)
+        {
+            RestartLimits();
+        }
+
+        Array.ForEach(_rules, rule => rule.OnTick(stream));
+        Offers.ForgetGone(Simulator.Offers);
+    }
+}
+
+/// <summary>What the linter knows of those who subscribe under one name.</summary>
+internal sealed class WatchedName
+{
+    private const int FrameworksMax = 16;
+
+    private readonly AttemptRule[] _rules = [.. LintCatalogue.Create<AttemptRule>()];
+    private readonly List<WatchedFramework> _frameworks = [];
+
+    public WatchedName(string name, FindingTable findings)
+    {
+        (Name, Findings) = (name, findings);
+        Array.ForEach(_rules, rule => rule.Caller = this);
+    }
+
+    public string Name { get; }
+
+    public FindingTable Findings { get; }
+
+    /// <summary>Its last frameworks, the newest last.</summary>
+    public IReadOnlyList<WatchedFramework> Frameworks => _frameworks;
+
+    /// <summary>Whether two frameworks of this name were ever connected together.</summary>
+    public bool IsShared { get; private set; }
+
+    /// <summary>When its last SUBSCRIBE came, in real time.</summary>
+    public TimeSpan LastAttemptAt { get; set; }
+
+    public void OnAttempt(Attempt attempt)
+    {
+        if (attempt.Framework is { } framework)
+        {
+            _frameworks.Remove(framework);
+            IsShared |= _frameworks.Exists(other => other.Stream is not null);
+            _frameworks.Add(framework);
+            _frameworks.RemoveRange(0, Math.Max(0, _frameworks.Count - FrameworksMax));
+        }
+
+        Array.ForEach(_rules, rule => rule.OnAttempt(attempt));
+    }
+
+    public void Forget(WatchedFramework framework) => _frameworks.Remove(framework);
+}
