@@ -65,6 +65,9 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>The totals of the run; read them after <see cref="StopAsync"/>.</summary>
     public ClusterSummary Summary => _services.Loop.Summary;
 
+    /// <summary>What the linter has found; read it after <see cref="StopAsync"/>.</summary>
+    public LintView Findings => _services.Loop.Lint?.View ?? LintView.Off;
+
     /// <summary>
     /// Whether the record or the journal's file could not be written completely, as on a full disk.
     /// Read it after <see cref="DisposeAsync"/>.
@@ -207,6 +210,9 @@ public sealed class MasterServer : IAsyncDisposable
         var loop = opened.Add(new ClusterLoop(cluster, clock, hub, fault, log, waits)
         {
             Agents = agents,
+            Lint = options.Lint.IsEnabled
+                ? new(cluster.StartLinter(options.Lint), hub, time, logger)
+                : null,
             Files = new FileEffects(options.SaveRatios, journal, logger),
         });
         var hosts = new HostCheck([options.Cluster.Hostname, .. options.ControlHosts]);

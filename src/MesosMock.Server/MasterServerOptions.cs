@@ -71,6 +71,9 @@ public sealed record MasterServerOptions
     /// <value>Default true.</value>
     public bool IsJsonpEnabled { get; init; } = true;
 
+    /// <summary>The settings of the linter.</summary>
+    public LintOptions Lint { get; init; } = new();
+
     /// <summary>File that entries of the journal are appended to.</summary>
     /// <value>A path. Default null: none.</value>
     public string? JournalFile { get; init; }

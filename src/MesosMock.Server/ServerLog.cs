@@ -80,6 +80,14 @@ internal static partial class ServerLog
     public static partial void AgentCannotListen(
         this ILogger logger, string id, string ip, int port, string reason);
 
+    [LoggerMessage(EventId = 30, Message = "lint {Rule}: {Message}. {Remedy}")]
+    public static partial void LintFinds(
+        this ILogger logger, LogLevel level, string rule, string message, string remedy);
+
+    [LoggerMessage(EventId = 31, Message = "lint {Rule}, {Count} times now: {Message}")]
+    public static partial void LintRepeats(
+        this ILogger logger, LogLevel level, string rule, long count, string message);
+
     [LoggerMessage(17, LogLevel.Error, "{Method} {Path} broke")]
     public static partial void ControlBroke(
         this ILogger logger, Exception error, string method, string path);

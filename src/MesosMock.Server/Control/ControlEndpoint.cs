@@ -23,6 +23,8 @@ internal sealed class ControlEndpoint
         new("/journal", HttpMethods.Get, services => new JournalHandlers(services).ReadAsync),
         new("/journal/stream", HttpMethods.Get,
             services => new JournalHandlers(services).StreamAsync),
+        new("/lint", HttpMethods.Get, services => new LintHandlers(services).FindingsAsync),
+        new("/lint/rules", HttpMethods.Get, _ => LintHandlers.RulesAsync),
         new("/wait", HttpMethods.Post, services => new WaitHandler(services).WaitAsync),
         new("/openapi.json", HttpMethods.Get, _ => OpenApiDocument.SendAsync),
     ];

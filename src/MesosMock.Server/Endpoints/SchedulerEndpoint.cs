@@ -45,7 +45,11 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         else if (context.Request.Headers.ContainsKey(StreamIdHeader))
         {
             const string Text = $"Subscribe calls should not include the '{StreamIdHeader}' header";
-            await RefuseAsync(context, CallReply.BadRequest(Text)).ConfigureAwait(false);
+            var info = call.Subscribe!.FrameworkInfo; // validated
+            await ObserveAsync(new SeenRequest.SubscribeWithStreamId(StreamIdOf(context), info))
+                .ConfigureAwait(false);
+            await _calls.RefuseAsync(context, CallReply.BadRequest(Text), StreamIdOf(context))
+                .ConfigureAwait(false);
         }
         else if (services.Hub.AsksBeforeSubscribe
             && await services.Loop.PostAsync(new Command.Knock(call)).ConfigureAwait(false)
@@ -70,8 +74,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             return;
         }
 
-        var header = context.Request.Headers[StreamIdHeader];
-        var streamId = header.Count == 0 ? null : header.ToString();
+        var streamId = StreamIdOf(context);
         if (services.Logger.IsEnabled(LogLevel.Trace))
         {
             services.Logger.CallReceived(streamId ?? "", WireText.Of(call));
@@ -93,7 +96,33 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
                 services.Hub.FrameworkOf(streamId));
         }
 
-        await AnswerAsync(context, reply).ConfigureAwait(false);
+        var answer = AnswerAsync(context, reply);
+        if (reply.Content is ReplyContent.Spoilt && await IsLateAsync(answer).ConfigureAwait(false))
+        {
+            await ObserveAsync(new SeenRequest.Unanswered(streamId, call.Type ?? CallType.Unknown))
+                .ConfigureAwait(false);
+        }
+
+        await answer.ConfigureAwait(false);
+    }
+
+    private static string? StreamIdOf(HttpContext context) =>
+        context.Request.Headers[StreamIdHeader] is { Count: > 0 } header ? header.ToString() : null;
+
+    /// <summary>An answer that a fault holds back also ends when its client gives up.</summary>
+    private async Task<bool> IsLateAsync(Task answer)
+    {
+        await answer.WaitAsync(SeenRequest.Unanswered.Limit, services.Streams.Time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return !answer.IsCompleted;
+    }
+
+    private async Task ObserveAsync(SeenRequest request)
+    {
+        if (services.Loop.Lint is not null && request.StreamId is not null)
+        {
+            await services.Loop.PostAsync(new Command.Observe(request)).ConfigureAwait(false);
+        }
     }
 
     private Task AnswerAsync(HttpContext context, CallReply reply) =>
@@ -101,6 +130,16 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             ? CorruptedResponse.SendAsync(context, reply, spoilt, services.Streams.Time)
             : PlainResponse.SendText(context, reply.Status, reply.Body);
 
-    private Task RefuseAsync(HttpContext context, CallReply refusal) =>
-        _calls.RefuseAsync(context, refusal, context.Request.Headers[StreamIdHeader]);
+    private async Task RefuseAsync(HttpContext context, CallReply refusal)
+    {
+        // A body that broke off with its connection is no mistake of form.
+        var streamId = StreamIdOf(context);
+        if (!context.RequestAborted.IsCancellationRequested && refusal.Body.Length > 0)
+        {
+            await ObserveAsync(new SeenRequest.Malformed(streamId, refusal.Status, refusal.Body))
+                .ConfigureAwait(false);
+        }
+
+        await _calls.RefuseAsync(context, refusal, streamId).ConfigureAwait(false);
+    }
 }

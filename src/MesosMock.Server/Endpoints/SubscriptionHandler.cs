@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1.Scheduler;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using MasterCall = MesosMock.Protocol.V1.Master.Call;
@@ -22,6 +23,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         {
             Framework = call.Subscribe?.FrameworkInfo.Name,
             Address = services.Addresses.Of(context),
+            Socket = context.Features.Get<IConnectionSocketFeature>()?.Socket,
         };
         await RunAsync(
             context,

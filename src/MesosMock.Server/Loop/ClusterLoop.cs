@@ -28,6 +28,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     private readonly CommandLog? _log;
     private readonly PendingWaits? _waits;
     private readonly WakeUp _wakeUp;
+    private readonly Action _tick;
 
     // Posted and unfinished commands and ticks. The thread that raises it from 0 runs the loop.
     private int _unfinished;
@@ -56,7 +57,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         _hub = hub;
         _fault = fault;
         _log = log;
-        _wakeUp = clock.CreateWakeUp(Tick);
+        _tick = Tick;
+        _wakeUp = clock.CreateWakeUp(_tick);
     }
 
     /// <summary>Carries out effects that need a file; null to ignore them.</summary>
@@ -64,6 +66,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
     /// <summary>The sockets of agents; null if agents do not listen.</summary>
     public AgentListeners? Agents { get; init; }
+
+    /// <summary>Runs the linter; null if there is none.</summary>
+    public LintDriver? Lint { get; init; }
 
     /// <summary>The run so far; only read it after the last command.</summary>
     public ClusterSummary Summary => _cluster.Summary;
@@ -95,7 +100,11 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>Continues a run that a posting thread handed over.</summary>
     void IThreadPoolWorkItem.Execute() => Run();
 
-    public void Dispose() => _wakeUp.Dispose();
+    public void Dispose()
+    {
+        _wakeUp.Dispose();
+        Lint?.Dispose();
+    }
 
     private void Enter(PostedCommand? posted)
     {
@@ -177,6 +186,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     {
         var now = _clock.Now;
         var reply = CallReply.Done;
+        Lint?.BeginTurn();
         if (command is null)
         {
             CountTick(now);
@@ -218,12 +228,30 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             _wakeUp.Disarm();
         }
 
+        JournalFindings(now);
         _log?.EndTurn(now);
         _waits?.AfterTurn(_cluster.Count);
         _wakeUp.ArmFor(_cluster.NextDue);
         reply = _instead ?? reply;
         _instead = null;
         return reply;
+    }
+
+    private void JournalFindings(Instant now)
+    {
+        if (Lint?.EndTurn(_tick) is not { Count: > 0 } reports)
+        {
+            return;
+        }
+
+        foreach (var report in reports)
+        {
+            _log?.Write(now, report);
+            var reply = _cluster.Apply(report);
+            _log?.See(report, reply);
+        }
+
+        _log?.Flush();
     }
 
     /// <summary>Carries out the effects; returns whether the clock was set.</summary>

@@ -153,7 +153,7 @@ internal sealed class CommandLog : IDisposable
     // Commands that only read do not influence a run.
     private static bool IsKept(Command command) =>
         command is not (Command.Read or Command.View or Command.ViewAgent or Command.Check
-            or Command.Foretell);
+            or Command.Foretell or Command.Observe);
 
     private static string ReasonOf(string path, Exception error) => error switch
     {

@@ -16,6 +16,7 @@ namespace MesosMock.Server.Recording;
 [JsonSerializable(typeof(Command.Act))]
 [JsonSerializable(typeof(Command.Ask))]
 [JsonSerializable(typeof(Command.Reconfigure))]
+[JsonSerializable(typeof(Command.Report))]
 [JsonSerializable(typeof(Command.BreakAgent))]
 [JsonSerializable(typeof(Command.LoseAgent))]
 [JsonSerializable(typeof(Command.ReturnAgent))]

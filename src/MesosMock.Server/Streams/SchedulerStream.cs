@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Server.Streams;
@@ -14,6 +15,26 @@ internal sealed class SchedulerStream(
 
     /// <summary>Where the scheduler reaches the mock; null if that is as configured.</summary>
     public ClientAddress? Address { get; init; }
+
+    /// <summary>The socket of its connection; null if it has none of its own.</summary>
+    public Socket? Socket { get; init; }
+
+    /// <summary>Whether the system's buffers are full, since the client does not read.</summary>
+    public bool IsStalled
+    {
+        get
+        {
+            try
+            {
+                return Socket?.Poll(0, SelectMode.SelectWrite) == false;
+            }
+            catch (Exception error) when (error is ObjectDisposedException or SocketException)
+            {
+                // The client is gone, and the simulator is about to hear of it.
+                return false;
+            }
+        }
+    }
 
     protected override object Heartbeat { get; } = new Event { Type = EventType.Heartbeat };
 

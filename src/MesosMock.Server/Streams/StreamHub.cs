@@ -53,6 +53,9 @@ internal sealed class StreamHub(ILogger logger)
             ? (stream as SchedulerStream)?.Framework
             : null;
 
+    /// <summary>Whether the socket of a scheduler's stream takes no more bytes.</summary>
+    public bool IsStalled(string streamId) => FindScheduler(streamId)?.IsStalled == true;
+
     public void Remove(EventStream stream)
     {
         _streams.TryRemove(stream.Id, out _);

@@ -13,7 +13,7 @@ internal static class CtlCommand
     public const string Name = "ctl";
 
     private const string Help = "Run an action on a running mock master, such as "
-        + "'agents kill agent:S2', or ask: actions, state, faults, journal, wait EXPR. "
+        + "'agents kill agent:S2', or ask: actions, state, faults, journal, lint, wait EXPR. "
         + "Each action has its own --help. Without a line it reads lines from standard input.";
 
     private const string NoLine = "ctl needs a line";
@@ -170,6 +170,14 @@ internal sealed record CtlQuestion(
                 new("limit", "maximum number of entries; default 1000"),
                 new("kind", "kinds separated by commas, such as fault,action"),
                 new("match", "text that an entry must contain; * matches anything"),
+            ]),
+        new(CtlLint.Name, "What the linter has found, the worst first. 'lint rules': its rules.",
+            [
+                new("severity", "only this or worse: error, warning or hint"),
+                new("framework", "only frameworks of this name; * matches anything"),
+                new("rule", "only these rules, such as ACK-*"),
+                new("after", "only what happened since that entry of the journal"),
+                new(CtlLint.FailOn, "exit code 1 if a finding has this severity or a worse one"),
             ]),
         new(Wait, "Waits until an expression holds: 'count(task(state=RUNNING)) == 6'.",
             [

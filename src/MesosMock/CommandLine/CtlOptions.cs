@@ -34,10 +34,18 @@ internal sealed class CtlOptions
         });
         _expression = rest.Count > 0 ? string.Join(' ', rest) : null;
         Problem ??= FindProblem(question, rest);
+        if (_values.Remove(CtlLint.FailOn, out var severity))
+        {
+            FailOn = Severities.Find(severity);
+            Problem ??= FailOn is null ? Severities.Explain(severity) : null;
+        }
     }
 
     /// <summary>The error; null if there is none.</summary>
     public string? Problem { get; private set; }
+
+    /// <summary>The one option that the control API does not get; null without it.</summary>
+    public Severity? FailOn { get; }
 
     public string Query() => _values.Count == 0
         ? ""

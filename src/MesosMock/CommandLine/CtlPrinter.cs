@@ -18,7 +18,21 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     public int Print(CtlRequest request, CtlAnswer answer) =>
         request.IsAction ? PrintAction(answer)
         : request.IsWait ? PrintWait(answer)
+        : request.IsLint ? PrintLint(request, answer)
         : PrintAnswer(answer);
+
+    private int PrintLint(CtlRequest request, CtlAnswer answer)
+    {
+        var code = Print(answer, root => CtlLint.LinesOf(root).ToList().ForEach(WriteLine));
+        if (code != ExitCodes.Good || request.FailOn is not { } least
+            || !CtlLint.Fails(answer.Text, least))
+        {
+            return code;
+        }
+
+        Context.Error.WriteLine($"{Place}: failed for --fail-on {Severities.NameOf(least)}");
+        return ExitCodes.Refused;
+    }
 
     private int PrintAction(CtlAnswer answer) => Print(answer, root =>
     {

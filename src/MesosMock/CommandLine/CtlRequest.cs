@@ -12,6 +12,11 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
     /// <summary>Why the line cannot be sent; null if it can.</summary>
     public string? Problem { get; init; }
 
+    /// <summary>The mildest finding that makes it fail; null if none does.</summary>
+    public Severity? FailOn { get; private init; }
+
+    public bool IsLint => Path.StartsWith(CtlLint.Name, StringComparison.Ordinal);
+
     public bool IsAction => Path == Actions && Body is not null;
 
     public bool IsWait => Path == CtlQuestion.Wait;
@@ -24,12 +29,17 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
             return Of(["state", "--only", words[0], .. words.Skip(2)]);
         }
 
+        if (words is [CtlLint.Name, CtlLint.Rules])
+        {
+            return new($"{CtlLint.Name}/{CtlLint.Rules}", null);
+        }
+
         if (CtlQuestion.Find(words[0]) is { } question)
         {
             var options = new CtlOptions(question, [.. words.Skip(1)]);
             return options.Problem is { } problem ? Refused(problem)
                 : question.Name == CtlQuestion.Wait ? new(CtlQuestion.Wait, options.WaitBody())
-                : new(question.Name + options.Query(), null);
+                : new(question.Name + options.Query(), null) { FailOn = options.FailOn };
         }
 
         return FindMeantQuestion(words[0]) is { } meant

@@ -107,9 +107,23 @@ internal static class RunCommand
         demo.Stop();
         await server.DisposeAsync();
         var summary = RunSummary.Describe(time.GetElapsedTime(start), server.Summary);
-        return server.HasBrokenFiles || loggers.HasBrokenFile
-            ? (ExitCodes.Refused, $"{summary}; a file is incomplete, see the log")
-            : (ExitCodes.Good, summary);
+        return Conclude(
+            summary, server.Findings, settings, server.HasBrokenFiles || loggers.HasBrokenFile);
+    }
+
+    /// <returns>The exit code, and the findings that fail the run above its summary.</returns>
+    private static (int ExitCode, string LastLines) Conclude(
+        string summary, LintView lint, Settings settings, bool hasBrokenFile)
+    {
+        string[] failures = settings.FailOn is { } least
+            ? [.. lint.From(least).Select(finding => SafeText.Of(
+                $"{Severities.NameOf(finding.Severity)} {finding.Rule}: {finding.Message}"))]
+            : [];
+        summary += lint.Findings.Count > 0 ? $"; lint: {lint.Summarize()}" : "";
+        summary += hasBrokenFile ? "; a file is incomplete, see the log" : "";
+        return (
+            hasBrokenFile || failures.Length > 0 ? ExitCodes.Refused : ExitCodes.Good,
+            string.Join(Environment.NewLine, [.. failures, summary]));
     }
 
     /// <returns>The internal error; null if the user ended the run.</returns>

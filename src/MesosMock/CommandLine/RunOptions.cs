@@ -45,6 +45,13 @@ internal sealed class RunOptions
             + "Implies --headless.",
     };
 
+    private readonly Option<string?> _failOn = new("--fail-on")
+    {
+        Description = "End with exit code 1 if the linter has found this or worse: error, warning "
+            + "or hint.",
+        HelpName = "SEVERITY",
+    };
+
     private readonly StateOption _state = new();
 
     private readonly ConsoleFlags _console = new();
@@ -106,6 +113,7 @@ internal sealed class RunOptions
         command.Add(_headless);
         command.Add(_portFile);
         command.Add(_json);
+        command.Add(_failOn);
         command.Add(_record);
         _console.AddTo(command);
     }
@@ -146,15 +154,17 @@ internal sealed class RunOptions
             return loaded with { Settings = null, Problems = [.. loaded.Problems, mistake] };
         }
 
-        string[] empty =
+        var failOn = result.GetValue(_failOn);
+        string[] problems =
         [
+            .. FindFailOnProblems(failOn, loaded.Settings),
             .. from option in (Option<string?>[])[_portFile, _record]
                where string.IsNullOrWhiteSpace(result.GetValue(option) ?? "-")
                select $"{option.Name}: is empty; allowed: the path of a file",
         ];
-        if (empty.Length > 0)
+        if (problems.Length > 0)
         {
-            return loaded with { Settings = null, Problems = [.. loaded.Problems, .. empty] };
+            return loaded with { Settings = null, Problems = [.. loaded.Problems, .. problems] };
         }
 
         return loaded.Settings is not { } settings
@@ -165,6 +175,7 @@ internal sealed class RunOptions
                 {
                     IsHeadless = result.GetValue(_headless) || result.GetValue(_json),
                     PortFile = result.GetValue(_portFile),
+                    FailOn = Severities.Find(failOn),
                     PrintsJson = result.GetValue(_json),
                     Server = settings.Server with { RecordFile = result.GetValue(_record) },
                     Cluster = result.GetValue(_keepsTasks)
@@ -174,6 +185,13 @@ internal sealed class RunOptions
                 },
             };
     }
+
+    private string[] FindFailOnProblems(string? severity, Settings? settings) =>
+        severity is null ? []
+        : Severities.Find(severity) is null ? [$"{_failOn.Name}: {Severities.Explain(severity)}"]
+        : settings is { Server.Lint.IsEnabled: false }
+            ? [$"{_failOn.Name}: needs the linter, and [lint] enabled is false"]
+        : [];
 
     private static LoadedConfiguration Load(
         string? path, IReadOnlyList<FlagValue> flags, SavedState? state)

@@ -24,6 +24,10 @@ internal sealed record Settings
     /// <summary>Whether to print where the mock listens as JSON. Flag <c>--json</c>.</summary>
     public bool PrintsJson { get; init; }
 
+    /// <summary>The mildest finding that makes the exit code 1. Flag <c>--fail-on</c>.</summary>
+    /// <value>Default null: none does.</value>
+    public Severity? FailOn { get; init; }
+
     /// <summary>Whether to run the demo framework as well. Command <c>demo</c>.</summary>
     public bool IsDemo { get; init; }
 

@@ -44,6 +44,10 @@ internal static class SettingsReader
     private static readonly OptionType<IReadOnlyList<string>> Hosts = OptionTypes.List(
         Hostname, "a list of host names or addresses without ports, such as [\"mock\"]");
 
+    private static readonly OptionType<IReadOnlyList<string>> IgnoredRules = OptionTypes.List(
+        OptionTypes.Text("a rule", text => LintCatalogue.FindProblem(text.Split('@')[0])),
+        "a list of RULE or RULE@FRAMEWORK, such as [\"OFFER-HELD\", \"SUB-*@spark*\"]");
+
     private static readonly OptionType<string> ThemeName = OptionTypes.Text(
         TextTypes.Text(
             $"{string.Join(", ", ThemeFiles.Names)}, or the path of a file",
@@ -121,6 +125,7 @@ internal static class SettingsReader
         };
         server = ReadControl(root.Section("control"), server with { Cluster = cluster });
         server = ReadJournal(root.Section("journal"), server);
+        server = server with { Lint = ReadLint(root.Section("lint")) };
         var console = ReadConsole(root.Section("console"), root.Section("keys"));
         root.Finish();
         return new() { Server = server, Log = log, Console = console };
@@ -248,6 +253,16 @@ internal static class SettingsReader
             JournalEntriesMax = section.Read(
                 "keep", server.JournalEntriesMax, OptionTypes.Integer(1, 10_000_000)),
         };
+
+    private static LintOptions ReadLint(SectionReader section)
+    {
+        var defaults = new LintOptions();
+        return new()
+        {
+            IsEnabled = section.Read("enabled", defaults.IsEnabled, OptionTypes.Boolean),
+            Ignore = section.Read("ignore", defaults.Ignore, IgnoredRules),
+        };
+    }
 
     private static ConsoleSettings ReadConsole(SectionReader section, SectionReader keys)
     {

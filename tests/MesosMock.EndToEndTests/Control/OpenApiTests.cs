@@ -111,6 +111,7 @@ public sealed class OpenApiTests : IDisposable
     [InlineData("FaultState", typeof(FaultState))]
     [InlineData("JournalKind", typeof(JournalKind))]
     [InlineData("ParameterType", typeof(ParameterType))]
+    [InlineData("Severity", typeof(Simulation.Lint.Severity))]
     [InlineData("TargetKind", typeof(TargetKind))]
     [InlineData("TaskState", typeof(Protocol.V1.TaskState))]
     [InlineData("UndoKind", typeof(UndoKind))]

@@ -31,7 +31,8 @@ public sealed class ControlRouteTests
             var route = $"{(isWait ? "POST" : "GET")} /{question.Name}";
             Assert.Equal(
                 operations[route].Order(StringComparer.Ordinal),
-                question.OptionNames.Concat(words).Order(StringComparer.Ordinal));
+                question.OptionNames.Concat(words).Where(name => name != CtlLint.FailOn)
+                    .Order(StringComparer.Ordinal));
         });
     }
 

@@ -102,6 +102,7 @@ internal static class CompletionCommand
 
     private static IEnumerable<string> ValuesOf(string option) => option switch
     {
+        "--fail-on" => Severities.Names,
         "--theme" => ThemeFiles.Names,
         "--log-level" => SettingsReader.LevelNames,
         _ => [],

@@ -15,6 +15,7 @@ internal static class CtlWords
     public static IEnumerable<string> After(string[] words) => LineOf(words) switch
     {
         [] => First,
+        [CtlLint.Name] => [CtlLint.Rules],
         [var noun] => ActionCatalogue.Infos.Select(info => info.Name.Split(' '))
             .Where(name => name.Length == 2 && name[0] == noun).Select(name => name[1]),
         ["fault", "add"] => FaultCatalogue.All.Select(fault => fault.Id),

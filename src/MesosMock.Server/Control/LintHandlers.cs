@@ -1,0 +1,108 @@
+using System.Globalization;
+using System.Text.Json;
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Control;
+
+/// <summary><c>lint</c>: the linter's findings and its rules.</summary>
+internal sealed class LintHandlers(EndpointServices services)
+{
+    public static Task<ControlAnswer?> RulesAsync(HttpContext context) =>
+        Task.FromResult<ControlAnswer?>(ControlAnswer.Of(json =>
+        {
+            json.WriteStartArray("rules"u8);
+            foreach (var rule in LintCatalogue.All)
+            {
+                json.WriteStartObject();
+                json.WriteString("rule"u8, rule.Id);
+                json.WriteString("severity"u8, Severities.NameOf(rule.Severity));
+                json.WriteString("fires"u8, rule.Fires);
+                json.WriteString("spares"u8, rule.Spares);
+                json.WriteString("remedy"u8, rule.Remedy);
+                json.WriteString("source"u8, rule.Source);
+                json.WriteEndObject();
+            }
+
+            json.WriteEndArray();
+        }));
+
+    public async Task<ControlAnswer?> FindingsAsync(HttpContext context)
+    {
+        if (ReadQuery(RequestQuery.Of(context), out var isWanted) is { } problem)
+        {
+            return ControlAnswer.BadRequest(problem);
+        }
+
+        var reply = await services.Loop.PostAsync(new Command.View()).ConfigureAwait(false);
+        var lint = ((ReplyContent.View)reply.Content!).Cluster.Lint; // The reply to View.
+        if (!lint.IsEnabled)
+        {
+            // An empty list would look like a framework without a mistake.
+            return ControlAnswer.Refuse(
+                StatusCodes.Status409Conflict, "the linter is switched off: [lint] enabled");
+        }
+
+        return ControlAnswer.Of(json =>
+        {
+            json.WriteStartArray("findings"u8);
+            foreach (var finding in lint.Findings.Where(isWanted))
+            {
+                Write(finding, json);
+            }
+
+            json.WriteEndArray();
+            json.WriteNumber("dropped"u8, lint.Dropped);
+        });
+    }
+
+    private static string? ReadQuery(RequestQuery query, out Func<Finding, bool> isWanted)
+    {
+        var (severity, rule) = (query["severity"] ?? "hint", new Glob(query["rule"] ?? "*"));
+        var framework = new Glob(query["framework"] ?? "*");
+        var least = Severities.Find(severity);
+        var isNumber = long.TryParse(
+            query["after"] ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var after);
+        isWanted = finding => finding.Severity >= least
+            && finding.LastEntry >= after
+            && rule.Matches(finding.Rule, ignoreCase: true)
+            && framework.Matches(finding.Framework);
+        return least is null ? Severities.Explain(severity)
+            : isNumber ? LintCatalogue.FindProblem(rule.Text)
+            : "after must be the number of an entry";
+    }
+
+    private void Write(Finding finding, Utf8JsonWriter json)
+    {
+        json.WriteStartObject();
+        json.WriteString("rule"u8, finding.Rule);
+        json.WriteString("severity"u8, Severities.NameOf(finding.Severity));
+        json.WriteString("framework"u8, finding.Framework);
+        json.WriteString("subject"u8, finding.Subject);
+        json.WriteString("message"u8, finding.Message);
+        json.WriteString("remedy"u8, finding.Remedy);
+        json.WriteString("source"u8, finding.Source);
+        json.WriteNumber("count"u8, finding.Count);
+        json.WriteString("first"u8, JournalJson.TimeOf(finding.First));
+        json.WriteString("last"u8, JournalJson.TimeOf(finding.Last));
+        json.WriteBoolean("ignored"u8, finding.IsIgnored);
+        json.WriteStartArray("evidence"u8);
+        foreach (var sequence in finding.Evidence)
+        {
+            json.WriteNumberValue(sequence);
+        }
+
+        json.WriteEndArray();
+        json.WriteStartArray("entries"u8);
+        foreach (var sequence in finding.Evidence)
+        {
+            if (services.Journal.Read(sequence - 1, 1, JournalQuery.All) is [var entry]
+                && entry.Sequence == sequence)
+            {
+                JournalJson.Write(entry, json);
+            }
+        }
+
+        json.WriteEndArray();
+        json.WriteEndObject();
+    }
+}

@@ -1,0 +1,72 @@
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Server.Loop;
+
+/// <summary>
+/// Gives the linter what the simulator must not read: real time, and the state of sockets. Logs its
+/// findings. Only the loop's current runner may call it.
+/// </summary>
+internal sealed class LintDriver(Linter linter, StreamHub hub, TimeProvider time, ILogger logger)
+    : IDisposable
+{
+    private readonly long _start = time.GetTimestamp();
+    private ITimer? _timer;
+    private TimeSpan _lastTick;
+    private bool _isArmed;
+
+    /// <summary>The findings; outside a turn, only read them after the last one.</summary>
+    public LintView View => linter.View;
+
+    public void BeginTurn() => linter.Now = time.GetElapsedTime(_start);
+
+    /// <param name="wake">Makes the loop take a turn.</param>
+    /// <returns>The commands that write new findings into the journal.</returns>
+    public IReadOnlyList<Command.Report> EndTurn(Action wake)
+    {
+        // A timer may fire a little early.
+        if (linter.Now - _lastTick >= Linter.TickInterval * 0.9)
+        {
+            _lastTick = linter.Now;
+            linter.Tick(hub.IsStalled);
+        }
+
+        // A mock without frameworks stays asleep.
+        if (linter.IsWatching != _isArmed)
+        {
+            _isArmed = linter.IsWatching;
+            var period = _isArmed ? Linter.TickInterval : Timeout.InfiniteTimeSpan;
+            _timer ??= time.CreateTimer(static wake => ((Action)wake!)(), wake, period, period);
+            _timer.Change(period, period);
+        }
+
+        return linter.TakeNews() is { Count: > 0 } news ? Tell(news) : [];
+    }
+
+    public void Dispose() => _timer?.Dispose();
+
+    private List<Command.Report> Tell(IReadOnlyList<LintNews> news)
+    {
+        var reports = new List<Command.Report>();
+        foreach (var (finding, isRepetition) in news)
+        {
+            var level = finding.Severity switch
+            {
+                Severity.Error => LogLevel.Error,
+                Severity.Warning => LogLevel.Warning,
+                _ => LogLevel.Information,
+            };
+            if (isRepetition)
+            {
+                logger.LintRepeats(level, finding.Rule, finding.Count, finding.Message);
+                continue;
+            }
+
+            logger.LintFinds(level, finding.Rule, finding.Message, finding.Remedy);
+            var cause = finding.Evidence is [.., var last] ? last : 0;
+            reports.Add(
+                new(finding.Rule, finding.Severity, finding.Framework, finding.Message, cause));
+        }
+
+        return reports;
+    }
+}

@@ -1,0 +1,63 @@
+using System.Text.Json;
+
+namespace MesosMock.CommandLine;
+
+/// <summary><c>ctl lint</c>: findings and rules as text.</summary>
+internal static class CtlLint
+{
+    public const string Name = "lint";
+    public const string Rules = "rules";
+    public const string FailOn = "fail-on";
+
+    private const string Indent = "    ";
+
+    public static IEnumerable<string> LinesOf(JsonElement answer)
+    {
+        if (answer.TryGetProperty(Rules, out var rules))
+        {
+            return rules.EnumerateArray().SelectMany(LinesOfRule);
+        }
+
+        var findings = answer.GetProperty("findings");
+        var count = findings.GetArrayLength();
+        var dropped = answer.GetProperty("dropped").GetInt64();
+        return findings.EnumerateArray().SelectMany(LinesOfFinding).Append(
+            count switch { 0 => "no findings", 1 => "1 finding", _ => $"{count} findings" }
+            + (dropped > 0 ? $"; {dropped} more were not kept" : ""));
+    }
+
+    /// <summary>Whether an answer has a finding of a severity or worse that is not ignored.
+    /// </summary>
+    public static bool Fails(string answer, Severity least)
+    {
+        using var document = JsonDocument.Parse(answer);
+        return document.RootElement.GetProperty("findings").EnumerateArray().Any(finding =>
+            !finding.GetProperty("ignored").GetBoolean()
+            && Severities.Find(finding.GetProperty("severity").GetString()) >= least);
+    }
+
+    private static IEnumerable<string> LinesOfRule(JsonElement rule) =>
+    [
+        $"{rule.GetProperty("rule")} ({rule.GetProperty("severity")})",
+        $"{Indent}{rule.GetProperty("fires")}",
+    ];
+
+    private static IEnumerable<string> LinesOfFinding(JsonElement finding)
+    {
+        var count = finding.GetProperty("count").GetInt64();
+        yield return $"{finding.GetProperty("severity")} {finding.GetProperty("rule")}"
+            + (finding.GetProperty("ignored").GetBoolean() ? " (ignored)" : "")
+            + $": {ShortId.Shorten($"{finding.GetProperty("message")}")}"
+            + (count > 1 ? $" ({count} times)" : "");
+        foreach (var entry in finding.GetProperty("entries").EnumerateArray())
+        {
+            yield return $"{Indent}{entry.GetProperty("seq"),6}  "
+                + $"{entry.GetProperty("time").GetDateTimeOffset():HH:mm:ss.fff}  "
+                + $"{entry.GetProperty("kind"),-6}  "
+                + ShortId.Shorten($"{entry.GetProperty("text")}");
+        }
+
+        yield return $"{Indent}{finding.GetProperty("remedy")}";
+        yield return "";
+    }
+}
