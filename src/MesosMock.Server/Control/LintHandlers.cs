@@ -7,6 +7,11 @@ namespace MesosMock.Server.Control;
 /// <summary><c>lint</c>: the linter's findings and its rules.</summary>
 internal sealed class LintHandlers(EndpointServices services)
 {
+    /// <summary>Without a linter, no findings would look like a framework without a mistake.
+    /// </summary>
+    public static ControlAnswer Off { get; } = ControlAnswer.Refuse(
+        StatusCodes.Status409Conflict, "the linter is switched off: [lint] enabled");
+
     public static Task<ControlAnswer?> RulesAsync(HttpContext context) =>
         Task.FromResult<ControlAnswer?>(ControlAnswer.Of(json =>
         {
@@ -37,9 +42,7 @@ internal sealed class LintHandlers(EndpointServices services)
         var lint = ((ReplyContent.View)reply.Content!).Cluster.Lint; // The reply to View.
         if (!lint.IsEnabled)
         {
-            // An empty list would look like a framework without a mistake.
-            return ControlAnswer.Refuse(
-                StatusCodes.Status409Conflict, "the linter is switched off: [lint] enabled");
+            return Off;
         }
 
         return ControlAnswer.Of(json =>

@@ -28,7 +28,12 @@ internal sealed class WaitHandler(EndpointServices services)
             return ControlAnswer.BadRequest(problem);
         }
 
-        return services.Waits.Add(expression!, after) is { } wait
+        if (expression!.NeedsLinter && services.Loop.Lint is null) // read without a problem
+        {
+            return LintHandlers.Off;
+        }
+
+        return services.Waits.Add(expression, after) is { } wait
             ? await WaitAsync(context, wait, timeout).ConfigureAwait(false)
             : ControlAnswer.Refuse(
                 StatusCodes.Status503ServiceUnavailable,

@@ -11,6 +11,9 @@ public sealed class WaitExpression
 
     internal WaitExpression(WaitNode root) => _root = root;
 
+    /// <summary>Whether it asks for findings, so that it says nothing without a linter.</summary>
+    public bool NeedsLinter { get; private init; }
+
     /// <summary>Parses an expression.</summary>
     /// <param name="text">The text.</param>
     /// <param name="expression">The expression; null on an error.</param>
@@ -21,7 +24,7 @@ public sealed class WaitExpression
     {
         var parser = new WaitParser(text);
         var root = parser.Parse();
-        expression = root is null ? null : new(root);
+        expression = root is null ? null : new(root) { NeedsLinter = parser.NeedsLinter };
         error = parser.Error;
         return expression is not null;
     }

@@ -31,6 +31,8 @@ internal sealed class WaitParser(string text)
 
     public string Error { get; private set; } = "";
 
+    public bool NeedsLinter { get; private set; }
+
     public WaitNode? Parse()
     {
         if (text.Length > LengthMax)
@@ -157,6 +159,7 @@ internal sealed class WaitParser(string text)
             return Fail(problem);
         }
 
+        NeedsLinter |= kind == JournalKind.Lint;
         var isSeverity = kind == JournalKind.Lint && Severities.Find(parts[0]) is not null;
         var type = isSeverity ? parts[0].ToLowerInvariant() : parts[0].ToUpperInvariant();
         var known = kind == JournalKind.Lint ? EntryCondition.LintFields : EntryCondition.Fields;

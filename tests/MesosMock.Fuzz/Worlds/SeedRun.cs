@@ -32,6 +32,7 @@ internal sealed class SeedRun : IDisposable
         _isQuiet = seed % QuietEvery == 0;
         _isVerbose = isVerbose;
         _world = new(RandomOptions.Make(seed, _random, _isQuiet));
+        _ = _world.Cluster.StartLinter(new());
         _rules = [.. MakeRules(_world), .. more is null ? [] : (Rule[])[more(_world)]];
         _happenings = new(_world, _random);
         _calls = new(_random, new OperationMaker(_random));
@@ -138,6 +139,7 @@ internal sealed class SeedRun : IDisposable
             _ => now + TimeSpan.FromMilliseconds(_random.Next(4000)),
         };
         AdvanceTo(target);
+        _world.PassRealTime(target - now);
     }
 
     private void AdvanceTo(Instant target)

@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Lint;
+
 namespace MesosMock.Fuzz.Worlds;
 
 /// <summary>A cluster under test and what the outside knows of it.</summary>
@@ -14,6 +16,19 @@ internal sealed class World(ClusterOptions options)
     public IEnumerable<Framework> Frameworks => Simulator.FrameworkTable.Known;
 
     public IEnumerable<Agent> Agents => Simulator.AgentTable.All;
+
+    /// <summary>Lets the linter's real time pass; it must not fail, whatever it has seen.</summary>
+    public void PassRealTime(TimeSpan span)
+    {
+        var linter = Simulator.Linter!; // a run starts it
+        for (var left = span; left > TimeSpan.Zero; left -= Linter.TickInterval)
+        {
+            linter.Now += Linter.TickInterval;
+            linter.Tick(_ => false);
+        }
+
+        _ = linter.TakeNews();
+    }
 
     /// <summary>Whether a framework lives within the machine, and nothing of it gets out.</summary>
     public static bool IsPhantom(Framework framework) =>
