@@ -15,7 +15,7 @@ internal sealed class WatchedFramework
     private readonly FrameworkRule[] _rules;
     private readonly List<SeenStream> _streams = [];
 
-    // Since when events reach it without delay.
+    // Since when nothing keeps it from acting on events; may lie ahead.
     private TimeSpan _clearSince;
 
     public WatchedFramework(Linter linter, Framework record, WatchedName caller)
@@ -60,14 +60,16 @@ internal sealed class WatchedFramework
     /// How long it has had the chance to act on an event. Limits begin anew at each SUBSCRIBED, and
     /// after anything that kept events from it.
     /// </summary>
-    public TimeSpan Since(TimeSpan sent) => Stream is { IsBlocked: false }
+    public TimeSpan Since(TimeSpan sent) => Stream is { IsBlocked: false } && Now > _clearSince
         ? Now - (sent > _clearSince ? sent : _clearSince)
         : TimeSpan.Zero;
 
     /// <summary>Whether a call that arrives now was sent after an event had arrived.</summary>
     public bool Knows(TimeSpan sent) => Since(sent) > InFlight;
 
-    public void RestartLimits() => _clearSince = Now;
+    /// <param name="after">How long from now on the framework is still kept from working.</param>
+    public void RestartLimits(TimeSpan after = default) =>
+        _clearSince = Now + after > _clearSince ? Now + after : _clearSince;
 
     public void OnSubscribed(SeenStream stream)
     {
@@ -91,6 +93,13 @@ internal sealed class WatchedFramework
 
         LastCallAt = Now;
         Stream?.WasDisturbed |= seen.IsIntercepted;
+        if (seen.Reply.Content is ReplyContent.Spoilt { After: var delay })
+        {
+            // A framework may do nothing else while it waits for this answer, or to try again.
+            var limit = SeenRequest.Unanswered.Limit;
+            RestartLimits(delay < limit ? delay : limit);
+        }
+
         Tasks.OnCall(seen);
         Offers.OnCall(seen, Now);
     }
