@@ -12,7 +12,7 @@ internal static class Hints
 {
     public static readonly IReadOnlyList<Hint> Everywhere =
     [
-        new("1-8", "", "opens a pane; Tab and Shift-Tab go to the next and the previous one"),
+        new("1-9", "", "opens a pane; Tab and Shift-Tab go to the next and the previous one"),
         new(":", "command", "finds commands and things: web-1, S2; Ctrl-K and Ctrl-P, too"),
         new("u", "undo", "undoes the last action, or heals its damage"),
         new("?", "help", "this help"),

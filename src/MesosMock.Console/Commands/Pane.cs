@@ -57,6 +57,11 @@ internal abstract class Pane(char number, string title, TargetKind? targets)
 
     public abstract void WriteDetailTitle(TextLine line);
 
+    /// <summary>Takes the width of the detail, for a pane that wraps its lines.</summary>
+    public virtual void FitDetail(int width, Func<string, int, IReadOnlyList<string>> wrap)
+    {
+    }
+
     /// <summary>Writes a line of the detail; false if there is no such line.</summary>
     public abstract bool WriteDetail(int index, TextLine line);
 

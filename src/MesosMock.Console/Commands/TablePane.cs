@@ -167,6 +167,9 @@ internal abstract class TablePane<TRow>(
     /// <summary>The name of a row in the journal.</summary>
     protected virtual string ExplainedBy(TRow row) => IdOf(row);
 
+    /// <summary>What the linter has found about a row.</summary>
+    protected virtual IEnumerable<Finding> FindingsOf(TRow row, ClusterView view) => [];
+
     protected virtual void Open(TRow row, ConsoleContext context) => IsDetailed = !IsDetailed;
 
     protected virtual bool PressOwn(string key, ConsoleContext context) => false;
@@ -287,7 +290,8 @@ internal abstract class TablePane<TRow>(
             case "e" when Targets is not null && Model.TrySelected(out var explained):
                 var (question, answer) = JournalTrail.Explain(
                     ExplainedBy(explained), context.Sources.Journal);
-                context.Open(new TextPage(question, answer));
+                var findings = View is { } view ? FindingsOf(explained, view) : [];
+                context.Open(new TextPage(question, FindingText.ListOf(findings) + answer));
                 return true;
             case "." when Targets is not null:
                 if (context.LastRequest is not { } last || last.Kind != Noun)

@@ -98,6 +98,13 @@ internal static class JournalTrail
         _ = line.Add(ToneOf(entry), text);
     }
 
+    public static string LineOf(JournalEntry entry)
+    {
+        var line = new TextLine();
+        WriteLine(entry, entry.Text, line);
+        return line.ToString();
+    }
+
     public static DateTime TimeOf(Instant time) => DateTime.UnixEpoch.AddTicks(time.Ticks);
 
     public static string WordOf(JournalKind kind) => Words[(int)kind];
@@ -105,6 +112,7 @@ internal static class JournalTrail
     public static Tone ToneOf(in JournalEntry entry) => entry.Kind switch
     {
         JournalKind.Fault or JournalKind.Refusal => Tone.Failed,
+        JournalKind.Lint => FindingText.ToneOf(Severities.Find(entry.State)),
         JournalKind.Action => Tone.Accent,
         JournalKind.Operator => Tone.Key,
         JournalKind.Draw => Tone.Changing,
@@ -163,11 +171,4 @@ internal static class JournalTrail
         && (entry.Agent == name
             || entry.Kind is JournalKind.Action or JournalKind.Stream or JournalKind.End
             || entry.Type is "SUBSCRIBED" or "ERROR");
-
-    private static string LineOf(JournalEntry entry)
-    {
-        var line = new TextLine();
-        WriteLine(entry, entry.Text, line);
-        return line.ToString();
-    }
 }

@@ -1,8 +1,9 @@
 namespace MesosMock.Console.Data;
 
 /// <summary>
-/// Selects the journal entries for the timeline: actions, faults, and changes of frameworks, agents
-/// and tasks. Equal status updates are counted in one row until something else happens.
+/// Selects the journal entries for the timeline: actions, faults, findings, and changes of
+/// frameworks, agents and tasks. Equal status updates are counted in one row until something else
+/// happens.
 /// </summary>
 /// <param name="rowsMax">Maximum number of rows; the oldest are dropped.</param>
 internal sealed class TimelineFeed(int rowsMax)
@@ -141,7 +142,7 @@ internal sealed class TimelineFeed(int rowsMax)
         switch (entry.Kind)
         {
             case JournalKind.Action or JournalKind.Fault or JournalKind.Operator
-                or JournalKind.Stream or JournalKind.End or JournalKind.Refusal:
+                or JournalKind.Stream or JournalKind.End or JournalKind.Refusal or JournalKind.Lint:
                 return true;
             case JournalKind.Note:
                 return entry.Framework is not null || entry.Agent is not null

@@ -53,6 +53,9 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
 
     protected override string ExplainedBy(FrameworkView row) => row.Info.Name;
 
+    protected override IEnumerable<Finding> FindingsOf(FrameworkView row, ClusterView view) =>
+        FindingText.About(row, view);
+
     protected override bool WriteDetail(FrameworkView row, int index, TextLine line)
     {
         switch (index)
@@ -81,6 +84,11 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
                 return true;
             case 3:
                 _ = line.Add(Tone.Dim, "offered  ").Add(Tone.Text, ResourceWords.Of(row.Offered));
+                return true;
+            case 4 when View is { } view && FindingsOf(row, view).ToArray() is [var worst, ..] all:
+                _ = line.Add(Tone.Dim, "lint  ")
+                    .Add(FindingText.ToneOf(worst), (view.Lint with { Findings = all }).Summarize())
+                    .Add(Tone.Dim, "; e explains");
                 return true;
             default:
                 return false;

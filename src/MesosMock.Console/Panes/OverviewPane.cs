@@ -12,6 +12,7 @@ internal sealed class OverviewPane : TablePane<OverviewRow>
     private readonly History _running = new(TrafficMeter.SecondsMax);
     private readonly History _offers = new(TrafficMeter.SecondsMax);
     private readonly OverviewRow[] _states;
+    private readonly OverviewRow _lint;
 
     // New states are added at the end, so that rows do not move under the cursor.
     private List<OverviewRow> _rows;
@@ -30,6 +31,10 @@ internal sealed class OverviewPane : TablePane<OverviewRow>
             WriteGraph = (row, line) => line.AddBar(
                 line.Room, row.Value / Math.Max(1, _counts.Total), row.Tone),
         });
+        _lint = new("lint", "lint", view => view.Lint.Findings.Count)
+        {
+            WriteGraph = (_, line) => WriteLint(1, line),
+        };
         _rows =
         [
             new("running tasks", "tasks /state:RUNNING", _ => _counts[TaskState.Running])
@@ -67,12 +72,7 @@ internal sealed class OverviewPane : TablePane<OverviewRow>
         Columns =
         [
             new("FIGURE", 16, (row, line) => line.Add(Tone.Dim, row.Name)),
-            new("NOW", 8, (row, line) => line.In(
-                row is { Tone: Tone.Unreachable, Value: 0 } ? Tone.Title : row.Tone)
-                .Add(row.Value, row.Format))
-            {
-                IsRight = true,
-            },
+            new("NOW", 8, WriteValue) { IsRight = true },
             new("LAST MINUTES", 10, (row, line) => row.WriteGraph?.Invoke(row, line))
             {
                 IsWide = true,
@@ -84,7 +84,7 @@ internal sealed class OverviewPane : TablePane<OverviewRow>
     [
         new("Enter", "show", "shows what is behind the figure; Esc comes back"),
         new("↑↓", "choose", "chooses a figure"),
-        new("2-8", "panes", "frameworks, agents, tasks, offers and so on"),
+        new("2-9", "panes", "frameworks, agents, tasks, offers and so on"),
     ];
 
     public override int SideRows => 10;
@@ -115,6 +115,15 @@ internal sealed class OverviewPane : TablePane<OverviewRow>
         }
     }
 
+    public override void Update(ClusterView view)
+    {
+        var first = _rows[0];
+        base.Update(view);
+
+        // The list would keep its other rows in place, and so hide a new first one.
+        Model.Top = _rows[0] == first ? Model.Top : 0;
+    }
+
     public override void WriteNote(TextLine line)
     {
     }
@@ -128,6 +137,14 @@ internal sealed class OverviewPane : TablePane<OverviewRow>
 
         OverviewRow[] news = [.. _states.Where(row => row.Value > 0 && !_rows.Contains(row))];
         _rows = news.Length > 0 ? [.. _rows, .. news] : _rows;
+
+        // Findings stand first: a small terminal does not show the end of the list.
+        var hasFindings = view.Lint.Findings.Count > 0;
+        if (hasFindings != (_rows[0] == _lint))
+        {
+            _rows = hasFindings ? [_lint, .. _rows] : _rows[1..];
+        }
+
         return _rows;
     }
 
@@ -212,6 +229,17 @@ internal sealed class OverviewPane : TablePane<OverviewRow>
     private Action<OverviewRow, TextLine> GraphOf(History history) => (_, line) =>
         line.AddSparkline(
             Math.Min(line.Room, TrafficMeter.SecondsMax / 2), history, _sources.Theme.Symbols);
+
+    private void WriteValue(OverviewRow row, TextLine line) => _ = row == _lint
+        ? WriteLint(0, line)
+        : line.In(row is { Tone: Tone.Unreachable, Value: 0 } ? Tone.Title : row.Tone)
+            .Add(row.Value, row.Format);
+
+    /// <summary>The summary runs over two cells: its first number, and the rest.</summary>
+    private TextLine WriteLint(int cell, TextLine line) =>
+        View?.Lint is { Findings: [var worst, ..] } lint
+            ? line.Add(FindingText.ToneOf(worst), lint.Summarize().Split(' ', 2)[cell])
+            : line;
 
     private void WriteDelays(OverviewRow row, TextLine line)
     {

@@ -106,9 +106,13 @@ internal sealed class TasksPane : TablePane<TaskView>
         if (View is { } view)
         {
             var (question, answer) = TaskStory.Of(row, view, context.Sources.Journal);
-            context.Open(new TextPage(question, answer));
+            context.Open(
+                new TextPage(question, FindingText.ListOf(FindingsOf(row, view)) + answer));
         }
     }
+
+    protected override IEnumerable<Finding> FindingsOf(TaskView row, ClusterView view) =>
+        FindingText.About(row, view);
 
     private static bool AsksForEnded(string filter) => filter.Split(' ').Any(word =>
         word.StartsWith("state:", StringComparison.OrdinalIgnoreCase)

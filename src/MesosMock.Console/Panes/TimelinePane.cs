@@ -16,8 +16,8 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     private const int EffectsMax = 50;
 
-    private readonly TimelineFeed _feed = new(RowsMax);
     private readonly JournalEntry[] _page = new JournalEntry[PageSize];
+    private TimelineFeed _feed = new(RowsMax);
     private IReadOnlyList<TimelineRow> _shown = [];
     private (long Sequence, long End, IReadOnlyList<TimelineRow> Causes,
         IReadOnlyList<TimelineRow> Effects) _trail = (0, 0, [], []);
@@ -54,7 +54,12 @@ internal sealed class TimelinePane(ConsoleSources sources)
         },
         new("KIND", 8, (row, line) =>
             line.In(JournalTrail.ToneOf(row.Entry)).Add(JournalTrail.WordOf(row.Entry.Kind))),
-        new("WHAT", 45, (row, line) => line.Add(row.Text)) { IsWide = true },
+        new("WHAT", 45, (row, line) => line.Add(
+            row.Entry.Kind == JournalKind.Lint ? JournalTrail.ToneOf(row.Entry) : Tone.Text,
+            row.Text))
+        {
+            IsWide = true,
+        },
         new("SUBJECT", 16, (row, line) => line.Add(ShortId.Of(row.Subject)))
         {
             Priority = 3,
@@ -111,7 +116,34 @@ internal sealed class TimelinePane(ConsoleSources sources)
         }
     }
 
-    protected override IReadOnlyList<TimelineRow> RowsOf(ClusterView view)
+    /// <summary>Selects the newest such entry. For that it clears the filter, and switches between
+    /// all entries and the important ones. False if neither has it.</summary>
+    public bool Reveal(Func<JournalEntry, bool> isWanted)
+    {
+        bool Has(TimelineRow row) => row.Entries.Any(isWanted);
+        Show(ReadNew());
+        if (!_shown.Any(Has))
+        {
+            var other = new TimelineFeed(RowsMax);
+            other.Begin(!_feed.IsAll);
+            Read(other, 0, _last);
+            if (!other.Rows.Any(Has))
+            {
+                return false;
+            }
+
+            _feed = other;
+            Show(_shown = [.. _feed.Rows]);
+        }
+
+        UseFilter("");
+        Model.Select(Enumerable.Range(0, Model.Count).Last(place => Has(Model.RowAt(place))));
+        return true;
+    }
+
+    protected override IReadOnlyList<TimelineRow> RowsOf(ClusterView view) => ReadNew();
+
+    private IReadOnlyList<TimelineRow> ReadNew()
     {
         var end = sources.Journal?.Last ?? _last;
         if (end != _last)
@@ -182,7 +214,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
             Show(_shown = [.. _feed.Rows]);
             context.Say(_feed.IsAll
                 ? "every entry of the journal"
-                : "actions, faults, and changes of frameworks, agents and tasks");
+                : "actions, faults, findings, and changes of frameworks, agents and tasks");
         }
         else if (key == "c" && Model.TrySelected(out var row))
         {

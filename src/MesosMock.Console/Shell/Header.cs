@@ -136,6 +136,17 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
 
     private static int WidthOf(Hint hint) => $" {hint.Keys} {hint.Word}  ".Length;
 
+    private static void WriteLint(LintView lint, TextLine line)
+    {
+        var label = "  lint";
+        foreach (var (severity, count) in lint.From(Severity.Warning).CountBy(one => one.Severity))
+        {
+            _ = line.Add(FindingText.ToneOf(severity), label).Add(' ')
+                .Add(FindingText.SignOf(severity)).AddCount(count);
+            label = "";
+        }
+    }
+
     private void WriteKey(Hint hint, TextLine line)
     {
         _ = line.Add(Tone.Text, " ").Add(Tone.Key, hint.Keys)
@@ -186,6 +197,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         _ = view.HasLeader ? line : line.Add(Tone.Failed, "  no master leads");
         var armed = view.Faults.Count(fault => fault.State is FaultState.Armed or FaultState.Spent);
         _ = armed > 0 ? line.Add(Tone.Failed, "  faults ").AddCount(armed) : line;
+        WriteLint(view.Lint, line);
         _ = hasSeed ? line.Add(Tone.Dim, "  seed ").In(Tone.Text).Add(context.Facts.Seed) : line;
 
         var (frameworks, agents) = (view.Frameworks.Count, view.Agents.Count);

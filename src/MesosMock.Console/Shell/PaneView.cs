@@ -55,6 +55,7 @@ internal sealed class PaneView : View
         {
             _pane.WriteDetailTitle(_line.Clear());
             _detail.Title = ToneDrawing.Fit(_line.ToString(), area.Width - 8);
+            _pane.FitDetail(area.Width - 4, ToneDrawing.Wrap);
             _detail.Refresh();
         }
 

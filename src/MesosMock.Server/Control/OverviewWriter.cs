@@ -20,6 +20,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     private const int CellsMax = 30;
     private const int RowsMax = 50;
     private const int WaitsMax = 5;
+    private const int FindingsMax = 5;
     private const int EventsMax = 50;
     private const int LettersMax = 300;
 
@@ -48,6 +49,8 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         var faults = view.Faults
             .Where(fault => fault.State is not (FaultState.Healed or FaultState.Expired)).ToArray();
         WriteList("faults", faults.Take(RowsMax), faults.Length, state.Write);
+        var findings = view.Lint.Findings;
+        WriteList("findings", findings.Take(FindingsMax), findings.Count, Write);
         WriteEvents(services.Journal);
         json.WriteEndObject();
     }
@@ -211,6 +214,18 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         json.WriteString("id"u8, task.Id.Value);
         json.WriteString("framework_id"u8, task.FrameworkId.Value);
         json.WriteString("state"u8, EnumNames<TaskState>.Name(task.State));
+    }
+
+    private void Write(Finding finding)
+    {
+        json.WriteNumber("number"u8, finding.Number);
+        json.WriteString("rule"u8, finding.Rule);
+        json.WriteString("severity"u8, Severities.NameOf(finding.Severity));
+        json.WriteBoolean("ignored"u8, finding.IsIgnored);
+        json.WriteString("framework"u8, Clip(finding.Framework));
+        json.WriteString("message"u8, finding.Message);
+        json.WriteString("remedy"u8, finding.Remedy);
+        json.WriteNumber("count"u8, finding.Count);
     }
 
     private void Write(FrameworkView framework)

@@ -11,6 +11,7 @@ const TONES = {
   registered: "good", partitioned: "warn", awaited: "warn", draining: "busy", deactivated: "busy",
   withheld: "busy", gone: "over", removed: "over", connected: "good",
   armed: "bad", spent: "over", disarmed: "over",
+  error: "bad", warning: "warn", hint: "busy", ignored: "over",
 };
 
 const toneOf = state => TONES[state] ?? "bad";
@@ -50,6 +51,7 @@ function showCluster(overview) {
   showList(byId("tasks"), tasks.items, task => keyOf(task) + task.launched, taskRow);
   showList(byId("frameworks"), frameworks.items, keyOf, frameworkRow);
   showList(byId("waits"), withoutRepeatedAdvice(waits), wait => wait.place, waitRow);
+  showFindings(overview);
   showFaults(overview);
   showList(byId("events"), events, event => `${overview.run} ${event.seq}`, eventRow);
   const none = byId("find").value.trim() ? "None matches." : "None.";
@@ -178,6 +180,25 @@ function waitRow() {
   }];
 }
 
+function showFindings({ findings, run }) {
+  byId("lint").hidden = findings.total === 0;
+  showList(byId("findings"), findings.items, finding => `${run} ${finding.number}`, findingRow);
+  showCount("findings", findings.items.length, findings.total, "", ", the worst first");
+}
+
+function findingRow() {
+  const [rule, badge, note] = [element("b"), element("span"), element("span", "hint")];
+  const [message, remedy] = [element("p"), element("p", "hint")];
+  return [element("li", "", rule, badge, note, message, remedy), finding => {
+    const word = finding.ignored ? "ignored" : finding.severity;
+    setText(rule, finding.rule);
+    setBadge(badge, toneOf(word), word);
+    setText(note, `${finding.framework}, ${counted(finding.count, "time")}`);
+    setText(message, shorten(finding.message));
+    setText(remedy, finding.remedy);
+  }];
+}
+
 /** Ratios above 0 and held messages break things as rules do, so they stand beside them. */
 function showFaults({ faults, ratios, counts }) {
   const rules = faults.items.map(rule => ({
@@ -218,7 +239,9 @@ function eventRow() {
   const [time, text] = [element("time"), element("span")];
   return [element("li", "", time, text), event => {
     const isUpdate = event.type === "UPDATE";
-    const tone = isUpdate ? toneOf(event.state) : { note: "busy", call: "" }[event.kind] ?? "bad";
+    const tone = isUpdate || event.kind === "lint"
+      ? toneOf(event.state)
+      : { note: "busy", call: "" }[event.kind] ?? "bad";
     setText(time, timeOf(event.time));
     setClass(text, tone);
     setText(text, shorten(isUpdate ? event.text.replace(/^UPDATE /, "") : event.text));

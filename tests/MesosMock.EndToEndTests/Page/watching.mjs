@@ -55,6 +55,24 @@ test("names stay text, in the page and in the lines that it sends", async t => {
   await assertFits(page);
 });
 
+test("the worst findings are shown as text, and only when there are any", async t => {
+  const mock = await startMock(t);
+  const page = await open(t, mock.url, { viewport: { width: 320, height: 640 } });
+  await sees(page, "#link", "Live");
+  assert.ok(await page.locator("#lint").isHidden());
+
+  const ids = ["<img src=x>", "b", "c", "d", "e", "f"];
+  await launch(mock, "<img src=y>", [...ids, ...ids]);
+
+  await sees(page, "#findings-count", "5 of 6");
+  await sees(page, "#findings li", /LAUNCH-SAME-ID\s*error\s*<img src=y>, \d time/);
+  await sees(page, "#findings li", /<img src=x> is in use\s*Give each launch an id/);
+  assert.equal(await page.locator("img").count(), 0);
+  await assertAccessible(page);
+  await assertFits(page);
+  assert.deepEqual(page.errors, []);
+});
+
 test("a large cluster has short lists, and a search finds the rest", async t => {
   const mock = await startMock(t, "[mesos]\nagent_count = 300");
   await launch(mock, "crowd", Array.from({ length: 1200 }, (_, n) => `task-${n}`), []);

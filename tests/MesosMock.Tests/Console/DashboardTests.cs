@@ -72,7 +72,8 @@ public sealed class DashboardTests
         Assert.Contains("╔╡4 Tasks", screen);
         Assert.DoesNotContain("╭┤1 Overview", screen);
         Assert.Contains(
-            " 1Overview 2Frameworks 3Agents[4Tasks]5Offers 6Ratios 7Traffic 8Timeline", screen);
+            " 1Overview 2Frameworks 3Agents[4Tasks]5Offers 6Ratios 7Traffic 8Timeline 9Lint\n",
+            screen);
         Assert.Contains("already fills the terminal", With(80, 24).Press("z").Screen());
     }
 
@@ -86,7 +87,7 @@ public sealed class DashboardTests
     public void At_the_smallest_size_every_pane_can_be_told_and_clicked()
     {
         var console = With(40, 10).Press("4");
-        Assert.Contains(" 1Ov 2Fr 3Ag[4Ta]5Of 6Ra 7Tr 8Ti", console.Screen());
+        Assert.Contains(" 1Ov 2Fr 3Ag[4Ta]5Of 6Ra 7Tr 8Ti 9Li\n", console.Screen());
 
         Assert.Equal("Traffic", console.Click(26, 1).App.Pane.Title);
     }

@@ -103,6 +103,28 @@ public sealed class SnapshotTests
     }
 
     [Fact]
+    public void Findings_arrive_as_they_were_and_again_when_they_change()
+    {
+        var cluster = new TestCluster(journal: new KeptJournal());
+        _ = cluster.Cluster.StartLinter(new() { Ignore = ["*@other"] });
+        TestFramework[] frameworks = [cluster.Subscribe("demo"), cluster.Subscribe("other")];
+
+        for (var count = 1; count <= 2; count++)
+        {
+            Array.ForEach(frameworks, framework => cluster.Apply(new Command.Scheduler(
+                null, new() { Type = CallType.Revive, FrameworkId = framework.Id })));
+            var sent = cluster.Cluster.View;
+            var came = _journey.Send(new() { View = sent }).View;
+
+            Assert.Null(Difference.Find(sent.Lint, came.Lint));
+            Assert.Equal(
+                [(count, false, 1), (count, true, 1)],
+                came.Lint.Findings.Select(
+                    one => ((int)one.Count, one.IsIgnored, one.Evidence.Count)));
+        }
+    }
+
+    [Fact]
     public void Bytes_of_somebody_else_are_refused()
     {
         var reader = new SnapshotReader();

@@ -1,0 +1,116 @@
+namespace MesosMock.Console.Panes;
+
+/// <summary>What frameworks did wrong, the worst first.</summary>
+internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
+    : TablePane<Finding>('9', "Lint", null, sources.Time)
+{
+    private Func<string, IReadOnlyList<string>> _wrap = text => [text];
+    private int _width;
+    private (Finding? Finding, long End, int Width) _written;
+    private (Tone Tone, string Text)[] _detail = [];
+
+    public override IReadOnlyList<Hint> Hints { get; } = Commands.Hints.OfList(
+        null,
+        new("Enter", "open", "shows message, remedy, source and evidence"),
+        new("c", "timeline", "goes to the last entry of the evidence; Esc comes back"));
+
+    public override int DetailRows => 9;
+
+    protected override IReadOnlyList<TableColumn<Finding>> Columns { get; } =
+    [
+        new("SEVERITY", 9, WriteSeverity) { Compare = (one, two) => RankOf(two) - RankOf(one) },
+        new("RULE", 23, (row, line) => line.Add(row.Rule)) { WidthMin = 14 },
+        new("FRAMEWORK", 12, (row, line) => line.Add(row.Framework)) { Priority = 1 },
+        new("SUBJECT", 12, (row, line) => line.Add(ShortId.Shorten(row.Subject))) { Priority = 1 },
+        OfNumber("COUNT", 6, row => row.Count, priority: 2),
+        new("LAST", 8, (row, line) =>
+            line.In(Tone.Dim).Add(JournalTrail.TimeOf(row.Last), "HH:mm:ss"))
+        {
+            Priority = 3,
+            Compare = (one, two) => one.Last.CompareTo(two.Last),
+        },
+        new("MESSAGE", 20, (row, line) => line.Add(ShortId.Shorten(row.Message)))
+        {
+            IsWide = true,
+            Priority = 4,
+        },
+    ];
+
+    protected override string NothingThere => View?.Lint switch
+    {
+        null => NothingYet,
+        { IsEnabled: false } => "the linter is off; [lint] enabled = true turns it on",
+        _ => "nothing found; mistakes of frameworks appear here",
+    };
+
+    public override void WriteNote(TextLine line)
+    {
+        var dropped = View?.Lint.Dropped is > 0 and var count ? $" · {count:N0} dropped" : "";
+        line.Room -= dropped.Length;
+        base.WriteNote(line);
+        line.Room += dropped.Length;
+        _ = line.Add(dropped);
+    }
+
+    public override void FitDetail(int width, Func<string, int, IReadOnlyList<string>> wrap)
+    {
+        if (_width != width)
+        {
+            (_width, _wrap) = (width, text => wrap(text, width));
+        }
+    }
+
+    protected override IReadOnlyList<Finding> RowsOf(ClusterView view) => view.Lint.Findings;
+
+    protected override string IdOf(Finding row) => $"{row.Number}";
+
+    protected override void WriteTitle(Finding row, TextLine line) =>
+        line.Add(FindingText.TitleOf(row));
+
+    protected override bool WriteDetail(Finding row, int index, TextLine line)
+    {
+        var wanted = (row, sources.Journal?.Last ?? 0, _width);
+        if (_written != wanted)
+        {
+            _written = wanted;
+            _detail = [.. FindingText.LinesOf(row, sources.Journal)
+                .SelectMany(one => _wrap(one.Text).Select(text => (one.Tone, text)))];
+        }
+
+        _ = index < _detail.Length ? line.Add(_detail[index].Tone, _detail[index].Text) : line;
+        return index < _detail.Length;
+    }
+
+    protected override void Open(Finding row, ConsoleContext context) => context.Open(new TextPage(
+        FindingText.TitleOf(row),
+        string.Join('\n', FindingText.LinesOf(row, sources.Journal).Select(one => one.Text))));
+
+    protected override bool PressOwn(string key, ConsoleContext context)
+    {
+        if (key != "c" || !Model.TrySelected(out var row))
+        {
+            return false;
+        }
+
+        // The finding's own entry stays in the timeline longer than calls and events.
+        if ((row.Evidence is [.., var last] && timeline.Reveal(entry => entry.Sequence == last))
+            || timeline.Reveal(entry => entry.Kind == JournalKind.Lint && entry.Type == row.Rule
+                && entry.Framework == row.Framework && entry.Detail == row.Message))
+        {
+            context.Goto("timeline");
+        }
+        else
+        {
+            context.Say("the timeline has no entry of this finding", Tone.Lost);
+        }
+
+        return true;
+    }
+
+    private static int RankOf(Finding finding) => finding.IsIgnored ? -1 : (int)finding.Severity;
+
+    private static void WriteSeverity(Finding row, TextLine line) => _ = row.IsIgnored
+        ? line.Add(Tone.Away, "◌ ignored")
+        : line.In(FindingText.ToneOf(row)).Add(FindingText.SignOf(row.Severity)).Add(' ')
+            .Add(Severities.NameOf(row.Severity));
+}

@@ -1,0 +1,220 @@
+using MesosMock.Protocol.V1.Scheduler;
+using MesosMock.Simulation.Lint;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>Pane 9, and the other places that show findings.</summary>
+public sealed class LintPaneTests : IDisposable
+{
+    private readonly KeptJournal _journal = new();
+    private readonly TestCluster _cluster;
+    private readonly Linter _linter;
+    private readonly TestFramework _shop;
+    private HeadlessConsole? _console;
+
+    public LintPaneTests()
+    {
+        _cluster = new(TestCluster.Options(agents: 4), _journal);
+        _linter = _cluster.Cluster.StartLinter(new() { Ignore = ["*@legacy"] });
+        _shop = _cluster.Subscribe("shop");
+        _shop.Acknowledges = true;
+    }
+
+    public void Dispose() => _console?.Dispose();
+
+    [Fact]
+    public void Without_findings_only_the_pane_speaks_of_the_linter()
+    {
+        var console = Open();
+
+        Assert.DoesNotContain("lint", console.Screen());
+        Assert.Contains("nothing found", console.Press("9", "Enter", "c").Screen());
+        console.App.Update(new TestCluster().Cluster.View);
+        Assert.Contains("the linter is off", console.Screen());
+    }
+
+    [Fact]
+    public void The_worst_come_first_and_ignored_ones_last()
+    {
+        MakeMistakes();
+
+        var console = Open().Press("9");
+
+        Assert.Matches(
+            @"✖ error +CALL-STREAM-ID +shop +REVIVE +2 \d\d:\d\d:\d\d.*\n"
+                + @".*! warning LAUNCH-SAME-ID +shop +web-1 +1 .*\n"
+                + ".*◌ ignored CALL-STREAM-ID +legacy",
+            console.Screen());
+        Assert.Matches("(?s)ignored.*warning.*✖ error", console.Press("s", "S").Screen());
+        Assert.Contains("1 of 3", console.Press("/").Type("sev:warning").Press("Enter").Screen());
+    }
+
+    [Theory]
+    [InlineData("9")]
+    [InlineData("9", "Enter")]
+    public void Detail_and_page_have_message_remedy_source_and_evidence(params string[] keys)
+    {
+        CallWithoutStreamId(_shop);
+
+        var screen = Open().Press(keys).Screen();
+
+        Assert.Contains("REVIVE of shop was refused, since it has no Mesos-Stream-Id", screen);
+        Assert.Matches("(?s)remedy: Take Mesos-Stream-Id.*every other call", screen);
+        Assert.Contains("source: ", screen);
+        Assert.Matches(@"evidence:.*\n.*\d\d:\d\d:\d\d\.\d{3} call .*REVIVE", screen);
+    }
+
+    [Fact]
+    public void C_goes_to_the_evidence_whatever_the_timeline_showed_and_Esc_comes_back()
+    {
+        CallWithoutStreamId(_shop);
+        var console = Open().Press("8", "/").Type("nothing").Press("Enter", "9");
+
+        Assert.Matches("▸.* call .*REVIVE", console.Press("c").Screen());
+        Assert.Equal("Lint", console.Press("Esc").App.Pane.Title);
+    }
+
+    [Fact]
+    public void Forgotten_evidence_is_told_and_c_goes_to_the_entry_of_the_finding()
+    {
+        CallWithoutStreamId(_shop);
+        var console = Open();
+        _ = _journal.Entries.RemoveAll(entry => entry.Kind != JournalKind.Lint);
+
+        Assert.Matches(@"entry \d+ is no longer in the journal", console.Press("9").Screen());
+        Assert.Matches("▸.* lint +error CALL-STREAM-ID", console.Press("c").Screen());
+    }
+
+    [Fact]
+    public void C_stays_if_the_timeline_has_nothing_of_the_finding()
+    {
+        CallWithoutStreamId(_shop);
+        var console = Open();
+        _journal.Entries.Clear();
+
+        Assert.Contains("the timeline has no entry", console.Press("9", "c").Screen());
+        Assert.Equal("Lint", console.App.Pane.Title);
+    }
+
+    [Fact]
+    public void Header_and_overview_count_new_findings_and_lead_to_the_pane()
+    {
+        var console = Open();
+        _ = console.Screen();
+
+        MakeMistakes();
+        Refresh(console);
+
+        Assert.Contains("lint ✖1 !1", console.Screen());
+        Assert.Matches("lint +1 error, 1 warning, 1 ignored", console.Screen());
+        Assert.Equal("Lint", console.Press("Home", "Enter").App.Pane.Title);
+    }
+
+    [Fact]
+    public void The_timeline_shows_findings_in_the_tone_of_their_severity()
+    {
+        MakeMistakes();
+
+        Assert.Matches("lint +warning LAUNCH-SAME-ID", Open().Press("8").Screen());
+        Assert.Equal(
+            [Tone.Changing, Tone.Failed],
+            _journal.Entries.Where(entry => entry.Kind == JournalKind.Lint)
+                .Select(entry => JournalTrail.ToneOf(entry)));
+    }
+
+    [Theory]
+    [InlineData("4", "Enter", false)]
+    [InlineData("4", "e", false)]
+    [InlineData("2", "e", true)]
+    public void An_explanation_lists_the_findings_of_its_row(string pane, string key, bool hasAll)
+    {
+        MakeMistakes();
+
+        var screen = Open().Press(pane, key).Screen();
+
+        Assert.Contains("warning LAUNCH-SAME-ID: shop launched web-1 again", screen);
+        Assert.Contains("remedy: Give each launch an id of its own", screen);
+        Assert.Equal(hasAll, screen.Contains("error CALL-STREAM-ID: ", StringComparison.Ordinal));
+        Assert.DoesNotContain("(ignored)", screen);
+    }
+
+    [Fact]
+    public void The_smallest_terminal_has_list_and_page_and_counts_dropped_findings()
+    {
+        var offer = _shop.Offers.First();
+        _ = _shop.Accept(offer, TestFramework.LaunchOf(
+        [
+            .. Enumerable.Range(0, 2 * (LintView.FindingsMax + 3))
+                .Select(i => TestFramework.TaskOf(offer, $"t-{i / 2}", "cpus:0.001;mem:1")),
+        ]));
+
+        var console = Open(40, 10).Press("9");
+
+        Assert.Contains($"1,000 · {_linter.View.Dropped} dropped", console.Screen());
+        Assert.Matches("✖ error +LAUNCH-SAME-ID", console.Screen());
+        Assert.Contains("t-0 is in use", console.Press("Enter").Screen());
+    }
+
+    [Theory]
+    [InlineData("9")]
+    [InlineData("9", "Enter")]
+    [InlineData("8")]
+    [InlineData("2", "End", "e")]
+    public void Control_characters_of_a_name_are_only_shown(params string[] keys)
+    {
+        CallWithoutStreamId(_cluster.Subscribe("a\e[2J\nb"));
+
+        var screen = Open(100, 24).Press(keys).Screen();
+
+        Assert.Contains("REVIVE of a·[2J·b", screen);
+        Assert.DoesNotContain('\e', screen);
+    }
+
+    [Fact]
+    public void A_file_has_the_message_although_the_terminal_has_no_room_for_it()
+    {
+        CallWithoutStreamId(_shop);
+
+        var wish = Assert.Single(Open().Press("9", "w", "Enter").Wishes());
+
+        Assert.Matches(
+            "^id,severity,rule,framework,subject,count,last,message\n"
+                + "1,error,CALL-STREAM-ID,shop,REVIVE,1,.*,\"REVIVE of shop was refused",
+            Assert.IsType<Intent.Write>(wish).Text);
+    }
+
+    /// <summary>A warning, an error twice, and an error that is ignored.</summary>
+    private void MakeMistakes()
+    {
+        _ = _shop.Launch(_shop.Offers.First(), "web-1");
+        _ = _shop.Kill("web-1");
+        _cluster.Advance(1);
+        _ = _shop.Launch(_shop.Offers.ElementAt(1), "web-1");
+        CallWithoutStreamId(_cluster.Subscribe("legacy"));
+        CallWithoutStreamId(_shop);
+        CallWithoutStreamId(_shop);
+    }
+
+    private void CallWithoutStreamId(TestFramework framework) => _cluster.Apply(
+        new Command.Scheduler(null, new() { Type = CallType.Revive, FrameworkId = framework.Id }));
+
+    private HeadlessConsole Open(int width = 80, int height = 24)
+    {
+        _console = new(width, height);
+        _console.App.Context.Sources.Journal = _journal;
+        Refresh(_console);
+        return _console;
+    }
+
+    /// <summary>Writes new findings into the journal, as the server does.</summary>
+    private void Refresh(HeadlessConsole console)
+    {
+        foreach (var (one, _) in _linter.TakeNews())
+        {
+            _ = _cluster.Apply(new Command.Report(
+                one.Rule, one.Severity, one.Framework, one.Message, one.Evidence[^1]));
+        }
+
+        _ = console.App.Update(_cluster.Cluster.View);
+    }
+}
