@@ -47,6 +47,7 @@ public sealed class Linter
                 {
                     stream.Framework?.RestartLimits();
                     stream.StalledSince = null;
+                    stream.SilentSince = stream.SilentSince is null ? null : value;
                 }
             }
         }
@@ -83,6 +84,8 @@ public sealed class Linter
     /// <summary>Takes the findings that the log and the journal have not been told yet.</summary>
     public IReadOnlyList<LintNews> TakeNews() => Findings.TakeNews();
 
+    internal WatchedFramework? Find(FrameworkId id) => _frameworks.GetValueOrDefault(id);
+
     internal void OnRequest(SeenRequest request)
     {
         if (request is SeenRequest.SubscribeWithStreamId { Info: var info })
@@ -113,7 +116,7 @@ public sealed class Linter
 
     internal void OnCall(in SeenCall seen)
     {
-        var framework = seen.Call.FrameworkId is { } id ? _frameworks.GetValueOrDefault(id) : null;
+        var framework = seen.Call.FrameworkId is { } id ? Find(id) : null;
         (framework ?? FindByStream(seen.StreamId))?.OnCall(seen);
     }
 

@@ -40,6 +40,12 @@ internal sealed class OfferBook
         foreach (var id in OffersOf(seen.Call))
         {
             Close(id.Value, fate, now, seen.Entry);
+
+            // The framework may repeat this call, whatever it has learnt of the offer since.
+            if (seen.IsIntercepted)
+            {
+                _closed.Find(id.Value)?.Fate = OfferFate.Unknown;
+            }
         }
     }
 

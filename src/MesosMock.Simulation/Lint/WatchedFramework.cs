@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1;
-using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Lint;
 

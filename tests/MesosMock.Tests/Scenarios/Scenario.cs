@@ -17,8 +17,10 @@ internal sealed class Scenario
     private readonly StringBuilder _text;
     private int _seen;
 
-    private Scenario(ClusterOptions options, StringBuilder text) =>
-        (_cluster, _text) = (new(options), text);
+    public Scenario(TestCluster cluster, StringBuilder text) => (_cluster, _text) = (cluster, text);
+
+    /// <summary>The subscriptions by the names that the story gives them.</summary>
+    public Dictionary<string, TestFramework> Frameworks => _frameworks;
 
     /// <summary>Plays the steps of a story and tells them with what they caused.</summary>
     public static string Play(string story)
@@ -30,7 +32,7 @@ internal sealed class Scenario
             if (scenario is null
                 || line.StartsWith(ScenarioOptions.Start, StringComparison.Ordinal))
             {
-                scenario = new(ScenarioOptions.Read(line), text);
+                scenario = new(new(ScenarioOptions.Read(line)), text);
             }
 
             if (line.StartsWith("> ", StringComparison.Ordinal))
@@ -47,9 +49,9 @@ internal sealed class Scenario
         return text.ToString();
     }
 
-    private void Tell(string line) => _text.Append(line).Append('\n');
+    public void Tell(string line) => _text.Append(line).Append('\n');
 
-    private void Do(string step)
+    public void Do(string step)
     {
         var words = step.Split(' ');
         if (step == "operators watch")
@@ -252,10 +254,10 @@ internal sealed class Scenario
     private static string Long(string text) =>
         Regex.Replace(text, "\"(?=([SO]\\d+|\\d{4})\")", "\"M-");
 
-    private string Bare(string text) =>
+    public string Bare(string text) =>
         _cluster.Short(text).Replace("M-", "", StringComparison.Ordinal);
 
-    private void TellEffects()
+    public void TellEffects()
     {
         for (; _seen < _cluster.Effects.Count; _seen++)
         {

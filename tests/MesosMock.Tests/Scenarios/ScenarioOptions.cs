@@ -42,6 +42,9 @@ internal static class ScenarioOptions
             },
             "seed" => options with { Seed = ulong.Parse(value, CultureInfo.InvariantCulture) },
             "offer_timeout" => options with { OfferTimeout = TimeSpan.FromSeconds(Number(value)) },
+            "heartbeat" => options with { HeartbeatInterval = TimeSpan.FromSeconds(Number(value)) },
+            "require_acknowledgement" =>
+                options with { RequireAcknowledgement = bool.Parse(value) },
             "failed" => options with
             {
                 TaskState = options.TaskState with { RatioTaskFailed = Number(value) },

@@ -9,7 +9,8 @@ internal sealed class AckUnknown : FrameworkRule
         Id = "ACK-UNKNOWN",
         Severity = Severity.Error,
         Fires = "ACKNOWLEDGE has a uuid that was never sent for that task, or has none.",
-        Spares = "A second ACKNOWLEDGE of an update; tasks from before this mock.",
+        Spares = "A second ACKNOWLEDGE of an update; tasks from before this mock, or of a former "
+            + "id.",
         Remedy = "Send back the uuid of the update as it came. Do not acknowledge an update "
             + "without one.",
         Source = "src/master/master.cpp, Master::acknowledge",
@@ -26,7 +27,9 @@ internal sealed class AckUnknown : FrameworkRule
 
         var isUnknown = Framework.Tasks.Find(acknowledge.TaskId) is { } task
             ? task.LaunchedAt is not null && !task.Uuids.MayContain(acknowledge.Uuid)
-            : !Framework.IsForeign && !Framework.Tasks.HasForgotten;
+            : !Framework.IsForeign && !Framework.Tasks.HasForgotten
+                && Framework.Caller.Frameworks.All(
+                    former => former.Tasks.Find(acknowledge.TaskId) is null);
         if (isUnknown && !Framework.Streams.Any(stream => stream.IsSpoilt))
         {
             var id = acknowledge.TaskId.Value;

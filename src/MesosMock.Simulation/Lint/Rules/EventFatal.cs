@@ -12,7 +12,8 @@ internal sealed class EventFatal : FrameworkRule
         Fires = "Twice a framework drops its stream within 2 s of an event of one kind: a type, a "
             + "state, or an unknown field.",
         Spares = "ERROR; events of other kinds came in those 2 s; it has survived that kind "
-            + "before; the mock ended the stream.",
+            + "before; the mock ended the stream; TASK_FINISHED and TASK_KILLED, which may end "
+            + "its job.",
         Remedy = "Have a default for what you do not know, and carry on.",
         Source = "mesos/chronos#569",
     };
@@ -51,6 +52,7 @@ internal sealed class EventFatal : FrameworkRule
         if (stream is not { IsEndedByClient: true, IsBlocked: false, Error: null }
             || stream.SubscribedAt >= since
             || recent is not [var (kind, (_, _, entry))]
+            || kind is "TASK_FINISHED" or "TASK_KILLED"
             || _survived.Contains(kind))
         {
             return;

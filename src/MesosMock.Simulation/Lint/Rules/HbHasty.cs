@@ -8,13 +8,16 @@ internal sealed class HbHasty : FrameworkRule
         Severity = Severity.Warning,
         Fires = "Twice in 5 min a framework leaves a healthy stream after the same short silence, "
             + "and subscribes again within 5 s.",
-        Spares = "The silences differ, as when its process is restarted; a fault was on the "
-            + "stream.",
+        Spares = "The silences differ, or it has sat out a longer one, as when its process is "
+            + "restarted; a fault was on the stream.",
         Remedy = "Wait for 5 missing heartbeats before you give a stream up.",
         Source = HttpApi,
     };
 
+    private static readonly TimeSpan Tolerance = Seconds(0.25);
+
     private (TimeSpan At, TimeSpan Silence, long Entry)? _last;
+    private TimeSpan _longestSilence;
 
     public override LintRuleInfo Info => Definition;
 
@@ -27,22 +30,32 @@ internal sealed class HbHasty : FrameworkRule
             return;
         }
 
-        // The server sends heartbeats by itself, from SUBSCRIBED on.
-        var interval = Simulator.Options.HeartbeatInterval;
-        var sinceBeat = TimeSpan.FromTicks((ended - left.SubscribedAt).Ticks % interval.Ticks);
-        var sinceEvent = ended - left.LastEventAt;
-        var silence = sinceEvent < sinceBeat ? sinceEvent : sinceBeat;
+        var silence = SilenceOf(left, ended);
         if (_last is var (at, before, entry) && Now - at < Seconds(300) && silence >= Seconds(1)
-            && (silence - before).Duration() < Seconds(0.25))
+            && (silence - before).Duration() < Tolerance && _longestSilence < silence + Tolerance)
         {
             Report(
                 "",
                 $"{Name} gives its master up after {Text(silence)} of silence; heartbeats come "
-                    + $"every {Text(interval)}",
+                    + $"every {Text(Simulator.Options.HeartbeatInterval)}",
                 entry,
                 left.EndEntry);
         }
 
         _last = (Now, silence, left.EndEntry);
+    }
+
+    public override void OnTick(SeenStream stream)
+    {
+        var silence = SilenceOf(stream, Now);
+        _longestSilence = silence > _longestSilence ? silence : _longestSilence;
+    }
+
+    private TimeSpan SilenceOf(SeenStream stream, TimeSpan at)
+    {
+        // The server sends heartbeats by itself, from SUBSCRIBED on.
+        var interval = Simulator.Options.HeartbeatInterval;
+        var sinceBeat = (at - stream.SubscribedAt).Ticks % interval.Ticks;
+        return TimeSpan.FromTicks(Math.Min(sinceBeat, (at - stream.LastEventAt).Ticks));
     }
 }

@@ -8,7 +8,7 @@ internal sealed class HbIgnored : FrameworkRule
         Severity = Severity.Error,
         Fires = "A stream without heartbeats is kept for 90 s and for 5 intervals. It is a "
             + "warning from 5 intervals and 5 s on.",
-        Spares = "Heartbeats come; the framework has closed the stream or subscribed again.",
+        Spares = "Heartbeats come; the framework has closed the stream, or tries to subscribe.",
         Remedy = "Subscribe again when 5 heartbeats are missing; heartbeat_interval_seconds tells "
             + "their interval.",
         Source = HttpApi,
@@ -23,7 +23,8 @@ internal sealed class HbIgnored : FrameworkRule
         var silence = Now - stream.SilentSince ?? TimeSpan.Zero;
         var limit = (5 * Simulator.Options.HeartbeatInterval) + Seconds(5);
         var severity = silence > Seconds(90) ? Severity.Error : Severity.Warning;
-        if (silence <= limit || _reported == (stream.SilentSince, severity))
+        if (silence <= limit || _reported == (stream.SilentSince, severity)
+            || Framework.Caller.LastAttemptAt > stream.SilentSince)
         {
             return;
         }

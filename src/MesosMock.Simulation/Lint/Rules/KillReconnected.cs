@@ -10,12 +10,13 @@ internal sealed class KillReconnected : FrameworkRule
         Severity = Severity.Warning,
         Fires = "Within 10 s of subscribing again, a framework kills two or more tasks, at least "
             + "half of those that run, and launches the same work anew.",
-        Spares = "The killed tasks were second copies; it launches nothing, as in a shutdown.",
+        Spares = "The killed tasks were second copies, or unhealthy; it launches nothing, as in a "
+            + "shutdown, or another command, container or executor, as in an upgrade.",
         Remedy = "Tasks live on while you are away: reconcile them, and adopt them.",
         Source = HighAvailability,
     };
 
-    private readonly Dictionary<string, long> _killed = [];
+    private readonly Dictionary<string, (TaskInfo Info, long Entry)> _killed = [];
     private Dictionary<string, int>? _copies;
     private int _running;
 
@@ -44,18 +45,23 @@ internal sealed class KillReconnected : FrameworkRule
         }
 
         if (age <= Repeats.Minute && _killed.Count >= 2 && 2 * _killed.Count >= _running
-            && seen.Launches.FirstOrDefault(task => _killed.ContainsKey(task.Name)) is { } again)
+            && seen.Launches.FirstOrDefault(IsKilledWork) is { } again)
         {
             Report(
                 "",
                 $"{Name} killed {_killed.Count} of {_running} healthy tasks after it reconnected, "
                     + "and launches them anew",
                 stream.SubscribedEntry,
-                _killed[again.Name],
+                _killed[again.Name].Entry,
                 seen.Entry);
             _running = 0;
         }
     }
+
+    private bool IsKilledWork(TaskInfo task) => _killed.TryGetValue(task.Name, out var killed)
+        && task.Command == killed.Info.Command
+        && task.Container == killed.Info.Container
+        && task.Executor?.Command == killed.Info.Executor?.Command;
 
     private void NoteKill(TaskId id, SeenStream stream, long entry)
     {
@@ -65,9 +71,10 @@ internal sealed class KillReconnected : FrameworkRule
         if (Framework.Tasks.Find(id) is { State: TaskState.Running, Name: { } name } task
             && task is { IsKillAsked: false, IsDisturbed: false }
             && task.StateSince < stream.SubscribedAt
-            && _copies.GetValueOrDefault(name) == 1)
+            && _copies.GetValueOrDefault(name) == 1
+            && Framework.Record.Tasks.Find(id) is { Healthy: not false, Info: var info })
         {
-            _killed[name] = entry;
+            _killed[name] = (info, entry);
         }
     }
 }

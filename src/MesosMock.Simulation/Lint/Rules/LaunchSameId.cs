@@ -1,5 +1,3 @@
-using MesosMock.Protocol.V1;
-
 namespace MesosMock.Simulation.Lint;
 
 internal sealed class LaunchSameId : FrameworkRule

@@ -12,7 +12,8 @@ internal sealed class OfferDeclineLoop : FrameworkRule
         Id = "OFFER-DECLINE-LOOP",
         Severity = Severity.Warning,
         Fires = "30 DECLINEs for one agent within 60 s, and no launch in that time.",
-        Spares = "refuse_seconds is 2 or more; the framework has launched something.",
+        Spares = "refuse_seconds is 2 or more; the framework has launched something; "
+            + "offers that came together count once.",
         Remedy = "Give a refuse_seconds such as 60 and REVIVE when there is work, or SUPPRESS.",
         Source = HighAvailability,
     };
@@ -34,9 +35,12 @@ internal sealed class OfferDeclineLoop : FrameworkRule
             return;
         }
 
+        // A framework of many roles gets as many offers of one agent at a time.
         foreach (var id in decline.OfferIds)
         {
-            if (Framework.Offers.Find(id) is { Fate: OfferFate.Open, IsDisturbed: false } offer)
+            if (Framework.Offers.Find(id) is { Fate: OfferFate.Open, IsDisturbed: false } offer
+                && _declines.GetValueOrDefault(offer.Agent) is var before
+                && (before.Count == 0 || offer.At > before.Last))
             {
                 Add(offer.Agent, seen.Entry);
             }

@@ -7,7 +7,8 @@ internal sealed class OfferRescinded : FrameworkRule
         Id = "OFFER-RESCINDED",
         Severity = Severity.Error,
         Fires = "ACCEPT uses an offer whose RESCIND was sent more than 2 s before.",
-        Spares = "No RESCIND was sent; the call was in flight; DECLINE.",
+        Spares = "No RESCIND was sent; the call was in flight, or repeats one that a fault "
+            + "refused; DECLINE.",
         Remedy = "Forget an offer at RESCIND.",
         Source = HttpApi,
     };

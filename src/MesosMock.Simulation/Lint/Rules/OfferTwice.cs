@@ -22,9 +22,10 @@ internal sealed class OfferTwice : FrameworkRule
                 is { Fate: OfferFate.Accepted or OfferFate.Declined, IsDisturbed: false } offer)
             {
                 var name = Short(id.Value);
+                var did = offer.Fate == OfferFate.Accepted ? "accepted" : "declined";
                 Report(
                     name,
-                    $"{Name} used offer {name} after it had {$"{offer.Fate}".ToLowerInvariant()} it",
+                    $"{Name} used offer {name} after it had {did} it",
                     offer.FateEntry,
                     seen.Entry);
             }

@@ -22,7 +22,8 @@ internal sealed class OpAckMissing : AcknowledgementRule
         if (seen.IsGenuine && seen.Event.UpdateOperationStatus?.Status
             is { Uuid: { } uuid, OperationId: { } id } status)
         {
-            Owe(id.Value, uuid.Value, EnumNames<OperationState>.Name(status.State), seen.Entry);
+            var state = $"OPERATION_{EnumNames<OperationState>.Name(status.State)}";
+            Owe(id.Value, uuid.Value, state, seen.Entry);
         }
     }
 

@@ -38,7 +38,8 @@ internal sealed class ReconMissing : FrameworkRule
                 Severity = Severity.Error,
             });
         }
-        else if (Framework.Tasks.All.Any(one => one.IsLive && one.LaunchedAt < stream.Attempt.At))
+        else if (Framework.Tasks.All.Any(one => one.LaunchedAt < stream.Attempt.At
+            && one is { IsLive: true } and not { State: null, IsLaunchIntercepted: true }))
         {
             Report("", message, stream.SubscribedEntry);
         }

@@ -9,7 +9,7 @@ internal sealed class ReconNever : FrameworkRule
         Fires = "A framework is connected for 15 min without a RECONCILE, and the update of a "
             + "task's end was lost meanwhile.",
         Spares = "Nothing was lost.",
-        Remedy = "Reconcile every 15 min or so.",
+        Remedy = "Reconcile at least every 15 min.",
         Source = Reconciliation,
     };
 

@@ -34,7 +34,8 @@ internal sealed class ReconStorm : FrameworkRule
             && Framework.Stream is { IsBlocked: false };
         if (reconcile.Tasks.IsEmpty)
         {
-            Add(All, isAnswered: arrives, seen.Entry);
+            // A new master says nothing of tasks whose agents are not back yet.
+            Add(All, arrives && !Simulator.Masters.IsAwaitingAgents, seen.Entry);
         }
 
         foreach (var task in reconcile.Tasks)

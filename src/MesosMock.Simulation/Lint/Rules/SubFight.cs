@@ -8,7 +8,8 @@ internal sealed class SubFight : FrameworkRule
         Severity = Severity.Error,
         Fires = "A framework takes its id back twice within 60 s after ERROR \"Framework failed "
             + "over\".",
-        Spares = "Once; it replaces a stream of its own that a fault has disturbed.",
+        Spares = "Once; it replaces a stream of its own that a fault has disturbed; a scheduler "
+            + "with another hostname or webui_url takes over.",
         Remedy = "A scheduler that is told \"Framework failed over\" must step down.",
         Source = "src/master/master.cpp, Master::failoverFramework",
     };
@@ -23,6 +24,8 @@ internal sealed class SubFight : FrameworkRule
         var told = Framework.Streams.SkipLast(stream.TakesOverTwin ? 1 : 2).LastOrDefault();
         if (!stream.TakesOver
             || told is not { Error: SubscriptionRules.FailedOver, WasDisturbed: false }
+            || told.Attempt.Info.Hostname != stream.Attempt.Info.Hostname
+            || told.Attempt.Info.WebuiUrl != stream.Attempt.Info.WebuiUrl
             || Now - told.EndedAt > Repeats.Minute
             || (!stream.TakesOverTwin && Framework.Streams[^2].WasDisturbed))
         {

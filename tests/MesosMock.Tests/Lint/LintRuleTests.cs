@@ -1,0 +1,90 @@
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using MesosMock.Simulation.Lint;
+using MesosMock.Tests.Scenarios;
+
+namespace MesosMock.Tests.Lint;
+
+/// <summary>
+/// Each rule has a file beside this one, and each paragraph of it is a <see cref="LintStory"/> with
+/// a cluster of its own. Its first line says what must come of it: <c># Fires: …</c> the rule,
+/// <c># Spares: …</c> no finding at all, <c># Leaves to RULE: …</c> only that other rule.
+/// <c>MESOSMOCK_REWRITE=1</c> writes the lines below the steps anew.
+/// </summary>
+public partial class LintRuleTests
+{
+    public static TheoryData<string> Rules => [.. LintCatalogue.All.Select(rule => rule.Id)];
+
+    [Theory]
+    [MemberData(nameof(Rules))]
+    public void A_rule_fires_and_spares_its_innocent_neighbours(string rule)
+    {
+        var played = StoriesOf(rule).Select(story => Play(story, new())).ToArray();
+
+        Golden.Verify(
+            Path.Combine("..", "Lint", FileOf(rule)),
+            string.Join("\n\n", played.Select(one => one.Text)) + "\n");
+        Assert.All(played.Select(one => (Title: one.Text.Split('\n')[0], one.Story)), one =>
+        {
+            var found = one.Story.Findings.Select(finding => finding.Rule).Distinct();
+            var title = Title().Match(one.Title);
+            Assert.True(title.Success, $"\"{one.Title}\" does not say what must come of it");
+            if (title.Groups["fires"].Success)
+            {
+                Assert.Contains(rule, found);
+                return;
+            }
+
+            Assert.DoesNotContain(rule, found);
+            Assert.Equal(title.Groups["other"].Value, string.Join(' ', found));
+        });
+        Assert.Contains(played, one => one.Text.StartsWith("# Fires: ", StringComparison.Ordinal));
+        Assert.Contains(played, one => one.Text.StartsWith("# Spares: ", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [MemberData(nameof(Rules))]
+    public void A_cluster_does_the_same_without_a_linter(string rule) =>
+        Assert.All(StoriesOf(rule), story =>
+        {
+            var watched = Play(story, new()).Story.Cluster;
+            var alone = Play(story, null).Story.Cluster;
+
+            Assert.Equal(alone.Test.Effects.Select(TextOf), watched.Test.Effects.Select(TextOf));
+            Assert.Equal(alone.Journal.Entries, watched.Journal.Entries);
+        });
+
+    [Fact]
+    public void Each_file_is_of_a_rule() => Assert.Equal(
+        LintCatalogue.All.Select(rule => FileOf(rule.Id)).Order(),
+        Directory.GetFiles(Folder(), "*.txt").Select(path => Path.GetFileName(path)).Order());
+
+    private static (LintStory Story, string Text) Play(string told, LintOptions? lint)
+    {
+        var lines = told.Split('\n');
+        var with = lines.FirstOrDefault(
+            line => line.StartsWith(ScenarioOptions.Start, StringComparison.Ordinal));
+        var story = new LintStory(with ?? "", lint);
+        return (story, string.Join('\n', lines.SelectMany(IEnumerable<string> (line) => line switch
+        {
+            ['>', ' ', .. var steps] => [line, .. story.Do(steps)],
+            ['#', ..] => [line],
+            _ => [],
+        })));
+    }
+
+    private static string TextOf(Effect effect) => effect is Effect.Send send
+        ? $"{send.StreamId} {TestCluster.Json(send.Event)}"
+        : $"{effect.GetType().Name} {ScenarioLines.Of(effect, id => id)}";
+
+    private static string[] StoriesOf(string rule) =>
+        File.ReadAllText(Path.Combine(Folder(), FileOf(rule))).ReplaceLineEndings("\n")
+            .TrimEnd('\n').Split("\n\n");
+
+    private static string FileOf(string rule) => $"{rule.ToLowerInvariant()}.txt";
+
+    private static string Folder([CallerFilePath] string path = "") => Path.GetDirectoryName(path)!;
+
+    [GeneratedRegex("^# (?:(?<fires>Fires)|Spares|Leaves to (?<other>[A-Z-]+)): ")]
+    private static partial Regex Title();
+}

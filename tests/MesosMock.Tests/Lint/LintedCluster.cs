@@ -1,0 +1,65 @@
+using MesosMock.Simulation.Lint;
+
+namespace MesosMock.Tests.Lint;
+
+/// <summary>A cluster with a linter that gets real time and ticks as from the server.</summary>
+internal sealed class LintedCluster
+{
+    /// <param name="options">The cluster; its tasks run 2 s after their launch, and on.</param>
+    /// <param name="lint">Null for no linter.</param>
+    public LintedCluster(ClusterOptions options, LintOptions? lint)
+    {
+        var second = DurationDistribution.Constant(TimeSpan.FromSeconds(1));
+        var tasks = options.TaskState with { DelayTaskNextState = second };
+        Test = new(options.KeepingTasksRunning() with { TaskState = tasks }, Journal);
+        Start = Test.Now;
+        Linter = lint is null ? null : Test.Cluster.StartLinter(lint);
+    }
+
+    public TestCluster Test { get; }
+
+    public KeptJournal Journal { get; } = new();
+
+    public Instant Start { get; }
+
+    public Linter? Linter { get; }
+
+    /// <summary>Real time.</summary>
+    public TimeSpan Now { get; private set; }
+
+    /// <summary>The streams whose sockets take no more bytes.</summary>
+    public HashSet<string> Stalled { get; } = [];
+
+    /// <summary>Lets real time pass; simulated time follows at the speed of its clock.</summary>
+    /// <param name="span">How long.</param>
+    /// <param name="afterTick">Called once a second.</param>
+    public void Pass(TimeSpan span, Action afterTick)
+    {
+        var interval = Linter.TickInterval.Ticks;
+        for (var end = Now + span; Now < end;)
+        {
+            var speed = Test.Simulator.Clock is { IsPaused: false } clock ? clock.Speed : 0;
+            var step = Math.Min((end - Now).Ticks, interval - (Now.Ticks % interval));
+            if (speed > 0 && Test.Cluster.NextDue is { } due)
+            {
+                step = Math.Clamp((long)((due - Test.Now).Ticks / speed), 1, step);
+            }
+
+            Skip(TimeSpan.FromTicks(step));
+            Test.Cluster.AdvanceTo(Test.Now + TimeSpan.FromTicks((long)(step * speed)));
+            Test.Advance(0);
+            if (Now.Ticks % interval == 0)
+            {
+                Linter?.Tick(Stalled.Contains);
+                afterTick();
+            }
+        }
+    }
+
+    /// <summary>Real time passes while the mock does not run.</summary>
+    public void Skip(TimeSpan span)
+    {
+        Now += span;
+        Linter?.Now = Now;
+    }
+}

@@ -1,0 +1,215 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+using MesosMock.Simulation.Lint;
+
+namespace MesosMock.Tests.Lint;
+
+/// <summary>What holds for all rules.</summary>
+public class LinterTests
+{
+    private const string OwesAcknowledgement =
+        "F subscribes; F acknowledges nothing; F launches web-1; 1s pass";
+
+    private const string UnknownAcknowledgement = """
+        F ACKNOWLEDGE "acknowledge":{"agent_id":{"value":"S0"},"task_id":{"value":"t-$"},
+        "uuid":"AAECAwQFRgeICQoLDA0ODw=="}
+        """;
+
+    [Theory]
+    [InlineData("ctl time speed 100")]
+    [InlineData("ctl time speed 0.1")]
+    [InlineData("ctl time pause")]
+    [InlineData("ctl time pause; ctl time step 1h")]
+    public void Limits_are_in_real_time(string clock)
+    {
+        var story = Play(OwesAcknowledgement, clock, "10s pass");
+        Assert.Empty(story.Findings);
+
+        story.Do("1s pass");
+
+        Assert.Equal(["ACK-MISSING"], RulesOf(story));
+    }
+
+    [Theory]
+    [InlineData("stream of F closes; 60s pass; F subscribes again")]
+    [InlineData("the mock hangs for 60s")]
+    [InlineData("F stops reading; 60s pass; F reads again")]
+    public void Limits_begin_anew_when_a_framework_could_not_answer(string gap)
+    {
+        var story = Play("F subscribes; F keeps offers; 50s pass", gap, "F keeps offers; 60s pass");
+        Assert.Empty(story.Findings);
+
+        story.Do("1s pass");
+
+        Assert.Equal(["OFFER-HELD"], RulesOf(story));
+    }
+
+    [Fact]
+    public void Phantoms_and_twins_are_never_judged()
+    {
+        var story = Play(
+            "fault offer.hoard-pressure; F subscribes; F launches web-1; 400s pass",
+            "fault framework.duel max=1; 400s pass");
+
+        Assert.Contains(
+            story.Cluster.Journal.Entries,
+            entry => entry is { Kind: JournalKind.Fault, Type: "framework.duel" });
+        Assert.Contains(story.Cluster.Test.Simulator.FrameworkTable.Known, one => one.IsPhantom
+            && one.Metrics.OffersSent > 0);
+        Assert.Empty(story.Findings);
+    }
+
+    [Fact]
+    public void Calls_by_hand_are_never_judged()
+    {
+        var story = Play("F subscribes; 20s pass");
+        var call = new Call { Type = CallType.Revive, FrameworkId = new("nobody") };
+
+        for (var i = 0; i < 40; i++)
+        {
+            Assert.Equal(400, story.Cluster.Test.Apply(new Command.Scheduler(null, call)).Status);
+        }
+
+        Assert.Empty(story.Findings);
+    }
+
+    [Theory]
+    [InlineData("F subscribes", 1)]
+    [InlineData("""F subscribes {"id":{"value":"older-0007"}}""", 0)]
+    public void What_a_framework_brings_from_before_is_unknown_not_wrong(string start, int count)
+    {
+        var story = Play(
+            start,
+            "3s pass",
+            UnknownAcknowledgement,
+            """F ACCEPT "accept":{"offer_ids":[{"value":"older-O1"}],"operations":[{}]}""",
+            "F kills older-1; 130s pass");
+
+        Assert.Equal(count, story.Findings.Count);
+    }
+
+    [Fact]
+    public void A_repetition_raises_the_count_and_is_news_at_powers_of_ten()
+    {
+        var story = Play("F subscribes", "1001 times: F calls without a stream id; 0.1s pass");
+
+        var finding = Assert.Single(story.Findings);
+        Assert.Equal(1001, finding.Count);
+        Assert.Equal(TimeSpan.FromSeconds(100), finding.Last - finding.First);
+        Assert.Equal(
+            [(1, false), (10, true), (100, true), (1000, true)],
+            story.News.Select(news => (news.Finding.Count, news.IsRepetition)));
+    }
+
+    [Fact]
+    public void Each_rule_and_framework_and_subject_has_a_finding_of_its_own()
+    {
+        var story = Play(
+            """F subscribes; G subscribes {"name":"other"}""",
+            "for F G F: $ calls without a stream id",
+            $"for 1 2 1: {UnknownAcknowledgement}");
+
+        Assert.Equal(
+            [
+                "CALL-STREAM-ID demo REVIVE 2", "CALL-STREAM-ID other REVIVE 1",
+                "ACK-UNKNOWN demo t-1 2", "ACK-UNKNOWN demo t-2 1",
+            ],
+            story.Findings.Select(one => $"{one.Rule} {one.Framework} {one.Subject} {one.Count}"));
+    }
+
+    [Fact]
+    public void A_finding_that_gets_worse_stays_one_and_is_news_again()
+    {
+        var story = Play(OwesAcknowledgement, "31s pass");
+
+        Assert.Equal((Severity.Error, 1), (story.Findings[0].Severity, story.Findings.Count));
+        Assert.Equal(
+            [Severity.Warning, Severity.Error], story.News.Select(news => news.Finding.Severity));
+    }
+
+    [Fact]
+    public void Of_too_many_findings_the_newest_of_the_least_severe_goes()
+    {
+        var story = Play(
+            "F subscribes",
+            "for KILL REVIVE: F still waits for $",
+            $"{LintView.FindingsMax - 1} times: {UnknownAcknowledgement}");
+        Assert.Equal((LintView.FindingsMax, 1, "KILL"), Kept());
+
+        story.Do("F still waits for ACCEPT");
+        Assert.Equal((LintView.FindingsMax, 2, "KILL"), Kept());
+
+        story.Do($"for a b: {UnknownAcknowledgement.ReplaceLineEndings("")}");
+        Assert.Equal((LintView.FindingsMax, 4, "t-a"), Kept());
+
+        (int, long, string) Kept() =>
+            (story.Findings.Count, story.Cluster.Linter!.View.Dropped, story.Findings[^1].Subject);
+    }
+
+    [Theory]
+    [InlineData("CALL-STREAM-ID", "demo other")]
+    [InlineData("call-*", "demo other")]
+    [InlineData("CALL-*@oth*", "other")]
+    [InlineData("SUB-*", "")]
+    public void An_ignored_finding_is_counted_but_no_news_and_fails_nothing(
+        string pattern, string ignored)
+    {
+        var story = new LintStory("", new() { Ignore = [pattern] });
+
+        story.Do("""F subscribes; G subscribes {"name":"other"}""");
+        story.Do("for F G: $ calls without a stream id");
+
+        var others = story.Findings.Where(one => !one.IsIgnored).ToArray();
+        Assert.Equal(2, story.Findings.Count);
+        Assert.Equal(
+            ignored, string.Join(' ', story.Findings.Except(others).Select(one => one.Framework)));
+        Assert.Equal(others, story.Cluster.Linter!.View.From(Severity.Hint));
+        Assert.Equal(others, story.News.Select(news => news.Finding));
+    }
+
+    [Fact]
+    public void Ended_tasks_and_offers_are_forgotten_and_then_prove_nothing()
+    {
+        const int Many = 25_000;
+        var cluster = new LintedCluster(TestCluster.Options(agents: 500), new());
+        var framework = cluster.Test.Subscribe();
+        framework.Acknowledges = true;
+        var first = framework.Offers.First();
+        TaskStatusInfo? oldest = null;
+        for (var launched = 0; launched < Many;)
+        {
+            var offers = framework.Offers.ToArray();
+            framework.Events.Clear();
+            cluster.Test.Effects.Clear();
+            cluster.Journal.Entries.Clear();
+            foreach (var offer in offers)
+            {
+                var task = TestFramework.TaskOf(offer, $"t-{launched++}");
+                framework.Accept([offer.Id], [TestFramework.LaunchOf(task)], refuseSeconds: 0);
+                framework.Kill(task.TaskId.Value);
+            }
+
+            cluster.Pass(TimeSpan.FromSeconds(1), () => { });
+            oldest ??= framework.Updates.First(status => status.Uuid is not null);
+        }
+
+        framework.Acknowledge(oldest!); // set in the first round
+        framework.Launch(first, "t-0");
+
+        var books = cluster.Linter!.Find(framework.Id)!; // it has subscribed
+        Assert.InRange(books.Tasks.All.Count(), 1, 20_000);
+        Assert.InRange(books.Offers.Open.Count(), 0, 500);
+        Assert.Null(books.Offers.Find(first.Id));
+        Assert.Empty(cluster.Linter.View.Findings);
+    }
+
+    private static IEnumerable<string> RulesOf(LintStory story) =>
+        story.Findings.Select(finding => finding.Rule);
+
+    private static LintStory Play(params string[] lines)
+    {
+        var story = new LintStory("", new());
+        Array.ForEach(lines, line => story.Do(line.ReplaceLineEndings("")));
+        return story;
+    }
+}
