@@ -14,6 +14,7 @@ internal static class CommandTable
         ["growth"] = GrowthCommand.RunAsync,
         ["soak"] = SoakCommand.RunAsync,
         ["console"] = ConsoleCommand.RunAsync,
+        ["lint"] = LintCommand.RunAsync,
         ["keys"] = KeysCommand.RunAsync,
         ["scale"] = ScaleCommand.RunAsync,
         ["yardstick"] = ServeAsync,

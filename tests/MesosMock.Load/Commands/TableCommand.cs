@@ -53,7 +53,8 @@ internal static class TableCommand
         return errors.Print();
     }
 
-    private static IEnumerable<LoadRow> Choose(string names)
+    /// <summary>The rows with these names, which have commas between; all for none.</summary>
+    public static IEnumerable<LoadRow> Choose(string names)
     {
         var wanted = names.Split(',', StringSplitOptions.RemoveEmptyEntries);
         var unknown = wanted.Except(LoadRows.All.Select(row => row.Name)).FirstOrDefault();

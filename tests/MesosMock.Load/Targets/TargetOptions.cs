@@ -23,6 +23,9 @@ internal sealed record TargetOptions
     /// <summary>Whether what tasks use is gone from the offers.</summary>
     public bool IsFinite { get; init; }
 
+    /// <summary>Whether the linter judges the clients. Default true.</summary>
+    public bool HasLinter { get; init; } = true;
+
     /// <summary>The configuration file of a mock: no delays, no chance.</summary>
     public override string ToString() =>
         $$"""
@@ -35,6 +38,7 @@ internal sealed record TargetOptions
         [mesos]
         agent_count = {{Agents}}
         capacity = "{{(IsFinite ? "finite" : "infinite")}}"
+        {{(HasLinter ? "" : "[lint]\nenabled = false")}}
         [journal]
         file = "{{JournalFile}}"
         [console]
