@@ -1,80 +1,70 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Lint;
 
-/// <summary>The offers that a framework holds, and what became of its last ones.</summary>
-internal sealed class OfferBook
+/// <summary>
+/// The offers that a framework holds, and what became of its last ones. They are values, found by
+/// the number in their id: with an object and a text for each, an offer cost half as much again.
+/// </summary>
+internal sealed class OfferBook(WatchedFramework framework)
 {
-    private readonly Dictionary<string, SeenOffer> _open = [];
-    private readonly RecentMap<SeenOffer> _closed = new();
+    // Each master numbers its offers from 0. An offer of the last one may still be used by mistake.
+    private MasterOffers _current = new(framework.Simulator.Ids);
+    private MasterOffers? _former;
 
-    public IEnumerable<SeenOffer> Open => _open.Values;
+    // How many subscriptions have ended.
+    private long _subscription;
 
-    public SeenOffer? Find(OfferId id) =>
-        _open.GetValueOrDefault(id.Value) ?? _closed.Find(id.Value);
-
-    public void OnEvent(in SeenEvent seen, TimeSpan now)
+    public SeenOffer? Find(OfferId id)
     {
-        foreach (var offer in seen.Event.Offers?.Offers ?? [])
-        {
-            _open[offer.Id.Value] = new(offer.Id, offer.AgentId, now, seen.Entry)
-            {
-                IsDisturbed = !seen.IsGenuine,
-            };
-        }
+        ref var offer = ref Locate(id);
+        return Unsafe.IsNullRef(ref offer) ? null : WithFate(offer);
+    }
 
-        if (seen.Event.Rescind is { } rescind)
+    /// <summary>The same for an offer that the master has.</summary>
+    public SeenOffer? Find(Offer known)
+    {
+        ref var offer = ref _current.Locate(known.Number);
+        return Unsafe.IsNullRef(ref offer) ? null : WithFate(offer);
+    }
+
+    public void OnEvent(in SeenEvent seen)
+    {
+        if (seen.Event.Offers is { Offers: var offers })
         {
-            var fate = seen.IsGenuine ? OfferFate.Rescinded : OfferFate.Unknown;
-            Close(rescind.OfferId.Value, fate, now, seen.Entry);
+            MakeRoom();
+            foreach (var offer in offers)
+            {
+                _current.Add(offer.Id, new(offer.AgentId, framework.Now, seen.Entry, _subscription)
+                {
+                    IsDisturbed = !seen.IsGenuine,
+                });
+            }
+        }
+        else if (seen.Event.Rescind is { OfferId: var id })
+        {
+            Close(id, seen.IsGenuine ? OfferFate.Rescinded : OfferFate.Unknown, seen.Entry);
         }
     }
 
-    public void OnCall(in SeenCall seen, TimeSpan now)
+    public void OnCall(in SeenCall seen)
     {
         var fate = !seen.IsTaken ? OfferFate.Unknown
             : seen.Use is null ? OfferFate.Declined
             : OfferFate.Accepted;
         foreach (var id in OffersOf(seen.Call))
         {
-            Close(id.Value, fate, now, seen.Entry);
-
-            // The framework may repeat this call, whatever it has learnt of the offer since.
-            if (seen.IsIntercepted)
-            {
-                _closed.Find(id.Value)?.Fate = OfferFate.Unknown;
-            }
+            // The framework may repeat a call that a fault took, whatever it has learnt since.
+            Close(id, fate, seen.Entry, replaces: seen.IsIntercepted);
         }
     }
 
     /// <summary>The end of a subscription is the end of its offers.</summary>
-    public void VoidAll(TimeSpan now, long entry)
-    {
-        foreach (var id in _open.Keys)
-        {
-            Close(id, OfferFate.Void, now, entry);
-        }
-    }
-
-    /// <summary>Forgets offers that the master took back without a word.</summary>
-    public void ForgetGone(OfferTable offers)
-    {
-        // Only when they are many: the framework may yet use one, and a rule wants to know it.
-        if (_open.Count <= RecentMap<SeenOffer>.Kept + offers.Count)
-        {
-            return;
-        }
-
-        foreach (var (id, offer) in _open)
-        {
-            if (!offers.TryFind(offer.Id, out _))
-            {
-                _open.Remove(id);
-            }
-        }
-    }
+    public void VoidAll() => _subscription++;
 
     private static Repeated<OfferId> OffersOf(Call call) => call.Type switch
     {
@@ -83,38 +73,104 @@ internal sealed class OfferBook
         _ => [],
     };
 
-    private void Close(string id, OfferFate fate, TimeSpan now, long entry)
+    private SeenOffer WithFate(in SeenOffer offer) =>
+        offer.Fate == OfferFate.Open && offer.Subscription != _subscription
+            ? offer with { Fate = OfferFate.Void }
+            : offer;
+
+    private void MakeRoom()
     {
-        if (_open.Remove(id, out var offer))
+        if (_current.Ids != framework.Simulator.Ids)
         {
-            (offer.Fate, offer.FateAt, offer.FateEntry) = (fate, now, entry);
-            _closed.Set(id, offer);
+            (_former, _current) = (_current, new(framework.Simulator.Ids));
+        }
+
+        _current.ForgetOldest(framework.Record.Offers);
+    }
+
+    private ref SeenOffer Locate(OfferId id)
+    {
+        if (_current.Ids.TryReadOfferNumber(id, out var number))
+        {
+            return ref _current.Locate(number);
+        }
+
+        return ref _former is not null && _former.Ids.TryReadOfferNumber(id, out number)
+            ? ref _former.Locate(number)
+            : ref Unsafe.NullRef<SeenOffer>();
+    }
+
+    private void Close(OfferId id, OfferFate fate, long entry, bool replaces = false)
+    {
+        ref var offer = ref Locate(id);
+        if (!Unsafe.IsNullRef(ref offer) && (replaces || WithFate(offer).Fate == OfferFate.Open))
+        {
+            offer = offer with { Fate = fate, FateAt = framework.Now, FateEntry = entry };
+        }
+    }
+
+    /// <summary>The newest offers of one master, in two generations.</summary>
+    private sealed class MasterOffers(IdGenerator ids)
+    {
+        private Dictionary<long, SeenOffer> _new = [];
+        private Dictionary<long, SeenOffer> _old = [];
+
+        public IdGenerator Ids => ids;
+
+        /// <summary>An id that the master did not make, but a fault, stays unknown.</summary>
+        public void Add(OfferId id, in SeenOffer offer)
+        {
+            if (ids.TryReadOfferNumber(id, out var number))
+            {
+                _new[number] = offer;
+            }
+        }
+
+        /// <returns>A null reference for an offer that is not here.</returns>
+        public ref SeenOffer Locate(long number)
+        {
+            ref var offer = ref CollectionsMarshal.GetValueRefOrNullRef(_new, number);
+            return ref Unsafe.IsNullRef(ref offer)
+                ? ref CollectionsMarshal.GetValueRefOrNullRef(_old, number)
+                : ref offer;
+        }
+
+        public void ForgetOldest(PagedList<Offer, OfferView> held)
+        {
+            if (_new.Count < RecentMap<SeenOffer>.Kept)
+            {
+                return;
+            }
+
+            foreach (var offer in held)
+            {
+                if (_old.TryGetValue(offer.Number, out var seen))
+                {
+                    _new.TryAdd(offer.Number, seen);
+                }
+            }
+
+            (_new, _old) = (_old, _new);
+            _new.Clear();
         }
     }
 }
 
 /// <summary>One offer as its framework knows it. All times are real.</summary>
-internal sealed class SeenOffer(OfferId id, AgentId agent, TimeSpan at, long entry)
+/// <param name="Agent">Its agent.</param>
+/// <param name="At">When it was sent.</param>
+/// <param name="Entry">Its event's number in the journal.</param>
+/// <param name="Subscription">How many subscriptions had ended by then.</param>
+internal readonly record struct SeenOffer(AgentId Agent, TimeSpan At, long Entry, long Subscription)
 {
-    public OfferId Id => id;
-
-    public AgentId Agent => agent;
-
-    public TimeSpan At => at;
-
-    public long Entry => entry;
-
     /// <summary>Whether a fault has changed it or made it up.</summary>
     public bool IsDisturbed { get; init; }
 
-    public OfferFate Fate { get; set; }
+    public OfferFate Fate { get; init; }
 
-    public TimeSpan FateAt { get; set; }
+    public TimeSpan FateAt { get; init; }
 
-    public long FateEntry { get; set; }
-
-    /// <summary>How bad it was last found to be that the offer is held; null before.</summary>
-    public Severity? HeldAs { get; set; }
+    public long FateEntry { get; init; }
 }
 
 internal enum OfferFate

@@ -20,7 +20,7 @@ internal sealed class WatchedFramework
     public WatchedFramework(Linter linter, Framework record, WatchedName caller)
     {
         (_linter, Record, Caller) = (linter, record, caller);
-        Tasks = new(this);
+        (Tasks, Offers) = (new(this), new(this));
         _rules = [.. LintCatalogue.Create<FrameworkRule>()];
         Array.ForEach(_rules, rule => rule.Framework = this);
     }
@@ -42,7 +42,7 @@ internal sealed class WatchedFramework
 
     public TaskBook Tasks { get; }
 
-    public OfferBook Offers { get; } = new();
+    public OfferBook Offers { get; }
 
     /// <summary>Whether it has a past that the linter did not see.</summary>
     public bool IsForeign { get; set; }
@@ -100,7 +100,7 @@ internal sealed class WatchedFramework
         }
 
         Tasks.OnCall(seen);
-        Offers.OnCall(seen, Now);
+        Offers.OnCall(seen);
     }
 
     public void OnEvent(in SeenEvent seen)
@@ -111,7 +111,7 @@ internal sealed class WatchedFramework
         }
 
         Tasks.OnEvent(seen);
-        Offers.OnEvent(seen, Now);
+        Offers.OnEvent(seen);
     }
 
     public void OnRequest(SeenRequest request) =>
@@ -130,7 +130,7 @@ internal sealed class WatchedFramework
         // A twin of a fault acts in the framework's name.
         IsForeign |= Record.IsPhantom;
         Array.ForEach(_rules, rule => rule.OnEnded(stream));
-        Offers.VoidAll(Now, entry);
+        Offers.VoidAll();
     }
 
     public void OnTick(SeenStream stream)
@@ -141,7 +141,6 @@ internal sealed class WatchedFramework
         }
 
         Array.ForEach(_rules, rule => rule.OnTick(stream));
-        Offers.ForgetGone(Simulator.Offers);
     }
 }
 

@@ -198,7 +198,7 @@ public class LinterTests
 
         var books = cluster.Linter!.Find(framework.Id)!; // it has subscribed
         Assert.InRange(books.Tasks.All.Count(), 1, 20_000);
-        Assert.InRange(books.Offers.Open.Count(), 0, 500);
+        Assert.All(framework.Record.Offers, offer => Assert.NotNull(books.Offers.Find(offer)));
         Assert.Null(books.Offers.Find(first.Id));
         Assert.Empty(cluster.Linter.View.Findings);
     }

@@ -22,6 +22,8 @@ internal sealed class LaunchSameId : FrameworkRule
             return;
         }
 
+        var refused = seen.Invalid?.Where(one => IsAboutId(one.Why, one.Task.TaskId.Value))
+            .Select(one => one.Task.TaskId).ToHashSet();
         foreach (var info in seen.Launches)
         {
             var former = Framework.Tasks.Find(info.TaskId);
@@ -31,8 +33,7 @@ internal sealed class LaunchSameId : FrameworkRule
                 continue;
             }
 
-            if (seen.Invalid?.Any(one => one.Task.TaskId == info.TaskId && IsAboutId(one.Why, id))
-                == true)
+            if (refused?.Remove(info.TaskId) == true)
             {
                 Report(id, $"the task id {id} is in use", former?.LaunchEntry ?? 0, seen.Entry);
             }

@@ -13,36 +13,59 @@ internal sealed class OfferHeld : FrameworkRule
         Source = HttpApi,
     };
 
+    // The numbers of the newest offers that were reported.
+    private long _hinted;
+    private long _warned;
+
     public override LintRuleInfo Info => Definition;
+
+    public override void OnSubscribed(SeenStream stream) => _hinted = _warned = -1;
 
     public override void OnTick(SeenStream stream)
     {
-        if (Framework.Since(stream.SubscribedAt) <= Repeats.Minute)
+        if (Framework.Record.Offers.Count == 0
+            || Framework.Since(stream.SubscribedAt) <= Repeats.Minute)
         {
             return;
         }
 
         var isStarving = Simulator.Options.Capacity == CapacityMode.Finite
             && Simulator.FrameworkTable.Known.Any(IsStarved);
-        var held = Framework.Offers.Open.Where(offer => !(offer.HeldAs >= SeverityOf(offer))
-            && Framework.Since(offer.At) > Repeats.Minute
-            && Simulator.Offers.TryFind(offer.Id, out var known)
-            && !known.Subscription.IsSuppressed
-            && !offer.IsDisturbed).ToList();
-        if (held.MinBy(offer => offer.At) is not { } oldest)
+        _warned = ReportHeld(isStarving ? Repeats.Minute : Seconds(300), _warned, Severity.Warning);
+        _hinted = ReportHeld(Repeats.Minute, Math.Max(_hinted, _warned), Severity.Hint);
+    }
+
+    /// <summary>Reports offers above a number that are held for too long.</summary>
+    /// <returns>The number of the newest offer that is reported.</returns>
+    private long ReportHeld(TimeSpan limit, long reported, Severity severity)
+    {
+        var (count, oldest) = (0, default(SeenOffer));
+        foreach (var offer in Framework.Record.Offers)
         {
-            return;
+            if (offer.Number > reported && !offer.Subscription.IsSuppressed
+                && Framework.Offers.Find(offer)
+                    is { Fate: OfferFate.Open, IsDisturbed: false } seen)
+            {
+                // The master keeps them in the order of their age.
+                if (Framework.Since(seen.At) <= limit)
+                {
+                    break;
+                }
+
+                (oldest, reported) = (count++ == 0 ? seen : oldest, offer.Number);
+            }
         }
 
-        held.ForEach(offer => offer.HeldAs = SeverityOf(offer));
-        var message =
-            $"{Name} has held {Count(held.Count, "offer")} for {Text(Framework.Since(oldest.At))}";
-        Report(new("", message, oldest.Entry) { Severity = oldest.HeldAs });
+        if (count > 0)
+        {
+            var age = Text(Framework.Since(oldest.At));
+            Report(new("", $"{Name} has held {Count(count, "offer")} for {age}", oldest.Entry)
+            {
+                Severity = severity,
+            });
+        }
 
-        Severity SeverityOf(SeenOffer offer) =>
-            isStarving || Framework.Since(offer.At) > Seconds(300)
-                ? Severity.Warning
-                : Severity.Hint;
+        return reported;
     }
 
     /// <summary>One that has declined offers, or wants none, is not starved.</summary>

@@ -21,8 +21,9 @@ internal sealed class OfferMixed : FrameworkRule
             return;
         }
 
-        var offers = accept.OfferIds.Select(Framework.Offers.Find).OfType<SeenOffer>()
-            .Where(offer => !offer.IsDisturbed).DistinctBy(offer => offer.Agent).ToArray();
+        var offers = accept.OfferIds.Select(id => Framework.Offers.Find(id))
+            .OfType<SeenOffer>().Where(offer => !offer.IsDisturbed)
+            .DistinctBy(offer => offer.Agent).ToArray();
         if (offers is [var one, var other, ..])
         {
             Report(
