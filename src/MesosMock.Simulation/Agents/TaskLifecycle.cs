@@ -374,7 +374,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
         if (task.Kill is { } under)
         {
             var earlier = under.StartedAt + grace;
-            if (earlier < under.Due && task.Executor is not { IsDefault: true })
+            if (earlier < under.Due && task.Executor is not { IsDefault: true }
+                && task.Plan?.IgnoresGrace is not true)
             {
                 under.IsEscalated = true;
                 simulator.Timers.Set(under, earlier < simulator.Now ? simulator.Now : earlier);
