@@ -65,8 +65,8 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>The totals of the run; read them after <see cref="StopAsync"/>.</summary>
     public ClusterSummary Summary => _services.Loop.Summary;
 
-    /// <summary>What the linter has found; read it after <see cref="StopAsync"/>.</summary>
-    public LintView Findings => _services.Loop.Lint?.View ?? LintView.Off;
+    /// <summary>What the linter had found when <see cref="StopAsync"/> was called.</summary>
+    public LintView Findings { get; private set; } = LintView.Off;
 
     /// <summary>
     /// Whether the record or the journal's file could not be written completely, as on a full disk.
@@ -152,6 +152,13 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>Ends all streams properly and closes all connections.</summary>
     public async Task StopAsync()
     {
+        // Before the streams end, which is no doing of their frameworks.
+        if (_services.Loop.Lint is not null && !Findings.IsEnabled && !Fault.IsCompleted)
+        {
+            var reply = await _services.Loop.PostAsync(new Command.View()).ConfigureAwait(false);
+            Findings = ((ReplyContent.View)reply.Content!).Cluster.Lint; // The reply to View.
+        }
+
         _services.Hub.Stop();
         await _stopping.CancelAsync().ConfigureAwait(false);
         using var patience = new CancellationTokenSource(StopTimeMax);

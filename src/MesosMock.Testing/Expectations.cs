@@ -164,7 +164,7 @@ internal static partial class FailureText
 
     // Timers, random draws and events for operators rarely help to understand a failed test.
     private static readonly string[] Kinds =
-        ["call", "stream", "operator", "action", "fault", "event", "end", "note"];
+        ["call", "stream", "operator", "action", "fault", "event", "end", "note", "lint"];
 
     /// <summary>The full report.</summary>
     public static string Of(

@@ -14,9 +14,6 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, TimeProvider time
     private TimeSpan _lastTick;
     private bool _isArmed;
 
-    /// <summary>The findings; outside a turn, only read them after the last one.</summary>
-    public LintView View => linter.View;
-
     public void BeginTurn() => linter.Now = time.GetElapsedTime(_start);
 
     /// <param name="wake">Makes the loop take a turn.</param>
@@ -24,21 +21,22 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, TimeProvider time
     public IReadOnlyList<Command.Report> EndTurn(Action wake)
     {
         // A timer may fire a little early.
-        if (linter.Now - _lastTick >= Linter.TickInterval * 0.9)
+        var isDue = linter.Now - _lastTick >= Linter.TickInterval * 0.9;
+        if (isDue)
         {
             _lastTick = linter.Now;
             linter.Tick(hub.IsStalled);
         }
 
-        // A mock without frameworks stays asleep.
-        if (linter.IsWatching != _isArmed)
+        // One wake-up at a time, and none for a mock without frameworks.
+        if (linter.IsWatching && (isDue || !_isArmed))
         {
-            _isArmed = linter.IsWatching;
-            var period = _isArmed ? Linter.TickInterval : Timeout.InfiniteTimeSpan;
-            _timer ??= time.CreateTimer(static wake => ((Action)wake!)(), wake, period, period);
-            _timer.Change(period, period);
+            var never = Timeout.InfiniteTimeSpan;
+            _timer ??= time.CreateTimer(static wake => ((Action)wake!)(), wake, never, never);
+            _timer.Change(Linter.TickInterval, never);
         }
 
+        _isArmed = linter.IsWatching;
         return linter.TakeNews() is { Count: > 0 } news ? Tell(news) : [];
     }
 

@@ -7,6 +7,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     private const int TextLengthMax = 500;
 
     private readonly Dictionary<(string Rule, string Owner, string Subject), Finding> _kept = [];
+    private readonly Dictionary<(string Rule, string Owner), int> _kinds = [];
     private readonly List<LintNews> _news = [];
     private readonly (Glob Rule, Glob Framework)[] _ignored =
     [
@@ -18,7 +19,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     private long _dropped;
     private LintView? _view;
 
-    // No kept finding is milder than this. It spares a full table the search for one.
+    // No finding that may go is milder than this. It spares a full table the search for one.
     private int _mildest = -1;
 
     public LintView View => _view ??= new(
@@ -45,7 +46,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
             Last = simulator.Now,
             LastEntry = simulator.Journal.Last,
         };
-        if (known is null && !MakeRoom(finding))
+        if (known is null && !MakeRoom(finding, (rule.Id, owner)))
         {
             return;
         }
@@ -90,23 +91,45 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
             one => one.Rule.Matches(rule.Id, ignoreCase: true) && one.Framework.Matches(name)),
     };
 
-    /// <summary>In a full table the newest of the least severe goes, maybe the new one.</summary>
-    private bool MakeRoom(Finding finding)
+    /// <summary>
+    /// In a full table the newest of the least severe goes, maybe the new one. But each rule keeps
+    /// one finding for each framework as long as it can: no broken rule may look clean.
+    /// </summary>
+    private bool MakeRoom(Finding finding, (string Rule, string Owner) kind)
     {
-        if (_kept.Count < LintView.FindingsMax)
+        if (_kept.Count >= LintView.FindingsMax)
         {
-            return true;
+            _dropped++;
+            var isFirst = !_kinds.ContainsKey(kind) && _kinds.Count < _kept.Count;
+            if ((!isFirst && RankOf(finding) <= _mildest) || !TryDrop(finding, isFirst))
+            {
+                return false;
+            }
         }
 
-        _dropped++;
-        if (RankOf(finding) <= _mildest)
+        _kinds[kind] = _kinds.GetValueOrDefault(kind) + 1;
+        _mildest = Math.Min(_mildest, RankOf(finding));
+        return true;
+    }
+
+    private bool TryDrop(Finding finding, bool isFirst)
+    {
+        var hasSiblings = _kinds.Count < _kept.Count;
+        var (key, last) = _kept
+            .Where(one => !hasSiblings || _kinds[(one.Key.Rule, one.Key.Owner)] > 1)
+            .MinBy(one => (RankOf(one.Value), -one.Value.Number));
+        _mildest = RankOf(last);
+        if (!isFirst && RankOf(finding) <= _mildest)
         {
             return false;
         }
 
-        var (key, last) = _kept.MinBy(one => (RankOf(one.Value), -one.Value.Number));
-        _mildest = RankOf(last);
-        return RankOf(finding) > _mildest && _kept.Remove(key);
+        if (--_kinds[(key.Rule, key.Owner)] == 0)
+        {
+            _kinds.Remove((key.Rule, key.Owner));
+        }
+
+        return _kept.Remove(key);
     }
 }
 

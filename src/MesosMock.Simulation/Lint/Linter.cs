@@ -5,14 +5,17 @@ namespace MesosMock.Simulation.Lint;
 
 /// <summary>
 /// Judges whether frameworks follow the protocol. It only looks on: it changes nothing in the
-/// cluster, and is no part of a record. What a framework owes is measured in real time, which the
-/// host hands in. One caller at a time, the one that drives the cluster.
+/// cluster, and a replay runs without it. What a framework owes is measured in real time, which
+/// the host hands in. One caller at a time, the one that drives the cluster.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Linter
 {
     // So many frameworks without a stream, and so many names, are remembered.
     private const int RememberedMax = 1000;
+
+    // Ids and names are kept as keys. A framework with a longer one is not judged.
+    private const int TextLengthMax = 1000;
 
     // A longer gap between two ticks means that this process did not run.
     private static readonly TimeSpan TickGapMax = TimeSpan.FromSeconds(3);
@@ -21,6 +24,7 @@ public sealed class Linter
     private readonly Dictionary<FrameworkId, WatchedFramework> _frameworks = [];
     private readonly Dictionary<string, WatchedName> _names = [];
     private TimeSpan _lastTick;
+    private int _sweepAt;
 
     internal Linter(Simulator simulator, LintOptions options)
     {
@@ -65,12 +69,21 @@ public sealed class Linter
 
     internal LintTurn Turn { get; }
 
+    /// <summary>
+    /// Whether, at the last tick, a framework wanted offers of a finite cluster and never had one.
+    /// </summary>
+    internal bool IsAnyStarved { get; private set; }
+
     /// <summary>Finds what frameworks have owed for too long.</summary>
     /// <param name="isStalled">Whether the socket of a stream takes no more bytes.</param>
     public void Tick(Func<string, bool> isStalled)
     {
         ArgumentNullException.ThrowIfNull(isStalled);
         _lastTick = Now;
+        IsAnyStarved = Simulator.Options.Capacity == CapacityMode.Finite
+            && Simulator.FrameworkTable.Known.Any(other =>
+                other is { IsConnected: true, IsStarved: false, Metrics.OffersSent: 0 }
+                && other.Roles.Exists(role => !role.IsSuppressed));
         foreach (var stream in _streams.Values)
         {
             stream.StalledSince = isStalled(stream.Id) ? stream.StalledSince ?? Now : null;
@@ -90,7 +103,7 @@ public sealed class Linter
     {
         if (request is SeenRequest.SubscribeWithStreamId { Info: var info })
         {
-            NameOf(info).OnAttempt(new(info, Now, 0) { HasStreamId = true });
+            NameOf(info)?.OnAttempt(new(info, Now, 0) { HasStreamId = true });
         }
         else
         {
@@ -100,12 +113,16 @@ public sealed class Linter
 
     /// <summary>A SUBSCRIBE was answered with another status than 200, or not at all.</summary>
     internal void OnTurnedAway(FrameworkInfo info, long entry) =>
-        NameOf(info).OnAttempt(new(info, Now, entry));
+        NameOf(info)?.OnAttempt(new(info, Now, entry));
 
     /// <summary>A SUBSCRIBE arrives, and the master has not acted on it yet.</summary>
     internal void OnSubscribe(string streamId, FrameworkInfo info, long entry)
     {
-        _ = NameOf(info);
+        if (NameOf(info) is null)
+        {
+            return;
+        }
+
         var held = info.Id is { } id ? Simulator.FrameworkTable.Known.Find(id) : null;
         _streams[streamId] = new(streamId, new(info, Now, entry))
         {
@@ -117,7 +134,15 @@ public sealed class Linter
     internal void OnCall(in SeenCall seen)
     {
         var framework = seen.Call.FrameworkId is { } id ? Find(id) : null;
-        (framework ?? FindByStream(seen.StreamId))?.OnCall(seen);
+        framework ??= FindByStream(seen.StreamId);
+        if (framework is not null && HasLongId(seen))
+        {
+            GiveUp(framework);
+        }
+        else
+        {
+            framework?.OnCall(seen);
+        }
     }
 
     internal void OnEvent(string streamId, SeenEvent seen)
@@ -171,18 +196,32 @@ public sealed class Linter
         }
     }
 
+    private static bool HasLongId(in SeenCall seen) =>
+        seen.Kill?.TaskId.Value.Length > TextLengthMax
+        || seen.Reconcile?.Tasks.Any(task => task.TaskId.Value.Length > TextLengthMax) == true
+        || (seen.Use is not null && seen.Launches.Any(task =>
+            task.TaskId.Value.Length > TextLengthMax || task.Name.Length > TextLengthMax));
+
+    /// <summary>Its next subscription is judged again, as one with an unknown past.</summary>
+    private void GiveUp(WatchedFramework framework)
+    {
+        _streams.Remove(framework.Streams[^1].Id);
+        _frameworks.Remove(framework.Id);
+        framework.Caller.Forget(framework);
+    }
+
     private void Open(SeenStream stream, in SeenEvent seen)
     {
         var attempt = stream.Attempt with { AnswerEntry = seen.Entry };
         var record = Simulator.FrameworkTable.FindByStream(stream.Id);
         if (seen.Event.Type == EventType.Error && record is null)
         {
-            NameOf(attempt.Info).OnAttempt(
+            NameOf(attempt.Info)?.OnAttempt(
                 attempt with { Error = seen.IsGenuine ? stream.Error : null });
         }
-        else if (seen.Event.Type == EventType.Subscribed && record is not null)
+        else if (seen.Event.Type == EventType.Subscribed && record is not null
+            && NameOf(attempt.Info) is { } name)
         {
-            var name = NameOf(attempt.Info);
             if (!_frameworks.TryGetValue(record.Id, out var framework))
             {
                 ForgetOldest();
@@ -205,8 +244,14 @@ public sealed class Linter
             ? _frameworks.GetValueOrDefault(record.Id)
             : null;
 
-    private WatchedName NameOf(FrameworkInfo info)
+    /// <returns>Null for a framework that is not judged.</returns>
+    private WatchedName? NameOf(FrameworkInfo info)
     {
+        if (info.Name.Length > TextLengthMax || info.Id?.Value?.Length > TextLengthMax)
+        {
+            return null;
+        }
+
         if (!_names.TryGetValue(info.Name, out var name))
         {
             if (_names.Count >= RememberedMax)
@@ -227,6 +272,11 @@ public sealed class Linter
     /// </summary>
     private void ForgetOldest()
     {
+        if (_frameworks.Count < _sweepAt)
+        {
+            return;
+        }
+
         var away = _frameworks.Values.Where(framework => framework.Stream is null)
             .OrderByDescending(framework => framework.Streams[^1].EndedAt).ToArray();
         var removed = away.Where(framework => framework.Record.UnregisteredAt is not null);
@@ -236,5 +286,7 @@ public sealed class Linter
             _frameworks.Remove(framework.Id);
             framework.Caller.Forget(framework);
         }
+
+        _sweepAt = 2 * _frameworks.Count;
     }
 }

@@ -112,6 +112,9 @@ internal sealed class OfferBook(WatchedFramework framework)
     /// <summary>The newest offers of one master, in two generations.</summary>
     private sealed class MasterOffers(IdGenerator ids)
     {
+        // At least so many are kept beside those that the framework holds.
+        private const int Kept = 1000;
+
         private Dictionary<long, SeenOffer> _new = [];
         private Dictionary<long, SeenOffer> _old = [];
 
@@ -137,7 +140,7 @@ internal sealed class OfferBook(WatchedFramework framework)
 
         public void ForgetOldest(PagedList<Offer, OfferView> held)
         {
-            if (_new.Count < RecentMap<SeenOffer>.Kept)
+            if (_new.Count < Kept + held.Count)
             {
                 return;
             }

@@ -33,11 +33,13 @@ internal readonly record struct Repeats(
 /// <summary>Values by key, of which only the newest are kept.</summary>
 internal sealed class RecentMap<T>
 {
-    /// <summary>At least so many are kept, and at most twice as many.</summary>
-    public const int Kept = 10_000;
+    // At least so many are kept, and at most twice as many.
+    private const int Kept = 10_000;
 
     private Dictionary<string, T> _new = [];
     private Dictionary<string, T> _old = [];
+
+    public bool IsEmpty => _new.Count == 0;
 
     public T? Find(string key) =>
         _new.TryGetValue(key, out var value) ? value : _old.GetValueOrDefault(key);

@@ -7,8 +7,9 @@ namespace MesosMock.Simulation.Lint;
 /// <summary>What a framework has launched, and what it was told of its tasks.</summary>
 internal sealed class TaskBook(WatchedFramework framework)
 {
-    // So many tasks that the master no longer has are remembered.
-    private const int EndedMax = 10_000;
+    // So many tasks that the master no longer has are remembered. More would outlive the young
+    // generations of the garbage collector under load.
+    private const int EndedMax = 1000;
 
     private readonly Dictionary<string, SeenTask> _tasks = [];
     private long _changes;
@@ -30,7 +31,7 @@ internal sealed class TaskBook(WatchedFramework framework)
     /// <summary>A task that the framework takes for running, and the master has ended.</summary>
     public SeenTask? FindUntoldEnd() => framework.Simulator.Masters.IsAwaitingAgents
         ? null
-        : All.FirstOrDefault(task => task.State == TaskState.Running
+        : All.FirstOrDefault(task => task is { State: TaskState.Running, IsDisturbed: false }
             && !framework.Record.Tasks.Contains(task.Id)
             && !framework.Record.UnreachableTasks.Contains(task.Id));
 

@@ -53,6 +53,9 @@ internal sealed class WatchedFramework
     /// <summary>Its subscription; null while it has none.</summary>
     public SeenStream? Stream => _streams is [.., { EndedAt: null } open] ? open : null;
 
+    /// <inheritdoc cref="Linter.IsAnyStarved"/>
+    public bool IsAnyStarved => _linter.IsAnyStarved;
+
     public TimeSpan? LastCallAt { get; private set; }
 
     /// <summary>

@@ -140,10 +140,31 @@ public class LinterTests
         Assert.Equal((LintView.FindingsMax, 2, "KILL"), Kept());
 
         story.Do($"for a b: {UnknownAcknowledgement.ReplaceLineEndings("")}");
-        Assert.Equal((LintView.FindingsMax, 4, "t-a"), Kept());
+        Assert.Equal((LintView.FindingsMax, 4, "KILL"), Kept());
 
         (int, long, string) Kept() =>
             (story.Findings.Count, story.Cluster.Linter!.View.Dropped, story.Findings[^1].Subject);
+    }
+
+    [Fact]
+    public void A_full_table_takes_the_first_finding_of_another_rule()
+    {
+        var story = Play("F subscribes", $"{LintView.FindingsMax} times: {UnknownAcknowledgement}");
+
+        story.Do("F still waits for KILL");
+
+        Assert.Equal(LintView.FindingsMax, story.Findings.Count);
+        Assert.Equal("CALL-NO-TIMEOUT", story.Findings[^1].Rule);
+        Assert.Equal("CALL-NO-TIMEOUT", story.News[^1].Finding.Rule);
+    }
+
+    [Fact]
+    public void A_framework_with_very_long_ids_is_forgotten()
+    {
+        var story = Play("F subscribes", $"20 times: F kills {new string('x', 1001)}");
+
+        Assert.Empty(story.Findings);
+        Assert.False(story.Cluster.Linter!.IsWatching); // a story has a linter
     }
 
     [Theory]
@@ -197,7 +218,7 @@ public class LinterTests
         framework.Launch(first, "t-0");
 
         var books = cluster.Linter!.Find(framework.Id)!; // it has subscribed
-        Assert.InRange(books.Tasks.All.Count(), 1, 20_000);
+        Assert.InRange(books.Tasks.All.Count(), 1, 4000);
         Assert.All(framework.Record.Offers, offer => Assert.NotNull(books.Offers.Find(offer)));
         Assert.Null(books.Offers.Find(first.Id));
         Assert.Empty(cluster.Linter.View.Findings);

@@ -13,7 +13,7 @@ internal sealed class LaunchNoPause : FrameworkRule
         Fires = "The same work fails within 5 s of its launch 10 times in 60 s, and the pauses "
             + "before its launches do not grow.",
         Spares = "Launches that were dropped for their offer; tasks that fail side by side; "
-            + "pauses that have grown.",
+            + "pauses that have grown; a success in between.",
         Remedy = "Let the pause grow after each failure.",
         Source = "d2iq-archive/marathon#1504",
     };
@@ -24,10 +24,17 @@ internal sealed class LaunchNoPause : FrameworkRule
 
     public override void OnEvent(in SeenEvent seen)
     {
+        if (!_chains.IsEmpty && seen.Status is { State: TaskState.Finished, TaskId: var id }
+            && Framework.Tasks.Find(id)?.Work is { } done)
+        {
+            _chains.Set(done, default);
+        }
+
+        // In fast motion a long life of a task looks short.
         if (seen.Status is not { State: TaskState.Failed or TaskState.Error } status
             || Framework.Tasks.Find(status.TaskId)
                 is not { IsEnded: false, LaunchedAt: { } launched, Work: { } work } task
-            || Now - launched > Seconds(5))
+            || (Now - launched) * Math.Max(1, Simulator.Clock.Speed) > Seconds(5))
         {
             return;
         }

@@ -29,8 +29,7 @@ internal sealed class OfferHeld : FrameworkRule
             return;
         }
 
-        var isStarving = Simulator.Options.Capacity == CapacityMode.Finite
-            && Simulator.FrameworkTable.Known.Any(IsStarved);
+        var isStarving = Framework.IsAnyStarved;
         _warned = ReportHeld(isStarving ? Repeats.Minute : Seconds(300), _warned, Severity.Warning);
         _hinted = ReportHeld(Repeats.Minute, Math.Max(_hinted, _warned), Severity.Hint);
     }
@@ -67,9 +66,4 @@ internal sealed class OfferHeld : FrameworkRule
 
         return reported;
     }
-
-    /// <summary>One that has declined offers, or wants none, is not starved.</summary>
-    private bool IsStarved(Framework other) => other != Framework.Record
-        && other is { IsConnected: true, IsStarved: false, Metrics.OffersSent: 0 }
-        && other.Roles.Exists(role => !role.IsSuppressed);
 }

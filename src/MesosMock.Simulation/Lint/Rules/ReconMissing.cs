@@ -39,7 +39,8 @@ internal sealed class ReconMissing : FrameworkRule
             });
         }
         else if (Framework.Tasks.All.Any(one => one.LaunchedAt < stream.Attempt.At
-            && one is { IsLive: true } and not { State: null, IsLaunchIntercepted: true }))
+            && one is { IsLive: true, IsDisturbed: false }
+                and not { State: null, IsLaunchIntercepted: true }))
         {
             Report("", message, stream.SubscribedEntry);
         }

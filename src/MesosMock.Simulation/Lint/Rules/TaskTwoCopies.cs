@@ -16,6 +16,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
     };
 
     private readonly Dictionary<SeenTask, Return> _back = [];
+    private TimeSpan _searchedAt;
 
     public override LintRuleInfo Info => Definition;
 
@@ -31,7 +32,13 @@ internal sealed class TaskTwoCopies : FrameworkRule
 
     public override void OnTick(SeenStream stream)
     {
-        ILookup<string?, SeenTask>? byName = null;
+        // The search goes through all tasks, and a copy may stay in staging for long.
+        if (Now - _searchedAt < Seconds(5))
+        {
+            return;
+        }
+
+        Dictionary<string, SeenTask[]>? pairs = null;
         foreach (var (old, back) in _back)
         {
             if (Framework.Since(back.At) <= Repeats.Minute)
@@ -39,8 +46,15 @@ internal sealed class TaskTwoCopies : FrameworkRule
                 continue;
             }
 
-            byName ??= Framework.Tasks.All.ToLookup(task => task.Name);
-            var copy = Runs(old) ? FindReplacement(old, back, byName[old.Name]) : null;
+            _searchedAt = Now;
+
+            // Only names with two live tasks are searched, so that many of one name cost little.
+            pairs ??= Framework.Tasks.All.GroupBy(task => task.Name ?? "")
+                .Where(named => named.Count(task => task.IsLive) == 2)
+                .ToDictionary(named => named.Key, named => named.ToArray());
+            var copy = Runs(old) && pairs.TryGetValue(old.Name ?? "", out var namesakes)
+                ? FindReplacement(old, back, namesakes)
+                : null;
             var isYoung = copy is not null
                 && (!Runs(copy) || Framework.Since(copy.StateSince) <= Repeats.Minute);
             if (isYoung || !_back.Remove(old) || copy is null)
