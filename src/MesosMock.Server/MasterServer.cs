@@ -149,6 +149,13 @@ public sealed class MasterServer : IAsyncDisposable
     public async Task ReconfigureAsync(LiveOptions options) =>
         await _services.Loop.PostAsync(new Command.Reconfigure(options)).ConfigureAwait(false);
 
+    /// <summary>Lets one onlooker see the cluster after each turn of the loop.</summary>
+    /// <param name="afterTurn">Called within the turn: it must be quick, and only read.</param>
+    public void Watch(Action<Cluster> afterTurn) => _services.Waits.Onlooker = afterTurn;
+
+    /// <summary>Makes the loop take a turn, in which the cluster does what is due.</summary>
+    public void Tick() => _services.Loop.Tick();
+
     /// <summary>Ends all streams properly and closes all connections.</summary>
     public async Task StopAsync()
     {

@@ -143,7 +143,7 @@ internal sealed class WaitHandler(EndpointServices services)
 
 /// <summary>
 /// The expressions that clients wait for. Checked after each turn of the loop, so that short-lived
-/// states are not missed. Costs one comparison while no client waits.
+/// states are not missed. Costs two comparisons while no client waits.
 /// </summary>
 internal sealed class PendingWaits
 {
@@ -155,6 +155,9 @@ internal sealed class PendingWaits
     private readonly JournalStore _journal;
 
     public PendingWaits(JournalStore journal) => _journal = journal;
+
+    /// <summary>Looks at the cluster after each turn; null for nobody.</summary>
+    public Action<Cluster>? Onlooker { get; set; }
 
     /// <summary>Adds a wait; null if there are too many.</summary>
     public PendingWait? Add(WaitExpression expression, long? after)
@@ -193,9 +196,9 @@ internal sealed class PendingWaits
     }
 
     /// <summary>Completes the waits whose expression is true after a turn.</summary>
-    /// <param name="count">Counts the objects that a selector matches.</param>
-    public void AfterTurn(Func<Selector, int> count)
+    public void AfterTurn(Cluster cluster)
     {
+        Onlooker?.Invoke(cluster);
         if (_journal.Watcher is null)
         {
             return;
@@ -205,7 +208,7 @@ internal sealed class PendingWaits
         {
             foreach (var wait in _waits)
             {
-                if (wait.Expression.IsMet(count))
+                if (wait.Expression.IsMet(cluster))
                 {
                     wait.Complete(_journal.Last);
                 }

@@ -230,7 +230,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
         JournalFindings(now);
         _log?.EndTurn(now);
-        _waits?.AfterTurn(_cluster.Count);
+        _waits?.AfterTurn(_cluster);
         _wakeUp.ArmFor(_cluster.NextDue);
         reply = _instead ?? reply;
         _instead = null;

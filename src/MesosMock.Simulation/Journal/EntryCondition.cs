@@ -47,7 +47,7 @@ internal sealed class EntryCondition(
 
     public override void Miss() => _hasMissed = true;
 
-    public override bool? IsMet(Func<Selector, int> count) => IsMet();
+    public override bool? IsMet(in WaitFacts facts) => IsMet();
 
     public override IEnumerable<string> DescribeUnmet() => IsMet() switch
     {

@@ -9,10 +9,14 @@ public sealed class WaitExpression
 {
     private readonly WaitNode _root;
 
-    internal WaitExpression(WaitNode root) => _root = root;
+    private WaitExpression(WaitNode root, IReadOnlySet<string> words) =>
+        (_root, Words) = (root, words);
+
+    /// <summary>The words that it uses, such as <c>count</c> and <c>steady</c>.</summary>
+    internal IReadOnlySet<string> Words { get; }
 
     /// <summary>Whether it asks for findings, so that it says nothing without a linter.</summary>
-    public bool NeedsLinter { get; private init; }
+    public bool NeedsLinter => Words.Contains("lint");
 
     /// <summary>Parses an expression.</summary>
     /// <param name="text">The text.</param>
@@ -20,11 +24,16 @@ public sealed class WaitExpression
     /// <param name="error">What is wrong and what is allowed, or empty.</param>
     /// <returns>Whether the text is valid.</returns>
     public static bool TryParse(
-        string text, out WaitExpression? expression, out string error)
+        string text, out WaitExpression? expression, out string error) =>
+        TryParse(text, isOfScenario: false, out expression, out error);
+
+    /// <summary>Parses an expression; that of a scenario may use more words.</summary>
+    internal static bool TryParse(
+        string text, bool isOfScenario, out WaitExpression? expression, out string error)
     {
-        var parser = new WaitParser(text);
+        var parser = new WaitParser(text, isOfScenario);
         var root = parser.Parse();
-        expression = root is null ? null : new(root) { NeedsLinter = parser.NeedsLinter };
+        expression = root is null ? null : new(root, parser.Words);
         error = parser.Error;
         return expression is not null;
     }
@@ -39,9 +48,18 @@ public sealed class WaitExpression
 
     /// <summary>Whether it holds now.</summary>
     /// <param name="count">Counts the targets of a selector.</param>
-    public bool IsMet(Func<Selector, int> count)
+    public bool IsMet(Func<Selector, int> count) => IsMet(new WaitFacts(count));
+
+    /// <summary>Whether it holds now in a cluster.</summary>
+    public bool IsMet(Cluster cluster)
     {
-        var isMet = _root.IsMet(count);
+        ArgumentNullException.ThrowIfNull(cluster);
+        return IsMet(new WaitFacts(cluster.Count, cluster.Simulator));
+    }
+
+    internal bool IsMet(in WaitFacts facts)
+    {
+        var isMet = _root.IsMet(facts);
         IsForgotten = isMet is null;
         return isMet == true;
     }
@@ -68,9 +86,8 @@ internal abstract class WaitNode
     public abstract void Miss();
 
     /// <summary>Whether it holds now.</summary>
-    /// <param name="count">Counts the targets of a selector.</param>
     /// <returns>Null if that depends on entries that are no longer in the journal.</returns>
-    public abstract bool? IsMet(Func<Selector, int> count);
+    public abstract bool? IsMet(in WaitFacts facts);
 
     /// <summary>What is missing, as text; empty if it holds.</summary>
     public abstract IEnumerable<string> DescribeUnmet();
@@ -97,13 +114,13 @@ internal sealed class AllOf(IReadOnlyList<WaitNode> parts, bool isAny) : WaitNod
         }
     }
 
-    public override bool? IsMet(Func<Selector, int> count)
+    public override bool? IsMet(in WaitFacts facts)
     {
         // Every part is asked, so that each can describe what is missing.
         var (isDecided, isOpen) = (false, false);
         foreach (var part in parts)
         {
-            var isMet = part.IsMet(count);
+            var isMet = part.IsMet(facts);
             isDecided |= isMet == isAny;
             isOpen |= isMet is null;
         }
@@ -126,7 +143,7 @@ internal sealed class NotOf(WaitNode part, string text) : WaitNode
 
     public override void Miss() => part.Miss();
 
-    public override bool? IsMet(Func<Selector, int> count) => !(_holds = part.IsMet(count));
+    public override bool? IsMet(in WaitFacts facts) => !(_holds = part.IsMet(facts));
 
     public override IEnumerable<string> DescribeUnmet() => _holds switch
     {
@@ -149,8 +166,8 @@ internal sealed class CountCondition(Selector selector, Comparison comparison) :
     {
     }
 
-    public override bool? IsMet(Func<Selector, int> count) =>
-        comparison.Holds(_last = count(selector));
+    public override bool? IsMet(in WaitFacts facts) =>
+        comparison.Holds(_last = facts.Count(selector));
 
     public override IEnumerable<string> DescribeUnmet() => comparison.Holds(_last)
         ? []

@@ -6,7 +6,7 @@ using MasterEventType = MesosMock.Protocol.V1.Master.EventType;
 namespace MesosMock.Simulation.Journal;
 
 /// <summary>Parses wait expressions; stops at the first error.</summary>
-internal sealed class WaitParser(string text)
+internal sealed class WaitParser(string text, bool isOfScenario)
 {
     /// <summary>Far more than people write, and still parsed quickly.</summary>
     public const int LengthMax = 100_000;
@@ -16,9 +16,13 @@ internal sealed class WaitParser(string text)
 
     private const string Form = "allowed: count(SELECTOR) OP N, event(TYPE, field=glob…), "
         + "call(TYPE, field=glob…), refusal(TYPE, field=glob…), lint(SEVERITY or RULE), "
-        + "joined by and, or, not";
+        + "copies(TASKS) OP N, missing(TASKS) OP N, joined by and, or, not";
 
-    private static readonly string[] Functions = ["count", "event", "call", "refusal", "lint"];
+    private static readonly string[] Functions =
+    [
+        "count", "event", "call", "refusal", "lint", WorkCondition.Copies, WorkCondition.Missing,
+        SteadyCondition.Word, ProcessCondition.Word,
+    ];
 
     private static readonly string[] TaskStates =
     [
@@ -31,7 +35,8 @@ internal sealed class WaitParser(string text)
 
     public string Error { get; private set; } = "";
 
-    public bool NeedsLinter { get; private set; }
+    /// <summary>The functions that the text has named so far.</summary>
+    public HashSet<string> Words { get; } = [];
 
     public WaitNode? Parse()
     {
@@ -123,6 +128,18 @@ internal sealed class WaitParser(string text)
                 : $"\"{name}\" is unknown; {Form}" + NearestName.Suggest(name, Functions));
         }
 
+        Words.Add(name);
+        if (name is SteadyCondition.Word or ProcessCondition.Word && !isOfScenario)
+        {
+            return Fail($"{name} needs a scenario, which watches a framework from its start; "
+                + "see mesosmock help scenarios");
+        }
+
+        if (name == SteadyCondition.Word)
+        {
+            return new SteadyCondition();
+        }
+
         if (TakeArguments() is not { } arguments)
         {
             return Fail($"{name} needs its arguments in parentheses; {Form}");
@@ -133,11 +150,45 @@ internal sealed class WaitParser(string text)
             return null;
         }
 
-        return name == "count"
-            ? CountOf(arguments, comparison)
-            : EntryOf(Enum.Parse<JournalKind>(name, ignoreCase: true), arguments,
-                comparison ?? new(">=", 1));
+        var orOnce = comparison ?? new(">=", 1);
+        return name switch
+        {
+            "count" => CountOf(arguments, comparison),
+            WorkCondition.Copies or WorkCondition.Missing => WorkOf(name, arguments, comparison),
+            ProcessCondition.Word => ProcessOf(arguments, orOnce),
+            _ => EntryOf(Enum.Parse<JournalKind>(name, ignoreCase: true), arguments, orOnce),
+        };
     }
+
+    private WaitNode? WorkOf(string word, string arguments, Comparison? comparison)
+    {
+        if (!Selector.TryParse(arguments, out var selector, out var error))
+        {
+            return Fail(error);
+        }
+
+        // Work is more than its tasks in one state or place: it would seem lost when it moves.
+        var isOfWork = selector!.Kind is TargetKind.Task or TargetKind.Framework
+            && selector.Fields.All(one => one.Field is TargetField.Id or TargetField.Name
+                or TargetField.Framework or TargetField.Role or TargetField.Label);
+        return !isOfWork
+            ? Fail($"{word}(…) takes tasks by name, id, framework, role or label, "
+                + $"as in {word}(task(web-*))")
+            : comparison is { } given ? new WorkCondition(word, selector, given)
+            : Fail($"{word}(…) needs an operator and a number, such as == 1");
+    }
+
+    private WaitNode? ProcessOf(string arguments, Comparison comparison) =>
+        arguments.ToUpperInvariant().Split([',', '='], StringSplitOptions.TrimEntries) switch
+        {
+            ["STARTED"] => new ProcessCondition(isExit: false, null, comparison),
+            ["EXITED"] => new ProcessCondition(isExit: true, null, comparison),
+            ["EXITED", "CODE", var text] when int.TryParse(
+                text, CultureInfo.InvariantCulture, out var code) =>
+                new ProcessCondition(isExit: true, code, comparison),
+            _ => Fail($"process({arguments}) is unknown; allowed: process(STARTED), "
+                + "process(EXITED), process(EXITED, code=N)"),
+        };
 
     private WaitNode? CountOf(string arguments, Comparison? comparison)
     {
@@ -159,7 +210,6 @@ internal sealed class WaitParser(string text)
             return Fail(problem);
         }
 
-        NeedsLinter |= kind == JournalKind.Lint;
         var isSeverity = kind == JournalKind.Lint && Severities.Find(parts[0]) is not null;
         var type = isSeverity ? parts[0].ToLowerInvariant() : parts[0].ToUpperInvariant();
         var known = kind == JournalKind.Lint ? EntryCondition.LintFields : EntryCondition.Fields;

@@ -96,6 +96,13 @@ internal sealed class ClusterTask
     /// <summary>Whether a random draw lost it while its agent stayed.</summary>
     public bool IsLostByDraw { get; set; }
 
+    /// <summary>When it first ended or was unreachable, even if it came back; null before.
+    /// </summary>
+    public Instant? OverAt { get; set; }
+
+    /// <summary>Whether its framework has sent a KILL for it.</summary>
+    public bool IsKillAsked { get; set; }
+
     /// <summary>The user that its command names; null if none.</summary>
     public string? User => Info.Command?.User ?? Executor?.Info.Command?.User;
 

@@ -193,6 +193,7 @@ internal sealed class TaskTable(Simulator simulator)
             if (!IsOver(task.State) && IsOver(newest))
             {
                 simulator.Metrics.CountEnd(status);
+                task.OverAt ??= simulator.Now;
             }
 
             if (newest.IsTerminal())

@@ -42,7 +42,8 @@ internal static class CommandLineProgram
                     [.. arguments.Skip(1)], context, cancellationToken);
             }
 
-            var result = CommandLineParser.Parse(CreateRoot(context), arguments, Parsing);
+            var (own, framework) = ScenarioCommand.Split(arguments);
+            var result = CommandLineParser.Parse(CreateRoot(context, framework), own, Parsing);
             var isOwn = result.Action is not { ClearsParseErrors: true };
             if (isOwn && UsageError.Find(result) is { } problem)
             {
@@ -88,7 +89,7 @@ internal static class CommandLineProgram
             ? $"{Name} --help"
             : $"{Name} {UsageError.FullNameOf(command)} --help";
 
-    private static RootCommand CreateRoot(CommandContext context)
+    private static RootCommand CreateRoot(CommandContext context, string[]? framework)
     {
         var options = new RunOptions();
         var root = new RootCommand("A mock Apache Mesos master for people who write frameworks.");
@@ -114,6 +115,7 @@ internal static class CommandLineProgram
         root.Add(demo);
         root.Add(ConfigCommands.Create(context, options));
         root.Add(ReplayCommand.Create(context));
+        root.Add(ScenarioCommand.Create(context, framework));
         root.Add(CtlCommand.Create(context));
         root.Add(ConsoleCommand.Create(context));
         root.Add(DoctorCommand.Create(context, options));
@@ -171,8 +173,11 @@ internal static class ExitCodes
     /// <summary>Invalid command line or configuration.</summary>
     public const int Usage = 2;
 
-    /// <summary>No mock master is reachable.</summary>
+    /// <summary>No mock master is reachable, or no framework came to a scenario.</summary>
     public const int NotReachable = 3;
+
+    /// <summary>No step of a scenario failed, but one could not be carried out.</summary>
+    public const int Broken = 4;
 
     public const int Internal = 5;
 

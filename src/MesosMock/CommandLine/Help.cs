@@ -14,6 +14,7 @@ internal static class HelpPages
 {
     private const string CommandLine = "mesosmock help command-line";
     private const string Control = "mesosmock help control";
+    private const string Scenarios = "mesosmock help scenarios";
     private const string Configuration = "mesosmock help configuration";
 
     private static readonly Dictionary<string, HelpPage> ByCommand = new(StringComparer.Ordinal)
@@ -81,6 +82,20 @@ internal static class HelpPages
                 ("mesosmock run --record run.log", "first record a run"),
                 ("mesosmock replay run.log", "then replay it"),
             ]),
+        ["scenario"] = new(
+            Scenarios,
+            [("mesosmock scenario run rack.toml -- ./scheduler {url}", "does it survive this?")]),
+        ["scenario run"] = new(
+            Scenarios,
+            [
+                ("mesosmock scenario run rack.toml -- ./scheduler {url}",
+                    "starts the framework; {url}, {address} and {port} are filled in"),
+                ("mesosmock scenario run rack.toml --set outage=2m",
+                    "waits for a framework that you start"),
+                ("mesosmock scenario run *.toml --junit report.xml -- ./scheduler {url}", "in CI"),
+            ]),
+        ["scenario check"] = new(
+            Scenarios, [("mesosmock scenario check *.toml", "lists all mistakes; runs nothing")]),
         ["console"] = new(
             Control,
             [

@@ -71,7 +71,10 @@ public sealed partial class PageTests
     [Fact]
     public void Pieces_of_a_configuration_are_valid()
     {
-        var blocks = Pages.Blocks.Where(one => one is { IsToml: true, Excuse: null }).ToArray();
+        var blocks = Pages.Blocks
+            .Where(one => one is { IsToml: true, Excuse: null })
+            .Where(one => one.OtherTest != nameof(ScenarioTests))
+            .ToArray();
 
         var problems = blocks.SelectMany(block => ConfigurationLoader
             .Read(block.Place, Encoding.UTF8.GetBytes(block.Text), []).Problems);

@@ -15,13 +15,13 @@ public sealed class PendingWaitsTests
         var since = Wait(book, 1);
         var all = Wait(book, 0);
         journal.Watcher!(new JournalEntry { Sequence = 2, Kind = JournalKind.Call, Type = "KILL" });
-        book.AfterTurn(_ => 0);
+        book.AfterTurn(new TestCluster().Cluster);
 
         Assert.False(now.Met.IsCompleted);
         Assert.False(since.Met.IsCompleted);
         Assert.True(all.Met.IsCompleted);
         Kill(journal, 3);
-        book.AfterTurn(_ => 0);
+        book.AfterTurn(new TestCluster().Cluster);
         Assert.False(now.Met.IsCompleted);
         Assert.True(since.Met.IsCompleted);
     }
@@ -35,7 +35,7 @@ public sealed class PendingWaitsTests
 
         Assert.True(WaitExpression.TryParse("call(KILL) == 1", out var once, out _));
         var wait = book.Add(once!, -1)!;
-        book.AfterTurn(_ => 0);
+        book.AfterTurn(new TestCluster().Cluster);
 
         Assert.True(wait.Met.IsCompleted);
     }
@@ -53,7 +53,7 @@ public sealed class PendingWaitsTests
         Assert.True(WaitExpression.TryParse("call(KILL) == 2", out var all, out _));
         Assert.True(WaitExpression.TryParse("call(KILL) == 2", out var last, out _));
         var (sinceStart, sinceSecond) = (book.Add(all!, 0)!, book.Add(last!, 2)!);
-        book.AfterTurn(_ => 0);
+        book.AfterTurn(new TestCluster().Cluster);
 
         Assert.False(sinceStart.Met.IsCompleted);
         Assert.True(sinceSecond.Met.IsCompleted);

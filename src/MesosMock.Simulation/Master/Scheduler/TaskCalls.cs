@@ -8,6 +8,12 @@ internal static class TaskCalls
     public static void Kill(KillCall call, Framework framework, Simulator simulator)
     {
         simulator.Metrics.Count(MasterCounter.MessagesKillTask);
+        if ((framework.Tasks.Find(call.TaskId) ?? framework.UnreachableTasks.Find(call.TaskId))
+            is { } asked)
+        {
+            asked.IsKillAsked = true;
+        }
+
         if (!framework.Tasks.TryGet(call.TaskId, out var task))
         {
             simulator.Warn(

@@ -1,0 +1,157 @@
+using System.Text.RegularExpressions;
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Journal;
+
+/// <summary>
+/// Sorts tasks into pieces of work: what a task is for, whatever its id. That is its name, else its
+/// id without a last part that only counts. Tasks that ran side by side under one such key have no
+/// piece, and only their numbers are compared. Made on request from what the master remembers.
+/// </summary>
+internal sealed partial class WorkCensus
+{
+    private readonly Dictionary<WorkKey, bool> _keys = [];
+    private readonly List<Piece> _pieces = [];
+    private readonly List<ClusterTask> _nameless = [];
+    private readonly Simulator _simulator;
+
+    /// <param name="simulator">The cluster.</param>
+    /// <param name="isMeant">Selects the tasks.</param>
+    /// <param name="known">The <see cref="Keys"/> of a time without trouble; null for none.</param>
+    public WorkCensus(
+        Simulator simulator,
+        Func<ClusterTask, bool> isMeant,
+        IReadOnlyDictionary<WorkKey, bool>? known = null)
+    {
+        _simulator = simulator;
+        var byName = TasksOf(simulator).Where(isMeant).OrderBy(task => task.LaunchedAt)
+            .GroupBy(task => new WorkKey(task.Framework.Info.Name, task.Info.Name, IsName: true));
+        foreach (var named in byName.Where(named => !TryAddPiece(named, known)))
+        {
+            var byId = named.GroupBy(task =>
+                new WorkKey(named.Key.Framework, Counter().Replace(task.Id.Value, ""), false));
+            foreach (var tasks in byId.Where(tasks => !TryAddPiece(tasks, known)))
+            {
+                _nameless.AddRange(tasks);
+            }
+        }
+    }
+
+    /// <summary>For each name and id that was looked at, whether it is one piece of work.</summary>
+    public IReadOnlyDictionary<WorkKey, bool> Keys => _keys;
+
+    /// <summary>How the work was told apart, in words; null without tasks.</summary>
+    public string? Naming => _nameless.Count > 0 ? "numbers only"
+        : _pieces.Count == 0 ? null
+        : _pieces.TrueForAll(piece => piece.Key.IsName) ? "task names"
+        : "task ids";
+
+    /// <summary>The ids of the most tasks that run for one piece of work.</summary>
+    public IReadOnlyList<string> FindCopies()
+    {
+        // Two frameworks may have the same name and nothing else in common.
+        var most = _pieces
+            .SelectMany(piece => piece.Tasks.Where(Runs).GroupBy(task => task.Framework))
+            .MaxBy(tasks => tasks.Count()) ?? _nameless.Where(Runs).Take(1);
+        return [.. most.Select(task => task.Id.Value)];
+    }
+
+    /// <summary>The work that ran, was not meant to end, and has no live task.</summary>
+    public IReadOnlyList<string> FindMissing()
+    {
+        var losses = _pieces.Where(piece => IsLost(piece.Tasks))
+            .Select(piece => (At: EndOf(piece.Tasks[^1]), Lost: (string?)piece.Key.Text))
+            .Concat(_nameless.Where(task => IsLost([task]))
+                .Select(task => (At: EndOf(task), Lost: (string?)task.Id.Value)));
+
+        // Some frameworks give each launch a new name, so new work may stand for lost work.
+        var arrivals = _pieces.Where(piece => piece.Tasks.Any(Counts))
+            .Select(piece => piece.Tasks[0]).Concat(_nameless.Where(Counts))
+            .Select(task => (At: task.LaunchedAt, Lost: (string?)null));
+        var missing = new Queue<string>();
+        foreach (var (_, lost) in losses.Concat(arrivals).OrderBy(change => change.At))
+        {
+            if (lost is null)
+            {
+                missing.TryDequeue(out _);
+            }
+            else
+            {
+                missing.Enqueue(lost);
+            }
+        }
+
+        return [.. missing];
+    }
+
+    private static IEnumerable<ClusterTask> TasksOf(Simulator simulator) =>
+        simulator.FrameworkTable.Known.Concat(simulator.FrameworkTable.Completed)
+            .SelectMany(one => one.Tasks.Concat(one.UnreachableTasks).Concat(one.CompletedTasks))
+            .Concat(simulator.AgentTable.All.Where(agent => agent.Status == AgentStatus.Awaited)
+                .SelectMany(agent => agent.Tasks))
+            .Distinct();
+
+    private bool TryAddPiece(
+        IGrouping<WorkKey, ClusterTask> tasks, IReadOnlyDictionary<WorkKey, bool>? known)
+    {
+        var isPiece = _keys[tasks.Key] = known?.TryGetValue(tasks.Key, out var was) == true
+            ? was
+            : !AreSideBySide(tasks);
+        if (isPiece)
+        {
+            _pieces.Add(new(tasks.Key, [.. tasks]));
+        }
+
+        return isPiece;
+    }
+
+    /// <summary>Whether one was launched although the one before it was known to be well.</summary>
+    private static bool AreSideBySide(IEnumerable<ClusterTask> tasks) =>
+        tasks.Zip(tasks.Skip(1)).Any(pair => pair is var (old, next)
+            && !old.IsKillAsked
+            && (old.OverAt is { } over ? over > next.LaunchedAt : !old.State.IsTerminal())
+            && !(old.LaunchedAt < old.Framework.ReregisteredAt
+                && old.Framework.ReregisteredAt <= next.LaunchedAt));
+
+    private bool IsLost(IReadOnlyList<ClusterTask> tasks) =>
+        !tasks.Any(IsLive) && tasks.Any(HasRun)
+        && !IsSettled(tasks[^1])
+        && !tasks.Any(task => IsSettled(task) && LastHeardOf(task) >= LastHeardOf(tasks[^1]));
+
+    /// <summary>Whether it ended as meant. A framework that leaves takes its tasks along.</summary>
+    private bool IsSettled(ClusterTask task) =>
+        task.State == TaskState.Finished || task.IsKillAsked
+        || (task.State == TaskState.Killed
+            && _simulator.FrameworkTable.WasRemoved(task.Framework.Id));
+
+    private static bool Runs(ClusterTask task) =>
+        task is { Place: TaskPlace.Tracked, State: TaskState.Running, Kill: null };
+
+    private static bool IsLive(ClusterTask task) =>
+        !task.State.IsTerminal() && task.State != TaskState.Unreachable
+        && (task.Place == TaskPlace.Tracked || task.Agent.Status == AgentStatus.Awaited);
+
+    private static bool HasRun(ClusterTask task) =>
+        task.Statuses.Any(status => status.State == TaskState.Running);
+
+    private static bool Counts(ClusterTask task) =>
+        IsLive(task) || HasRun(task) || task.State == TaskState.Finished;
+
+    private static Instant EndOf(ClusterTask task) => task.OverAt ?? task.LaunchedAt;
+
+    private static double LastHeardOf(ClusterTask task) =>
+        task.Statuses is [.., { Timestamp: { } time }] ? time : 0;
+
+    [GeneratedRegex("[._:-]([0-9]+|[0-9a-fA-F]{6,}|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4,12}){4})$")]
+    private static partial Regex Counter();
+
+    /// <param name="Key">What its tasks share.</param>
+    /// <param name="Tasks">Its tasks, in the order of their launches.</param>
+    private sealed record Piece(WorkKey Key, IReadOnlyList<ClusterTask> Tasks);
+}
+
+/// <summary>What the tasks of a piece of work may share.</summary>
+/// <param name="Framework">The name of their framework.</param>
+/// <param name="Text">Their name, or the start of their ids.</param>
+/// <param name="IsName">Whether the text is their name.</param>
+internal sealed record WorkKey(string Framework, string Text, bool IsName);

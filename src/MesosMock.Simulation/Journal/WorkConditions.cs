@@ -1,0 +1,107 @@
+namespace MesosMock.Simulation.Journal;
+
+/// <summary>What an expression is held against, besides the journal.</summary>
+/// <param name="Count">Counts the targets of a selector.</param>
+/// <param name="Simulator">The cluster; null if only counts are known.</param>
+/// <param name="Scenario">The scenario that asks; null for any other wait.</param>
+internal readonly record struct WaitFacts(
+    Func<Selector, int> Count, Simulator? Simulator = null, IScenarioFacts? Scenario = null);
+
+/// <summary>What only a scenario knows, since it has watched the framework from its start.
+/// </summary>
+internal interface IScenarioFacts
+{
+    /// <summary>The pieces of work before anything was broken; null if not learned.</summary>
+    IReadOnlyDictionary<WorkKey, bool>? KnownWork { get; }
+
+    /// <summary>Whether the framework's process was started.</summary>
+    bool IsStarted { get; }
+
+    /// <summary>The exit code of that process; null while it runs.</summary>
+    int? ExitCode { get; }
+
+    /// <summary>Whether the framework is as healthy as before; null if nobody can tell.</summary>
+    /// <param name="whyNot">What is missing; empty if it is.</param>
+    bool? IsSteady(out string whyNot);
+}
+
+/// <summary>A condition on the present, which needs no entry of the journal.</summary>
+internal abstract class StateCondition : WaitNode
+{
+    /// <summary>What was missing at the last look; null for nothing.</summary>
+    protected string? Unmet { get; set; }
+
+    public sealed override void Observe(in JournalEntry entry)
+    {
+    }
+
+    public sealed override void Miss()
+    {
+    }
+
+    public sealed override IEnumerable<string> DescribeUnmet() => Unmet is null ? [] : [Unmet];
+}
+
+/// <summary><c>copies(task(web-*)) == 1</c> or <c>missing(task(web-*)) == 0</c>.</summary>
+internal sealed class WorkCondition(string word, Selector selector, Comparison comparison)
+    : StateCondition
+{
+    public const string Copies = "copies";
+    public const string Missing = "missing";
+
+    private const int NamesMax = 5;
+
+    public override bool? IsMet(in WaitFacts facts)
+    {
+        if (facts.Simulator is not { } simulator)
+        {
+            Unmet = $"{word}({selector}) is not known without a cluster";
+            return null;
+        }
+
+        var census = new WorkCensus(simulator, selector.Matches, facts.Scenario?.KnownWork);
+        var names = word == Copies ? census.FindCopies() : census.FindMissing();
+        Unmet = comparison.Holds(names.Count)
+            ? null
+            : $"{word}({selector}) is {names.Count}, not {comparison}" + List(names)
+                + (census.Naming is { } naming ? $" (work is compared by {naming})" : "");
+        return Unmet is null;
+    }
+
+    private static string List(IReadOnlyList<string> names) => names.Count == 0
+        ? ""
+        : $": {string.Join(", ", names.Take(NamesMax))}{(names.Count > NamesMax ? ", …" : "")}";
+}
+
+/// <summary><c>steady</c>.</summary>
+internal sealed class SteadyCondition : StateCondition
+{
+    public const string Word = "steady";
+
+    public override bool? IsMet(in WaitFacts facts)
+    {
+        // Only the expression of a scenario has this word.
+        var isSteady = facts.Scenario!.IsSteady(out var whyNot);
+        Unmet = isSteady == true ? null : $"not steady: {whyNot}";
+        return isSteady;
+    }
+}
+
+/// <summary><c>process(STARTED)</c> or <c>process(EXITED, code=0)</c>.</summary>
+internal sealed class ProcessCondition(bool isExit, int? code, Comparison comparison)
+    : StateCondition
+{
+    public const string Word = "process";
+
+    public override bool? IsMet(in WaitFacts facts)
+    {
+        // Only the expression of a scenario has this word.
+        var (isStarted, exitCode) = (facts.Scenario!.IsStarted, facts.Scenario.ExitCode);
+        var hasHappened = isExit ? exitCode is { } given && (code ?? given) == given : isStarted;
+        Unmet = comparison.Holds(hasHappened ? 1 : 0) ? null
+            : exitCode is not null ? $"the process has exited with code {exitCode}"
+            : isStarted ? "the process runs"
+            : "the process was not started";
+        return Unmet is null;
+    }
+}

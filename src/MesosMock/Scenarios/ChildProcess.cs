@@ -1,0 +1,144 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Text;
+
+namespace MesosMock.Scenarios;
+
+/// <summary>A program that a scenario runs, with all that it starts, and its last output.</summary>
+internal sealed class ChildProcess : IAsyncDisposable
+{
+    private const int SignalNone = 0;
+    private const int SignalKill = 9;
+    private const int SignalTerminate = 15;
+    private const int OutputLettersMax = 8192;
+    private const int OutputLinesMax = 20;
+
+    // The code of shells for a program that cannot be started.
+    private const int NotFound = 127;
+
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan DrainTime = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
+
+    // .NET cannot give a child a process group, by which its orphans could be found.
+    private static readonly string? NewSession =
+        Array.Find(["/usr/bin/setsid", "/bin/setsid"], File.Exists);
+
+    private readonly StringBuilder _output = new();
+    private readonly Process? _process;
+    private readonly Task _reading = Task.CompletedTask;
+    private readonly TimeProvider _time;
+
+    /// <summary>Starts a program. One that cannot be started seems to exit at once.</summary>
+    /// <param name="words">The program and its arguments.</param>
+    /// <param name="url">The value of MESOSMOCK_URL.</param>
+    /// <param name="time">Real time.</param>
+    public ChildProcess(IReadOnlyList<string> words, string url, TimeProvider time)
+    {
+        _time = time;
+        words = NewSession is null ? words : [NewSession, "--", .. words];
+        var start = new ProcessStartInfo(words[0], words.Skip(1))
+        {
+            // The input stays open: some programs end at the end of it.
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            Environment = { ["MESOSMOCK_URL"] = url },
+        };
+        try
+        {
+            _process = Process.Start(start)!; // a program that cannot be started throws
+            _reading = Task.WhenAll(
+                ReadAsync(_process.StandardOutput), ReadAsync(_process.StandardError));
+        }
+        catch (Win32Exception error)
+        {
+            // The report shows it as the program's output.
+            _output.Append(error.Message);
+        }
+    }
+
+    /// <summary>Null while it runs.</summary>
+    public int? ExitCode =>
+        _process is null ? NotFound : _process.HasExited ? _process.ExitCode : null;
+
+    public IReadOnlyList<string> LastLines
+    {
+        get
+        {
+            lock (_output)
+            {
+                return
+                [
+                    .. _output.ToString()
+                        .Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries)
+                        .TakeLast(OutputLinesMax),
+                ];
+            }
+        }
+    }
+
+    /// <summary>Completes when it has exited, and its output is read if nobody else has it open.
+    /// </summary>
+    public async Task WaitAsync()
+    {
+        await (_process?.WaitForExitAsync() ?? Task.CompletedTask);
+        await _reading.WaitAsync(DrainTime, _time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Ends it and what it has started: by SIGTERM, and after 10 s by SIGKILL.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        if (_process is null)
+        {
+            return;
+        }
+
+        var start = _time.GetTimestamp();
+        for (var signal = SignalTerminate;
+            Send(_process, signal) && _time.GetElapsedTime(start) < Grace;
+            signal = SignalNone)
+        {
+            await Task.Delay(Interval, _time);
+        }
+
+        // The tree first: it also has those that left the group.
+        _process.Kill(entireProcessTree: true);
+        Send(_process, SignalKill);
+        await WaitAsync();
+        _process.Dispose();
+    }
+
+    /// <returns>Whether anybody is left to get the signal.</returns>
+    private static bool Send(Process process, int signal)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return false;
+        }
+
+        // The number of an ended process is only given out again when its group is empty.
+        var hasExited = process.HasExited;
+        if (hasExited && NativeTerminal.Kill(process.Id, SignalNone) == 0)
+        {
+            return false;
+        }
+
+        return NativeTerminal.Kill(-process.Id, signal) == 0
+            || (!hasExited && NativeTerminal.Kill(process.Id, signal) == 0);
+    }
+
+    private async Task ReadAsync(StreamReader reader)
+    {
+        var buffer = new char[4096];
+        while (await reader.ReadAsync(buffer) is > 0 and var count)
+        {
+            lock (_output)
+            {
+                _output.Append(buffer, 0, count);
+                _output.Remove(0, Math.Max(0, _output.Length - OutputLettersMax));
+            }
+        }
+    }
+}

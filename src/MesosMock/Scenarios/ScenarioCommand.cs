@@ -1,0 +1,256 @@
+using System.CommandLine;
+
+namespace MesosMock.Scenarios;
+
+/// <summary><c>scenario run</c> and <c>scenario check</c>.</summary>
+internal sealed class ScenarioCommand(CommandContext context, string[]? framework)
+{
+    private const string Name = "scenario";
+
+    private readonly Argument<string[]> _files = new("FILE")
+    {
+        Description = "Scenario files (TOML).",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
+    private readonly Option<string[]> _set = new("--set")
+    {
+        Description = "Replace the value of a variable; may be given several times.",
+        HelpName = "NAME=VALUE",
+    };
+
+    private readonly Option<string?> _seed = new("--seed")
+    {
+        Description = "Seed of all IDs and random draws, in place of the file's.",
+        HelpName = "N",
+    };
+
+    private readonly Option<string?> _work = new("--work")
+    {
+        Description = "Shell command that gives the framework work, for do = \"work\".",
+        HelpName = "CMD",
+    };
+
+    private readonly Option<string?> _json = new("--json")
+    {
+        Description = "Write a report as JSON.",
+        HelpName = "FILE",
+    };
+
+    private readonly Option<string?> _junit = new("--junit")
+    {
+        Description = "Write a report as JUnit XML.",
+        HelpName = "FILE",
+    };
+
+    /// <summary>Takes the framework's command, which follows <c>--</c>, off the arguments.
+    /// </summary>
+    public static (IReadOnlyList<string> Own, string[]? Framework) Split(
+        IReadOnlyList<string> arguments)
+    {
+        string[] own = [.. arguments.TakeWhile(word => word != "--")];
+        return arguments is [Name, "run", ..] && own.Length < arguments.Count
+            ? (own, [.. arguments.Skip(own.Length + 1)])
+            : (arguments, null);
+    }
+
+    /// <param name="context">Input and output.</param>
+    /// <param name="framework">The words after <c>--</c>; null without it.</param>
+    public static Command Create(CommandContext context, string[]? framework)
+    {
+        var own = new ScenarioCommand(context, framework);
+        var run = new Command(
+            "run", "Run scenario files against a framework, whose command follows --.")
+        {
+            own._files, own._set, own._seed, own._work, own._json, own._junit,
+        };
+        run.SetAction(own.RunAsync);
+        var check = new Command("check", "Find all mistakes in scenario files; run nothing.")
+        {
+            own._files, own._set,
+        };
+        check.SetAction(own.Check);
+        return new(Name, "Judge a framework by a story of faults in a file.") { run, check };
+    }
+
+    private int Check(ParseResult line)
+    {
+        var problems = new List<string>();
+        var scenarios = Load(line, null, problems);
+        Print(context.Error, problems.Select(SafeText.Of));
+        Print(context.Output, scenarios.Select(one => SafeText.Of($"{one.File}: ok")));
+        return problems.Count > 0 ? ExitCodes.Usage : ExitCodes.Good;
+    }
+
+    private async Task<int> RunAsync(ParseResult line, CancellationToken cancellationToken)
+    {
+        var problems = new List<string>();
+
+        // Reading a pipe may block; this lets Ctrl-C stop it.
+        var scenarios = await Task.Run(
+            () => Load(line, ReadSeed(line, problems), problems), CancellationToken.None)
+            .WaitAsync(cancellationToken);
+        problems.AddRange(FindRunProblems(line, scenarios));
+        if (problems.Count > 0)
+        {
+            Print(context.Error, problems.Select(SafeText.Of));
+            return ExitCodes.Usage;
+        }
+
+        var plan = new RunPlan(framework, line.GetValue(_work))
+        {
+            OnStep = step => Print(context.Output, TextReport.Progress(step)),
+            OnListening = url => Print(
+                context.Output,
+                framework is null ? [$"listening on {url}; start the framework now"] : []),
+        };
+        var results = new List<ScenarioResult>();
+        foreach (var scenario in scenarios.TakeWhile(
+            _ => results.Count == 0 || !cancellationToken.IsCancellationRequested))
+        {
+            Print(context.Output, TextReport.Begin(scenario));
+            results.Add(await ScenarioRunner.RunAsync(
+                scenario, plan, TimeProvider.System, cancellationToken));
+            Print(context.Output, TextReport.End(results[^1], Again(line, scenario)));
+        }
+
+        Print(context.Output, TextReport.Total(results, scenarios.Count));
+        Func<Scenario, IReadOnlyList<string>> again = scenario => Again(line, scenario);
+        var areWritten = Write(line.GetValue(_json), to => JsonReport.Write(to, results, again))
+            & Write(line.GetValue(_junit), to => JUnitReport.Write(to, results, again));
+        var code = ScenarioResult.ExitCodeOf(results);
+        return cancellationToken.IsCancellationRequested ? ExitCodes.Interrupted
+            : code == ExitCodes.Good && !areWritten ? ExitCodes.Usage
+            : code;
+    }
+
+    private long? ReadSeed(ParseResult line, List<string> problems)
+    {
+        var type = TextTypes.Long(0, long.MaxValue);
+        if (line.GetValue(_seed) is not { } text)
+        {
+            return null;
+        }
+
+        if (type.Read(text, out var seed) is { } error)
+        {
+            problems.Add($"{_seed.Name}: {type.Explain(error, text)}");
+            return null;
+        }
+
+        return seed;
+    }
+
+    /// <returns>The files without a mistake.</returns>
+    private List<Scenario> Load(ParseResult line, long? seed, List<string> problems)
+    {
+        var values = new Dictionary<string, string>();
+        foreach (var pair in line.GetValue(_set) ?? [])
+        {
+            if (pair.Split('=', 2) is [var name, var value])
+            {
+                values[name] = value;
+            }
+            else
+            {
+                problems.Add($"{_set.Name}: \"{pair}\" is not NAME=VALUE");
+            }
+        }
+
+        LoadedScenario[] loaded =
+        [
+            .. line.GetRequiredValue(_files)
+                .Select(path => ScenarioReader.Load(path, new(values, seed))),
+        ];
+        string[] known = [.. loaded.SelectMany(one => one.Variables)];
+        problems.AddRange(loaded.SelectMany(one => one.Problems));
+        problems.AddRange(values.Keys.Except(known).Select(name =>
+            $"{_set.Name}: no file has a variable \"{name}\"{NearestName.Suggest(name, known)}"));
+        Print(context.Error, loaded.SelectMany(one => one.Warnings).Select(SafeText.Of));
+        return [.. loaded.Select(one => one.Scenario).OfType<Scenario>()];
+    }
+
+    private IEnumerable<string> FindRunProblems(ParseResult line, List<Scenario> scenarios)
+    {
+        if (framework is [] or ["", ..])
+        {
+            yield return "--: the framework's command is missing after it";
+        }
+
+        if (MockAddress.FindTokenProblem(MockAddress.Token) is { } problem)
+        {
+            yield return $"MESOSMOCK_TOKEN: {problem}";
+        }
+
+        foreach (var one in scenarios.Where(one => one.NeedsWork && line.GetValue(_work) is null))
+        {
+            yield return $"{one.File}: do = \"work\" needs {_work.Name} CMD";
+        }
+
+        foreach (var one in scenarios.Where(one => one.NeedsProcess && framework is null))
+        {
+            yield return $"{one.File}: process(…) needs the framework's command after --";
+        }
+
+        foreach (var option in (Option<string?>[])[_json, _junit])
+        {
+            if (line.GetValue(option) is { } path && FindReportProblem(path) is { } trouble)
+            {
+                yield return $"{option.Name}: {trouble}";
+            }
+        }
+    }
+
+    /// <summary>Before the run, which may take long. <c>--json *.toml</c> is an easy slip.
+    /// </summary>
+    private static string? FindReportProblem(string path) =>
+        string.IsNullOrWhiteSpace(path) ? "is empty; allowed: the path of a file"
+        : path.EndsWith(".toml", StringComparison.OrdinalIgnoreCase)
+            ? $"{path} would be replaced by the report; name another file"
+        : Directory.Exists(path) ? $"{path} is a directory"
+        : !Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(path)))
+            ? $"{path}: there is no such directory"
+        : null;
+
+    /// <summary>The words of the command that repeats one scenario.</summary>
+    private string[] Again(ParseResult line, Scenario scenario) =>
+    [
+        CommandLineProgram.Name, Name, "run", scenario.File,
+        _seed.Name, $"{scenario.Server.Cluster.Seed}",
+        .. (line.GetValue(_set) ?? [])
+            .Where(pair => scenario.Variables.ContainsKey(pair.Split('=')[0]))
+            .SelectMany(pair => (string[])[_set.Name, pair]),
+        .. line.GetValue(_work) is { } work ? [_work.Name, work] : (string[])[],
+        .. framework is null ? [] : framework.Prepend("--"),
+    ];
+
+    private bool Write(string? path, Action<Stream> write)
+    {
+        try
+        {
+            if (path is not null)
+            {
+                using var stream = File.Create(path);
+                write(stream);
+            }
+
+            return true;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The terminal has the report, and the other file may still be written.
+            context.Error.WriteLine($"{path}: cannot be written: {error.Message}");
+            return false;
+        }
+    }
+
+    private static void Print(TextWriter writer, IEnumerable<string> lines)
+    {
+        foreach (var line in lines)
+        {
+            writer.WriteLine(line);
+        }
+
+        writer.Flush();
+    }
+}

@@ -1,0 +1,93 @@
+using Finding = MesosMock.Simulation.Lint.Finding;
+
+namespace MesosMock.Scenarios;
+
+/// <summary>What came of a step or a file; of two the later one counts.</summary>
+internal enum Verdict
+{
+    /// <summary>The scenario ended before the step was decided.</summary>
+    Skipped,
+    Pass,
+    Weak,
+    Fail,
+    Broken,
+    NotApplicable,
+}
+
+/// <summary>What came of a scenario: all that reports are made of.</summary>
+/// <param name="Scenario">The scenario.</param>
+/// <param name="Steps">Its steps in the order of the file, each with its worst round.</param>
+internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResult> Steps)
+{
+    /// <summary>Why it ended although no step said so, such as its timeout; else null.</summary>
+    public string? Trouble { get; init; }
+
+    /// <summary>What was seen of a framework that never subscribed.</summary>
+    public IReadOnlyList<Evidence> Evidence { get; init; } = [];
+
+    /// <summary>Whether it ended because no framework subscribed.</summary>
+    public bool IsDeserted { get; init; }
+
+    /// <summary>Whether the mock itself failed.</summary>
+    public bool IsOwnFault { get; init; }
+
+    public TimeSpan Duration { get; init; }
+
+    /// <summary>The name of the framework under test; null if none subscribed.</summary>
+    public string? Framework { get; init; }
+
+    /// <summary>How many tasks it keeps running; null if that was not learned.</summary>
+    public int? Level { get; init; }
+
+    /// <summary>How its work was told apart; null if that was not learned.</summary>
+    public string? Naming { get; init; }
+
+    public IReadOnlyList<Finding> Findings { get; init; } = [];
+
+    /// <summary>The code of a process that exited by itself; else null.</summary>
+    public int? ExitCode { get; init; }
+
+    /// <summary>The last lines that the framework's process wrote.</summary>
+    public IReadOnlyList<string> Output { get; init; } = [];
+
+    public Verdict Verdict => Steps.Select(step => step.Verdict)
+        .Append(Trouble is null ? Verdict.Pass : Verdict.Broken).Max();
+
+    /// <summary>The exit code of the program after these scenarios.</summary>
+    public static int ExitCodeOf(IReadOnlyList<ScenarioResult> results) =>
+        results.Any(result => result.IsOwnFault) ? ExitCodes.Internal
+        : results.Any(result => result.Verdict != Verdict.NotApplicable
+            && result.Steps.Any(step => step.Verdict == Verdict.Fail)) ? ExitCodes.Refused
+        : results.Any(result => result.IsDeserted) ? ExitCodes.NotReachable
+        : results.Any(result => result.Verdict == Verdict.Broken) ? ExitCodes.Broken
+        : ExitCodes.Good;
+
+    /// <summary>The word of reports for a verdict.</summary>
+    public static string WordOf(Verdict verdict) =>
+        verdict == Verdict.NotApplicable ? "n/a" : verdict.ToString().ToLowerInvariant();
+}
+
+/// <summary>What came of a step.</summary>
+/// <param name="Step">The step.</param>
+/// <param name="Text">Its verb and what follows, with the variables filled in.</param>
+/// <param name="Verdict">Its verdict.</param>
+internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
+{
+    /// <summary>Real time from the end of its pause to its verdict.</summary>
+    public TimeSpan Duration { get; init; }
+
+    /// <summary>Its <c>because</c>; null without one.</summary>
+    public string? Because { get; init; }
+
+    /// <summary>What happened or was missing, a sentence each.</summary>
+    public IReadOnlyList<string> Details { get; init; } = [];
+
+    public IReadOnlyList<Evidence> Evidence { get; init; } = [];
+}
+
+/// <summary>An entry of the journal in a report.</summary>
+/// <param name="Sequence">Its number.</param>
+/// <param name="Time">Its simulated time.</param>
+/// <param name="Text">Its direction and its text.</param>
+/// <param name="LeftOut">How many entries of interest are left out before it.</param>
+internal sealed record Evidence(long Sequence, DateTime Time, string Text, int LeftOut);

@@ -1,0 +1,89 @@
+using System.Globalization;
+using MesosMock.Simulation.Journal;
+
+namespace MesosMock.Scenarios;
+
+/// <summary>The expression of a step while it is looked at.</summary>
+/// <param name="step">The step, with its limits.</param>
+/// <param name="expression">Its expression.</param>
+/// <param name="journal">The journal.</param>
+/// <param name="since">The entry after which events and calls count.</param>
+/// <param name="began">Real time at its start.</param>
+internal sealed class Watch(
+    Step step, WaitExpression expression, IClusterJournal journal, long since, TimeSpan began)
+{
+    private readonly JournalCursor _cursor = new(journal, since);
+    private TimeSpan? _heldFrom;
+    private bool _wasLate;
+    private bool _hasBrokenOff;
+
+    public Step Step => step;
+
+    public long Since => since;
+
+    public TimeSpan Began => began;
+
+    /// <summary>What <see cref="Judge"/> has decided.</summary>
+    public Verdict Verdict { get; private set; }
+
+    /// <summary>Why it has decided so.</summary>
+    public IReadOnlyList<string> Details { get; private set; } = [];
+
+    /// <summary>What was missing at the last look.</summary>
+    public IReadOnlyList<string> Unmet => expression.DescribeUnmet();
+
+    /// <summary>A measured time, such as <c>12.4 s</c>.</summary>
+    public static string Text(TimeSpan span) =>
+        string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.0} s");
+
+    public bool Holds(in WaitFacts facts)
+    {
+        if (!_cursor.Read(entry => expression.Observe(entry)))
+        {
+            expression.Miss();
+        }
+
+        return expression.IsMet(facts);
+    }
+
+    /// <summary>Looks once more. A limit only runs out at a look that finds it unmet, so that a
+    /// busy computer is not held against the framework.</summary>
+    /// <param name="facts">The cluster.</param>
+    /// <param name="elapsed">Real time since the first look.</param>
+    /// <returns>The verdict; null while it is open.</returns>
+    public Verdict? Judge(in WaitFacts facts, TimeSpan elapsed)
+    {
+        var within = DurationText.Format(step.Within);
+        if (Holds(facts))
+        {
+            var from = _heldFrom ??= elapsed;
+            return elapsed - from < step.Hold ? null
+                : !_wasLate ? Decide(Verdict.Pass)
+                : Decide(Verdict.Weak, $"it held after {Text(from)}, not within {within}");
+        }
+
+        _hasBrokenOff |= _heldFrom is not null;
+        _heldFrom = null;
+        _wasLate = elapsed >= step.Within;
+        var limit = step.Late ?? step.Within;
+        if (elapsed < limit)
+        {
+            return null;
+        }
+
+        var verdict = expression.IsForgotten ? Verdict.Broken
+            : step.Verb == Verb.Expect ? step.Otherwise
+            : step.Verb == Verb.Need ? Verdict.NotApplicable
+            : Verdict.Broken;
+        var what = _hasBrokenOff
+            ? $"it did not hold for {DurationText.Format(step.Hold)} without a break"
+            : "it did not hold";
+        return Decide(verdict, [$"{what} within {DurationText.Format(limit)}", .. Unmet]);
+    }
+
+    private Verdict Decide(Verdict verdict, params string[] details)
+    {
+        Details = details;
+        return Verdict = verdict;
+    }
+}

@@ -1,0 +1,168 @@
+using System.Diagnostics;
+using System.Text.Json;
+using MesosMock.EndToEndTests.Samples;
+
+namespace MesosMock.EndToEndTests.Executable;
+
+/// <summary>
+/// <c>mesosmock scenario</c> with the sample in Python. What must come has minutes; a short limit
+/// stands only where the thing never comes.
+/// </summary>
+public sealed class ScenarioTests : IDisposable
+{
+    private const string Recovery = """
+        cluster.speed = 10
+        step = [
+          { wait = "count(task(state=RUNNING)) == 3", within = "3m" },
+          { do = "tasks force task({task}) FAILED" },
+          { wait = "event(UPDATE, state=FAILED)", within = "3m" },
+          { expect = "missing(task(*)) == 0", within = "{limit}", because = "it is to run again" },
+        ]
+        variables = { limit = "3m" }
+        """;
+
+    private static readonly string[] Python = ["--", "python3", "framework.py", "{url}"];
+
+    private readonly ScratchFolder _folder = new("samples/python/framework.py");
+
+    /// <inheritdoc/>
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task The_samples_and_the_examples_of_the_manual_have_no_mistake()
+    {
+        string[] examples =
+        [
+            .. Pages.Blocks.Where(block => block.OtherTest == nameof(ScenarioTests))
+                .Select(block => Write($"{block.Line}.toml", block.Text)),
+        ];
+        var samples = Directory.GetFiles(Path.Combine(Pages.Root, "samples", "scenarios"));
+
+        var (exitCode, output, errors) = await RunAsync(["check", .. examples, .. samples]);
+
+        Assert.Equal((0, ""), (exitCode, errors));
+        Assert.NotEmpty(examples);
+        Assert.Equal(examples.Length + samples.Length, output.Split(": ok\n").Length - 1);
+    }
+
+    [FactWith("python3", "sh")]
+    public async Task A_framework_that_recovers_passes_and_no_process_is_left()
+    {
+        Write("a.toml", Recovery);
+
+        // The orphan has no parent by which it could be found.
+        var (exitCode, output, _) = await RunAsync(
+            "run", "a.toml", "--json", "a.json", "--junit", "a.xml", "--", "sh", "-c",
+            "(sleep 600 & echo $! > pids); echo $$ >> pids; exec python3 framework.py");
+
+        Assert.True(exitCode == 0, output);
+        var report = JsonDocument.Parse(Read("a.json")).RootElement.GetProperty("scenarios")[0];
+        Assert.Equal("pass", report.Text("verdict"));
+        Assert.Contains("failures=\"0\"", Read("a.xml"));
+        AssertNoProcessIsLeft();
+    }
+
+    [FactWith("python3")]
+    public async Task A_framework_that_does_not_recover_fails()
+    {
+        Write("a.toml", Recovery);
+        Write("framework.py", Read("framework.py").Replace(
+            "if not slot.task and now()", "if not slot.launches and now()"));
+
+        var (exitCode, output, _) = await RunAsync(
+            ["run", "a.toml", "--set", "limit=1s", .. Python]);
+
+        Assert.True(exitCode == 1, output);
+        Assert.Contains("because: it is to run again", output);
+        Assert.Contains("missing(task:*) is 1, not == 0: web-", output);
+        Assert.Matches(@"\d\d:\d\d:\d\d\.\d{3}  <- UPDATE web-\d\.1 TASK_FAILED", output);
+        Assert.Matches(@"\| \S+ web-\d\.1 ", output);
+        Assert.Contains("again: mesosmock scenario run a.toml --seed 1 --set limit=1s --", output);
+    }
+
+    [FactWith("python3")]
+    public async Task Each_file_has_its_verdict_and_a_broken_one_makes_the_exit_code_4()
+    {
+        Write("a.toml", """step = [{ need = "call(MESSAGE)", within = "1s" }]""");
+        Write("b.toml", """step = [{ do = "work" }, { do = "tasks force task(none) FAILED" }]""");
+
+        var (exitCode, output, _) = await RunAsync(
+            ["run", "a.toml", "b.toml", "--work", "echo {port} > worked", .. Python]);
+
+        Assert.True(exitCode == 4, output);
+        Assert.EndsWith("2 scenarios: 1 broken, 1 n/a\n", output);
+        Assert.Matches("^[0-9]+\n$", Read("worked"));
+    }
+
+    [FactWith("sh")]
+    public async Task A_framework_that_never_subscribes_makes_the_exit_code_3()
+    {
+        Write("a.toml", Recovery);
+
+        var (exitCode, output, _) = await RunAsync(
+            "run", "a.toml", "--", "sh", "-c", "echo no master at {address}; exit 7");
+
+        Assert.True(exitCode == 3, output);
+        Assert.Contains("no framework subscribed: the process exited with code 7", output);
+    }
+
+    [FactWith("sh")]
+    public async Task A_signal_ends_the_run_with_a_report_and_no_process_is_left()
+    {
+        Write("a.toml", Recovery);
+
+        var (exitCode, output, _) = await RunAsync(
+            "run", "a.toml", "--json", "a.json", "--", "sh", "-c",
+            "echo $$ > pids; kill -TERM $PPID; exec sleep 600");
+
+        Assert.True(exitCode == 130, output);
+        Assert.Contains("\"trouble\": \"interrupted\"", Read("a.json"));
+        AssertNoProcessIsLeft();
+    }
+
+    [Theory]
+    [InlineData("do = 'panik'", "--seed=1", "a.toml:1: step 1: do: ")]
+    [InlineData("do = 'work'", "--seed=1", "needs --work CMD")]
+    [InlineData("wait = 'process(EXITED)'", "--seed=1", "needs the framework's command")]
+    [InlineData("do = 'panic'", "--set=a=1", "no file has a variable \"a\"")]
+    [InlineData("do = 'panic'", "--json=a.toml", "would be replaced by the report")]
+    public async Task A_mistake_makes_the_exit_code_2_before_anything_starts(
+        string step, string option, string expected)
+    {
+        Write("a.toml", $"step = [{{ {step} }}]");
+
+        var (exitCode, output, errors) = await RunAsync("run", "a.toml", option);
+
+        Assert.Equal((2, ""), (exitCode, output));
+        Assert.Contains(expected, errors);
+    }
+
+    /// <summary>In a container nobody may collect an orphan that has ended.</summary>
+    private void AssertNoProcessIsLeft() => Assert.All(
+        Read("pids").Split('\n', StringSplitOptions.RemoveEmptyEntries),
+        pid =>
+        {
+            try
+            {
+                Assert.Contains(") Z ", File.ReadAllText($"/proc/{pid}/stat"));
+            }
+            catch (IOException)
+            {
+                // It is gone.
+            }
+        });
+
+    private string Read(string name) => File.ReadAllText(Path.Combine(_folder.Path, name));
+
+    private string Write(string name, string text)
+    {
+        File.WriteAllText(Path.Combine(_folder.Path, name), text);
+        return name;
+    }
+
+    private Task<(int ExitCode, string Output, string Errors)> RunAsync(params string[] words) =>
+        Programs.RunAsync(new ProcessStartInfo(MockProgram.Path, ["scenario", .. words])
+        {
+            WorkingDirectory = _folder.Path,
+        });
+}

@@ -1,0 +1,111 @@
+namespace MesosMock.Tests.Journal;
+
+/// <summary><c>copies</c> and <c>missing</c>, and the ways in which frameworks name work.</summary>
+public sealed class WorkConditionTests
+{
+    private const string Partition = "agents partition agent(S0) --detect 1s --return-after 60s";
+
+    private readonly WorkWorld _world = new();
+
+    [Theory]
+    [InlineData("a", "b", "task names")]
+    [InlineData("web", "web", "task ids")]
+    public void Work_of_a_lost_agent_is_missing_then_replaced_then_double(
+        string first, string second, string naming)
+    {
+        _world.Launch("a.1", first);
+        _world.Launch("b.1", second, agent: 1);
+        Holds("missing(task(*)) == 0 and copies(task(*)) == 1");
+
+        _world.Act(Partition);
+        Assert.Contains(": a (", Unmet("missing(task(*)) == 0"));
+        _world.Launch("a.2", first, agent: 1);
+        Holds("missing(task(*)) == 0 and copies(task(*)) == 1");
+        _world.Cluster.Advance(70);
+
+        Assert.Equal(
+            $"copies(task:*) is 2, not == 1: a.1, a.2 (work is compared by {naming})",
+            Unmet("copies(task(*)) == 1"));
+        _world.Framework.Kill("a.1");
+        _world.Cluster.Advance(10);
+        Holds("missing(task(*)) == 0 and copies(task(*)) == 1");
+    }
+
+    [Fact]
+    public void Tasks_that_only_share_a_name_are_no_copies_and_are_counted()
+    {
+        _world.Launch("web.1", "web");
+        _world.Launch("web.2", "web", agent: 1);
+        Holds("copies(task(*)) == 1");
+
+        _world.Act(Partition);
+        Assert.EndsWith("web.1 (work is compared by numbers only)", Unmet("missing(task(*)) == 0"));
+        _world.Launch("web.3", "web", agent: 1);
+        _world.Cluster.Advance(70);
+
+        Holds("missing(task(*)) == 0 and copies(task(*)) == 1 and count(task(*)) == 3");
+    }
+
+    [Fact]
+    public void A_replacement_under_a_new_name_makes_up_for_lost_work()
+    {
+        _world.Launch("task-1", "task-1");
+        _world.Act("tasks force task(task-1) FAILED");
+        Holds("missing(task(*)) == 1");
+
+        _world.Launch("task-2", "task-2");
+
+        Holds("missing(task(*)) == 0");
+    }
+
+    [Fact]
+    public void Work_that_finished_or_that_its_framework_killed_is_not_missing()
+    {
+        _world.Launch("a.1", "a");
+        _world.Launch("b.1", "b");
+        _world.Launch("c.1", "c");
+
+        _world.Act("tasks force task(a) FINISHED");
+        _world.Framework.Kill("b.1");
+        _world.Act("tasks force task(c) KILLED");
+        _world.Cluster.Advance(10);
+
+        Assert.StartsWith("missing(task:*) is 1, not == 0: c (", Unmet("missing(task(*)) == 0"));
+    }
+
+    [Fact]
+    public void A_failover_loses_no_work_and_a_launch_in_its_silence_is_a_copy()
+    {
+        _world.Launch("a.1", "a");
+        _world.Act("master failover --gap 1s --agents-back 20s");
+        _world.Subscribe();
+        Holds("missing(task(*)) == 0");
+
+        _world.Cluster.Advance(20);
+        _world.Launch("a.2", "a", agent: 1);
+
+        Holds("copies(task(a)) == 2");
+    }
+
+    [Theory]
+    [InlineData("copies(task(*))", "needs an operator")]
+    [InlineData("missing(agent(S0)) == 0", "takes tasks by name")]
+    [InlineData("missing(task(state=RUNNING)) == 0", "takes tasks by name")]
+    [InlineData("steady", "steady needs a scenario")]
+    [InlineData("process(EXITED)", "process needs a scenario")]
+    public void What_cannot_be_waited_for_says_why(string text, string expected)
+    {
+        Assert.False(WaitExpression.TryParse(text, out _, out var error));
+        Assert.Contains(expected, error);
+    }
+
+    private void Holds(string text) => Assert.Equal("", Unmet(text));
+
+    private string Unmet(string text)
+    {
+        Assert.True(WaitExpression.TryParse(text, out var expression, out var error), error);
+        var isMet = expression!.IsMet(_world.Cluster.Cluster);
+        Assert.Equal(isMet, expression.DescribeUnmet().Count == 0);
+        return string.Join("; ", expression.DescribeUnmet());
+    }
+}

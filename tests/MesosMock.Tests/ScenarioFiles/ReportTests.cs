@@ -1,0 +1,72 @@
+using System.Text.Json;
+using System.Xml.Linq;
+using MesosMock.Scenarios;
+
+namespace MesosMock.Tests.ScenarioFiles;
+
+/// <summary>Reports of a framework with an awkward name.</summary>
+public sealed class ReportTests
+{
+    private const string Name = "<script>]]>\"\u001b[2J\uFFFF";
+
+    private static readonly string[] Again =
+        ["mesosmock", "scenario", "run", "a.toml", "--", new('x', 50), "it's", "{url}"];
+
+    private readonly ScenarioResult _result;
+
+    public ReportTests()
+    {
+        var stage = new TestStage("""
+            { expect = "event(SUBSCRIBED)" },
+            { expect = "call(KILL)", because = "it is to kill" },
+            { expect = "call(KILL)", otherwise = "weak" },
+            { wait = "call(KILL)" },
+            { expect = "call(KILL)" },
+            """);
+        stage.World.Subscribe(Name);
+        stage.Finish();
+        _result = stage.Result! with { Output = [Name + new string('y', 500)] };
+    }
+
+    [Fact]
+    public void The_terminal_gets_eighty_columns_without_control_characters()
+    {
+        string[] lines = [.. TextReport.End(_result, Again)];
+
+        Assert.All(lines, line => Assert.True(line.Length <= 80 && !line.Any(char.IsControl)));
+        Assert.Contains("FAIL     a.toml:3: step 2: expect call(KILL)", lines);
+        Assert.Contains("         because: it is to kill", lines);
+        Assert.Contains("again: mesosmock scenario run a.toml -- \\", lines);
+        Assert.Contains($"   {Again[5]} 'it'\\''s' {{url}}", lines);
+    }
+
+    [Fact]
+    public void Json_has_the_name_as_it_was_sent()
+    {
+        using var stream = new MemoryStream();
+
+        JsonReport.Write(stream, [_result], _ => Again);
+
+        var root = JsonDocument.Parse(stream.ToArray()).RootElement;
+        var scenario = root.GetProperty("scenarios")[0];
+        Assert.Equal(1, root.GetProperty("format").GetInt32());
+        Assert.Equal(Name, scenario.GetProperty("framework").GetProperty("name").GetString());
+        Assert.Equal("broken", scenario.GetProperty("verdict").GetString());
+    }
+
+    [Fact]
+    public void JUnit_has_a_case_for_each_claim_and_for_what_broke()
+    {
+        using var stream = new MemoryStream();
+
+        JUnitReport.Write(stream, [_result], _ => Again);
+
+        stream.Position = 0;
+        var suite = XDocument.Load(stream).Root!.Element("testsuite")!;
+        Assert.Equal(
+            ["", "failure", "system-out", "error", "skipped"],
+            suite.Elements("testcase").Select(one => $"{one.Elements().FirstOrDefault()?.Name}"));
+        Assert.Equal("1", suite.Attribute("failures")!.Value);
+        Assert.Contains("<script>", suite.Element("system-out")!.Value);
+    }
+}

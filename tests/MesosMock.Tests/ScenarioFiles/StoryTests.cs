@@ -1,0 +1,213 @@
+namespace MesosMock.Tests.ScenarioFiles;
+
+/// <summary>The steps of a scenario, in time that the test moves.</summary>
+public sealed class StoryTests
+{
+    private const string Recovery = """
+        { wait = "steady" },
+        { do = "tasks force task({task}) FAILED" },
+        { expect = "steady", within = "20s", late = "60s", because = "{level} are to run" },
+        """;
+
+    [Theory]
+    [InlineData("{ expect = 'call(KILL)' }, { do = 'panic' }", "fail pass: 1")]
+    [InlineData("{ expect = 'call(KILL)', otherwise = 'weak' }", "weak: 0")]
+    [InlineData("{ wait = 'call(KILL)' }, { do = 'panic' }", "broken skipped: 4")]
+    [InlineData("{ expect = 'call(KILL)' }, { wait = 'call(KILL)' }", "fail broken: 1")]
+    [InlineData("{ need = 'call(KILL)' }, { do = 'panic' }", "n/a skipped: 0")]
+    [InlineData("{ do = 'agents kill agent(S9)' }, { do = 'panic' }", "broken skipped: 4")]
+    [InlineData("{ do = 'panic', when = 'call(KILL)' }", "broken: 4")]
+    [InlineData("{ do = 'agents kill agent({agent})' }", "broken: 4")]
+    [InlineData("{ expect = 'call(KILL)', within = '11m' }", "broken: 4")]
+    [InlineData("{ never = 'call(KILL)' }, { after = '5s', do = 'panic' }", "pass pass: 0")]
+    [InlineData("{ wait = 'event(SUBSCRIBED, framework={framework})' }", "pass: 0")]
+    [InlineData("{ wait = 'process(STARTED) and not process(EXITED)' }", "pass: 0")]
+    [InlineData("{ wait = 'steady or call(*)' }, { do = 'panic' }, { expect = 'steady' }",
+        "pass pass broken: 4")]
+    [InlineData("{ let = { n = 'count(agent(*))' } }, { do = 'agents add {n}' },"
+        + "{ expect = 'count(agent(*)) == 4' }", "pass pass pass: 0")]
+    public void Each_verb_has_its_verdict(string steps, string expected)
+    {
+        var stage = new TestStage(steps);
+        stage.World.Subscribe();
+
+        Assert.Equal(expected, stage.Finish());
+    }
+
+    [Theory]
+    [InlineData(1, "pass pass pass: 0")]
+    [InlineData(30, "pass pass weak: 0")]
+    public void A_replacement_makes_it_steady_again(int seconds, string expected)
+    {
+        var stage = Service(Recovery);
+        stage.Pass(10 + seconds);
+
+        stage.World.Launch("a.2", "a");
+
+        Assert.Equal(expected, stage.Finish());
+    }
+
+    [Fact]
+    public void A_failure_tells_what_is_missing_with_evidence()
+    {
+        var stage = Service(Recovery);
+
+        Assert.Equal("pass pass fail: 1", stage.Finish());
+
+        var step = stage.Result!.Steps[2];
+        Assert.Equal("2 are to run", step.Because);
+        Assert.Equal(
+            ["it did not hold within 1m", "not steady: 1 task running, not 2; missing: a"],
+            step.Details);
+        Assert.StartsWith("do tasks force", step.Evidence[0].Text);
+        Assert.Contains(step.Evidence, one => one.Text.StartsWith("<- UPDATE a.1 TASK_FAILED"));
+    }
+
+    [Fact]
+    public void The_right_number_of_the_wrong_work_is_not_steady()
+    {
+        var stage = Service(Recovery);
+        stage.Pass(11);
+
+        stage.World.Launch("b.2", "b");
+
+        Assert.Equal("pass pass fail: 1", stage.Finish());
+        Assert.Contains("not steady: work runs twice; tasks: b.1, b.2", Details(stage, 2));
+    }
+
+    [Fact]
+    public void An_update_without_acknowledgement_is_not_steady()
+    {
+        var stage = Service("{ wait = 'steady' }, { after = '30s', expect = 'steady' }");
+        stage.Pass(11);
+
+        stage.World.Launch("a.2", "a");
+        stage.World.Framework.Acknowledges = false;
+        stage.World.Act("tasks force task(a.1) FAILED");
+
+        Assert.Equal("pass fail: 1", stage.Finish());
+        Assert.Contains("not steady: an update of a.1 is not acknowledged", Details(stage, 1));
+    }
+
+    [Theory]
+    [InlineData("", "fail pass skipped: 1")]
+    [InlineData(", otherwise = 'weak'", "weak pass pass: 0")]
+    [InlineData(", until = 'cut'", "pass pass pass: 0")]
+    public void Never_goes_on_beside_the_next_steps(string keys, string expected)
+    {
+        var stage = Service($$"""
+            { never = "count(agent(state=unreachable)) > 0"{{keys}} },
+            { after = "5s", do = "agents partition agent(S0) --detect 1s", id = "cut" },
+            { after = "5s", do = "undo {cut}" },
+            """);
+
+        Assert.Equal(expected, stage.Finish());
+    }
+
+    [Theory]
+    [InlineData("", "pass pass fail: 1")]
+    [InlineData(", since = 'first'", "pass pass pass: 0")]
+    public void Events_count_from_the_newest_do_or_from_since(string keys, string expected)
+    {
+        var stage = Service($$"""
+            { do = "tasks force task(a) FAILED", id = "first" },
+            { after = "5s", do = "agents add 1" },
+            { expect = "event(UPDATE, state=FAILED)"{{keys}} },
+            """);
+
+        Assert.Equal(expected, stage.Finish());
+    }
+
+    [Theory]
+    [InlineData(3, "pass pass: 0")]
+    [InlineData(8, "pass fail: 1")]
+    public void Hold_needs_its_time_without_a_break(int seconds, string expected)
+    {
+        var stage = Service($$"""
+            { do = "agents partition agent(S0) --detect 5s" },
+            { expect = "count(agent(state=unreachable)) == 0", hold = "{{seconds}}s" },
+            """);
+
+        Assert.Equal(expected, stage.Finish());
+    }
+
+    [Fact]
+    public void After_at_every_and_repeat_keep_their_times()
+    {
+        var stage = new TestStage("""
+            { do = "agents add 1", every = "4s", times = 3 },
+            { after = "2s", do = "agents add 2" },
+            { at = "10s", repeat = 2, step = [{ after = "3s", do = "agents add 3" }] },
+            { at = "5s", do = "agents add 4" },
+            """);
+        stage.World.Subscribe();
+
+        stage.Finish();
+
+        Assert.Equal(
+            ["0 1", "2 2", "4 1", "8 1", "13 3", "17 3", "18 4"],
+            stage.Done.Select(line => line.Replace("agents add ", "")));
+        Assert.Equal(["at = 5s had passed 13.0 s before"], Details(stage, 4));
+    }
+
+    [Fact]
+    public void A_later_round_without_a_target_breaks_nothing()
+    {
+        var stage = Service("""
+            { do = "tasks force task(state=RUNNING) FAILED --mode one", every = "2s", times = 3 },
+            { after = "9s", do = "panic" },
+            """);
+
+        Assert.Equal("pass pass: 0", stage.Finish());
+        Assert.StartsWith("3 rounds; 1 refused", Details(stage, 0)[0]);
+    }
+
+    [Theory]
+    [InlineData(null, "no framework subscribed in 1m")]
+    [InlineData(2, "no framework subscribed: the process exited with code 2")]
+    public void The_first_actions_come_before_a_framework_that_may_never_come(
+        int? exitCode, string expected)
+    {
+        var stage = new TestStage("{ do = 'agents add 1' }, { expect = 'call(KILL)' }")
+        {
+            ExitCode = exitCode,
+        };
+
+        Assert.Equal("pass skipped: 3", stage.Finish());
+        Assert.Equal(expected, stage.Result!.Trouble);
+    }
+
+    [Fact]
+    public void An_interruption_keeps_what_there_is()
+    {
+        var stage = Service(Recovery);
+        stage.Pass(12);
+
+        stage.Pass(0, isInterrupted: true);
+
+        Assert.Equal("pass pass broken: 4", stage.Finish());
+        Assert.Equal("interrupted", Details(stage, 2)[0]);
+    }
+
+    [Fact]
+    public void The_id_of_a_task_stays_one_word_of_an_action()
+    {
+        var stage = new TestStage("{ do = 'tasks force task({task}) FAILED' }");
+        stage.World.Launch("a),task(b", "a");
+        stage.World.Launch("b", "b");
+
+        Assert.Equal("pass: 0", stage.Finish());
+        Assert.Equal("b", Assert.Single(stage.World.Framework.Record.Tasks).Id.Value);
+    }
+
+    private static IReadOnlyList<string> Details(TestStage stage, int step) =>
+        stage.Result!.Steps[step].Details;
+
+    private static TestStage Service(string steps)
+    {
+        var stage = new TestStage(steps);
+        stage.World.Launch("a.1", "a");
+        stage.World.Launch("b.1", "b", agent: 1);
+        return stage;
+    }
+}

@@ -1,0 +1,73 @@
+using MesosMock.Scenarios;
+using MesosMock.Tests.Journal;
+
+namespace MesosMock.Tests.ScenarioFiles;
+
+/// <summary>Plays a scenario on a cluster whose time the test moves; real time is the same.
+/// </summary>
+internal sealed class TestStage : IStage
+{
+    private readonly Story _story;
+    private readonly Instant _start;
+
+    /// <param name="steps">What stands between the brackets of <c>step</c>.</param>
+    /// <param name="keys">Other keys of the file.</param>
+    public TestStage(string steps, string keys = "")
+    {
+        var loaded = ScenarioReader.Read(
+            "a.toml", $"step = [\n{steps}\n]\n{keys}", ScenarioOverrides.None);
+        Assert.Empty(loaded.Problems);
+        World = new(loaded.Scenario!.Server.Cluster);
+        _story = new(loaded.Scenario, this, World.Journal);
+        _start = World.Cluster.Now;
+    }
+
+    public WorkWorld World { get; }
+
+    /// <summary>The lines that were run, each after the second at which it was.</summary>
+    public List<string> Done { get; } = [];
+
+    public bool IsStarted { get; private set; }
+
+    public int? ExitCode { get; set; }
+
+    public TimeSpan? Patience => TimeSpan.FromSeconds(60);
+
+    public ScenarioResult? Result => _story.Result;
+
+    private TimeSpan Now => World.Cluster.Now - _start;
+
+    public void Invite() => IsStarted = true;
+
+    public Task<Deed> DoAsync(string line)
+    {
+        Done.Add($"{Now.TotalSeconds:0} {line}");
+        var reply = World.Cluster.Apply(new Command.Act(line));
+        return Task.FromResult(reply.Content is ReplyContent.Action { Result: var result }
+            ? new Deed(result.Sequence, null)
+            : new Deed(null, reply.Body));
+    }
+
+    public void Tell(StepResult result)
+    {
+    }
+
+    /// <summary>Shows the story the cluster now, and after each of so many seconds.</summary>
+    public void Pass(int seconds, bool isInterrupted = false)
+    {
+        _story.Advance(World.Cluster.Cluster, Now, isInterrupted);
+        for (var i = 0; i < seconds && Result is null; i++)
+        {
+            World.Cluster.Advance(1);
+            _story.Advance(World.Cluster.Cluster, Now);
+        }
+    }
+
+    /// <returns>The verdicts of the steps, and the exit code.</returns>
+    public string Finish()
+    {
+        Pass(1000);
+        return string.Join(' ', Result!.Steps.Select(step => ScenarioResult.WordOf(step.Verdict)))
+            + $": {ScenarioResult.ExitCodeOf([Result])}";
+    }
+}
