@@ -13,8 +13,10 @@ internal sealed class EntryCondition(
 
     public const string State = "state";
 
+    public const string Reason = "reason";
+
     public static readonly string[] Fields =
-        ["framework", "agent", "task", State, "reason", "subject", "detail"];
+        ["framework", "agent", "task", State, Reason, "subject", "detail"];
 
     public static readonly string[] LintFields = ["framework", "detail"];
 
@@ -86,7 +88,7 @@ internal sealed class EntryCondition(
         "agent" => glob.Matches(entry.Agent) || glob.Matches(ShortIdOf(entry.Agent)),
         "task" => glob.Matches(entry.Task),
         State => IsState(entry.State, glob),
-        "reason" =>
+        Reason =>
             glob.Matches(entry.Reason, true)
             || glob.Matches(Without("REASON_", entry.Reason), true),
         "subject" => glob.Matches(entry.Subject),

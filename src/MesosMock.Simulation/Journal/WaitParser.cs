@@ -24,6 +24,12 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         SteadyCondition.Word, ProcessCondition.Word,
     ];
 
+    private static readonly string[] Reasons =
+    [
+        .. Enum.GetValues<TaskStatusReason>().Select(EnumNames<TaskStatusReason>.ShortName),
+        .. Enum.GetValues<TaskStatusReason>().Select(EnumNames<TaskStatusReason>.Name),
+    ];
+
     private static readonly string[] TaskStates =
     [
         .. Enum.GetValues<TaskState>().Select(EnumNames<TaskState>.ShortName),
@@ -229,6 +235,14 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             {
                 return Fail($"\"{glob}\" is no state of a task"
                     + NearestName.Suggest(pair[1].ToUpperInvariant(), TaskStates));
+            }
+
+            // A never with a misspelt reason would pass. Other waits have always taken any.
+            if (isOfScenario && pair[0] == EntryCondition.Reason
+                && !Reasons.Any(reason => glob.Matches(reason, true)))
+            {
+                return Fail($"\"{glob}\" is no reason of an update"
+                    + NearestName.Suggest(pair[1].ToUpperInvariant(), Reasons));
             }
 
             fields.Add((pair[0], glob));

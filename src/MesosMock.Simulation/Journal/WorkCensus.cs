@@ -13,32 +13,26 @@ internal sealed partial class WorkCensus
     private readonly Dictionary<WorkKey, bool> _keys = [];
     private readonly List<Piece> _pieces = [];
     private readonly List<ClusterTask> _nameless = [];
-    private readonly Simulator _simulator;
+    private readonly KnownWork? _known;
 
     /// <param name="simulator">The cluster.</param>
     /// <param name="isMeant">Selects the tasks.</param>
-    /// <param name="known">The <see cref="Keys"/> of a time without trouble; null for none.</param>
-    public WorkCensus(
-        Simulator simulator,
-        Func<ClusterTask, bool> isMeant,
-        IReadOnlyDictionary<WorkKey, bool>? known = null)
+    /// <param name="known">What was learned at a time without trouble; null for nothing.</param>
+    public WorkCensus(Simulator simulator, Func<ClusterTask, bool> isMeant, KnownWork? known = null)
     {
-        _simulator = simulator;
+        _known = known;
         var byName = TasksOf(simulator).Where(isMeant).OrderBy(task => task.LaunchedAt)
             .GroupBy(task => new WorkKey(task.Framework.Info.Name, task.Info.Name, IsName: true));
-        foreach (var named in byName.Where(named => !TryAddPiece(named, known)))
+        foreach (var named in byName.Where(named => !TryAddPiece(named)))
         {
             var byId = named.GroupBy(task =>
                 new WorkKey(named.Key.Framework, Counter().Replace(task.Id.Value, ""), false));
-            foreach (var tasks in byId.Where(tasks => !TryAddPiece(tasks, known)))
+            foreach (var tasks in byId.Where(tasks => !TryAddPiece(tasks)))
             {
                 _nameless.AddRange(tasks);
             }
         }
     }
-
-    /// <summary>For each name and id that was looked at, whether it is one piece of work.</summary>
-    public IReadOnlyDictionary<WorkKey, bool> Keys => _keys;
 
     /// <summary>How the work was told apart, in words; null without tasks.</summary>
     public string? Naming => _nameless.Count > 0 ? "numbers only"
@@ -46,13 +40,17 @@ internal sealed partial class WorkCensus
         : _pieces.TrueForAll(piece => piece.Key.IsName) ? "task names"
         : "task ids";
 
+    /// <summary>What a later census is to take for granted.</summary>
+    public KnownWork Learn() => new(_keys, _nameless.Count(Runs));
+
     /// <summary>The ids of the most tasks that run for one piece of work.</summary>
     public IReadOnlyList<string> FindCopies()
     {
         // Two frameworks may have the same name and nothing else in common.
         var most = _pieces
             .SelectMany(piece => piece.Tasks.Where(Runs).GroupBy(task => task.Framework))
-            .MaxBy(tasks => tasks.Count()) ?? _nameless.Where(Runs).Take(1);
+            .Append(FindNamelessCopies())
+            .MaxBy(tasks => tasks.Count())!; // there is one at least
         return [.. most.Select(task => task.Id.Value)];
     }
 
@@ -91,10 +89,14 @@ internal sealed partial class WorkCensus
                 .SelectMany(agent => agent.Tasks))
             .Distinct();
 
-    private bool TryAddPiece(
-        IGrouping<WorkKey, ClusterTask> tasks, IReadOnlyDictionary<WorkKey, bool>? known)
+    /// <summary>If more run than were learned, two of them do the same. Nobody knows which.
+    /// </summary>
+    private IEnumerable<ClusterTask> FindNamelessCopies() =>
+        _nameless.Where(Runs).TakeLast(_nameless.Count(Runs) > _known?.Nameless ? 2 : 1);
+
+    private bool TryAddPiece(IGrouping<WorkKey, ClusterTask> tasks)
     {
-        var isPiece = _keys[tasks.Key] = known?.TryGetValue(tasks.Key, out var was) == true
+        var isPiece = _keys[tasks.Key] = _known?.Keys.TryGetValue(tasks.Key, out var was) == true
             ? was
             : !AreSideBySide(tasks);
         if (isPiece)
@@ -113,16 +115,15 @@ internal sealed partial class WorkCensus
             && !(old.LaunchedAt < old.Framework.ReregisteredAt
                 && old.Framework.ReregisteredAt <= next.LaunchedAt));
 
-    private bool IsLost(IReadOnlyList<ClusterTask> tasks) =>
+    private static bool IsLost(IReadOnlyList<ClusterTask> tasks) =>
         !tasks.Any(IsLive) && tasks.Any(HasRun)
         && !IsSettled(tasks[^1])
         && !tasks.Any(task => IsSettled(task) && LastHeardOf(task) >= LastHeardOf(tasks[^1]));
 
     /// <summary>Whether it ended as meant. A framework that leaves takes its tasks along.</summary>
-    private bool IsSettled(ClusterTask task) =>
+    private static bool IsSettled(ClusterTask task) =>
         task.State == TaskState.Finished || task.IsKillAsked
-        || (task.State == TaskState.Killed
-            && _simulator.FrameworkTable.WasRemoved(task.Framework.Id));
+        || (task.State == TaskState.Killed && task.Framework.HasLeft);
 
     private static bool Runs(ClusterTask task) =>
         task is { Place: TaskPlace.Tracked, State: TaskState.Running, Kill: null };
@@ -149,6 +150,11 @@ internal sealed partial class WorkCensus
     /// <param name="Tasks">Its tasks, in the order of their launches.</param>
     private sealed record Piece(WorkKey Key, IReadOnlyList<ClusterTask> Tasks);
 }
+
+/// <summary>The work of a framework at a time without trouble.</summary>
+/// <param name="Keys">For each name and id that was looked at, whether it is one piece.</param>
+/// <param name="Nameless">How many running tasks belonged to no piece.</param>
+internal sealed record KnownWork(IReadOnlyDictionary<WorkKey, bool> Keys, int Nameless);
 
 /// <summary>What the tasks of a piece of work may share.</summary>
 /// <param name="Framework">The name of their framework.</param>

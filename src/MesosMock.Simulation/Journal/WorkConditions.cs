@@ -12,7 +12,7 @@ internal readonly record struct WaitFacts(
 internal interface IScenarioFacts
 {
     /// <summary>The pieces of work before anything was broken; null if not learned.</summary>
-    IReadOnlyDictionary<WorkKey, bool>? KnownWork { get; }
+    KnownWork? KnownWork { get; }
 
     /// <summary>Whether the framework's process was started.</summary>
     bool IsStarted { get; }

@@ -76,6 +76,9 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
 
     public bool IsStarved => Starvation is not null;
 
+    /// <summary>Whether it has left by its own TEARDOWN call.</summary>
+    public bool HasLeft { get; set; }
+
     public Instant? UnregisteredAt
     {
         get;

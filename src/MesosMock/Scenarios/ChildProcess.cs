@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using System.Text;
 
 namespace MesosMock.Scenarios;
@@ -20,6 +21,9 @@ internal sealed class ChildProcess : IAsyncDisposable
     private static readonly TimeSpan DrainTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
 
+    private static readonly PosixSignal[] Endings =
+        [PosixSignal.SIGHUP, PosixSignal.SIGQUIT, PosixSignal.SIGINT, PosixSignal.SIGTERM];
+
     // .NET cannot give a child a process group, by which its orphans could be found.
     private static readonly string? NewSession =
         Array.Find(["/usr/bin/setsid", "/bin/setsid"], File.Exists);
@@ -28,6 +32,8 @@ internal sealed class ChildProcess : IAsyncDisposable
     private readonly Process? _process;
     private readonly Task _reading = Task.CompletedTask;
     private readonly TimeProvider _time;
+    private readonly PosixSignalRegistration[] _signals = [];
+    private volatile bool _isEnding;
 
     /// <summary>Starts a program. One that cannot be started seems to exit at once.</summary>
     /// <param name="words">The program and its arguments.</param>
@@ -50,6 +56,7 @@ internal sealed class ChildProcess : IAsyncDisposable
             _process = Process.Start(start)!; // a program that cannot be started throws
             _reading = Task.WhenAll(
                 ReadAsync(_process.StandardOutput), ReadAsync(_process.StandardError));
+            _signals = [.. Endings.Select(one => PosixSignalRegistration.Create(one, OnSignal))];
         }
         catch (Win32Exception error)
         {
@@ -61,6 +68,9 @@ internal sealed class ChildProcess : IAsyncDisposable
     /// <summary>Null while it runs.</summary>
     public int? ExitCode =>
         _process is null ? NotFound : _process.HasExited ? _process.ExitCode : null;
+
+    /// <summary>Whether it has exited and left nobody in its group.</summary>
+    public bool IsGone => _process is null || (_process.HasExited && !Send(_process, SignalNone));
 
     public IReadOnlyList<string> LastLines
     {
@@ -95,6 +105,7 @@ internal sealed class ChildProcess : IAsyncDisposable
             return;
         }
 
+        _isEnding = true;
         var start = _time.GetTimestamp();
         for (var signal = SignalTerminate;
             Send(_process, signal) && _time.GetElapsedTime(start) < Grace;
@@ -103,11 +114,25 @@ internal sealed class ChildProcess : IAsyncDisposable
             await Task.Delay(Interval, _time);
         }
 
-        // The tree first: it also has those that left the group.
-        _process.Kill(entireProcessTree: true);
-        Send(_process, SignalKill);
+        Kill(_process);
+        Array.ForEach(_signals, signal => signal.Dispose());
         await WaitAsync();
         _process.Dispose();
+    }
+
+    private static void Kill(Process process)
+    {
+        try
+        {
+            // The tree first: it also has those that left the group.
+            process.Kill(entireProcessTree: true);
+        }
+        catch (Exception error) when (error is AggregateException or Win32Exception)
+        {
+            // One of them belongs to another user. The others must still end.
+        }
+
+        Send(process, SignalKill);
     }
 
     /// <returns>Whether anybody is left to get the signal.</returns>
@@ -127,6 +152,17 @@ internal sealed class ChildProcess : IAsyncDisposable
 
         return NativeTerminal.Kill(-process.Id, signal) == 0
             || (!hasExited && NativeTerminal.Kill(process.Id, signal) == 0);
+    }
+
+    /// <summary>The terminal's signals do not reach another session. This passes on those that
+    /// end this program at once, and a Ctrl-C of somebody who does not want to wait.</summary>
+    private void OnSignal(PosixSignalContext context)
+    {
+        if (_process is not null
+            && (_isEnding || context.Signal is PosixSignal.SIGHUP or PosixSignal.SIGQUIT))
+        {
+            Kill(_process);
+        }
     }
 
     private async Task ReadAsync(StreamReader reader)

@@ -185,7 +185,7 @@ internal static class JUnitReport
             var element = step.Verdict switch
             {
                 Verdict.Pass or Verdict.Weak => null,
-                Verdict.Fail when result.Verdict != Verdict.NotApplicable => Failure,
+                Verdict.Fail => Failure,
                 Verdict.Broken => Error,
                 _ => Skipped,
             };
@@ -197,7 +197,8 @@ internal static class JUnitReport
                 element,
                 step.Verdict == Verdict.Skipped
                     ? "the scenario ended before"
-                    : step.Because ?? string.Join("; ", step.Details),
+                    : (step.Verdict == Verdict.Broken ? null : step.Because)
+                        ?? string.Join("; ", step.Details),
                 step.Verdict > Verdict.Pass ? Clean(TextReport.Explain(result, step)) : "");
         }
 

@@ -177,6 +177,13 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             yield return "--: the framework's command is missing after it";
         }
 
+        var files = line.GetRequiredValue(_files);
+        if (framework is null && files.Any(path => !path.EndsWith(".toml", StringComparison.Ordinal)
+            && !scenarios.Exists(one => one.File == path)))
+        {
+            yield return "all these words were taken for files; the framework's command follows --";
+        }
+
         if (MockAddress.FindTokenProblem(MockAddress.Token) is { } problem)
         {
             yield return $"MESOSMOCK_TOKEN: {problem}";

@@ -120,7 +120,9 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
     public bool HasUnit(string key)
     {
         var text = Find(key) is { } value and (TomlString or TomlInteger or TomlFloat)
-            ? Template.Fill(TomlText.TextOf(value) ?? "", file.Variables.GetValueOrDefault)
+            && TomlText.TextOf(value) is { } raw
+            && Template.Fits(raw, file.Variables.GetValueOrDefault)
+            ? Template.Fill(raw, file.Variables.GetValueOrDefault)
             : null;
         var isBare = double.TryParse(text, CultureInfo.InvariantCulture, out _);
         if (isBare)
@@ -150,6 +152,13 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
                     : $"{{{name}}} is no variable" + NearestName.Suggest(
                         name, [.. file.Variables.Keys, .. file.Names, .. Template.ReadyMade]));
             }
+        }
+
+        if (!Template.Fits(text.Value, file.Variables.GetValueOrDefault))
+        {
+            Problem(
+                text.Span, $"{key}: its variables add over {Template.FilledLettersMax} letters");
+            return null;
         }
 
         return isValid

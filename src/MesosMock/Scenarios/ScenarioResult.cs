@@ -50,14 +50,17 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>The last lines that the framework's process wrote.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 
+    /// <summary>A need that is not met does not take back a failure before it.</summary>
     public Verdict Verdict => Steps.Select(step => step.Verdict)
+        .Where(verdict => verdict != Verdict.NotApplicable || !HasFailure)
         .Append(Trouble is null ? Verdict.Pass : Verdict.Broken).Max();
+
+    private bool HasFailure => Steps.Any(step => step.Verdict == Verdict.Fail);
 
     /// <summary>The exit code of the program after these scenarios.</summary>
     public static int ExitCodeOf(IReadOnlyList<ScenarioResult> results) =>
         results.Any(result => result.IsOwnFault) ? ExitCodes.Internal
-        : results.Any(result => result.Verdict != Verdict.NotApplicable
-            && result.Steps.Any(step => step.Verdict == Verdict.Fail)) ? ExitCodes.Refused
+        : results.Any(result => result.HasFailure) ? ExitCodes.Refused
         : results.Any(result => result.IsDeserted) ? ExitCodes.NotReachable
         : results.Any(result => result.Verdict == Verdict.Broken) ? ExitCodes.Broken
         : ExitCodes.Good;

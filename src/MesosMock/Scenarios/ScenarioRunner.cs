@@ -23,7 +23,7 @@ internal sealed class ScenarioRunner : IStage
     // What a turn of the loop leaves to be done outside it. A turn adds a few, and each tick takes
     // all.
     private readonly ConcurrentQueue<Action> _errands = new();
-    private readonly List<ChildProcess> _workers = [];
+    private readonly ConcurrentDictionary<ChildProcess, bool> _workers = [];
     private volatile ChildProcess? _framework;
     private volatile ScenarioResult? _result;
     private volatile bool _isInterrupted;
@@ -67,7 +67,8 @@ internal sealed class ScenarioRunner : IStage
         finally
         {
             // While the mock is there, so that the framework can take its leave.
-            await Task.WhenAll(runner._workers.Append(runner._framework).OfType<ChildProcess>()
+            await Task.WhenAll(runner._workers.Keys.Where(runner.TryTake)
+                .Append(runner._framework).OfType<ChildProcess>()
                 .Select(child => child.DisposeAsync().AsTask()));
         }
     }
@@ -159,13 +160,22 @@ internal sealed class ScenarioRunner : IStage
 
         string[] shell = OperatingSystem.IsWindows() ? ["cmd.exe", "/c"] : ["/bin/sh", "-c"];
         var worker = new ChildProcess([.. shell, Fill(line)], Url, _time);
-        _workers.Add(worker);
+        _workers[worker] = true;
         await worker.WaitAsync();
-        return new(null, worker.ExitCode is not 0 and var code
+        var deed = new Deed(null, worker.ExitCode is not 0 and var code
             ? $"the command of --work exited with code {code}"
                 + (worker.LastLines is [.., var last] ? $": {last}" : "")
             : null);
+        if (worker.IsGone && TryTake(worker))
+        {
+            await worker.DisposeAsync();
+        }
+
+        return deed;
     }
+
+    /// <summary>Who takes a worker ends it.</summary>
+    private bool TryTake(ChildProcess worker) => _workers.TryRemove(worker, out _);
 
     /// <summary>Other braces stay as they are, since a command may have JSON.</summary>
     private string Fill(string word) => word

@@ -46,13 +46,14 @@ internal sealed class Story
     private readonly Dictionary<string, StepResult> _results = [];
     private readonly Dictionary<string, long> _marks = [];
     private readonly List<Watch> _nevers = [];
-    private readonly List<IEnumerator<bool>> _beside = [];
+    private readonly List<(Step Step, IEnumerator<bool> Rounds)> _beside = [];
     private readonly List<string> _notes = [];
     private Cluster _cluster = null!; // set by each turn before anything reads it
     private TimeSpan _now;
     private TimeSpan _began;
     private Instant? _start;
     private long _newestDo;
+    private long _awaitedUpTo;
     private long _draws;
     private Step? _current;
     private Watch? _awaited;
@@ -93,7 +94,7 @@ internal sealed class Story
         }
 
         Array.ForEach([.. _nevers], CheckNever);
-        _beside.RemoveAll(part => IsOver || !part.MoveNext());
+        _beside.RemoveAll(part => IsOver || !part.Rounds.MoveNext());
         if (!IsOver && _plot.MoveNext() && !IsOver && now > _scenario.Timeout)
         {
             var limit = DurationText.Format(_scenario.Timeout);
@@ -291,7 +292,7 @@ internal sealed class Story
             yield return true;
         }
 
-        _awaited = null;
+        (_awaited, _awaitedUpTo) = (null, _journal.Last);
         if (step.Verb != Verb.Do || watch.Verdict != Verdict.Pass)
         {
             Conclude(step, watch.Verdict, watch.Details, watch.Since);
@@ -340,7 +341,9 @@ internal sealed class Story
         Conclude(step, Verdict.Pass, []);
         if (step.Every is { } every)
         {
-            _beside.Add(GoOn(step, every, _cluster.Now).GetEnumerator());
+            // Inside a repeat it begins anew.
+            _beside.RemoveAll(part => ReferenceEquals(part.Step, step));
+            _beside.Add((step, GoOn(step, every, _cluster.Now).GetEnumerator()));
         }
     }
 
@@ -365,6 +368,8 @@ internal sealed class Story
                 {
                     yield return true;
                 }
+
+                _subject.Disturb(isTrouble: line != Step.Work);
 
                 // Trouble by the clock finds no target now and then; that is no mistake.
                 if (deed.Result.Refusal is { } refusal)
@@ -431,7 +436,14 @@ internal sealed class Story
         foreach (var never in _nevers.FindAll(isMeant))
         {
             _nevers.Remove(never);
-            Record(ResultOf(never.Step, Verdict.Pass, never.Began));
+            var result = ResultOf(never.Step, Verdict.Pass, never.Began);
+            Record(never.IsForgotten
+                ? result with
+                {
+                    Verdict = Verdict.Broken,
+                    Details = ["nobody can tell: the journal has forgotten entries that count"],
+                }
+                : result);
         }
     }
 
@@ -446,7 +458,11 @@ internal sealed class Story
         }
 
         var since = step.Since is { } id ? _marks[id] : _newestDo;
-        return new(step, expression!, _journal, since, _now); // valid, so parsed
+        return new(step, expression!, _journal, since, _now) // valid, so parsed
+        {
+            // What an earlier step has waited for must not break a never that follows it.
+            SkippedUpTo = step is { Verb: Verb.Never, Since: null } ? _awaitedUpTo : 0,
+        };
     }
 
     private void Mark(string id, long sequence)

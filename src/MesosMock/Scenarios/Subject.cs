@@ -34,7 +34,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     /// <summary>How its work is told apart; null until that is learned.</summary>
     public string? Naming { get; private set; }
 
-    public IReadOnlyDictionary<WorkKey, bool>? KnownWork { get; private set; }
+    public KnownWork? KnownWork { get; private set; }
 
     public bool IsStarted => stage.IsStarted;
 
@@ -94,7 +94,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         {
             var census = TakeCensus();
             (Level, _callRate) = (_running.Count, CallRate);
-            (KnownWork, Naming) = (census.Keys, census.Naming);
+            (KnownWork, Naming) = (census.Learn(), census.Naming);
         }
 
         return whyNot.Length == 0;

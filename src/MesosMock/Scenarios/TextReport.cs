@@ -8,6 +8,7 @@ namespace MesosMock.Scenarios;
 internal static partial class TextReport
 {
     private const int Columns = 80;
+    private const int WrappedLettersMax = 4000;
     private const int FindingsMax = 10;
     private const string Indent = "         ";
 
@@ -43,6 +44,10 @@ internal static partial class TextReport
         {
             lines.AddRange([.. OutputOf(result), "", .. Again(again)]);
         }
+        else if (result.ExitCode is not (null or 0))
+        {
+            lines.AddRange(OutputOf(result));
+        }
 
         return [.. lines, "", .. Wrap("", Summarize(result)), ""];
     }
@@ -73,7 +78,7 @@ internal static partial class TextReport
         $"{result.Scenario.Name}: {ScenarioResult.WordOf(result.Verdict)} after "
         + Watch.Text(result.Duration)
         + (result.Level is { } level
-            ? $"; {result.Framework} keeps {Counts.Of(level, "task")} running, compared by "
+            ? $"; {result.Framework} kept {Counts.Of(level, "task")} running, compared by "
                 + result.Naming
             : "");
 
@@ -145,14 +150,21 @@ internal static partial class TextReport
         return lines;
     }
 
-    private static string Quote(string word) => PlainWord().IsMatch(word)
-        ? word
+    private static string Quote(string word) =>
+        PlainWord().IsMatch(word) ? word
+        : word.Any(char.IsControl) ? $"$'{string.Concat(word.Select(Escape))}'"
         : $"'{word.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+
+    private static string Escape(char letter) =>
+        letter is '\'' or '\\' ? $"\\{letter}"
+        : char.IsControl(letter) ? $"\\u{(int)letter:x4}"
+        : $"{letter}";
 
     /// <summary>Breaks a text at spaces; later lines begin below its first letter.</summary>
     private static IEnumerable<string> Wrap(string start, string text)
     {
-        var rest = SafeText.Of(text.Replace('\t', ' '));
+        var shown = text.Length > WrappedLettersMax ? $"{text[..WrappedLettersMax]}…" : text;
+        var rest = SafeText.Of(shown.Replace('\t', ' '));
         var width = Math.Max(Columns / 4, Columns - start.Length);
         while (rest.Length > width)
         {

@@ -23,6 +23,12 @@ internal sealed class Watch(
 
     public TimeSpan Began => began;
 
+    /// <summary>The entry up to which only findings count, and no events or calls.</summary>
+    public long SkippedUpTo { get; init; }
+
+    /// <summary>Whether the last look needed entries that the journal has forgotten.</summary>
+    public bool IsForgotten => expression.IsForgotten;
+
     /// <summary>What <see cref="Judge"/> has decided.</summary>
     public Verdict Verdict { get; private set; }
 
@@ -38,7 +44,7 @@ internal sealed class Watch(
 
     public bool Holds(in WaitFacts facts)
     {
-        if (!_cursor.Read(entry => expression.Observe(entry)))
+        if (!_cursor.Read(Observe))
         {
             expression.Miss();
         }
@@ -79,6 +85,14 @@ internal sealed class Watch(
             ? $"it did not hold for {DurationText.Format(step.Hold)} without a break"
             : "it did not hold";
         return Decide(verdict, [$"{what} within {DurationText.Format(limit)}", .. Unmet]);
+    }
+
+    private void Observe(JournalEntry entry)
+    {
+        if (entry.Sequence > SkippedUpTo || entry.Kind == JournalKind.Lint)
+        {
+            expression.Observe(entry);
+        }
     }
 
     private Verdict Decide(Verdict verdict, params string[] details)

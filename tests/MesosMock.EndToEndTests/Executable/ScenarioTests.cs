@@ -29,23 +29,32 @@ public sealed class ScenarioTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task The_samples_and_the_examples_of_the_manual_have_no_mistake()
+    public async Task The_samples_have_no_mistake()
+    {
+        var samples = Directory.GetFiles(Path.Combine(Pages.Root, "samples", "scenarios"));
+
+        var (exitCode, output, errors) = await RunAsync(["check", .. samples]);
+
+        Assert.Equal((0, ""), (exitCode, errors));
+        Assert.Equal(samples.Length, output.Split(": ok\n").Length - 1);
+    }
+
+    [FactWith("python3")]
+    public async Task The_sample_framework_survives_the_examples_of_the_manual()
     {
         string[] examples =
         [
             .. Pages.Blocks.Where(block => block.OtherTest == nameof(ScenarioTests))
                 .Select(block => Write($"{block.Line}.toml", block.Text)),
         ];
-        var samples = Directory.GetFiles(Path.Combine(Pages.Root, "samples", "scenarios"));
 
-        var (exitCode, output, errors) = await RunAsync(["check", .. examples, .. samples]);
+        var runs = await Task.WhenAll(examples.Select(file => RunAsync(["run", file, .. Python])));
 
-        Assert.Equal((0, ""), (exitCode, errors));
-        Assert.NotEmpty(examples);
-        Assert.Equal(examples.Length + samples.Length, output.Split(": ok\n").Length - 1);
+        Assert.NotEmpty(runs);
+        Assert.All(runs, run => Assert.True(run.ExitCode == 0, run.Output + run.Errors));
     }
 
-    [FactWith("python3", "sh")]
+    [FactWith("python3", "sh", "setsid")]
     public async Task A_framework_that_recovers_passes_and_no_process_is_left()
     {
         Write("a.toml", Recovery);
@@ -106,7 +115,7 @@ public sealed class ScenarioTests : IDisposable
         Assert.Contains("no framework subscribed: the process exited with code 7", output);
     }
 
-    [FactWith("sh")]
+    [FactWith("sh", "setsid")]
     public async Task A_signal_ends_the_run_with_a_report_and_no_process_is_left()
     {
         Write("a.toml", Recovery);
@@ -120,10 +129,31 @@ public sealed class ScenarioTests : IDisposable
         AssertNoProcessIsLeft();
     }
 
+    [FactWith("python3", "sh", "setsid")]
+    public async Task A_closed_terminal_takes_the_framework_along()
+    {
+        Write("a.toml", """step = [{ do = "work" }]""");
+
+        // The reader of the pipe ends only when the last process that has it open does.
+        var (_, output, _) = await Programs.RunAsync(new ProcessStartInfo(
+            "sh",
+            [
+                "-c", "(env --default-signal=HUP \"$@\" 3>&1) | cat; echo ended", "sh",
+                MockProgram.Path, "scenario", "run", "a.toml", "--work", "kill -HUP $PPID", "--",
+                "sh", "-c", "sleep 3600 & exec python3 framework.py",
+            ])
+        {
+            WorkingDirectory = _folder.Path,
+        });
+
+        Assert.EndsWith("ended\n", output);
+    }
+
     [Theory]
     [InlineData("do = 'panik'", "--seed=1", "a.toml:1: step 1: do: ")]
     [InlineData("do = 'work'", "--seed=1", "needs --work CMD")]
     [InlineData("wait = 'process(EXITED)'", "--seed=1", "needs the framework's command")]
+    [InlineData("do = 'panic'", "python3", "the framework's command follows --")]
     [InlineData("do = 'panic'", "--set=a=1", "no file has a variable \"a\"")]
     [InlineData("do = 'panic'", "--json=a.toml", "would be replaced by the report")]
     public async Task A_mistake_makes_the_exit_code_2_before_anything_starts(

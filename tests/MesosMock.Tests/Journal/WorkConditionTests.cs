@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1.Scheduler;
+
 namespace MesosMock.Tests.Journal;
 
 /// <summary><c>copies</c> and <c>missing</c>, and the ways in which frameworks name work.</summary>
@@ -71,6 +73,24 @@ public sealed class WorkConditionTests
         _world.Cluster.Advance(10);
 
         Assert.StartsWith("missing(task:*) is 1, not == 0: c (", Unmet("missing(task(*)) == 0"));
+    }
+
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(false, 1)]
+    public void Work_of_a_removed_framework_is_missing_unless_it_has_left(bool leaves, int missing)
+    {
+        _world.Launch("a.1", "a");
+
+        if (leaves)
+        {
+            _world.Framework.Send(CallType.Teardown);
+        }
+
+        _world.Framework.Close();
+        _world.Cluster.Advance(4000);
+
+        Holds($"missing(task(*)) == {missing}");
     }
 
     [Fact]

@@ -64,10 +64,22 @@ public sealed class ScenarioReaderTests
     [InlineData("{ do = 'panic', id = 'x' }, { never = 'call(KILL)', until = 'x' }", "no later")]
     [InlineData("{ expect = 'process(ENDED)' }", "process(EXITED)")]
     [InlineData("{ let = { n = 'task(*)' } }", "must be a count")]
+    [InlineData("{ never = 'event(UPDATE, reason=RECONCILATION)' }", "\"RECONCILIATION\"?")]
     [InlineData("{ repeat = 2 }", "steps are missing")]
     [InlineData("{ repeat = 2, step = [{ do = 'panik' }] }", "step 1.1: do:")]
     public void A_mistake_in_a_step_is_told(string steps, string expected) =>
         Assert.Contains(expected, Assert.Single(Read($"step = [{steps}]").Problems));
+
+    [Fact]
+    public void Variables_cannot_blow_a_text_up()
+    {
+        var loaded = Read($$"""
+            variables = { a = "{{new string('x', 100_000)}}" }
+            step = [{ do = "panic", after = "{{string.Concat(Enumerable.Repeat("{a}", 50_000))}}" }]
+            """);
+
+        Assert.Contains("add over 100000 letters", Assert.Single(loaded.Problems));
+    }
 
     [Fact]
     public void The_mock_listens_on_the_loopback_and_writes_no_file_whatever_the_file_says()

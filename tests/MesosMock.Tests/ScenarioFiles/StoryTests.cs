@@ -15,6 +15,11 @@ public sealed class StoryTests
     [InlineData("{ wait = 'call(KILL)' }, { do = 'panic' }", "broken skipped: 4")]
     [InlineData("{ expect = 'call(KILL)' }, { wait = 'call(KILL)' }", "fail broken: 1")]
     [InlineData("{ need = 'call(KILL)' }, { do = 'panic' }", "n/a skipped: 0")]
+    [InlineData("{ expect = 'call(KILL)' }, { need = 'call(KILL)' }", "fail n/a: 1")]
+    [InlineData("{ wait = 'event(SUBSCRIBED)' }, { never = 'event(SUBSCRIBED)' }", "pass pass: 0")]
+    [InlineData("{ wait = 'event(SUBSCRIBED)' }, { never = 'event(FAILURE)' },"
+        + "{ do = 'agents kill agent(S0) --detect 5s' }, { after = '1m', do = 'panic' }",
+        "pass fail pass skipped: 1")]
     [InlineData("{ do = 'agents kill agent(S9)' }, { do = 'panic' }", "broken skipped: 4")]
     [InlineData("{ do = 'panic', when = 'call(KILL)' }", "broken: 4")]
     [InlineData("{ do = 'agents kill agent({agent})' }", "broken: 4")]
@@ -73,6 +78,41 @@ public sealed class StoryTests
 
         Assert.Equal("pass pass fail: 1", stage.Finish());
         Assert.Contains("not steady: work runs twice; tasks: b.1, b.2", Details(stage, 2));
+    }
+
+    [Fact]
+    public void One_too_many_of_tasks_that_look_alike_is_a_copy()
+    {
+        var stage = new TestStage("""
+            { wait = "steady" }, { never = "copies(task(*)) > 1" }, { after = "1m", do = "panic" },
+            """);
+        stage.World.Launch("web.1", "web");
+        stage.World.Launch("web.2", "web", agent: 1);
+        stage.Pass(15);
+        Assert.Null(stage.Result);
+
+        stage.World.Launch("web.3", "web");
+
+        Assert.Equal("pass fail skipped: 1", stage.Finish());
+    }
+
+    [Fact]
+    public void A_never_that_cannot_tell_does_not_pass()
+    {
+        var stage = Service("{ never = 'call(ACCEPT)' }");
+        stage.World.Journal.Entries.RemoveRange(0, stage.World.Journal.Entries.Count - 1);
+
+        Assert.Equal("broken: 4", stage.Finish());
+    }
+
+    [Fact]
+    public void It_is_not_steady_between_quick_rounds()
+    {
+        var stage = Service("""
+            { wait = "steady" }, { do = "agents add 1", every = "3s" }, { expect = "steady" },
+            """);
+
+        Assert.Equal("pass pass fail: 1", stage.Finish());
     }
 
     [Fact]

@@ -47,7 +47,10 @@ internal static class SchedulerCalls
     {
         switch (type)
         {
-            case CallType.Teardown: simulator.Frameworks.Remove(framework); break;
+            case CallType.Teardown:
+                framework.HasLeft = true;
+                simulator.Frameworks.Remove(framework);
+                break;
             case CallType.Accept: AcceptHandler.Handle(call.Accept!, framework, simulator); break;
             case CallType.Decline: OfferCalls.Decline(call.Decline!, framework, simulator); break;
             case CallType.AcceptInverseOffers:
