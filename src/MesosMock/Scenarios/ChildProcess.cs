@@ -33,6 +33,10 @@ internal sealed class ChildProcess : IAsyncDisposable
     private readonly Task _reading = Task.CompletedTask;
     private readonly TimeProvider _time;
     private readonly PosixSignalRegistration[] _signals = [];
+
+    // A signal's handler may still run after its registration has ended.
+    private readonly Lock _disposal = new();
+    private bool _isDisposed;
     private volatile bool _isEnding;
 
     /// <summary>Starts a program. One that cannot be started seems to exit at once.</summary>
@@ -117,7 +121,11 @@ internal sealed class ChildProcess : IAsyncDisposable
         Kill(_process);
         Array.ForEach(_signals, signal => signal.Dispose());
         await WaitAsync();
-        _process.Dispose();
+        lock (_disposal)
+        {
+            _isDisposed = true;
+            _process.Dispose();
+        }
     }
 
     private static void Kill(Process process)
@@ -158,10 +166,13 @@ internal sealed class ChildProcess : IAsyncDisposable
     /// end this program at once, and a Ctrl-C of somebody who does not want to wait.</summary>
     private void OnSignal(PosixSignalContext context)
     {
-        if (_process is not null
-            && (_isEnding || context.Signal is PosixSignal.SIGHUP or PosixSignal.SIGQUIT))
+        lock (_disposal)
         {
-            Kill(_process);
+            if (_process is not null && !_isDisposed
+                && (_isEnding || context.Signal is PosixSignal.SIGHUP or PosixSignal.SIGQUIT))
+            {
+                Kill(_process);
+            }
         }
     }
 

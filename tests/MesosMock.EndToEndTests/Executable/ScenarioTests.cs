@@ -132,10 +132,10 @@ public sealed class ScenarioTests : IDisposable
     [FactWith("python3", "sh", "setsid")]
     public async Task A_closed_terminal_takes_the_framework_along()
     {
-        Write("a.toml", """step = [{ do = "work" }]""");
+        Write("a.toml", """step = [{ do = "work" }, { after = "9m", do = "panic" }]""");
 
         // The reader of the pipe ends only when the last process that has it open does.
-        var (_, output, _) = await Programs.RunAsync(new ProcessStartInfo(
+        var (_, output, errors) = await Programs.RunAsync(new ProcessStartInfo(
             "sh",
             [
                 "-c", "(env --default-signal=HUP \"$@\" 3>&1) | cat; echo ended", "sh",
@@ -147,6 +147,7 @@ public sealed class ScenarioTests : IDisposable
         });
 
         Assert.EndsWith("ended\n", output);
+        Assert.DoesNotContain("Exception", errors);
     }
 
     [Theory]
