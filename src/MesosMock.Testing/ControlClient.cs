@@ -141,6 +141,34 @@ public sealed class ControlClient : IDisposable
         CancellationToken cancellationToken = default) =>
         Read<MockState>(await GetAsync("faults", cancellationToken).ConfigureAwait(false)).Faults;
 
+    /// <summary>The findings of the linter.</summary>
+    /// <param name="severity">Only this one or worse: hint, warning or error; null for all.</param>
+    /// <param name="framework">A pattern for the name of the framework; null for all.</param>
+    /// <param name="rule">A pattern such as <c>ACK-*</c>; null for all.</param>
+    /// <param name="after">Only what last happened since this journal entry; null for all.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    public async Task<LintReport> GetLintAsync(
+        string? severity = null,
+        string? framework = null,
+        string? rule = null,
+        long? after = null,
+        CancellationToken cancellationToken = default)
+    {
+        var query = QueryOf(
+            ("severity", severity),
+            ("framework", framework),
+            ("rule", rule),
+            ("after", Text(after)));
+        return Read<LintReport>(
+            await GetAsync("lint" + query, cancellationToken).ConfigureAwait(false));
+    }
+
+    /// <summary>All rules of the linter.</summary>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    public async Task<IReadOnlyList<LintRuleDescription>> GetLintRulesAsync(
+        CancellationToken cancellationToken = default) =>
+        Read<RuleList>(await GetAsync("lint/rules", cancellationToken).ConfigureAwait(false)).Rules;
+
     /// <summary>Entries of the journal, oldest first.</summary>
     /// <param name="after">Only entries with a higher number.</param>
     /// <param name="limit">Maximum number of entries, up to 100000; null for 1000.</param>
@@ -304,6 +332,8 @@ public sealed class ControlClient : IDisposable
     private static string? Text(long? number) => number?.ToString(CultureInfo.InvariantCulture);
 
     private sealed record Catalogue(IReadOnlyList<ActionDescription> Actions);
+
+    private sealed record RuleList(IReadOnlyList<LintRuleDescription> Rules);
 
     private sealed record Checks(IReadOnlyList<string?> Reasons);
 

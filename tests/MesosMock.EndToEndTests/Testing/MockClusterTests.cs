@@ -123,6 +123,22 @@ public sealed class MockClusterTests
     }
 
     [Fact]
+    public async Task The_findings_and_rules_of_the_linter_can_be_read()
+    {
+        await using var cluster = await MockCluster.StartAsync();
+        using var framework = await Subscriber.SubscribeAsync(cluster.Url.Port);
+
+        await framework.CallAsync("\"type\":\"KILL\"");
+        await cluster.Control.WaitAsync("lint(CALL-MALFORMED)", TimeSpan.FromMinutes(3), after: 0);
+
+        var finding = Assert.Single((await cluster.Control.GetLintAsync("error")).Findings);
+        var rules = await cluster.Control.GetLintRulesAsync();
+        Assert.Equal(("CALL-MALFORMED", 1), (finding.Rule, finding.Count));
+        Assert.Equal(finding.Remedy, rules.Single(one => one.Rule == finding.Rule).Remedy);
+        Assert.Empty((await cluster.Control.GetLintAsync(rule: "ACK-*")).Findings);
+    }
+
+    [Fact]
     public async Task The_state_tells_what_waits_for_a_framework()
     {
         await using var cluster = await MockCluster.StartAsync();

@@ -19,6 +19,8 @@ public sealed class ControlClientTests
         await control.GetActionsAsync();
         await control.GetStateAsync();
         await control.GetFaultsAsync();
+        await control.GetLintAsync();
+        await control.GetLintRulesAsync();
         await control.GetJournalAsync();
         await control.WaitAsync("count(agent(*)) == 2");
         await control.GetOpenApiAsync();
