@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace MesosMock.EndToEndTests.Clients;
 
 public sealed class NodeClientTests
@@ -16,4 +18,29 @@ public sealed class NodeClientTests
             Lives.Good,
             task.Value.EnumerateArray().Select(state => state.GetString())));
     }
+
+    [FactWith("node")]
+    public async Task A_stock_scheduler_sees_a_ratio_and_its_undo()
+    {
+        await using var mock = await MockProcess.StartAsync("--speed", "3");
+
+        var well = await NodeClient.RunAsync(mock.Port, tasks: 5);
+        await ActAsync(mock.Control, "ratio set task_failed=1");
+        var failed = await NodeClient.RunAsync(mock.Port, tasks: 5);
+        await ActAsync(mock.Control, "undo");
+        var wellAgain = await NodeClient.RunAsync(mock.Port, tasks: 5);
+
+        Assert.Equal(Five("TASK_FINISHED"), EndsOf(well));
+        Assert.Equal(Five("TASK_FAILED"), EndsOf(failed));
+        Assert.Equal(Five("TASK_FINISHED"), EndsOf(wellAgain));
+    }
+
+    private static IEnumerable<string> Five(string state) => Enumerable.Repeat(state, 5);
+
+    private static IEnumerable<string?> EndsOf(JsonElement said) =>
+        said.GetProperty("states").EnumerateObject()
+            .Select(task => task.Value.EnumerateArray().Last().GetString());
+
+    private static async Task ActAsync(ControlClient control, string line) =>
+        Assert.Equal(200, (await control.ActAsync(line)).Status);
 }
