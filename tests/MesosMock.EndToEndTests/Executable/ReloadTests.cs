@@ -11,19 +11,20 @@ public sealed class ReloadTests
         await using var mock = await MockProcess.StartAsync(
             $"-config={file.Path}", "--record", record.Path);
 
-        await File.WriteAllTextAsync(
-            file.Path, WithFailed(0.25) + "[master]\nversion = \"1.9.0\"\n");
+        ReplaceAtOnce(file.Path, WithFailed(0.25) + "[master]\nversion = \"1.9.0\"\n");
         await UntilFailedIsAsync(mock.Control, 0.25);
-        await File.WriteAllTextAsync(file.Path, WithFailed(7));
+        ReplaceAtOnce(file.Path, WithFailed(7));
         await UntilHeardAsync(mock, "the previous configuration stays");
         var afterBroken = await FailedAsync(mock.Control);
+
+        // In place. On a busy computer the program may see the file empty in between.
         await File.WriteAllTextAsync(file.Path, WithFailed(0.5));
         await UntilFailedIsAsync(mock.Control, 0.5);
         var (_, _, errors) = await mock.StopAsync("TERM");
 
         const string Key = "emulation.task_state.ratio_task_failed";
         Assert.Equal(0.25, afterBroken);
-        Assert.Contains($"INFO {file.Path}: {Key}: 0.125 -> 0.25", errors);
+        Assert.True(errors.Contains($"INFO {file.Path}: {Key}: 0.125 -> 0.25"), errors);
         Assert.Contains(
             $"WARN {file.Path}: master.version: \"1.11.0\" -> \"1.9.0\"; this needs a restart",
             errors);

@@ -128,9 +128,11 @@ internal sealed class TmuxScreen : IAsyncDisposable
     {
         await Patience.UntilAsync(async () =>
         {
+            // Until the shell has the terminal again, the mock may still take what is typed.
             var flags = await RunAsync(
-                "display", "-p", "#{alternate_on}#{mouse_any_flag}#{cursor_flag}");
-            return flags.Trim() == "001" ? null : $"the terminal was left as {flags}";
+                "display", "-p",
+                "#{alternate_on}#{mouse_any_flag}#{cursor_flag} #{pane_current_command}");
+            return flags.Trim() == "001 bash" ? null : $"the terminal was left as {flags}";
         });
         Assert.Equal(_settings, await SettingsAsync());
     }
@@ -151,8 +153,9 @@ internal sealed class TmuxScreen : IAsyncDisposable
     {
         var file = Path.Combine(Folder, $"settings-{_settingsTaken++}");
         await EnterAsync($"stty -g > {file}.new; mv {file}.new {file}");
-        await Patience.UntilAsync(
-            () => Task.FromResult(File.Exists(file) ? null : "the shell tells no settings"));
+        await Patience.UntilAsync(async () => File.Exists(file)
+            ? null
+            : $"the shell tells no settings on\n{await RunAsync("capture-pane", "-p")}");
         return await File.ReadAllTextAsync(file);
     }
 
