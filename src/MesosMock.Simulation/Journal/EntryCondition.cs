@@ -1,7 +1,8 @@
 namespace MesosMock.Simulation.Journal;
 
 /// <summary>
-/// Counts events, calls, refusals or findings: <c>event(UPDATE, task=web-*, state=FAILED)</c>.
+/// Counts events, calls, refusals, findings or the firings of a fault:
+/// <c>event(UPDATE, task=web-*, state=FAILED)</c>.
 /// </summary>
 internal sealed class EntryCondition(
     JournalKind kind,
@@ -26,7 +27,7 @@ internal sealed class EntryCondition(
 
     public override void Observe(in JournalEntry entry)
     {
-        if (!IsKind(entry.Kind) || !IsType(entry))
+        if (!IsKind(entry) || !IsType(entry))
         {
             return;
         }
@@ -70,8 +71,13 @@ internal sealed class EntryCondition(
         $"{kind.ToString().ToLowerInvariant()}({type}"
         + string.Concat(fields.Select(one => $", {one.Field}={one.Glob}")) + ")";
 
-    private bool IsKind(JournalKind other) =>
-        other == kind || (kind == JournalKind.Event && other == JournalKind.Publish);
+    private bool IsKind(in JournalEntry entry) => kind switch
+    {
+        JournalKind.Event => entry.Kind is JournalKind.Event or JournalKind.Publish,
+        JournalKind.Fault =>
+            entry.Kind == kind && entry.State == EnumNames<FaultMoment>.Name(FaultMoment.Fired),
+        _ => entry.Kind == kind,
+    };
 
     /// <summary>Findings are named by their rule, or by a severity that they reach.</summary>
     private bool IsType(in JournalEntry entry) =>

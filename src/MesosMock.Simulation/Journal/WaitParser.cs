@@ -16,12 +16,12 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
     private const string Form = "allowed: count(SELECTOR) OP N, event(TYPE, field=glob…), "
         + "call(TYPE, field=glob…), refusal(TYPE, field=glob…), lint(SEVERITY or RULE), "
-        + "copies(TASKS) OP N, missing(TASKS) OP N, joined by and, or, not";
+        + "fault(ID), copies(TASKS) OP N, missing(TASKS) OP N, joined by and, or, not";
 
     private static readonly string[] Functions =
     [
-        "count", "event", "call", "refusal", "lint", WorkCondition.Copies, WorkCondition.Missing,
-        SteadyCondition.Word, ProcessCondition.Word,
+        "count", "event", "call", "refusal", "lint", "fault", WorkCondition.Copies,
+        WorkCondition.Missing, SteadyCondition.Word, ProcessCondition.Word,
     ];
 
     private static readonly string[] Reasons =
@@ -162,6 +162,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             "count" => CountOf(arguments, comparison),
             WorkCondition.Copies or WorkCondition.Missing => WorkOf(name, arguments, comparison),
             ProcessCondition.Word => ProcessOf(arguments, orOnce),
+            "fault" => FaultOf(arguments, orOnce),
             _ => EntryOf(Enum.Parse<JournalKind>(name, ignoreCase: true), arguments, orOnce),
         };
     }
@@ -195,6 +196,12 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             _ => Fail($"process({arguments}) is unknown; allowed: process(STARTED), "
                 + "process(EXITED), process(EXITED, code=N)"),
         };
+
+    private WaitNode? FaultOf(string id, Comparison comparison) =>
+        id == EntryCondition.AnyType || FaultCatalogue.Find(id) is not null
+            ? new EntryCondition(JournalKind.Fault, id, [], comparison)
+            : Fail($"\"{id}\" is no fault"
+                + NearestName.Suggest(id, FaultCatalogue.All.Select(fault => fault.Id)));
 
     private WaitNode? CountOf(string arguments, Comparison? comparison)
     {
