@@ -5,7 +5,7 @@ namespace MesosMock.CommandLine;
 /// <summary>The command that checks the environment of a run.</summary>
 internal static class DoctorCommand
 {
-    private const int VerdictWidth = 8;
+    private const int DiagnosisWidth = 8;
     private const int SubjectWidth = 13;
 
     public static Command Create(CommandContext context, RunOptions options)
@@ -21,13 +21,13 @@ internal static class DoctorCommand
             foreach (var finding in findings)
             {
                 context.Output.WriteLine(
-                    $"{$"{finding.Verdict}".ToLowerInvariant(),-VerdictWidth} "
+                    $"{$"{finding.Diagnosis}".ToLowerInvariant(),-DiagnosisWidth} "
                     + $"{finding.Subject,-SubjectWidth} "
                     + finding.Text.ReplaceLineEndings("\\n"));
             }
 
             return loaded.Settings is null ? ExitCodes.Usage
-                : findings.Any(finding => finding.Verdict == Verdict.Problem) ? ExitCodes.Refused
+                : findings.Any(one => one.Diagnosis == Diagnosis.Problem) ? ExitCodes.Refused
                 : ExitCodes.Good;
         });
         return command;

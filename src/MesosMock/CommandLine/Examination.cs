@@ -139,17 +139,17 @@ internal sealed class TerminalExamination(Func<string, string?> variable)
         : Finding.Ok("characters", "UTF-8");
 }
 
-internal sealed record Finding(Verdict Verdict, string Subject, string Text)
+internal sealed record Finding(Diagnosis Diagnosis, string Subject, string Text)
 {
-    public static Finding Ok(string subject, string text) => new(Verdict.Ok, subject, text);
+    public static Finding Ok(string subject, string text) => new(Diagnosis.Ok, subject, text);
 
-    public static Finding Warn(string subject, string text) => new(Verdict.Warn, subject, text);
+    public static Finding Warn(string subject, string text) => new(Diagnosis.Warn, subject, text);
 
     public static Finding Problem(string subject, string text) =>
-        new(Verdict.Problem, subject, text);
+        new(Diagnosis.Problem, subject, text);
 }
 
-internal enum Verdict
+internal enum Diagnosis
 {
     Ok,
 

@@ -47,7 +47,7 @@ public sealed class DoctorCommandTests
     {
         var finding = Assert.Single(new TerminalExamination(_ => null).Examine());
 
-        Assert.Equal((Verdict.Warn, "terminal"), (finding.Verdict, finding.Subject));
+        Assert.Equal((Diagnosis.Warn, "terminal"), (finding.Diagnosis, finding.Subject));
     }
 
     [Fact]
