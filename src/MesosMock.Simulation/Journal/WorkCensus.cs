@@ -10,6 +10,8 @@ namespace MesosMock.Simulation.Journal;
 /// </summary>
 internal sealed partial class WorkCensus
 {
+    public const string NumbersOnly = "numbers only";
+
     private readonly Dictionary<WorkKey, bool> _keys = [];
     private readonly List<Piece> _pieces = [];
     private readonly List<ClusterTask> _nameless = [];
@@ -35,10 +37,18 @@ internal sealed partial class WorkCensus
     }
 
     /// <summary>How the work was told apart, in words; null without tasks.</summary>
-    public string? Naming => _nameless.Count > 0 ? "numbers only"
+    public string? Naming => _nameless.Count > 0 ? NumbersOnly
         : _pieces.Count == 0 ? null
         : _pieces.TrueForAll(piece => piece.Key.IsName) ? "task names"
         : "task ids";
+
+    /// <summary>The piece of work that a task is for; its name if that is not known.</summary>
+    public static string PieceOf(ClusterTask task, KnownWork? known)
+    {
+        var name = new WorkKey(task.Framework.Info.Name, task.Info.Name, IsName: true);
+        var id = new WorkKey(name.Framework, Counter().Replace(task.Id.Value, ""), false);
+        return known?.Keys.GetValueOrDefault(id) == true ? id.Text : name.Text;
+    }
 
     /// <summary>What a later census is to take for granted.</summary>
     public KnownWork Learn() => new(_keys, _nameless.Count(Runs));

@@ -42,7 +42,7 @@ internal static class CommandLineProgram
                     [.. arguments.Skip(1)], context, cancellationToken);
             }
 
-            var (own, framework) = ScenarioCommand.Split(arguments);
+            var (own, framework) = FrameworkCommand.Split(arguments);
             var result = CommandLineParser.Parse(CreateRoot(context, framework), own, Parsing);
             var isOwn = result.Action is not { ClearsParseErrors: true };
             if (isOwn && UsageError.Find(result) is { } problem)
@@ -173,10 +173,10 @@ internal static class ExitCodes
     /// <summary>Invalid command line or configuration.</summary>
     public const int Usage = 2;
 
-    /// <summary>No mock master is reachable, or no framework came to a scenario.</summary>
+    /// <summary>No mock master is reachable, or no framework came to be judged.</summary>
     public const int NotReachable = 3;
 
-    /// <summary>No step of a scenario failed, but one could not be carried out.</summary>
+    /// <summary>No step or check failed, but one could not be carried out.</summary>
     public const int Broken = 4;
 
     public const int Internal = 5;

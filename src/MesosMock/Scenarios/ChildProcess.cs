@@ -32,6 +32,7 @@ internal sealed class ChildProcess : IAsyncDisposable
     private readonly Process? _process;
     private readonly Task _reading = Task.CompletedTask;
     private readonly TimeProvider _time;
+    private readonly Action<string>? _onOutput;
     private readonly PosixSignalRegistration[] _signals = [];
 
     // A signal's handler may still run after its registration has ended.
@@ -43,9 +44,11 @@ internal sealed class ChildProcess : IAsyncDisposable
     /// <param name="words">The program and its arguments.</param>
     /// <param name="url">The value of MESOSMOCK_URL.</param>
     /// <param name="time">Real time.</param>
-    public ChildProcess(IReadOnlyList<string> words, string url, TimeProvider time)
+    /// <param name="onOutput">Gets what it writes, piece by piece; null for nobody.</param>
+    public ChildProcess(
+        IReadOnlyList<string> words, string url, TimeProvider time, Action<string>? onOutput = null)
     {
-        _time = time;
+        (_time, _onOutput) = (time, onOutput);
         words = NewSession is null ? words : [NewSession, "--", .. words];
         var start = new ProcessStartInfo(words[0], words.Skip(1))
         {
@@ -99,6 +102,17 @@ internal sealed class ChildProcess : IAsyncDisposable
         await (_process?.WaitForExitAsync() ?? Task.CompletedTask);
         await _reading.WaitAsync(DrainTime, _time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Ends it and what it has started without a warning, as a crash does.</summary>
+    public ValueTask KillAsync()
+    {
+        if (_process is not null)
+        {
+            Kill(_process);
+        }
+
+        return DisposeAsync();
     }
 
     /// <summary>Ends it and what it has started: by SIGTERM, and after 10 s by SIGKILL.</summary>
@@ -185,6 +199,7 @@ internal sealed class ChildProcess : IAsyncDisposable
             {
                 _output.Append(buffer, 0, count);
                 _output.Remove(0, Math.Max(0, _output.Length - OutputLettersMax));
+                _onOutput?.Invoke(new(buffer, 0, count));
             }
         }
     }

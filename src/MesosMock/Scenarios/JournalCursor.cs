@@ -1,5 +1,6 @@
 using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Selectors;
+using Finding = MesosMock.Simulation.Lint.Finding;
 
 namespace MesosMock.Scenarios;
 
@@ -46,13 +47,28 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         return
         [
             .. all.Take(half).Concat(all.Skip(half + leftOut)).Select((entry, place) =>
-                new Evidence(
-                    entry.Sequence,
-                    DateTime.UnixEpoch.AddTicks(entry.Time.Ticks),
-                    TextOf(entry),
-                    place == half ? leftOut : 0)),
+                EvidenceOf(entry) with { LeftOut = place == half ? leftOut : 0 }),
         ];
     }
+
+    /// <summary>The findings that were made or repeated in the time of the new entries.</summary>
+    public IReadOnlyList<ProvenFinding> Prove(IEnumerable<Finding> findings) =>
+    [
+        .. findings.Where(finding => finding.LastEntry > _seen).Select(finding =>
+            new ProvenFinding(finding, [.. finding.Evidence.SelectMany(Find).Select(EvidenceOf)])
+            {
+                IsOld = finding.Count == 1 && finding.Evidence is [.., var last] && last <= _seen,
+            }),
+    ];
+
+    /// <returns>None if the journal has forgotten it.</returns>
+    private JournalEntry[] Find(long sequence) =>
+        journal.Read(sequence - 1, _buffer.AsSpan(0, 1)) == 1 && _buffer[0].Sequence == sequence
+            ? [_buffer[0]]
+            : [];
+
+    private static Evidence EvidenceOf(JournalEntry entry) =>
+        new(entry.Sequence, DateTime.UnixEpoch.AddTicks(entry.Time.Ticks), TextOf(entry), 0);
 
     private static bool IsTelling(JournalEntry entry) => entry.Kind switch
     {

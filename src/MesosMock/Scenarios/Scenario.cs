@@ -20,6 +20,8 @@ internal sealed record Scenario
 
     public required IReadOnlyList<Step> Steps { get; init; }
 
+    public Premise Premise { get; init; } = new();
+
     /// <summary>Whether a step needs the command of <c>--work</c>.</summary>
     public bool NeedsWork => AllSteps.Any(step => step.Lines.Contains(Step.Work));
 
@@ -53,6 +55,9 @@ internal sealed record Step(string Number, int Line, Verb Verb)
 {
     /// <summary>The line of a <c>do</c> that runs the command of <c>--work</c>.</summary>
     public const string Work = "work";
+
+    /// <summary>The line of a <c>do</c> that kills the framework and starts it again.</summary>
+    public const string Restart = "restart";
 
     public static readonly TimeSpan WithinDefault = TimeSpan.FromSeconds(30);
 

@@ -1,11 +1,12 @@
 using System.CommandLine;
+using static MesosMock.Reports.TerminalLines;
 
 namespace MesosMock.Scenarios;
 
 /// <summary><c>scenario run</c> and <c>scenario check</c>.</summary>
 internal sealed class ScenarioCommand(CommandContext context, string[]? framework)
 {
-    private const string Name = "scenario";
+    public const string Name = "scenario";
 
     private readonly Argument<string[]> _files = new("FILE")
     {
@@ -31,28 +32,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         HelpName = "CMD",
     };
 
-    private readonly Option<string?> _json = new("--json")
-    {
-        Description = "Write a report as JSON.",
-        HelpName = "FILE",
-    };
-
-    private readonly Option<string?> _junit = new("--junit")
-    {
-        Description = "Write a report as JUnit XML.",
-        HelpName = "FILE",
-    };
-
-    /// <summary>Takes the framework's command, which follows <c>--</c>, off the arguments.
-    /// </summary>
-    public static (IReadOnlyList<string> Own, string[]? Framework) Split(
-        IReadOnlyList<string> arguments)
-    {
-        string[] own = [.. arguments.TakeWhile(word => word != "--")];
-        return arguments is [Name, "run", ..] && own.Length < arguments.Count
-            ? (own, [.. arguments.Skip(own.Length + 1)])
-            : (arguments, null);
-    }
+    private readonly ReportOptions _reports = new();
 
     /// <param name="context">Input and output.</param>
     /// <param name="framework">The words after <c>--</c>; null without it.</param>
@@ -62,8 +42,9 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var run = new Command(
             "run", "Run scenario files against a framework, whose command follows --.")
         {
-            own._files, own._set, own._seed, own._work, own._json, own._junit,
+            own._files, own._set, own._seed, own._work,
         };
+        own._reports.AddTo(run);
         run.SetAction(own.RunAsync);
         var check = new Command("check", "Find all mistakes in scenario files; run nothing.")
         {
@@ -90,7 +71,8 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var scenarios = await Task.Run(
             () => Load(line, ReadSeed(line, problems), problems), CancellationToken.None)
             .WaitAsync(cancellationToken);
-        problems.AddRange(FindRunProblems(line, scenarios));
+        problems.AddRange(FrameworkCommand.FindProblems(framework));
+        problems.AddRange([.. FindRunProblems(line, scenarios), .. _reports.FindProblems(line)]);
         if (problems.Count > 0)
         {
             Print(context.Error, problems.Select(SafeText.Of));
@@ -109,15 +91,18 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             _ => results.Count == 0 || !cancellationToken.IsCancellationRequested))
         {
             Print(context.Output, TextReport.Begin(scenario));
-            results.Add(await ScenarioRunner.RunAsync(
-                scenario, plan, TimeProvider.System, cancellationToken));
+            await using (var runner =
+                await ScenarioRunner.StartAsync(scenario.Server, plan, TimeProvider.System))
+            {
+                results.Add(await runner.PlayAsync(scenario, cancellationToken));
+            }
+
             Print(context.Output, TextReport.End(results[^1], Again(line, scenario)));
         }
 
         Print(context.Output, TextReport.Total(results, scenarios.Count));
-        Func<Scenario, IReadOnlyList<string>> again = scenario => Again(line, scenario);
-        var areWritten = Write(line.GetValue(_json), to => JsonReport.Write(to, results, again))
-            & Write(line.GetValue(_junit), to => JUnitReport.Write(to, results, again));
+        var reports = new ScenarioReports(results, scenario => Again(line, scenario));
+        var areWritten = _reports.Write(line, reports, context.Error);
         var code = ScenarioResult.ExitCodeOf(results);
         return cancellationToken.IsCancellationRequested ? ExitCodes.Interrupted
             : code == ExitCodes.Good && !areWritten ? ExitCodes.Usage
@@ -172,21 +157,11 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
 
     private IEnumerable<string> FindRunProblems(ParseResult line, List<Scenario> scenarios)
     {
-        if (framework is [] or ["", ..])
-        {
-            yield return "--: the framework's command is missing after it";
-        }
-
         var files = line.GetRequiredValue(_files);
         if (framework is null && files.Any(path => !path.EndsWith(".toml", StringComparison.Ordinal)
             && !scenarios.Exists(one => one.File == path)))
         {
             yield return "all these words were taken for files; the framework's command follows --";
-        }
-
-        if (MockAddress.FindTokenProblem(MockAddress.Token) is { } problem)
-        {
-            yield return $"MESOSMOCK_TOKEN: {problem}";
         }
 
         foreach (var one in scenarios.Where(one => one.NeedsWork && line.GetValue(_work) is null))
@@ -196,28 +171,10 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
 
         foreach (var one in scenarios.Where(one => one.NeedsProcess && framework is null))
         {
-            yield return $"{one.File}: process(…) needs the framework's command after --";
-        }
-
-        foreach (var option in (Option<string?>[])[_json, _junit])
-        {
-            if (line.GetValue(option) is { } path && FindReportProblem(path) is { } trouble)
-            {
-                yield return $"{option.Name}: {trouble}";
-            }
+            yield return $"{one.File}: process(…) or restart needs the framework's command "
+                + "after --";
         }
     }
-
-    /// <summary>Before the run, which may take long. <c>--json *.toml</c> is an easy slip.
-    /// </summary>
-    private static string? FindReportProblem(string path) =>
-        string.IsNullOrWhiteSpace(path) ? "is empty; allowed: the path of a file"
-        : path.EndsWith(".toml", StringComparison.OrdinalIgnoreCase)
-            ? $"{path} would be replaced by the report; name another file"
-        : Directory.Exists(path) ? $"{path} is a directory"
-        : !Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(path)))
-            ? $"{path}: there is no such directory"
-        : null;
 
     /// <summary>The words of the command that repeats one scenario.</summary>
     private string[] Again(ParseResult line, Scenario scenario) =>
@@ -230,34 +187,4 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         .. line.GetValue(_work) is { } work ? [_work.Name, work] : (string[])[],
         .. framework is null ? [] : framework.Prepend("--"),
     ];
-
-    private bool Write(string? path, Action<Stream> write)
-    {
-        try
-        {
-            if (path is not null)
-            {
-                using var stream = File.Create(path);
-                write(stream);
-            }
-
-            return true;
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            // The terminal has the report, and the other file may still be written.
-            context.Error.WriteLine($"{path}: cannot be written: {error.Message}");
-            return false;
-        }
-    }
-
-    private static void Print(TextWriter writer, IEnumerable<string> lines)
-    {
-        foreach (var line in lines)
-        {
-            writer.WriteLine(line);
-        }
-
-        writer.Flush();
-    }
 }

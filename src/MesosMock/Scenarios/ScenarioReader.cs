@@ -12,8 +12,9 @@ internal static class ScenarioReader
     private static readonly string[] Keys =
         ["name", SeedKey, "timeout", "config", "cluster", "variables", "step"];
 
-    // A file from somebody else must be safe to try.
-    private static readonly string[] IgnoredKeys =
+    /// <summary>What <see cref="Confine"/> drops: a file from somebody else must be safe to try.
+    /// </summary>
+    public static IReadOnlyList<string> IgnoredKeys { get; } =
     [
         "ip", "port", "hostname", "agent_port", "log.file", "journal.file", "control.ip",
         "control.port", "control.hosts",
@@ -22,20 +23,31 @@ internal static class ScenarioReader
     /// <summary>Reads a file.</summary>
     /// <param name="path">The file.</param>
     /// <param name="overrides">What the command line replaces.</param>
-    public static LoadedScenario Load(string path, ScenarioOverrides overrides)
+    public static LoadedScenario Load(string path, ScenarioOverrides overrides) =>
+        ReadText(path, out var problem) is { } text
+            ? Read(path, text, overrides)
+            : new(null, [problem]);
+
+    /// <summary>The text of a file; null if it cannot be read.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="problem">Why it cannot be read; else empty.</param>
+    public static string? ReadText(string path, out string problem)
     {
         try
         {
-            return Read(path, TextFile.Decode(ConfigurationLoader.ReadFile(path)), overrides);
+            problem = "";
+            return TextFile.Decode(ConfigurationLoader.ReadFile(path));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            return new(null, [$"{path}: {ConfigurationLoader.DescribeTrouble(path, error)}"]);
+            problem = $"{path}: {ConfigurationLoader.DescribeTrouble(path, error)}";
         }
         catch (FormatException error)
         {
-            return new(null, [$"{path}: {error.Message}"]);
+            problem = $"{path}: {error.Message}";
         }
+
+        return null;
     }
 
     /// <summary>Reads a text.</summary>
@@ -54,7 +66,8 @@ internal static class ScenarioReader
             : Path.GetFileNameWithoutExtension(path);
         var timeout = root.ReadDuration("timeout") ?? TimeoutDefault;
         var cluster = ReadCluster(file, root, overrides.Seed);
-        var steps = new StepReader(file, cluster.Settings?.Server.Lint.IsEnabled ?? true);
+        var steps = new StepReader(
+            file, cluster.Settings?.Server.Lint.IsEnabled ?? true, overrides.IsLearned);
         var all = steps.ReadAll(root);
         string[] problems = [.. file.Problems, .. cluster.Problems];
         var scenario = problems.Length > 0 || cluster.Settings is null
@@ -75,6 +88,29 @@ internal static class ScenarioReader
             Variables = file.Variables.Keys,
         };
     }
+
+    /// <summary>Takes over only what stays within the mock.</summary>
+    public static MasterServerOptions Confine(MasterServerOptions server) => server with
+    {
+        Address = IPAddress.Loopback,
+        Port = 0,
+        ControlAddress = null,
+        ControlPort = null,
+        ControlHosts = [],
+        JournalFile = null,
+        Cluster = server.Cluster.KeepingTasksRunning() with
+        {
+            Ip = $"{IPAddress.Loopback}",
+            Hostname = new ClusterOptions().Hostname,
+            AgentPort = null,
+        },
+    };
+
+    private static IEnumerable<string> WarnOfIgnored(IEnumerable<ConfigurationRow> rows) =>
+        from row in rows
+        where IgnoredKeys.Contains(row.Path) && row.Source != ConfigurationRow.DefaultSource
+        select $"{row.Source}: {row.Path} is ignored: the mock of a scenario listens on a free "
+            + "port of 127.0.0.1 and writes no file";
 
     private static void ReadVariables(
         ScenarioFile file, TomlTable root, ScenarioOverrides overrides)
@@ -135,29 +171,6 @@ internal static class ScenarioReader
         var settings = SettingsReader.Read(report, table, null);
         return new(settings, report.Rows, report.Problems, report.Warnings);
     }
-
-    /// <summary>Takes over only what stays within the mock.</summary>
-    private static MasterServerOptions Confine(MasterServerOptions server) => server with
-    {
-        Address = IPAddress.Loopback,
-        Port = 0,
-        ControlAddress = null,
-        ControlPort = null,
-        ControlHosts = [],
-        JournalFile = null,
-        Cluster = server.Cluster.KeepingTasksRunning() with
-        {
-            Ip = $"{IPAddress.Loopback}",
-            Hostname = new ClusterOptions().Hostname,
-            AgentPort = null,
-        },
-    };
-
-    private static IEnumerable<string> WarnOfIgnored(IEnumerable<ConfigurationRow> rows) =>
-        from row in rows
-        where IgnoredKeys.Contains(row.Path) && row.Source != ConfigurationRow.DefaultSource
-        select $"{row.Source}: {row.Path} is ignored: the mock of a scenario listens on a free "
-            + "port of 127.0.0.1 and writes no file";
 }
 
 /// <summary>What the command line replaces in scenario files.</summary>
@@ -166,6 +179,9 @@ internal static class ScenarioReader
 internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Variables, long? Seed)
 {
     public static ScenarioOverrides None { get; } = new(new Dictionary<string, string>(), null);
+
+    /// <summary>Whether it is known from before what is healthy.</summary>
+    public bool IsLearned { get; init; }
 }
 
 /// <summary>The result of reading a scenario file.</summary>

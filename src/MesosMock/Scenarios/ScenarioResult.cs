@@ -1,3 +1,5 @@
+using System.Globalization;
+using MesosMock.Protocol.V1;
 using Finding = MesosMock.Simulation.Lint.Finding;
 
 namespace MesosMock.Scenarios;
@@ -22,7 +24,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>Why it ended although no step said so, such as its timeout; else null.</summary>
     public string? Trouble { get; init; }
 
-    /// <summary>What was seen of a framework that never subscribed.</summary>
+    /// <summary>The first and the last entries that tell its story.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
     /// <summary>Whether it ended because no framework subscribed.</summary>
@@ -33,19 +35,11 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 
     public TimeSpan Duration { get; init; }
 
-    /// <summary>The name of the framework under test; null if none subscribed.</summary>
-    public string? Framework { get; init; }
+    public SeenFramework Framework { get; init; } = new(null, null, null);
 
-    /// <summary>How many tasks it keeps running; null if that was not learned.</summary>
-    public int? Level { get; init; }
+    public Timeline Timeline { get; init; } = Timeline.Empty;
 
-    /// <summary>How its work was told apart; null if that was not learned.</summary>
-    public string? Naming { get; init; }
-
-    public IReadOnlyList<Finding> Findings { get; init; } = [];
-
-    /// <summary>The code of a process that exited by itself; else null.</summary>
-    public int? ExitCode { get; init; }
+    public IReadOnlyList<ProvenFinding> Findings { get; init; } = [];
 
     /// <summary>The last lines that the framework's process wrote.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
@@ -70,6 +64,37 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
         verdict == Verdict.NotApplicable ? "n/a" : verdict.ToString().ToLowerInvariant();
 }
 
+/// <summary>The framework under test at the end of a scenario.</summary>
+/// <param name="Info">What it has subscribed with; null if none subscribed.</param>
+/// <param name="Level">How many tasks it keeps running; null if that was not learned.</param>
+/// <param name="Naming">How its work was told apart; null if that was not learned.</param>
+internal sealed record SeenFramework(FrameworkInfo? Info, int? Level, string? Naming)
+{
+    public string? Name => Info?.Name;
+
+    /// <summary>The code of a process that exited by itself; else null.</summary>
+    public int? ExitCode { get; init; }
+
+    /// <summary>Whether it has gone with that process.</summary>
+    public bool HasExited { get; init; }
+
+    /// <summary>Whether it lives and dies with the process that was started.</summary>
+    public bool HasProcess { get; init; }
+
+    /// <summary>The work that has finished, if it is a batch job.</summary>
+    public JobOutcome Job { get; init; } = new([], null);
+
+    /// <summary>The names of the frameworks that were not judged.</summary>
+    public IReadOnlyList<string> Others { get; init; } = [];
+}
+
+/// <summary>A finding, with those of its entries that the journal still had.</summary>
+internal sealed record ProvenFinding(Finding Finding, IReadOnlyList<Evidence> Evidence)
+{
+    /// <summary>Whether it is the late result of what happened before the scenario.</summary>
+    public bool IsOld { get; init; }
+}
+
 /// <summary>What came of a step.</summary>
 /// <param name="Step">The step.</param>
 /// <param name="Text">Its verb and what follows, with the variables filled in.</param>
@@ -82,6 +107,9 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
     /// <summary>Its <c>because</c>; null without one.</summary>
     public string? Because { get; init; }
 
+    /// <summary>Why its <c>steady</c> never held; null for other steps.</summary>
+    public Ailment? Ailment { get; init; }
+
     /// <summary>What happened or was missing, a sentence each.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 
@@ -93,4 +121,9 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
 /// <param name="Time">Its simulated time.</param>
 /// <param name="Text">Its direction and its text.</param>
 /// <param name="LeftOut">How many entries of interest are left out before it.</param>
-internal sealed record Evidence(long Sequence, DateTime Time, string Text, int LeftOut);
+internal sealed record Evidence(long Sequence, DateTime Time, string Text, int LeftOut)
+{
+    /// <summary>Its local time of day.</summary>
+    public string Clock =>
+        Time.ToLocalTime().ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
+}

@@ -5,8 +5,18 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.Scenarios;
 
-/// <summary>Runs one scenario with a mock and a framework of its own. It prints nothing.</summary>
-internal sealed class ScenarioRunner : IStage
+/// <summary>One mock with its framework, on which scenarios are played one after the other.
+/// Disposing ends all processes that were started.</summary>
+internal interface IScenarioRunner : IAsyncDisposable
+{
+    /// <summary>Plays a scenario. Its cluster is ignored: the mock has one.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="cancellationToken">Ends it early; the result has what there is.</param>
+    Task<ScenarioResult> PlayAsync(Scenario scenario, CancellationToken cancellationToken);
+}
+
+/// <summary>Runs scenarios with a server and a real process. It prints nothing.</summary>
+internal sealed class ScenarioRunner : IScenarioRunner, IStage
 {
     // After a look the story rests so many times as long, so that a large cluster can go on.
     private const int RestShare = 4;
@@ -17,7 +27,7 @@ internal sealed class ScenarioRunner : IStage
     private readonly MasterServer _server;
     private readonly RunPlan _plan;
     private readonly TimeProvider _time;
-    private readonly Story _story;
+    private readonly Subject _subject;
     private readonly long _start;
 
     // What a turn of the loop leaves to be done outside it. A turn adds a few, and each tick takes
@@ -25,70 +35,94 @@ internal sealed class ScenarioRunner : IStage
     private readonly ConcurrentQueue<Action> _errands = new();
     private readonly ConcurrentDictionary<ChildProcess, bool> _workers = [];
     private volatile ChildProcess? _framework;
+    private volatile Story? _story;
     private volatile ScenarioResult? _result;
+    private Task _restart = Task.CompletedTask;
     private volatile bool _isInterrupted;
     private TimeSpan _restUntil;
 
-    private ScenarioRunner(Scenario scenario, MasterServer server, RunPlan plan, TimeProvider time)
+    private ScenarioRunner(MasterServer server, RunPlan plan, TimeProvider time)
     {
         (_server, _plan, _time, _start) = (server, plan, time, time.GetTimestamp());
-        _story = new(scenario, this, server.Journal);
+        _subject = new(this, server.Journal);
+        server.Watch(AfterTurn);
     }
 
-    public bool IsStarted => _framework is not null;
+    public bool IsStarted { get; private set; }
 
     public int? ExitCode => _framework?.ExitCode;
 
-    public TimeSpan? Patience => _plan.Command is null ? null : SubscribeTime;
+    public TimeSpan? Patience => _plan.Command is null ? _plan.PatienceByHand : SubscribeTime;
 
-    private IPEndPoint EndPoint => _server.EndPoint;
+    public IPEndPoint EndPoint => _server.EndPoint;
 
     private string Url => $"http://{EndPoint}";
 
-    /// <summary>Runs a scenario, and ends all processes that it has started.</summary>
-    /// <param name="scenario">The scenario.</param>
+    /// <summary>Starts a mock. The first scenario starts the framework.</summary>
+    /// <param name="options">The mock.</param>
     /// <param name="plan">The programs, and who hears of the progress.</param>
     /// <param name="time">Real time.</param>
-    /// <param name="cancellationToken">Ends it early; the result has what there is.</param>
-    public static async Task<ScenarioResult> RunAsync(
-        Scenario scenario, RunPlan plan, TimeProvider time, CancellationToken cancellationToken)
+    public static async Task<ScenarioRunner> StartAsync(
+        MasterServerOptions options, RunPlan plan, TimeProvider time)
     {
-        var options = scenario.Server with
+        options = options with { ControlToken = options.ControlToken ?? MockAddress.Token };
+        return new(
+            await MasterServer.StartAsync(options, NullLoggerFactory.Instance, time), plan, time);
+    }
+
+    public async Task<ScenarioResult> PlayAsync(
+        Scenario scenario, CancellationToken cancellationToken)
+    {
+        _result = null;
+        _story = new(scenario, this, _server.Journal, _subject);
+        using var ticks = new PeriodicTimer(TickInterval, _time);
+        while (_result is null && !_server.Fault.IsCompleted)
         {
-            ControlToken = scenario.Server.ControlToken ?? MockAddress.Token,
+            _isInterrupted = cancellationToken.IsCancellationRequested;
+            _server.Tick();
+            RunErrands();
+            await ticks.WaitForNextTickAsync(CancellationToken.None);
+        }
+
+        RunErrands();
+        await _restart;
+        var result = _result ?? new(scenario, [])
+        {
+            Trouble = $"stopped by an internal error: {await _server.Fault}",
+            IsOwnFault = true,
         };
-        await using var server =
-            await MasterServer.StartAsync(options, NullLoggerFactory.Instance, time);
-        var runner = new ScenarioRunner(scenario, server, plan, time);
-        try
+        if (_framework is { ExitCode: not null } ended && !_subject.IsDetached)
         {
-            return await runner.PlayAsync(scenario, cancellationToken);
+            await ended.WaitAsync();
         }
-        finally
-        {
-            // While the mock is there, so that the framework can take its leave.
-            await Task.WhenAll(runner._workers.Keys.Where(runner.TryTake)
-                .Append(runner._framework).OfType<ChildProcess>()
-                .Select(child => child.DisposeAsync().AsTask()));
-        }
+
+        return result with { Output = _framework?.LastLines ?? [] };
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        // While the mock is there, so that the framework can take its leave.
+        await Task.WhenAll(_workers.Keys.Where(TryTake).Append(_framework).OfType<ChildProcess>()
+            .Select(child => child.DisposeAsync().AsTask()));
+        await _server.DisposeAsync();
     }
 
     public void Invite() => _errands.Enqueue(() =>
     {
         _plan.OnListening(Url);
-        _framework = _plan.Command is { } words ? new([.. words.Select(Fill)], Url, _time) : null;
+        StartFramework();
     });
 
     public Task<Deed> DoAsync(string line)
     {
-        var done = new TaskCompletionSource<Deed>();
-        if (line == Step.Work)
+        if (line is Step.Work or Step.Restart)
         {
             var started = new TaskCompletionSource<Task<Deed>>();
-            _errands.Enqueue(() => started.SetResult(WorkAsync()));
+            _errands.Enqueue(() => started.SetResult(line == Step.Work ? WorkAsync() : Restart()));
             return started.Task.Unwrap();
         }
 
+        var done = new TaskCompletionSource<Deed>();
         _server.Console.Act(line, reply =>
         {
             done.SetResult(reply.Content is ReplyContent.Action { Result: var result }
@@ -101,33 +135,6 @@ internal sealed class ScenarioRunner : IStage
 
     public void Tell(StepResult result) => _errands.Enqueue(() => _plan.OnStep(result));
 
-    private async Task<ScenarioResult> PlayAsync(
-        Scenario scenario, CancellationToken cancellationToken)
-    {
-        _server.Watch(AfterTurn);
-        using var ticks = new PeriodicTimer(TickInterval, _time);
-        while (_result is null && !_server.Fault.IsCompleted)
-        {
-            _isInterrupted = cancellationToken.IsCancellationRequested;
-            _server.Tick();
-            RunErrands();
-            await ticks.WaitForNextTickAsync(CancellationToken.None);
-        }
-
-        RunErrands();
-        var result = _result ?? new(scenario, [])
-        {
-            Trouble = $"stopped by an internal error: {await _server.Fault}",
-            IsOwnFault = true,
-        };
-        if (_framework is { ExitCode: not null } ended)
-        {
-            await ended.WaitAsync();
-        }
-
-        return result with { Output = _framework?.LastLines ?? [] };
-    }
-
     private void RunErrands()
     {
         while (_errands.TryDequeue(out var errand))
@@ -139,16 +146,53 @@ internal sealed class ScenarioRunner : IStage
     private void AfterTurn(Cluster cluster)
     {
         var now = _time.GetElapsedTime(_start);
-        if (now >= _restUntil)
+        if (now >= _restUntil && _story is { } story)
         {
-            _story.Advance(cluster, now, _isInterrupted);
-            _result = _story.Result;
+            story.Advance(cluster, now, _isInterrupted);
+            if (story.Result is { } result)
+            {
+                _story = null;
+                _result = result;
+            }
 
             // One slow look, as on a busy computer, must not make it blind for long.
             var end = _time.GetElapsedTime(_start);
             var rest = (end - now) * RestShare;
             _restUntil = end + (rest < TickInterval ? rest : TickInterval);
         }
+    }
+
+    private void StartFramework()
+    {
+        if (_plan.Command is { } words)
+        {
+            _framework = new([.. words.Select(Fill)], Url, _time, _plan.OnOutput);
+            IsStarted = true;
+        }
+    }
+
+    private Task<Deed> Restart()
+    {
+        var restart = RestartAsync(_restart);
+        _restart = restart;
+        return restart;
+    }
+
+    private async Task<Deed> RestartAsync(Task earlier)
+    {
+        await earlier;
+
+        // Its exit is not its own doing, so nobody is to see it.
+        var old = _framework;
+        _framework = null;
+        if (old is null)
+        {
+            return new(null, "restart needs the framework's command after --");
+        }
+
+        await old.KillAsync();
+        StartFramework();
+        return new(null, null);
     }
 
     private async Task<Deed> WorkAsync()
@@ -190,8 +234,14 @@ internal sealed class ScenarioRunner : IStage
 /// <param name="Work">The shell command for <c>do = "work"</c>; null for none.</param>
 internal sealed record RunPlan(IReadOnlyList<string>? Command, string? Work)
 {
+    /// <summary>How long somebody may take to start the framework; null for no limit.</summary>
+    public TimeSpan? PatienceByHand { get; init; }
+
     /// <summary>Gets the mock's URL when it is ready for the framework.</summary>
     public Action<string> OnListening { get; init; } = _ => { };
+
+    /// <summary>Gets what the framework writes, piece by piece; null for nobody.</summary>
+    public Action<string>? OnOutput { get; init; }
 
     /// <summary>Gets each verdict of a step as it comes.</summary>
     public Action<StepResult> OnStep { get; init; } = _ => { };

@@ -5,7 +5,8 @@ namespace MesosMock.Scenarios;
 /// <summary>Reads the steps of a file in their order, with action lines and expressions.</summary>
 /// <param name="file">Collects names and mistakes.</param>
 /// <param name="hasLinter">Whether the cluster has a linter.</param>
-internal sealed class StepReader(ScenarioFile file, bool hasLinter)
+/// <param name="isLearned">Whether it is known from before what is healthy.</param>
+internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearned)
 {
     private const string StepKey = "step";
     private const string CountStart = "count(";
@@ -40,9 +41,9 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter)
     private readonly HashSet<string> _ids = [];
     private readonly List<(ScenarioTable Table, string Id)> _awaited = [];
     private bool _isDisturbed;
-    private bool _isLearned;
+    private bool _isLearned = isLearned;
 
-    /// <summary>Whether an expression asks for the framework's process.</summary>
+    /// <summary>Whether a step asks for the framework's process.</summary>
     public bool NeedsProcess { get; private set; }
 
     /// <summary>Why a scenario must not run a line; null if it may.</summary>
@@ -222,12 +223,13 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter)
 
         string? Check(string line)
         {
-            if (line == Step.Work)
+            if (line is Step.Work or Step.Restart)
             {
                 needsFramework = true;
-                return values.Any(value => value is TomlString { Value: Step.Work })
+                NeedsProcess |= line == Step.Restart;
+                return values.Any(value => (value as TomlString)?.Value == line)
                     ? null
-                    : "work cannot come from a variable";
+                    : $"{line} cannot come from a variable";
             }
 
             if (ActionLineParser.Parse(line, out var parsed) is { } refusal)

@@ -18,7 +18,7 @@ internal interface IStage
     /// <summary>The cluster is ready for the framework. Called once.</summary>
     void Invite();
 
-    /// <summary>Runs a line of the action language, or the command of <c>--work</c>.</summary>
+    /// <summary>Runs a line of the action language, <c>work</c> or <c>restart</c>.</summary>
     Task<Deed> DoAsync(string line);
 
     /// <summary>A step has a verdict.</summary>
@@ -49,9 +49,13 @@ internal sealed class Story
     private readonly List<(Step Step, IEnumerator<bool> Rounds)> _beside = [];
     private readonly List<string> _notes = [];
     private Cluster _cluster = null!; // set by each turn before anything reads it
+    private TimeSpan? _origin;
     private TimeSpan _now;
     private TimeSpan _began;
     private Instant? _start;
+
+    // The last entry of earlier scenarios on this mock; 0 for the first.
+    private long _firstEntry;
     private long _newestDo;
     private long _awaitedUpTo;
     private long _draws;
@@ -59,10 +63,9 @@ internal sealed class Story
     private Watch? _awaited;
     private bool _isWaitingForFramework;
 
-    public Story(Scenario scenario, IStage stage, IClusterJournal journal)
+    public Story(Scenario scenario, IStage stage, IClusterJournal journal, Subject subject)
     {
-        (_scenario, _stage, _journal) = (scenario, stage, journal);
-        _subject = new(stage, journal);
+        (_scenario, _stage, _journal, _subject) = (scenario, stage, journal, subject);
         _variables = new(scenario.Variables, _subject);
         _plot = PlayAll().GetEnumerator();
     }
@@ -85,8 +88,15 @@ internal sealed class Story
             return;
         }
 
-        (_cluster, _now) = (cluster, now);
-        _subject.Observe(cluster.Simulator, now);
+        if (_origin is null)
+        {
+            _origin = now;
+            _newestDo = _firstEntry = _subject.Name is null ? 0 : _journal.Last;
+            _subject.Begin(_scenario.Premise, cluster.Simulator);
+        }
+
+        (_cluster, _now) = (cluster, now - _origin.Value);
+        _subject.Observe(now);
         if (isInterrupted)
         {
             GiveUp("interrupted");
@@ -95,7 +105,7 @@ internal sealed class Story
 
         Array.ForEach([.. _nevers], CheckNever);
         _beside.RemoveAll(part => IsOver || !part.Rounds.MoveNext());
-        if (!IsOver && _plot.MoveNext() && !IsOver && now > _scenario.Timeout)
+        if (!IsOver && _plot.MoveNext() && !IsOver && _now > _scenario.Timeout)
         {
             var limit = DurationText.Format(_scenario.Timeout);
             if (_isWaitingForFramework)
@@ -162,7 +172,11 @@ internal sealed class Story
         }
 
         (_current, _isWaitingForFramework) = (null, true);
-        _stage.Invite();
+        if (_firstEntry == 0)
+        {
+            _stage.Invite();
+        }
+
         var invited = _now;
         while (_subject.Name is null)
         {
@@ -173,7 +187,8 @@ internal sealed class Story
             }
             else if (_stage.Patience is { } patience && _now - invited > patience)
             {
-                Desert($"no framework subscribed in {DurationText.Format(patience)}");
+                Desert($"no framework subscribed in {DurationText.Format(patience)}"
+                    + _subject.DescribeStrangers());
             }
 
             yield return true;
@@ -287,7 +302,7 @@ internal sealed class Story
         }
 
         var began = _now;
-        while (watch.Judge(Facts, _now - began) is null)
+        while (watch.Judge(Facts, _now - began, _beside.Count == 0 ? _subject : null) is null)
         {
             yield return true;
         }
@@ -295,7 +310,12 @@ internal sealed class Story
         (_awaited, _awaitedUpTo) = (null, _journal.Last);
         if (step.Verb != Verb.Do || watch.Verdict != Verdict.Pass)
         {
-            Conclude(step, watch.Verdict, watch.Details, watch.Since);
+            Conclude(step, watch.Verdict, watch.Details, watch.Since, watch.Ailment);
+        }
+
+        if (_scenario.Premise.EndsAtFailure && watch.Verdict == Verdict.Fail)
+        {
+            End(null);
         }
     }
 
@@ -324,7 +344,7 @@ internal sealed class Story
             }
 
             first ??= deed.Result.Sequence ?? before;
-            _subject.Disturb(isTrouble: line != Step.Work);
+            _subject.Disturb(line);
         }
 
         if (first is not { } sequence)
@@ -369,7 +389,7 @@ internal sealed class Story
                     yield return true;
                 }
 
-                _subject.Disturb(isTrouble: line != Step.Work);
+                _subject.Disturb(line);
 
                 // Trouble by the clock finds no target now and then; that is no mistake.
                 if (deed.Result.Refusal is { } refusal)
@@ -395,6 +415,7 @@ internal sealed class Story
     {
         // A variable may come from the framework, so the reader's check is not enough.
         var filled = _variables.Fill(line);
+        _subject.Announce(line);
         return StepReader.FindDanger(filled) is { } danger
             ? Task.FromResult(new Deed(null, danger))
             : _stage.DoAsync(filled);
@@ -472,10 +493,15 @@ internal sealed class Story
     }
 
     private void Conclude(
-        Step step, Verdict verdict, IReadOnlyList<string> details, long since = 0)
+        Step step,
+        Verdict verdict,
+        IReadOnlyList<string> details,
+        long since = 0,
+        Ailment? ailment = null)
     {
         Record(ResultOf(step, verdict, _began) with
         {
+            Ailment = ailment,
             Details = [.. details, .. _notes],
             Evidence = verdict == Verdict.Pass ? [] : EvidenceSince(since),
         });
@@ -523,7 +549,7 @@ internal sealed class Story
     private void Desert(string why)
     {
         End(why);
-        Result = Result! with { IsDeserted = true, Evidence = EvidenceSince(0) }; // just ended
+        Result = Result! with { IsDeserted = true }; // just ended
     }
 
     private void End(string? trouble) => Result ??= new(
@@ -535,11 +561,11 @@ internal sealed class Story
     {
         Trouble = trouble,
         Duration = _now,
-        Framework = _subject.Name,
-        Level = _subject.Level,
-        Naming = _subject.Naming,
-        Findings = _cluster.Simulator.Linter?.View.Findings ?? [],
-        ExitCode = _stage.ExitCode,
+        Framework = _subject.Describe(),
+        Timeline = _subject.Timeline,
+        Evidence = EvidenceSince(_firstEntry + 1),
+        Findings = new JournalCursor(_journal, _firstEntry)
+            .Prove(_cluster.Simulator.Linter?.View.Findings ?? []),
     };
 
     private static string Text(TimeSpan span) => Watch.Text(span);

@@ -6,27 +6,40 @@ using MesosMock.Simulation.Selectors;
 
 namespace MesosMock.Scenarios;
 
-/// <summary>The framework under test: the first that subscribed. Knows whether it is steady.
-/// </summary>
+/// <summary>The framework under test, through all scenarios on one mock. Knows whether it is
+/// steady.</summary>
 internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenarioFacts
 {
+    /// <summary>How long its tasks must stay the same before it is steady.</summary>
+    public static readonly TimeSpan CalmTime = TimeSpan.FromSeconds(5);
+
     // A framework that starts one task for each round of offers pauses for 5 s.
     private static readonly TimeSpan LearningTime = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan CalmTime = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan AcknowledgementTime = TimeSpan.FromSeconds(10);
+
+    // The master needs a moment to notice that a process has gone.
+    private static readonly TimeSpan LauncherTime = TimeSpan.FromSeconds(2);
 
     private readonly JournalCursor _cursor = new(journal, 0);
     private readonly Queue<TimeSpan> _calls = new();
-    private Simulator? _simulator;
+    private Simulator _simulator = null!; // set by Begin
+    private Chronicle _chronicle = null!; // set by Begin
     private FrameworkId _id;
     private TimeSpan _now;
     private TimeSpan _calmSince;
+    private TimeSpan? _exitedAt;
     private (int Count, int Hash) _running;
     private double _callRate;
     private bool _isDisturbed;
 
+    /// <summary>That of the current scenario.</summary>
+    public Premise Premise { get; private set; } = new();
+
+    /// <summary>What it has subscribed with; null until it has.</summary>
+    public FrameworkInfo? Info { get; private set; }
+
     /// <summary>Null until a framework has subscribed.</summary>
-    public string? Name { get; private set; }
+    public string? Name => Info?.Name;
 
     /// <summary>How many tasks it keeps running; null until that is learned.</summary>
     public int? Level { get; private set; }
@@ -36,69 +49,131 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
 
     public KnownWork? KnownWork { get; private set; }
 
+    /// <summary>Why it was not steady when that was last asked; null if it was.</summary>
+    public Ailment? Ailment { get; private set; }
+
     public bool IsStarted => stage.IsStarted;
 
     public int? ExitCode => stage.ExitCode;
 
-    private Framework? Record =>
-        Name is null ? null : _simulator?.FrameworkTable.Known.Find(_id);
+    /// <summary>Whether the process has exited with 0 and left the framework running.</summary>
+    public bool IsDetached { get; private set; }
+
+    /// <summary>Whether the framework has gone with its process.</summary>
+    public bool HasExited =>
+        Name is not null && _exitedAt is not null && !IsDetached && Record?.CanAnswer != true;
+
+    public Timeline Timeline => _chronicle.Close();
+
+    private JobOutcome Job => new([.. _chronicle.Finished], IsDetached ? null : ExitCode);
+
+    private Framework? Record => Name is null ? null : _simulator.FrameworkTable.Known.Find(_id);
+
+    private IEnumerable<Framework> Clients => _simulator.FrameworkTable.Known
+        .Concat(_simulator.FrameworkTable.Completed).Where(one => !one.IsPhantom);
 
     private IEnumerable<ClusterTask> Running =>
         Record?.Tasks.Where(task => task.State == TaskState.Running) ?? [];
 
     private double CallRate => _calls.Count / CalmTime.TotalSeconds;
 
-    /// <summary>Looks at the cluster after a turn.</summary>
-    public void Observe(Simulator simulator, TimeSpan now)
+    /// <summary>A scenario begins.</summary>
+    public void Begin(Premise premise, Simulator simulator)
     {
-        (_simulator, _now) = (simulator, now);
-        if (Name is null
-            && simulator.FrameworkTable.Known.Concat(simulator.FrameworkTable.Completed)
-                .FirstOrDefault(one => !one.IsPhantom) is { } first)
+        (Premise, _simulator) = (premise, simulator);
+        _chronicle = new(simulator.Now, keepsFinished: premise.Kind == FrameworkKind.Batch);
+        if (premise.LearnsAnew)
         {
-            (_id, Name) = (first.Id, first.Info.Name);
+            (Level, KnownWork, _isDisturbed) = (null, null, false);
+        }
+    }
+
+    /// <summary>Looks at the cluster after a turn.</summary>
+    public void Observe(TimeSpan now)
+    {
+        _now = now;
+        if (Info is null
+            && Clients.FirstOrDefault(one => (Premise.Name ?? one.Info.Name) == one.Info.Name)
+                is { } first)
+        {
+            (_id, Info) = (first.Id, first.Info);
         }
 
-        _cursor.Read(CountCall);
+        // A job that begins anew under another id may still get its work done.
+        _id = Premise.Kind == FrameworkKind.Batch ? FindSuccessor()?.Id ?? _id : _id;
+        _cursor.Read(Observe);
+        _chronicle.Observe(
+            _simulator,
+            [.. _simulator.FrameworkTable.Known.Where(one => one.Info.Name == Name)],
+            KnownWork);
         while (_calls.TryPeek(out var oldest) && now - oldest > CalmTime)
         {
             _calls.Dequeue();
         }
 
+        var isConnected = Record is { IsConnected: true };
         var running = Running.Aggregate(
             (Count: 0, Hash: 0), (sum, task) => (sum.Count + 1, sum.Hash ^ task.GetHashCode()));
-        if (running != _running || Record is not { IsConnected: true })
+        if (running != _running || !isConnected)
         {
             (_running, _calmSince) = (running, now);
         }
+
+        _exitedAt = ExitCode is null ? null : _exitedAt ?? now;
+        IsDetached |= ExitCode == 0 && Record?.CanAnswer == true && now - _exitedAt > LauncherTime;
     }
 
-    /// <summary>Something was done: what was calm before says nothing now.</summary>
-    /// <param name="isTrouble">Whether it was an action, and not new work.</param>
-    public void Disturb(bool isTrouble)
+    /// <summary>A line of a <c>do</c> begins.</summary>
+    public void Announce(string line)
+    {
+        if (line is Step.Work or Step.Restart)
+        {
+            _chronicle.Mark(line);
+        }
+    }
+
+    /// <summary>A line was done: what was calm before says nothing now.</summary>
+    public void Disturb(string line)
     {
         _calmSince = _now;
-        _isDisturbed |= isTrouble;
+        _isDisturbed |= line != Step.Work;
     }
 
     public bool? IsSteady(out string whyNot)
     {
-        if (Level is null && _isDisturbed)
+        var isJob = Premise.Kind == FrameworkKind.Batch;
+        if (Level is null && _isDisturbed && !isJob)
         {
             whyNot = "its level was not learned before the first do";
             return null;
         }
 
-        whyNot = FindTrouble() ?? "";
-        if (whyNot.Length == 0 && Level is null)
+        Ailment = isJob ? ExamineJob() : FindAbsence() ?? ExamineService();
+        whyNot = Ailment?.Text ?? "";
+        if (Ailment is null && Level is null && !isJob)
         {
             var census = TakeCensus();
             (Level, _callRate) = (_running.Count, CallRate);
             (KnownWork, Naming) = (census.Learn(), census.Naming);
         }
 
-        return whyNot.Length == 0;
+        return Ailment is null;
     }
+
+    /// <summary>What is known of it now.</summary>
+    public SeenFramework Describe() => new(Info, Level, Naming)
+    {
+        ExitCode = ExitCode,
+        HasExited = HasExited,
+        HasProcess = IsStarted && !IsDetached,
+        Job = Job,
+        Others = [.. Clients.Select(one => one.Info.Name).Where(name => name != Name).Distinct()],
+    };
+
+    /// <summary>An addition to the message that it has not subscribed; may be empty.</summary>
+    public string DescribeStrangers() => Describe().Others is { Count: > 0 } others
+        ? $" under the name {Premise.Name}; only {Ailment.List(others)} has"
+        : "";
 
     /// <summary>The value of a ready-made variable now; null if it has none yet.</summary>
     public string? Find(string variable) => variable switch
@@ -112,61 +187,130 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         _ => Level is not null || IsSteady(out _) == true ? $"{Level}" : null,
     };
 
-    private void CountCall(JournalEntry entry)
+    private void Observe(JournalEntry entry)
     {
-        if (entry.Kind == JournalKind.Call && entry.Framework == Name)
+        var isOwn = Name is not null && entry.Framework == Name;
+        _chronicle.Observe(entry, isOwn);
+        if (entry.Kind == JournalKind.Call && isOwn)
         {
             _calls.Enqueue(_now);
         }
     }
 
-    private WorkCensus TakeCensus() => // asked only after a look at the cluster
-        new(_simulator!, task => task.Framework.Id == _id, KnownWork);
+    private WorkCensus TakeCensus() => new(_simulator, task => task.Framework.Id == _id, KnownWork);
 
-    private string? FindTrouble()
+    /// <summary>Why it is not there with the id that it had; null if it is.</summary>
+    private Ailment? FindAbsence()
     {
-        if (Record is not { IsConnected: true } record)
+        if (Record is { IsConnected: true })
         {
-            return $"{Name ?? "the framework"} is not connected with the id that it had";
+            return null;
         }
 
-        if (Level is null ? _running.Count == 0 : _running.Count != Level)
+        if (HasExited)
         {
-            return Level is null
-                ? "no task runs"
-                : $"{Counts.Of(_running.Count, "task")} running, not {Level}"
-                    + List("missing", TakeCensus().FindMissing(), 1)
-                    + List("for the same work", TakeCensus().FindCopies(), 2);
+            return new(Damage.Dead, $"the process has exited with code {ExitCode}", true);
         }
 
-        if (record.Tasks.FirstOrDefault(task => task.State
-            is TaskState.Staging or TaskState.Starting or TaskState.Killing) is { } busy)
+        if (_simulator.FrameworkTable.Completed.FirstOrDefault(one => one.Id == _id) is { } gone)
         {
-            return $"{busy.Id.Value} is {EnumNames<TaskState>.Name(busy.State)}";
+            return gone.HasLeft
+                ? new(Damage.Dead, $"{Name} has left by a TEARDOWN", true)
+                : new(Damage.Lost, $"the master has removed {Name} and killed its tasks; its "
+                    + $"failover_timeout is {gone.Info.FailoverTimeout:0.###} s", true);
         }
 
-        var calm = Level is null ? LearningTime : CalmTime;
-        return _now - _calmSince < calm
-            ? $"its tasks have not yet run for {DurationText.Format(calm)} without a change"
-            : FindLateAcknowledgement() ?? (Level is null ? null : FindExcess());
+        return FindSuccessor() is not null
+            ? new(Damage.Lost, $"{Name} came back with a new id, and left its tasks behind", true)
+            : new(Damage.Dead, $"{Name ?? "the framework"} is not subscribed");
     }
 
-    private string? FindLateAcknowledgement()
-    {
-        var simulator = _simulator!; // asked only after a look at the cluster
-        return simulator.PendingStatuses.Views.FirstOrDefault(wait => wait.FrameworkId == _id
-            && simulator.Now - wait.Since > AcknowledgementTime * simulator.Clock.Speed) is { } late
-            ? $"an update of {late.TaskId?.Value ?? "an operation"} is not acknowledged"
+    /// <summary>A framework of its name that has subscribed since it went away.</summary>
+    private Framework? FindSuccessor() =>
+        Clients.FirstOrDefault(one => one.Id == _id) is { IsConnected: false } own
+        && (own.DisconnectedAt ?? own.UnregisteredAt) is { } left
+            ? Clients.FirstOrDefault(
+                one => one.Info.Name == Name && one.IsConnected && one.RegisteredAt >= left)
             : null;
+
+    private Ailment? ExamineService()
+    {
+        var calm = Level is null ? LearningTime : CalmTime;
+        var isIdle = Premise.Kind == FrameworkKind.Idle;
+        return (isIdle ? null : FindWrongNumber() ?? FindBusyTask())
+            ?? FindUnrest(calm)
+            ?? FindLateAcknowledgement()
+            ?? (Level is null ? null : (isIdle ? null : FindCopies()) ?? FindFlood());
     }
 
-    private string? FindExcess() =>
-        TakeCensus().FindCopies() is { Count: > 1 } copies
-            ? "work runs twice" + List("tasks", copies, 2)
-            : CallRate > (5 * _callRate) + 5
-                ? $"it makes {CallRate:0} calls a second; before it made {_callRate:0}"
+    /// <summary>A job is steady when it is over, and has done what it does without trouble.
+    /// </summary>
+    private Ailment? ExamineJob()
+    {
+        var (job, calm) = (Job, Premise.Job);
+        if (HasExited)
+        {
+            return calm is null ? null
+                : calm.ExitCode != ExitCode ? FindAbsence()
+                : job.CompareWith(calm) is { } difference ? difference with { IsFinal = true }
                 : null;
+        }
 
-    private static string List(string label, IReadOnlyList<string> names, int least) =>
-        names.Count < least ? "" : $"; {label}: {string.Join(", ", names.Take(5))}";
+        // A job may leave before its process exits.
+        var hasLeft = _simulator.FrameworkTable.Completed.Any(one => one.Id == _id && one.HasLeft);
+        return (!hasLeft && FindAbsence() is { } absence ? absence with { IsFinal = false } : null)
+            ?? (calm is null ? null : job.CompareWith(calm))
+            ?? (calm?.ExitCode is null ? null : new Ailment(Damage.Dead, "it does not exit"))
+            ?? (Record?.TaskCounts.Living > 0 || job.Finished.Count == 0
+                ? new Ailment(Damage.Twice, "it still has tasks")
+                : null)
+            ?? (hasLeft && (IsDetached || !IsStarted) ? null
+                : FindUnrest(calm is null ? LearningTime : CalmTime));
+    }
+
+    private Ailment? FindWrongNumber()
+    {
+        if ((Level ?? Premise.Level) is not { } level)
+        {
+            return _running.Count == 0 ? new(Damage.Lost, "no task runs") : null;
+        }
+
+        var count = $"{Counts.Of(_running.Count, "task")} running, not {level}";
+        if (_running.Count >= level)
+        {
+            return _running.Count == level ? null : FindCopies() ?? new(Damage.Twice, count);
+        }
+
+        return new(Damage.Lost, TakeCensus().FindMissing() is { Count: > 0 } missing
+            ? $"{Ailment.List(missing)} did not run again: {count}"
+            : count);
+    }
+
+    private Ailment? FindBusyTask() => Record?.Tasks.FirstOrDefault(task => task.State
+        is TaskState.Staging or TaskState.Starting or TaskState.Killing) is { } busy
+        ? new(Damage.Wrong, $"{busy.Id.Value} is {EnumNames<TaskState>.Name(busy.State)}")
+        : null;
+
+    private Ailment? FindUnrest(TimeSpan calm) => _now - _calmSince < calm
+        ? new(
+            Damage.Wrong,
+            $"its stream and tasks have not stayed the same for {DurationText.Format(calm)}")
+        : null;
+
+    private Ailment? FindLateAcknowledgement()
+    {
+        var limit = AcknowledgementTime * _simulator.Clock.Speed;
+        var late = _simulator.PendingStatuses.Views.FirstOrDefault(
+            wait => wait.FrameworkId == _id && _simulator.Now - wait.Since > limit);
+        var what = late?.TaskId?.Value ?? "an operation";
+        return late is null ? null : new(Damage.Wrong, $"an update of {what} is not acknowledged");
+    }
+
+    private Ailment? FindCopies() => TakeCensus().FindCopies() is { Count: > 1 } copies
+        ? new(Damage.Twice, $"{Ailment.List(copies)} run for the same work")
+        : null;
+
+    private Ailment? FindFlood() => CallRate > (5 * _callRate) + 5
+        ? new(Damage.Wrong, $"it makes {CallRate:0} calls a second; before it made {_callRate:0}")
+        : null;
 }

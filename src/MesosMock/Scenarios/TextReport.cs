@@ -1,17 +1,10 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
-using Finding = MesosMock.Simulation.Lint.Finding;
+using static MesosMock.Reports.TerminalLines;
 
 namespace MesosMock.Scenarios;
 
-/// <summary>The report for a terminal: 80 columns, no colour, no control character.</summary>
-internal static partial class TextReport
+/// <summary>The report of scenarios for a terminal.</summary>
+internal static class TextReport
 {
-    private const int Columns = 80;
-    private const int WrappedLettersMax = 4000;
-    private const int FindingsMax = 10;
-    private const string Indent = "         ";
-
     public static IEnumerable<string> Begin(Scenario scenario) =>
         Wrap("", $"{scenario.Name} ({scenario.File}, seed {scenario.Server.Cluster.Seed})");
 
@@ -40,13 +33,14 @@ internal static partial class TextReport
         }
 
         lines.AddRange(Of(result.Findings));
+        var output = OutputOf(result.Framework.ExitCode, result.Output);
         if (result.Verdict != Verdict.Pass)
         {
-            lines.AddRange([.. OutputOf(result), "", .. Again(again)]);
+            lines.AddRange([.. output, "", .. Again("", again)]);
         }
-        else if (result.ExitCode is not (null or 0))
+        else if (result.Framework.ExitCode is not (null or 0))
         {
-            lines.AddRange(OutputOf(result));
+            lines.AddRange(output);
         }
 
         return [.. lines, "", .. Wrap("", Summarize(result)), ""];
@@ -71,112 +65,11 @@ internal static partial class TextReport
         .. Of(step.Evidence),
     ];
 
-    /// <summary>Words as one line for a POSIX shell.</summary>
-    public static string Join(IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
-
-    private static string Summarize(ScenarioResult result) =>
+    /// <summary>The verdict, and what was learned of the framework.</summary>
+    public static string Summarize(ScenarioResult result) =>
         $"{result.Scenario.Name}: {ScenarioResult.WordOf(result.Verdict)} after "
         + Watch.Text(result.Duration)
-        + (result.Level is { } level
-            ? $"; {result.Framework} kept {Counts.Of(level, "task")} running, compared by "
-                + result.Naming
+        + (result.Framework is { Level: { } level, Name: var name, Naming: var naming }
+            ? $"; {name} kept {Counts.Of(level, "task")} running, compared by {naming}"
             : "");
-
-    private static IEnumerable<string> Of(IEnumerable<Evidence> evidence) =>
-        evidence.SelectMany(entry => (string[])
-        [
-            .. entry.LeftOut > 0 ? [$"{Indent}... {entry.LeftOut} more"] : (string[])[],
-            .. Wrap(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{Indent}{entry.Time.ToLocalTime():HH:mm:ss.fff}  "),
-                entry.Text),
-        ]);
-
-    private static IEnumerable<string> Of(IReadOnlyList<Finding> findings)
-    {
-        Finding[] counted = [.. findings.Where(finding => !finding.IsIgnored)];
-        foreach (var finding in counted.Take(FindingsMax))
-        {
-            string[] lines =
-            [
-                "",
-                .. Wrap(
-                    "lint     ",
-                    $"{Severities.NameOf(finding.Severity)} {finding.Rule}: {finding.Message}"
-                        + (finding.Count > 1 ? $" ({finding.Count} times)" : "")),
-                .. Wrap($"{Indent}remedy: ", finding.Remedy),
-            ];
-            foreach (var line in lines)
-            {
-                yield return line;
-            }
-        }
-
-        if (counted.Length > FindingsMax)
-        {
-            yield return $"lint     {counted.Length - FindingsMax} more; --json has all";
-        }
-    }
-
-    private static IEnumerable<string> OutputOf(ScenarioResult result)
-    {
-        var exit = result.ExitCode is { } code ? $"exited with code {code}" : null;
-        return result.Output.Count == 0
-            ? exit is null ? [] : ["", $"The framework {exit} and wrote nothing."]
-            :
-            [
-                "",
-                $"The framework {(exit is null ? "" : $"{exit}. It ")}wrote last:",
-                .. result.Output.SelectMany(line => Wrap("  | ", line).Take(3)),
-            ];
-    }
-
-    /// <summary>A backslash ends each line but the last, so that it can be pasted.</summary>
-    private static List<string> Again(IEnumerable<string> words)
-    {
-        List<string> lines = ["again:"];
-        foreach (var word in words.Select(word => SafeText.Of(Quote(word))))
-        {
-            if (lines[^1].Length + word.Length + 3 > Columns)
-            {
-                lines[^1] += " \\";
-                lines.Add("  ");
-            }
-
-            lines[^1] += $" {word}";
-        }
-
-        return lines;
-    }
-
-    private static string Quote(string word) =>
-        PlainWord().IsMatch(word) ? word
-        : word.Any(char.IsControl) ? $"$'{string.Concat(word.Select(Escape))}'"
-        : $"'{word.Replace("'", "'\\''", StringComparison.Ordinal)}'";
-
-    private static string Escape(char letter) =>
-        letter is '\'' or '\\' ? $"\\{letter}"
-        : char.IsControl(letter) ? $"\\u{(int)letter:x4}"
-        : $"{letter}";
-
-    /// <summary>Breaks a text at spaces; later lines begin below its first letter.</summary>
-    private static IEnumerable<string> Wrap(string start, string text)
-    {
-        var shown = text.Length > WrappedLettersMax ? $"{text[..WrappedLettersMax]}…" : text;
-        var rest = SafeText.Of(shown.Replace('\t', ' '));
-        var width = Math.Max(Columns / 4, Columns - start.Length);
-        while (rest.Length > width)
-        {
-            var space = rest.LastIndexOf(' ', width);
-            var end = space > 0 ? space : char.IsLowSurrogate(rest[width]) ? width - 1 : width;
-            yield return start + rest[..end];
-            (start, rest) = (new(' ', start.Length), rest[end..].TrimStart());
-        }
-
-        yield return start + rest;
-    }
-
-    [GeneratedRegex("""^([A-Za-z0-9_./:=@%+-]|\{[a-z]+\})+\z""")]
-    private static partial Regex PlainWord();
 }

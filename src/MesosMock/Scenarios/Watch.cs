@@ -12,6 +12,10 @@ namespace MesosMock.Scenarios;
 internal sealed class Watch(
     Step step, WaitExpression expression, IClusterJournal journal, long since, TimeSpan began)
 {
+    // Nothing that these count happens without a framework.
+    private static readonly string[] OfFramework =
+        ["call", "event", "refusal", SteadyCondition.Word, ProcessCondition.Word];
+
     private readonly JournalCursor _cursor = new(journal, since);
     private TimeSpan? _heldFrom;
     private bool _wasLate;
@@ -35,6 +39,9 @@ internal sealed class Watch(
     /// <summary>Why it has decided so.</summary>
     public IReadOnlyList<string> Details { get; private set; } = [];
 
+    /// <summary>Why a <c>steady</c> that stands alone never held; else null.</summary>
+    public Ailment? Ailment { get; private set; }
+
     /// <summary>What was missing at the last look.</summary>
     public IReadOnlyList<string> Unmet => expression.DescribeUnmet();
 
@@ -56,8 +63,9 @@ internal sealed class Watch(
     /// busy computer is not held against the framework.</summary>
     /// <param name="facts">The cluster.</param>
     /// <param name="elapsed">Real time since the first look.</param>
+    /// <param name="subject">Tells whether waiting is of any use; null if it always is.</param>
     /// <returns>The verdict; null while it is open.</returns>
-    public Verdict? Judge(in WaitFacts facts, TimeSpan elapsed)
+    public Verdict? Judge(in WaitFacts facts, TimeSpan elapsed, Subject? subject)
     {
         var within = DurationText.Format(step.Within);
         if (Holds(facts))
@@ -72,11 +80,16 @@ internal sealed class Watch(
         _heldFrom = null;
         _wasLate = elapsed >= step.Within;
         var limit = step.Late ?? step.Within;
-        if (elapsed < limit)
+        var ailment = expression.Words.SetEquals([SteadyCondition.Word]) ? subject?.Ailment : null;
+        var isHopeless = ailment?.IsFinal == true
+            || (subject?.HasExited == true
+                && (subject.Premise.EndsAtFailure || expression.Words.IsSubsetOf(OfFramework)));
+        if (elapsed < limit && !isHopeless)
         {
             return null;
         }
 
+        Ailment = ailment;
         var verdict = expression.IsForgotten ? Verdict.Broken
             : step.Verb == Verb.Expect ? step.Otherwise
             : step.Verb == Verb.Need ? Verdict.NotApplicable
@@ -84,7 +97,10 @@ internal sealed class Watch(
         var what = _hasBrokenOff
             ? $"it did not hold for {DurationText.Format(step.Hold)} without a break"
             : "it did not hold";
-        return Decide(verdict, [$"{what} within {DurationText.Format(limit)}", .. Unmet]);
+        var why = elapsed < limit
+            ? "it can no longer hold"
+            : $"{what} within {DurationText.Format(limit)}";
+        return Decide(verdict, [why, .. Unmet]);
     }
 
     private void Observe(JournalEntry entry)

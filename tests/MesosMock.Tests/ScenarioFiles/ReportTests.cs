@@ -49,7 +49,7 @@ public sealed class ReportTests
     {
         using var stream = new MemoryStream();
 
-        JsonReport.Write(stream, [_result], _ => Again);
+        new ScenarioReports([_result], _ => Again).WriteJson(stream);
 
         var root = JsonDocument.Parse(stream.ToArray()).RootElement;
         var scenario = root.GetProperty("scenarios")[0];
@@ -59,11 +59,24 @@ public sealed class ReportTests
     }
 
     [Fact]
+    public void The_page_has_each_step_and_the_name_as_text()
+    {
+        using var stream = new MemoryStream();
+
+        new ScenarioReports([_result], _ => Again).WriteHtml(stream);
+
+        var page = System.Text.Encoding.UTF8.GetString(stream.ToArray());
+        Assert.Contains("2. expect call(KILL): fail", page);
+        Assert.Contains("&lt;script&gt;", page);
+        Assert.DoesNotContain("<script", page);
+    }
+
+    [Fact]
     public void JUnit_has_a_case_for_each_claim_and_for_what_broke()
     {
         using var stream = new MemoryStream();
 
-        JUnitReport.Write(stream, [_result], _ => Again);
+        new ScenarioReports([_result], _ => Again).WriteJUnit(stream);
 
         stream.Position = 0;
         var suite = XDocument.Load(stream).Root!.Element("testsuite")!;

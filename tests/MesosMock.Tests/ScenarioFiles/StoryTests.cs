@@ -27,6 +27,8 @@ public sealed class StoryTests
     [InlineData("{ never = 'call(KILL)' }, { after = '5s', do = 'panic' }", "pass pass: 0")]
     [InlineData("{ wait = 'event(SUBSCRIBED, framework={framework})' }", "pass: 0")]
     [InlineData("{ wait = 'process(STARTED) and not process(EXITED)' }", "pass: 0")]
+    [InlineData("{ do = 'fault add conn.reset --at 5s' }, { expect = 'not fault(*)' },"
+        + "{ expect = 'fault(conn.reset) == 1' }", "pass pass pass: 0")]
     [InlineData("{ wait = 'steady or call(*)' }, { do = 'panic' }, { expect = 'steady' }",
         "pass pass broken: 4")]
     [InlineData("{ let = { n = 'count(agent(*))' } }, { do = 'agents add {n}' },"
@@ -37,6 +39,20 @@ public sealed class StoryTests
         stage.World.Subscribe();
 
         Assert.Equal(expected, stage.Finish());
+    }
+
+    [Fact]
+    public void A_wait_for_a_framework_that_has_exited_ends_at_once()
+    {
+        var stage = new TestStage("{ expect = 'call(KILL)', within = '5m' }");
+        stage.World.Subscribe();
+        stage.Pass(1);
+
+        stage.ExitCode = 1;
+        stage.World.Framework.Close();
+        stage.Pass(1);
+
+        Assert.Contains("it can no longer hold", Details(stage, 0));
     }
 
     [Theory]
@@ -62,7 +78,7 @@ public sealed class StoryTests
         var step = stage.Result!.Steps[2];
         Assert.Equal("2 are to run", step.Because);
         Assert.Equal(
-            ["it did not hold within 1m", "not steady: 1 task running, not 2; missing: a"],
+            ["it did not hold within 1m", "not steady: a did not run again: 1 task running, not 2"],
             step.Details);
         Assert.StartsWith("do tasks force", step.Evidence[0].Text);
         Assert.Contains(step.Evidence, one => one.Text.StartsWith("<- UPDATE a.1 TASK_FAILED"));
@@ -77,7 +93,7 @@ public sealed class StoryTests
         stage.World.Launch("b.2", "b");
 
         Assert.Equal("pass pass fail: 1", stage.Finish());
-        Assert.Contains("not steady: work runs twice; tasks: b.1, b.2", Details(stage, 2));
+        Assert.Contains("not steady: b.1, b.2 run for the same work", Details(stage, 2));
     }
 
     [Fact]

@@ -18,7 +18,7 @@ internal sealed class TestStage : IStage
             "a.toml", $"step = [\n{steps}\n]\n{keys}", ScenarioOverrides.None);
         Assert.Empty(loaded.Problems);
         World = new(loaded.Scenario!.Server.Cluster);
-        _story = new(loaded.Scenario, this, World.Journal);
+        _story = new(loaded.Scenario, this, World.Journal, new(this, World.Journal));
         _start = World.Cluster.Now;
     }
 

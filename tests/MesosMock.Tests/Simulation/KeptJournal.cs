@@ -12,9 +12,9 @@ internal sealed class KeptJournal : IJournal, IClusterJournal
 
     public int Read(long after, Span<JournalEntry> entries)
     {
-        JournalEntry[] read =
-            [.. Entries.Where(entry => entry.Sequence > after).Take(entries.Length)];
-        read.CopyTo(entries);
-        return read.Length;
+        var first = Entries.FindLastIndex(entry => entry.Sequence <= after) + 1;
+        var count = Math.Min(entries.Length, Entries.Count - first);
+        Entries.GetRange(first, count).CopyTo(entries);
+        return count;
     }
 }

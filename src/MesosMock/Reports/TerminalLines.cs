@@ -1,0 +1,121 @@
+using System.Text.RegularExpressions;
+using Finding = MesosMock.Simulation.Lint.Finding;
+
+namespace MesosMock.Reports;
+
+/// <summary>Lines for a terminal: 80 columns, no colour, no control character.</summary>
+internal static partial class TerminalLines
+{
+    public const string Indent = "         ";
+
+    private const int Columns = 80;
+    private const int WrappedLettersMax = 4000;
+    private const int FindingsMax = 10;
+
+    public static void Print(TextWriter writer, IEnumerable<string> lines)
+    {
+        foreach (var line in lines)
+        {
+            writer.WriteLine(line);
+        }
+
+        writer.Flush();
+    }
+
+    /// <summary>Breaks a text at spaces; later lines begin below its first letter.</summary>
+    public static IEnumerable<string> Wrap(string start, string text)
+    {
+        var shown = text.Length > WrappedLettersMax ? $"{text[..WrappedLettersMax]}…" : text;
+        var rest = SafeText.Of(shown.Replace('\t', ' '));
+        var width = Math.Max(Columns / 4, Columns - start.Length);
+        while (rest.Length > width)
+        {
+            var space = rest.LastIndexOf(' ', width);
+            var end = space > 0 ? space : char.IsLowSurrogate(rest[width]) ? width - 1 : width;
+            yield return start + rest[..end];
+            (start, rest) = (new(' ', start.Length), rest[end..].TrimStart());
+        }
+
+        yield return start + rest;
+    }
+
+    public static IEnumerable<string> Of(IEnumerable<Evidence> evidence) =>
+        evidence.SelectMany(entry => (string[])
+        [
+            .. entry.LeftOut > 0 ? [$"{Indent}... {entry.LeftOut} more"] : (string[])[],
+            .. Wrap($"{Indent}{entry.Clock}  ", entry.Text),
+        ]);
+
+    public static IEnumerable<string> Of(IEnumerable<ProvenFinding> findings)
+    {
+        Finding[] counted = [.. findings.Select(one => one.Finding).Where(one => !one.IsIgnored)];
+        foreach (var finding in counted.Take(FindingsMax))
+        {
+            string[] lines =
+            [
+                "",
+                .. Wrap(
+                    "lint     ",
+                    $"{Severities.NameOf(finding.Severity)} {finding.Rule}: {finding.Message}"
+                        + (finding.Count > 1 ? $" ({finding.Count} times)" : "")),
+                .. Wrap($"{Indent}remedy: ", finding.Remedy),
+            ];
+            foreach (var line in lines)
+            {
+                yield return line;
+            }
+        }
+
+        if (counted.Length > FindingsMax)
+        {
+            yield return $"lint     {counted.Length - FindingsMax} more; --json has all";
+        }
+    }
+
+    public static IEnumerable<string> OutputOf(int? exitCode, IReadOnlyList<string> output)
+    {
+        var exit = exitCode is { } code ? $"exited with code {code}" : null;
+        return output.Count == 0
+            ? exit is null ? [] : ["", $"The framework {exit} and wrote nothing."]
+            :
+            [
+                "",
+                $"The framework {(exit is null ? "" : $"{exit}. It ")}wrote last:",
+                .. output.SelectMany(line => Wrap("  | ", line).Take(3)),
+            ];
+    }
+
+    /// <summary>Words as one line for a POSIX shell.</summary>
+    public static string Join(IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
+
+    /// <summary>A backslash ends each line but the last, so that it can be pasted.</summary>
+    public static List<string> Again(string indent, IEnumerable<string> words)
+    {
+        List<string> lines = [$"{indent}again:"];
+        foreach (var word in words.Select(word => SafeText.Of(Quote(word))))
+        {
+            if (lines[^1].Length + word.Length + 3 > Columns)
+            {
+                lines[^1] += " \\";
+                lines.Add($"{indent}  ");
+            }
+
+            lines[^1] += $" {word}";
+        }
+
+        return lines;
+    }
+
+    private static string Quote(string word) =>
+        PlainWord().IsMatch(word) ? word
+        : word.Any(char.IsControl) ? $"$'{string.Concat(word.Select(Escape))}'"
+        : $"'{word.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+
+    private static string Escape(char letter) =>
+        letter is '\'' or '\\' ? $"\\{letter}"
+        : char.IsControl(letter) ? $"\\u{(int)letter:x4}"
+        : $"{letter}";
+
+    [GeneratedRegex("""^([A-Za-z0-9_./:=@%+-]|\{[a-z]+\})+\z""")]
+    private static partial Regex PlainWord();
+}
