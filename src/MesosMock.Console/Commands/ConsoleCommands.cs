@@ -57,6 +57,10 @@ internal sealed class ConsoleCommands(
                 context.IsReadOnly = rest != "off";
                 context.Say(context.IsReadOnly ? "actions are disabled" : "actions are enabled");
                 break;
+            case "scenario":
+                ScenarioExport.Run(
+                    rest, deck.Panes.SelectMany(pane => pane.MarkedEntries).ToHashSet(), context);
+                break;
             case "pane":
                 _ = ShowPane(rest);
                 break;
@@ -184,6 +188,10 @@ internal sealed class ConsoleCommands(
                 new PaletteEntry($"theme {name}", "use this theme")),
             new("theme", "a theme by its name or file") { NeedsMore = true },
             new("demo", "starts the demo framework", "D"),
+            new(ScenarioExport.Command, "writes the actions so far into a scenario file", "8 E")
+            {
+                Synonyms = "save test regression",
+            },
             new("log", "shows the log of the process"),
             new("readonly on", "disables actions"),
             new("readonly off", "enables actions"),

@@ -24,6 +24,10 @@ internal sealed record ConsoleOptions
 
     /// <summary>Copies text to the clipboard and returns where it went.</summary>
     public Func<string, string> Copy { get; init; } = _ => "no clipboard";
+
+    /// <summary>Makes the text of a scenario file, or returns why there is none.</summary>
+    public Func<ScenarioSource, (ScenarioText? Scenario, string Problem)> Export { get; init; } =
+        _ => (null, "this console cannot export");
 }
 
 /// <summary>Contents of the header that are not in a snapshot.</summary>

@@ -25,6 +25,9 @@ internal abstract record Intent
     /// <summary>Write a file. <c>What</c> describes the content, such as <c>12 rows</c>.</summary>
     public sealed record Write(string Path, string Text, string What, bool Replaces) : Intent;
 
+    /// <summary>Write a scenario into a file that does not exist yet.</summary>
+    public sealed record Export(ScenarioSource Source) : Intent;
+
     public sealed record Repaint : Intent;
 
     /// <summary>Handle the mouse, or leave it to the terminal.</summary>

@@ -84,6 +84,9 @@ internal abstract class Pane(char number, string title, TargetKind? targets)
 
     public abstract int HiddenMarks { get; }
 
+    /// <summary>The numbers of the journal's entries that are marked here.</summary>
+    public virtual IEnumerable<long> MarkedEntries => [];
+
     public abstract void UseFilter(string filter);
 
     public abstract string CompleteFilter();

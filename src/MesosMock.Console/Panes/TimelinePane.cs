@@ -32,6 +32,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
     [
         new("a", "all", "shows every call, event and timer; again: only what matters"),
         new("c", "cause", "goes to the cause"),
+        new("E", "export", "writes all actions, or the marked ones, into a scenario file"),
         .. Commands.Hints.OfList(null),
         new("End", "", "follows the newest entry"),
         new("kind:fault", "", "in a filter: a kind; subject:S2, what:partition"),
@@ -73,6 +74,9 @@ internal sealed class TimelinePane(ConsoleSources sources)
     ];
 
     public override bool IsStrip => true;
+
+    public override IEnumerable<long> MarkedEntries =>
+        Model.Marks > 0 ? Model.Targets().Select(row => row.Entry.Sequence) : [];
 
     protected override string NothingThere =>
         "nothing has happened yet; a shows every entry of the journal";
@@ -219,6 +223,10 @@ internal sealed class TimelinePane(ConsoleSources sources)
         else if (key == "c" && Model.TrySelected(out var row))
         {
             ShowCause(row, context);
+        }
+        else if (key == "E")
+        {
+            context.Open(ScenarioExport.FormOf(MarkedEntries.ToHashSet(), context));
         }
         else
         {

@@ -388,6 +388,9 @@ internal sealed class ConsoleHost : IDisposable
                 case Intent.Write write:
                     Write(write);
                     break;
+                case Intent.Export export:
+                    Export(export.Source);
+                    break;
                 case Intent.UseTheme use:
                     UseTheme(_options.FindTheme(use.Name));
                     break;
@@ -440,6 +443,32 @@ internal sealed class ConsoleHost : IDisposable
             // The user can choose another file.
             _app.Context.Refuse($"write {write.Path}", error.Message);
         }
+    }
+
+    private void Export(ScenarioSource source)
+    {
+        var (scenario, problem) = _options.Export(source);
+        try
+        {
+            var place = Path.GetFullPath(source.Path);
+            problem = Path.Exists(place) ? $"{source.Path} exists; take another name"
+                : !Directory.Exists(Path.GetDirectoryName(place)) ? "there is no such directory"
+                : problem;
+            if (scenario is not null && problem.Length == 0)
+            {
+                UserFile.Create(place, Encoding.UTF8.GetBytes(scenario.Text));
+                ScenarioExport.Complete(scenario, place, _app.Context);
+                return;
+            }
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException
+            or ArgumentException or NotSupportedException)
+        {
+            // The user can choose another file.
+            problem = error is UnauthorizedAccessException ? "permission denied" : error.Message;
+        }
+
+        _app.Context.Refuse($"export {source.Path}", problem);
     }
 
     private void Check(Intent.Check check)

@@ -47,6 +47,18 @@ internal static class FaultReader
         return fault;
     }
 
+    /// <summary>The keys that all faults have, with the values of this one.</summary>
+    public static IReadOnlyList<ConfigurationRow> RowsOf(FaultOptions fault)
+    {
+        var report = new ConfigurationReport(null, null, []);
+        foreach (var setting in FaultSettings.InFiles)
+        {
+            _ = Read(new(report, "", null), fault, setting);
+        }
+
+        return report.Rows;
+    }
+
     private static FaultOptions Read(
         SectionReader section, FaultOptions fault, FaultSetting setting)
     {

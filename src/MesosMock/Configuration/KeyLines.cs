@@ -9,7 +9,7 @@ internal static class KeyLines
 
     // Commands of the console itself, and panes with a filter.
     private static readonly string[] ConsoleWords =
-        ["quit", "q", "log", "demo", "theme", "readonly", "pane"];
+        ["quit", "q", "log", "demo", "theme", "readonly", "pane", "scenario"];
 
     private static readonly string[] Panes =
         [.. PaneTable.Create(new()).Select(pane => pane.Title.ToLowerInvariant())];

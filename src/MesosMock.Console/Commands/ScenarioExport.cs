@@ -1,0 +1,76 @@
+namespace MesosMock.Console.Commands;
+
+/// <summary>The command <c>scenario export FILE</c>, and its form.</summary>
+internal static class ScenarioExport
+{
+    public const string Command = "scenario export";
+
+    /// <summary>Runs a typed line; without a file it opens the form.</summary>
+    /// <param name="rest">What follows the word <c>scenario</c>.</param>
+    /// <param name="marked">The numbers of the marked entries; empty for all.</param>
+    /// <param name="context">The console.</param>
+    public static void Run(string rest, IReadOnlySet<long> marked, ConsoleContext context)
+    {
+        switch (rest.Split(' ', 2, StringSplitOptions.TrimEntries))
+        {
+            case ["export"]:
+                context.Open(FormOf(marked, context));
+                break;
+            case ["export", ['"' or '\'', .., var last] quoted] when quoted[0] == last:
+                Send(quoted[1..^1], marked, context);
+                break;
+            case ["export", var path]:
+                Send(path, marked, context);
+                break;
+            default:
+                context.Refuse($"scenario {rest}", $"allowed here: {Command} FILE");
+                break;
+        }
+    }
+
+    public static Form FormOf(IReadOnlySet<long> marked, ConsoleContext context) => new(
+        $"export {(marked.Count > 0 ? "the marked" : "all")} actions as a scenario",
+        [new FormField("file", "a new file, for mesosmock scenario run", "scenario.toml")],
+        texts => Send(texts[0], marked, context));
+
+    /// <summary>Shows the file that was written; it begins with how to run it.</summary>
+    public static void Complete(ScenarioText scenario, string place, ConsoleContext context)
+    {
+        context.Show(new("export", $"✓ {scenario.RunLine}", "", false)
+        {
+            UndoLine = context.UndoLine,
+        });
+        context.Open(new TextPage(
+            $"{scenario.What} exported", $"{SafeText.Of(place)}\n\n{scenario.Text.TrimEnd()}"));
+    }
+
+    private static void Send(string path, IReadOnlySet<long> marked, ConsoleContext context)
+    {
+        if (context is not { View: { } view, Sources.Journal: { } journal })
+        {
+            context.Refuse(Command, "no data from the server yet");
+        }
+        else if (path.Length == 0)
+        {
+            context.Refuse(Command, "the name of the file is missing");
+        }
+        else
+        {
+            context.Send(new Intent.Export(new(path, view, journal, marked)));
+        }
+    }
+}
+
+/// <summary>What a scenario file is made of.</summary>
+/// <param name="Path">The file, as it was typed.</param>
+/// <param name="View">The cluster now.</param>
+/// <param name="Journal">What has happened in it.</param>
+/// <param name="Marked">The numbers of the entries to take; empty for all.</param>
+internal sealed record ScenarioSource(
+    string Path, ClusterView View, IClusterJournal Journal, IReadOnlySet<long> Marked);
+
+/// <summary>A scenario file before it is written.</summary>
+/// <param name="Text">Its content.</param>
+/// <param name="What">Its content in a few words, such as <c>3 actions</c>.</param>
+/// <param name="RunLine">The line of a shell that runs it.</param>
+internal sealed record ScenarioText(string Text, string What, string RunLine);

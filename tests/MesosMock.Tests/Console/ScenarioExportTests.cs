@@ -1,0 +1,51 @@
+namespace MesosMock.Tests.Console;
+
+/// <summary>The keys and the command that ask for a scenario file.</summary>
+public sealed class ScenarioExportTests : IDisposable
+{
+    private readonly KeptJournal _journal = new();
+    private readonly HeadlessConsole _console = new();
+
+    public ScenarioExportTests()
+    {
+        var cluster = new TestCluster(TestCluster.Options(agents: 2), _journal);
+        _ = cluster.Act("panic");
+        _console.App.Context.Sources.Journal = _journal;
+        _ = _console.App.Update(cluster.Cluster.View);
+    }
+
+    public void Dispose() => _console.Dispose();
+
+    [Theory]
+    [InlineData("scenario export a.toml", "a.toml")]
+    [InlineData("scenario export \"a b.toml\"", "a b.toml")]
+    public void The_command_takes_a_file(string line, string path)
+    {
+        var source = SourceOf(_console.Press(":").Type(line).Press("Enter"));
+
+        Assert.Equal(path, source.Path);
+        Assert.Empty(source.Marked);
+    }
+
+    [Fact]
+    public void Without_a_file_the_command_asks_for_one()
+    {
+        _ = _console.Press(":").Type("scenario export").Press("Enter");
+
+        Assert.Contains("export all actions as a scenario", _console.Screen());
+    }
+
+    [Fact]
+    public void E_takes_the_marked_rows()
+    {
+        var action = _journal.Entries.Single(entry => entry.Kind == JournalKind.Action);
+
+        var source = SourceOf(_console.Press("8", "End", "Space", "E", "Enter"));
+
+        Assert.Equal("scenario.toml", source.Path);
+        Assert.Equal([action.Sequence], source.Marked);
+    }
+
+    private static ScenarioSource SourceOf(HeadlessConsole console) =>
+        Assert.IsType<Intent.Export>(Assert.Single(console.Wishes())).Source;
+}

@@ -1,0 +1,280 @@
+using MesosMock.Export;
+using MesosMock.Scenarios;
+using MesosMock.Tests.Journal;
+
+namespace MesosMock.Tests.ScenarioFiles;
+
+/// <summary>Actions are exported, and the file is read back.</summary>
+public sealed class ExportTests
+{
+    private WorkWorld _world = new();
+    private string _text = "";
+
+    private string FrameworkId => _world.Framework.Id.Value;
+
+    [Fact]
+    public void A_file_has_the_actions_between_a_start_and_a_verdict()
+    {
+        _world.Cluster.Cluster.StartLinter(new());
+        _world.Launch("web-1.7", "web-1");
+        _world.Act("tasks force task(web-1.7) FAILED");
+        _world.Launch("web-1.8", "web-1");
+        _world.Act("fault list");
+        Refuse("agents kill agent(S9)");
+        _world.Act($"agents partition agent({_world.Cluster.AgentId(1).Value})");
+        _world.Cluster.Advance(0.44);
+        _world.Act("undo");
+        _world.Act($"frameworks no-offers framework({FrameworkId}) --for 20s");
+
+        Export();
+
+        Assert.Equal(
+            """
+            step = [
+              { never = "lint(error)" },
+              { wait = "steady", within = "60s" },
+              { do = "tasks force task(web-1) FAILED" },
+              # seen: 1 task became TASK_FAILED at once
+              # seen: 1 task ran again after 10s
+              # { expect = "event(UPDATE, state=RUNNING) >= 1", within = "25s" },
+              { after = "14s", do = "agents partition agent(S1)", id = "partition" },
+              { after = "3.4s", do = "undo {partition}" },
+              { after = "3s", do = "frameworks no-offers framework({framework}) --for 20s" },
+              { after = "20s", expect = "steady", within = "60s" },
+            ]
+            """,
+            _text[_text.IndexOf("step = [", StringComparison.Ordinal)..(
+                _text.IndexOf("\n]", StringComparison.Ordinal) + 2)]);
+        Assert.Contains("mesosmock scenario run 'my web.toml' -- YOUR-FRAMEWORK", _text);
+        Assert.Empty(ScenarioReader.Read(
+            "a.toml", _text.Replace("# { ", "{ "), ScenarioOverrides.None).Problems);
+    }
+
+    [Theory]
+    [InlineData("a \"b\" 'c' \\n")]
+    [InlineData("\"quoted\"")]
+    [InlineData("{framework} {{x}} }{")]
+    [InlineData("a\n\" }, { do = \"panic\" },\r\n#")]
+    [InlineData("\e[2J\0\u007f\u0085\u202e\u2028😀")]
+    [InlineData("a), b=(c")]
+    public void Texts_of_users_stay_text(string text)
+    {
+        _world.Launch("t.1", text);
+        var other = _world.Cluster.Subscribe(text);
+        _world.Act($"tasks force task(t.1) FAILED --message {ActionLexer.Quote(text)}");
+        _world.Launch("t.2", text);
+        _world.Act("tasks kill task(t.2)");
+        _world.Act($"frameworks disconnect framework({other.Id.Value})");
+
+        var lines = LinesOf(Export()).Select(line => Parse(Template.Fill(line, _ => "?"))).ToList();
+
+        Assert.Equal([text, text, text], lines.Select(line => line.Selectors[0].Names[0].Text));
+        Assert.Equal(text, lines[0].Arguments.Text("message"));
+        Assert.DoesNotMatch(@"[\p{Cc}\p{Cf}\p{Zl}-[\n]]", _text);
+    }
+
+    [Theory]
+    [InlineData("web-1.7", "web-1", "web-2.7", "web-2", "task(web-1)")]
+    [InlineData("web-1", "web-1", "web-2", "web-2", "task(web-1)")]
+    [InlineData("web-1.7", "web", "web-2.7", "web", "task(web-1.*)")]
+    [InlineData("db.0a1b2c3d", "db.0a1b2c3d", "web", "web", "task(db.*)")]
+    [InlineData("web.0a1b2c3d", "web", "web.4e5f6a7b", "web", "task(web.*) --mode 1")]
+    public void A_task_is_named_by_its_work(
+        string id, string name, string otherId, string otherName, string expected)
+    {
+        _world.Launch(id, name);
+        _world.Launch(otherId, otherName);
+        _world.Act($"tasks kill task({id})");
+
+        Assert.Equal([$"tasks kill {expected}"], LinesOf(Export()));
+        Assert.Equal(expected.EndsWith('1'), _text.Contains("has another id next time"));
+    }
+
+    [Fact]
+    public void A_replacement_is_waited_for_and_keeps_its_name_under_a_new_master()
+    {
+        _world.Launch("web-1.1", "web-1");
+        _world.Act("tasks force task(web-1.1) FAILED");
+        _world.Launch("web-1.2", "web-1");
+        _world.Act("fault add update.duplicate --target task(web-1.2)");
+        _world.Act("tasks force task(web-1.2) LOST");
+        _world.Launch("web-1.3", "web-1");
+        _world.Act("master failover --gap 1s");
+        _world.Cluster.Advance(5);
+        _world.Subscribe();
+
+        var steps = Export().Steps.Where(step => step.Verb == Verb.Do).ToArray();
+
+        Assert.Equal(
+            [
+                "tasks force task(web-1) FAILED", "fault add update.duplicate --target task:web-1",
+                "tasks force task(web-1) LOST", "master failover --gap 1s",
+            ],
+            steps.SelectMany(step => step.Lines));
+        Assert.Null(steps[0].Expression);
+        Assert.Equal("count(task(web-1,state=RUNNING)) > 0", steps[2].Expression);
+    }
+
+    [Fact]
+    public void A_task_that_came_back_beside_its_replacement_is_the_same_work()
+    {
+        _world.Launch("web-1.1", "web-1");
+        _world.Act("agents partition agent(S0) --detect 1s");
+        _world.Launch("web-1.2", "web-1", agent: 1);
+        _world.Act("undo");
+        _world.Act("tasks kill task(web-1.2)");
+
+        Assert.StartsWith("tasks kill task(web-1)", LinesOf(Export()).Last());
+    }
+
+    [Fact]
+    public void Offers_are_any_offer_or_their_agent()
+    {
+        _world.Subscribe();
+        _world.Cluster.Advance(1);
+        var offer = _world.Framework.Offers.Last(one => one.AgentId == _world.Cluster.AgentId(1));
+        _world.Act($"offers withhold offer({offer.Id.Value})");
+        _world.Act($"offers rescind offer({offer.Id.Value})");
+
+        Assert.Equal(
+            ["offers withhold agent(S1)", "offers rescind offer(*) --mode 1"], LinesOf(Export()));
+        Assert.Contains("ran no task", _text);
+    }
+
+    [Fact]
+    public void What_cannot_be_done_again_is_a_comment()
+    {
+        _world.Act("time pause");
+        _world.Act("undo");
+        _world.Act("record start a.jsonl");
+        _world.Act("agents add 1");
+
+        Assert.Equal(["agents add 1"], LinesOf(Export()));
+        Assert.Equal(3, _text.Split("# left out, since ").Length - 1);
+    }
+
+    [Fact]
+    public void A_jump_of_time_is_no_pause_and_a_long_story_has_its_timeout()
+    {
+        _world.Cluster.Act("time step 10s");
+        _world.Cluster.Advance(10 + 1200);
+        _world.Act("panic");
+
+        var scenario = Export();
+
+        Assert.Contains("""{ after = "1200s", do = "panic" }""", _text);
+        Assert.Equal(TimeSpan.FromMinutes(25), scenario.Timeout);
+    }
+
+    [Fact]
+    public void Of_marked_actions_the_faults_have_new_numbers()
+    {
+        _world.Act("fault add update.lost");
+        _world.Act("master failover --gap 1s");
+        _world.Act("fault add update.duplicate");
+        _world.Act("fault heal 1");
+        _world.Act("fault heal 3");
+        var marked = _world.Journal.Entries.Where(entry => entry.Kind == JournalKind.Action)
+            .Skip(1).Select(entry => entry.Sequence);
+
+        Assert.Equal(
+            ["master failover --gap 1s", "fault add update.duplicate", "fault heal 2"],
+            LinesOf(Export([.. marked])));
+        Assert.Contains("no step here adds that fault: fault heal 1", _text);
+    }
+
+    [Fact]
+    public void Without_actions_there_is_no_file_and_forgotten_entries_are_told()
+    {
+        _world.Subscribe();
+        Assert.Contains("nothing was done yet", Write([], []).Problem);
+        _world.Act("agents add 1");
+        Assert.Contains("no marked row is an action", Write([1], []).Problem);
+
+        _world.Journal.Entries.RemoveAt(0);
+        Export();
+
+        Assert.Contains("actions may be missing", _text);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void The_cluster_is_configured_as_it_was(bool isRemote)
+    {
+        var loaded = ConfigurationLoader.Read("a.toml", """
+            seed = 42
+            speed = 2
+            port = 1234
+            control = { token = "secret" }
+            lint = { ignore = ["OFFER-HELD"] }
+            master = { offer_timeout = "30s", region = "a", zone = "b\n" }
+            mesos = { capacity = "finite" }
+            agents = [{ count = 3, resources = "cpus:4", attributes = "rack:a" }, { count = 1 }]
+            emulation.task_state = { ratio_task_failed = 0.25, follow_capabilities = true }
+            fault = [{ fault = "update.duplicate", max = 2, parameters = { copies = 3 } }]
+            task_rule = [{ match = "task({a})", run_for = "5s +- 1s", end = { FAILED = 0.5 } }]
+            executor_rule = [{ match = "all", idle_timeout = "never", echo = true }]
+            """u8.ToArray(), []);
+        Assert.Empty(loaded.Problems);
+        var options = loaded.Settings!.Cluster with { Speed = 2 };
+        _world = new(options.KeepingTasksRunning());
+        _world.Cluster.Cluster.StartLinter(new());
+        _world.Act("panic");
+
+        var text = Write([], isRemote ? null : loaded.Rows).Scenario!.Text;
+
+        var again = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None);
+        Assert.Empty(again.Problems.Concat(again.Warnings));
+        var table = TomlDocument.Parse(text).Root.Entries.Single(one => one.Key == "cluster").Value;
+        var report = new ConfigurationReport(null, null, []);
+        SettingsReader.Read(report, (TomlTable)table, null);
+        Assert.Equal(
+            ["seed", "port", "control.token", .. isRemote ? (string[])["lint.ignore"] : []],
+            loaded.Rows.Select(row => (row.Path, row.Value))
+                .Except(report.Rows.Select(row => (row.Path, row.Value))).Select(row => row.Path));
+        Assert.Equal(loaded.Rows.Count, report.Rows.Count);
+        Assert.Equal(42UL, again.Scenario!.Server.Cluster.Seed);
+    }
+
+    [Fact]
+    public void The_default_cluster_needs_no_table()
+    {
+        var loaded = ConfigurationLoader.Load(null, []);
+        var options = loaded.Settings!.Cluster.KeepingTasksRunning();
+
+        // A console of another process has copies of the lists.
+        var rule = options.TaskRules[0] with { End = options.TaskRules[0].End.ToList() };
+        _world = new(options with { TaskRules = [rule] });
+        _world.Cluster.Cluster.StartLinter(new());
+        _world.Act("panic");
+
+        Assert.DoesNotContain("[cluster", Write([], loaded.Rows).Scenario!.Text);
+    }
+
+    private void Refuse(string line) =>
+        Assert.False(_world.Cluster.Apply(new Command.Act(line)).IsSuccess);
+
+    private Scenario Export(params HashSet<long> marked)
+    {
+        var (scenario, problem) = Write(marked, []);
+        Assert.Equal("", problem);
+        _text = scenario!.Text;
+        var loaded = ScenarioReader.Read("a.toml", _text, ScenarioOverrides.None);
+        Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
+        return loaded.Scenario!;
+    }
+
+    private (ScenarioText? Scenario, string Problem) Write(
+        HashSet<long> marked, IReadOnlyList<ConfigurationRow>? rows) => ScenarioWriter.Write(
+        new("my web.toml", _world.Cluster.Cluster.View, _world.Journal, marked), rows);
+
+    private static IEnumerable<string> LinesOf(Scenario scenario) =>
+        scenario.Steps.SelectMany(step => step.Lines);
+
+    private static ParsedAction Parse(string line)
+    {
+        Assert.Null(ActionLineParser.Parse(line, out var parsed));
+        return parsed!;
+    }
+}
