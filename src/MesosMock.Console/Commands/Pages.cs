@@ -83,6 +83,23 @@ internal sealed class TextPage(string title, string text) : Page
 
     public override int Count => _lines.Length;
 
+    /// <summary>Leaves the page for the findings that it lists; null without any.</summary>
+    public Action? ShowFindings { get; init; }
+
+    public override string Keys => ShowFindings is null ? "" : "l evidence";
+
+    public override bool Press(string key, ConsoleContext context)
+    {
+        if (key != "l" || ShowFindings is not { } show)
+        {
+            return base.Press(key, context);
+        }
+
+        context.Close(this);
+        show();
+        return true;
+    }
+
     public override void Write(int place, TextLine line) => line.Add(_lines[place]);
 
     public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)

@@ -200,6 +200,20 @@ internal abstract class TablePane<TRow>(
         return keys.Count > 0;
     }
 
+    /// <summary>Opens an explanation, with the findings about its row first.</summary>
+    protected void Explain(TRow row, string question, string answer, ConsoleContext context)
+    {
+        Finding[] findings = View is { } view ? [.. FindingsOf(row, view)] : [];
+        context.Open(new TextPage(question, FindingText.ListOf(findings) + answer)
+        {
+            ShowFindings = findings.Length > 0 ? () => ShowFindings(findings, context) : null,
+        });
+    }
+
+    /// <summary>Opens the Lint pane with a filter for findings of one framework.</summary>
+    protected void ShowFindings(IReadOnlyList<Finding> findings, ConsoleContext context) =>
+        context.Goto($"lint /{FindingText.FilterOf(findings, View?.Lint ?? LintView.Off)}");
+
     private TableText<TRow> TextOf(IReadOnlyList<TRow> rows) => new(Columns, rows, IdOf, JsonOf);
 
     private void Follow()
@@ -290,8 +304,7 @@ internal abstract class TablePane<TRow>(
             case "e" when Targets is not null && Model.TrySelected(out var explained):
                 var (question, answer) = JournalTrail.Explain(
                     ExplainedBy(explained), context.Sources.Journal);
-                var findings = View is { } view ? FindingsOf(explained, view) : [];
-                context.Open(new TextPage(question, FindingText.ListOf(findings) + answer));
+                Explain(explained, question, answer, context);
                 return true;
             case "." when Targets is not null:
                 if (context.LastRequest is not { } last || last.Kind != Noun)

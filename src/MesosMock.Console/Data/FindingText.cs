@@ -74,8 +74,29 @@ internal static class FindingText
                 finding.Rule == "LAUNCH-NO-PAUSE" ? task.Info.Name : task.Id.Value))
             : [];
 
-    private static string MessageOf(Finding finding) =>
+    /// <summary>A filter for some findings of one framework, as narrow as words can be.</summary>
+    public static string FilterOf(IReadOnlyList<Finding> findings, LintView lint)
+    {
+        var (framework, subjects) = (findings[0].Framework, findings.Select(one => one.Subject));
+        var shortest = subjects.MinBy(subject => subject.Length) ?? "";
+        var subject = shortest.Length > 0 && subjects.All(one => one.Contains(shortest))
+            ? WordsOf("subject", ShortId.Shorten(shortest), subjects.All(one => one == shortest))
+            : "";
+        return subject.Length > 0 && lint.Findings.All(one => one.Framework == framework)
+            ? subject
+            : $"{subject} {WordsOf("framework", framework, isWhole: true)}".Trim();
+    }
+
+    public static string MessageOf(Finding finding) =>
         SafeText.Of(ShortId.Shorten(finding.Message));
+
+    /// <summary>A filter has no quotes, so a text with spaces is asked for word by word.</summary>
+    private static string WordsOf(string column, string text, bool isWhole) =>
+        isWhole && SafeText.IsPlain(text) && !text.Contains(' ')
+            ? $"{column}:={text}"
+            : string.Join(' ', SafeText.Of(text).Split(' ')
+                .Select(word => word.TrimStart('=', '<', '>')).Where(word => word.Length > 0)
+                .Select(word => $"{column}:{word}"));
 
     /// <summary>The linter cuts long texts.</summary>
     private static bool Names(string kept, string whole) => kept == whole

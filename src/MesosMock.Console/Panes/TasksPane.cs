@@ -12,6 +12,7 @@ internal sealed class TasksPane : TablePane<TaskView>
     private readonly ArmedFaults<TaskView> _faults =
         new(TargetKind.Task, (fault, task, view) => fault.IsFor(task, view));
 
+    private TaskFindings _findings = new(LintView.Off);
     private bool _withEnded;
     private (ClusterView? View, string Filter, string Text) _unmatched = (null, "", "");
 
@@ -30,6 +31,7 @@ internal sealed class TasksPane : TablePane<TaskView>
             new("STATE", 18, (task, line) =>
             {
                 TaskStateText.WriteAligned(task.State, line, IsUnhealthy(task));
+                _findings.WriteMark(task, View, line);
                 _faults.WriteMark(task, line);
             })
             {
@@ -63,7 +65,8 @@ internal sealed class TasksPane : TablePane<TaskView>
         TargetKind.Task,
         new("f", "force", "sends any state, by letters"),
         new("Enter", "why", "explains the state and shows the whole history"),
-        new("a", "ended", "shows tasks that ended, too, after the others; again: without them"));
+        new("a", "ended", "shows tasks that ended, too, after the others; again: without them"),
+        new("l", "", "shows the linter's findings about it, with evidence; Esc comes back"));
 
     protected override IReadOnlyList<TableColumn<TaskView>> Columns { get; }
 
@@ -89,6 +92,7 @@ internal sealed class TasksPane : TablePane<TaskView>
     protected override IReadOnlyList<TaskView> RowsOf(ClusterView view)
     {
         _faults.Update(view);
+        _findings = ReferenceEquals(_findings.Lint, view.Lint) ? _findings : new(view.Lint);
         return _rows.Of(view, _withEnded || AsksForEnded(Model.Query.Filter));
     }
 
@@ -106,8 +110,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         if (View is { } view)
         {
             var (question, answer) = TaskStory.Of(row, view, context.Sources.Journal);
-            context.Open(
-                new TextPage(question, FindingText.ListOf(FindingsOf(row, view)) + answer));
+            Explain(row, question, answer, context);
         }
     }
 
@@ -177,6 +180,10 @@ internal sealed class TasksPane : TablePane<TaskView>
                 context.Open(ChaosMenus.ForStates(keys, context));
             }
         }
+        else if (key == "l" && View is { } view && Model.TrySelected(out var row))
+        {
+            ShowFindings(row, view, context);
+        }
         else
         {
             return false;
@@ -185,8 +192,36 @@ internal sealed class TasksPane : TablePane<TaskView>
         return true;
     }
 
+    private void ShowFindings(TaskView row, ClusterView view, ConsoleContext context)
+    {
+        if (FindingsOf(row, view).ToArray() is [_, ..] findings)
+        {
+            ShowFindings(findings, context);
+            return;
+        }
+
+        var others = view.FindFramework(row.FrameworkId) is { } framework
+            ? FindingText.About(framework, view).Count()
+            : 0;
+        context.Say(!view.Lint.IsEnabled ? "the linter is off; [lint] enabled = true turns it on"
+            : others == 0 ? "the linter has found nothing about this task"
+            : $"no finding about this task; 9 shows {others:N0} about its framework");
+    }
+
     protected override bool WriteDetail(TaskView row, int index, TextLine line)
     {
+        // A mistake of the framework is the likely reason for all that follows.
+        if (index > 0 && _findings.Of(row, View) is [_, ..] findings)
+        {
+            if (index <= 2)
+            {
+                WriteFinding(findings, isRemedy: index == 2, line);
+                return true;
+            }
+
+            index -= 2;
+        }
+
         // The overdue action that blocks the task matters most.
         if (View is { } view && TaskStory.FindWait(row, view) is { } wait)
         {
@@ -222,6 +257,17 @@ internal sealed class TasksPane : TablePane<TaskView>
         return index - 2 < facts.Count
             ? WriteFacts(facts[index - 2], line)
             : TaskHistory.WriteState(row, index - 2 - facts.Count, line);
+    }
+
+    private static void WriteFinding(Finding[] findings, bool isRemedy, TextLine line)
+    {
+        var worst = findings[0];
+        var more = findings.Length > 1 ? $" and {findings.Length - 1:N0} more" : "";
+        _ = isRemedy
+            ? line.Add(Tone.Key, "l").Add(Tone.Dim, " evidence  remedy ")
+                .Add(Tone.Text, worst.Remedy)
+            : line.Add(FindingText.ToneOf(worst), $"{FindingText.TitleOf(worst)}{more}: ")
+                .Add(FindingText.MessageOf(worst));
     }
 
     private static bool WriteFacts((string Label, string Value)[] facts, TextLine line)

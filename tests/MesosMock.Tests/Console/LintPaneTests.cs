@@ -139,6 +139,62 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
+    public void Row_and_detail_of_a_task_show_its_worst_finding()
+    {
+        var console = Open().Press("4");
+        MakeMistakes();
+        _ = _shop.Launch(_shop.Offers.ElementAt(2), "web-2");
+        Refresh(console);
+
+        var screen = console.Press("/").Type("state:lint").Press("Enter").Screen();
+
+        Assert.Matches("web-1 .* ! lint", screen);
+        Assert.DoesNotContain("web-2", screen);
+        Assert.Contains("warning LAUNCH-SAME-ID: shop launched web-1 again", screen);
+        Assert.Contains("l evidence  remedy Give each launch an id of its own", screen);
+    }
+
+    [Theory]
+    [InlineData("l")]
+    [InlineData("Enter", "l")]
+    [InlineData("e", "l")]
+    public void L_shows_only_the_findings_of_the_task_and_Esc_comes_back(params string[] keys)
+    {
+        MakeMistakes();
+
+        var console = Open().Press("4").Press(keys);
+
+        Assert.Matches("(?s)1 of 3.*LAUNCH-SAME-ID.*remedy: .*evidence:", console.Screen());
+        Assert.Equal("Tasks", console.Press("Esc").App.Pane.Title);
+    }
+
+    [Theory]
+    [InlineData("a >b\"c", 1)]
+    [InlineData("web", 80)]
+    public void L_finds_the_findings_of_a_task_with_an_odd_id(string part, int times)
+    {
+        var id = string.Concat(Enumerable.Repeat(part, times));
+        _ = _shop.Launch(_shop.Offers.First(), id);
+        _ = _shop.Launch(_shop.Offers.ElementAt(1), id);
+        CallWithoutStreamId(_shop);
+
+        var console = Open().Press("4");
+
+        Assert.Contains("✖ lint", console.Screen());
+        Assert.Equal("Lint", console.Press("l").App.Pane.Title);
+        Assert.Equal(1, console.App.Pane.Table.Count);
+    }
+
+    [Fact]
+    public void L_on_a_task_without_findings_points_to_those_of_its_framework()
+    {
+        _ = _shop.Launch(_shop.Offers.First(), "web-1");
+        CallWithoutStreamId(_shop);
+
+        Assert.Contains("9 shows 1 about its framework", Open().Press("4", "l").Screen());
+    }
+
+    [Fact]
     public void The_smallest_terminal_has_list_and_page_and_counts_dropped_findings()
     {
         var offer = _shop.Offers.First();

@@ -1,0 +1,41 @@
+namespace MesosMock.Console.Data;
+
+/// <summary>The linter's findings by task. Immutable, because background threads read it to filter
+/// large lists.</summary>
+internal sealed class TaskFindings(LintView lint)
+{
+    // A list asks for each of its rows, so the few findings that may fit are looked up first.
+    private readonly HashSet<string> _subjects = [.. lint.Findings.Select(one => one.Subject)];
+    private readonly string[] _cut =
+    [
+        .. lint.Findings.Select(one => one.Subject).Where(subject => subject is [_, .., '…'])
+            .Select(subject => subject[..^1]).Distinct(),
+    ];
+
+    public LintView Lint => lint;
+
+    /// <summary>The findings about a task that are not ignored, the worst first.</summary>
+    public Finding[] Of(TaskView task, ClusterView? view) =>
+        view is not null && (MayName(task.Id.Value) || MayName(task.Info.Name))
+            ? [.. FindingText.About(task, view).Where(finding => !finding.IsIgnored)]
+            : [];
+
+    public void WriteMark(TaskView task, ClusterView? view, TextLine line) =>
+        _ = Of(task, view) is [var worst, ..]
+            ? line.In(FindingText.ToneOf(worst)).Add(' ').Add(FindingText.SignOf(worst.Severity))
+                .Add(" lint")
+            : line;
+
+    private bool MayName(string text)
+    {
+        foreach (var start in _cut)
+        {
+            if (text.StartsWith(start, StringComparison.Ordinal))
+            {
+                return true;
+            }
+        }
+
+        return _subjects.Contains(text);
+    }
+}
