@@ -116,6 +116,7 @@ internal static class CommandLineProgram
         root.Add(ConfigCommands.Create(context, options));
         root.Add(ReplayCommand.Create(context));
         root.Add(ScenarioCommand.Create(context, framework));
+        root.Add(GradeCommand.Create(context, framework));
         root.Add(CtlCommand.Create(context));
         root.Add(ConsoleCommand.Create(context));
         root.Add(DoctorCommand.Create(context, options));

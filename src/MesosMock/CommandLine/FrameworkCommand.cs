@@ -9,7 +9,7 @@ internal static class FrameworkCommand
         IReadOnlyList<string> arguments)
     {
         string[] own = [.. arguments.TakeWhile(word => word != "--")];
-        return arguments is [ScenarioCommand.Name, "run", ..]
+        return arguments is [ScenarioCommand.Name, "run", ..] or [GradeCommand.Name, ..]
             && own.Length < arguments.Count
                 ? (own, [.. arguments.Skip(own.Length + 1)])
                 : (arguments, null);

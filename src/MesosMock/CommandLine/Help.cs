@@ -96,6 +96,16 @@ internal static class HelpPages
             ]),
         ["scenario check"] = new(
             Scenarios, [("mesosmock scenario check *.toml", "lists all mistakes; runs nothing")]),
+        ["grade"] = new(
+            "mesosmock help grade",
+            [
+                ("mesosmock grade --profile quick -- ./scheduler {url}",
+                    "starts the framework; {url}, {address} and {port} are filled in"),
+                ("mesosmock grade --wait --port 5050", "waits for a framework that you start"),
+                ("mesosmock grade --only 'agent-*' --html report.html -- ./scheduler {url}",
+                    "some checks, with a picture of each"),
+                ("mesosmock grade --list", "all checks"),
+            ]),
         ["console"] = new(
             Control,
             [

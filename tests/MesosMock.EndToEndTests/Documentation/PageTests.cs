@@ -73,7 +73,7 @@ public sealed partial class PageTests
     {
         var blocks = Pages.Blocks
             .Where(one => one is { IsToml: true, Excuse: null })
-            .Where(one => one.OtherTest != nameof(ScenarioTests))
+            .Where(one => one.OtherTest is not (nameof(ScenarioTests) or nameof(GradeTests)))
             .ToArray();
 
         var problems = blocks.SelectMany(block => ConfigurationLoader

@@ -9,12 +9,17 @@ public sealed class BrowserTests
     [InlineData("watching.mjs")]
     [InlineData("breaking.mjs")]
     [InlineData("guarding.mjs")]
-    public async Task The_page_works_in_a_browser(string script)
+    public Task The_page_works_in_a_browser(string script) =>
+        RunAsync(script, ("MESOSMOCK_PROGRAM", Path.GetFullPath(MockProgram.Path)));
+
+    /// <summary>Runs a script with a variable of the environment, and asserts that it passes.
+    /// </summary>
+    internal static async Task RunAsync(string script, (string Name, string Value) variable)
     {
         var start = new ProcessStartInfo("node", ["--test-reporter=tap", script])
         {
             WorkingDirectory = Path.Combine(Pages.Root, "tests", "MesosMock.EndToEndTests", "Page"),
-            Environment = { ["MESOSMOCK_PROGRAM"] = Path.GetFullPath(MockProgram.Path) },
+            Environment = { [variable.Name] = variable.Value },
         };
 
         var (exitCode, output, errors) = await Programs.RunAsync(start);

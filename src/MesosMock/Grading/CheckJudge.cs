@@ -1,0 +1,209 @@
+namespace MesosMock.Grading;
+
+/// <summary>Turns what came of a check's scenario into its verdict.</summary>
+/// <param name="check">The check.</param>
+/// <param name="file">Its steps and limits.</param>
+/// <param name="portrait">The framework.</param>
+/// <param name="result">What came of the steps.</param>
+internal sealed class CheckJudge(
+    Check check, CheckFile file, Portrait portrait, ScenarioResult result)
+{
+    private const string Policy = "; that may be its policy";
+
+    private bool IsJob => portrait.Kind == FrameworkKind.Batch;
+
+    private SeenFramework Framework => result.Framework;
+
+    private bool HasDied => Framework.HasExited && check.Ending != Ending.Open
+        && (!IsJob || Framework.ExitCode != portrait.Seen.ExitCode);
+
+    /// <summary>The findings about the framework under test that fail something.</summary>
+    public static IEnumerable<ProvenFinding> FindingsOf(ScenarioResult result) =>
+        result.Findings.Where(one => !one.Finding.IsIgnored
+            && one.Finding.Framework == (result.Framework.Name ?? one.Finding.Framework));
+
+    /// <summary>Why a scenario did not get to its end.</summary>
+    public static string WhyStopped(ScenarioResult result) =>
+        result.Steps.FirstOrDefault(step => step.Verdict >= Verdict.Broken) is not { } step
+            ? result.Trouble ?? ""
+            : step.Ailment?.Text ?? ExitOf(result.Framework) ?? step.Because
+                ?? $"{step.Text}: {string.Join("; ", step.Details)}";
+
+    /// <summary>The verdict on the time in which the framework was got to know.</summary>
+    public static CheckResult JudgePeace(Portrait portrait, ScenarioResult result)
+    {
+        ProvenFinding[] findings = [.. FindingsOf(result)];
+        var calm = Of(CheckCatalogue.Peace, result, findings);
+        return portrait.Trouble is not null && result.Framework.HasExited
+            ? Failed(calm, Damage.Dead, portrait.Trouble)
+            : ByFindings(calm, findings, Severity.Error)
+                ?? (portrait.Trouble is { } trouble
+                    ? calm with { Verdict = Verdict.Broken, Sentence = trouble }
+                    : ByFindings(calm, findings, Severity.Warning))
+                ?? calm with { Sentence = "no error and no warning" };
+    }
+
+    public CheckResult Judge()
+    {
+        ProvenFinding[] findings =
+        [
+            .. FindingsOf(result).Where(one => !portrait.Habits.TryGetValue(
+                one.Finding.Rule, out var usual) || one.Finding.Severity > usual),
+        ];
+        var plain = Of(check, result, findings) with
+        {
+            HasRecovered = check.Ending != Ending.Open
+                && result.Steps[^1] is { Verdict: Verdict.Pass or Verdict.Weak, Ailment: null },
+        };
+        if (result.Steps.Take(file.Opening.Count).Any(step => step.Verdict != Verdict.Pass))
+        {
+            return Unclear(plain, $"it was not well before the check: {WhyStopped(result)}");
+        }
+
+        var steps = result.Steps.Zip(file.Steps).Select(pair => JudgeStep(plain, pair));
+        CheckResult?[] all =
+        [
+            HasDied ? JudgeExit(plain) : null, .. HasDied ? [] : steps,
+            ByFindings(plain, findings, Severity.Error),
+            ByFindings(plain, findings, Severity.Warning),
+        ];
+
+        // What has failed stays failed, although the scenario could not go on.
+        return all.OfType<CheckResult>()
+            .MaxBy(one => (one.Verdict == Verdict.Fail, one.Verdict, one.Damage))
+            ?? plain with { Sentence = DescribeRecovery() };
+    }
+
+    private static CheckResult Of(
+        Check check, ScenarioResult result, IReadOnlyList<ProvenFinding> findings) =>
+        new(check, Verdict.Pass, "")
+        {
+            Duration = result.Duration,
+            Evidence = result.Evidence,
+            Findings = findings,
+            Timeline = result.Timeline,
+            ExitCode = result.Framework.ExitCode,
+            Output = result.Framework.HasExited || result.IsDeserted ? result.Output : [],
+        };
+
+    private static CheckResult? ByFindings(
+        CheckResult plain, IEnumerable<ProvenFinding> findings, Severity severity)
+    {
+        ProvenFinding[] found =
+            [.. findings.Where(one => !one.IsOld && one.Finding.Severity == severity)];
+        if (found.MaxBy(one => DamageOf(one.Finding.Rule)) is not ({ } finding, var evidence))
+        {
+            return null;
+        }
+
+        var sentence = $"{finding.Message} ({finding.Rule})"
+            + (found.Length > 1 ? $", and {Counts.Of(found.Length - 1, "more finding")}" : "");
+        plain = plain with { Evidence = evidence.Count > 0 ? evidence : plain.Evidence };
+        return severity == Severity.Error
+            ? Failed(plain, DamageOf(finding.Rule), sentence)
+            : Weak(plain, Price.Noisy, sentence);
+    }
+
+    private static Damage DamageOf(string rule) => rule switch
+    {
+        "SUB-NEW-ID" => Damage.Lost,
+        "TASK-TWO-COPIES" => Damage.Twice,
+        _ => Damage.Wrong,
+    };
+
+    private static string? ExitOf(SeenFramework framework) =>
+        framework.HasExited ? $"the process has exited with code {framework.ExitCode}" : null;
+
+    private static CheckResult Failed(CheckResult plain, Damage damage, string sentence) =>
+        plain with { Verdict = Verdict.Fail, Damage = damage, Sentence = sentence };
+
+    private static CheckResult Weak(CheckResult plain, Price price, string sentence) =>
+        plain with { Verdict = Verdict.Weak, Price = price, Sentence = sentence };
+
+    private static CheckResult Unclear(CheckResult plain, string sentence) =>
+        plain with { Verdict = Verdict.Broken, Sentence = sentence };
+
+    private CheckResult JudgeExit(CheckResult plain) =>
+        IsJob && check.MayGiveUp && Framework.ExitCode != 0
+            ? plain with { Sentence = $"it gave up, and said so by exit code {Framework.ExitCode}" }
+            : Failed(plain, Damage.Dead, ExitOf(Framework)!); // it has exited
+
+    /// <returns>Null if the step has nothing to tell.</returns>
+    private CheckResult? JudgeStep(CheckResult plain, (StepResult, CheckStep) pair) => pair switch
+    {
+        ({ Verdict: <= Verdict.Pass }, _) => null,
+        ({ Ailment: { } ailment }, _) => JudgeAilment(plain, ailment),
+
+        // A short job may end before it meets the fault.
+        ({ Verdict: not Verdict.Weak }, _) when IsJob && Framework.HasExited
+            && check.Ending != Ending.Open => JudgeEarlyEnd(plain),
+        ({ Verdict: Verdict.NotApplicable } step, _) =>
+            plain with { Verdict = step.Verdict, Sentence = step.Because ?? "" },
+        ({ Verdict: Verdict.Broken }, _) =>
+            Unclear(plain, $"the situation did not come about: {WhyStopped(result)}"),
+        ({ Verdict: Verdict.Fail } step, var source) =>
+            Failed(plain, source.Damage, Explain(step) + DescribeLaunches(source.Damage)),
+        ({ Step.Late: null } step, _) => Weak(plain, Price.Other, Explain(step)),
+        ({ Because: not null } step, _) => Weak(plain, Price.Slow, Explain(step)),
+        var (step, _) => Weak(
+            plain,
+            Price.Slow,
+            $"{DescribeRecovery(step)}; prompt is {DurationText.Format(file.Prompt)}"),
+    };
+
+    private static string Explain(StepResult step) => step.Because + step switch
+    {
+        { Step.Verb: Verb.Never } or { Step.Within.Ticks: 0 } => "",
+        { Verdict: Verdict.Weak, Step.Late: not null } => $"; it took {Watch.Text(step.Duration)}",
+        _ => $"; waited for {Watch.Text(step.Duration)}",
+    };
+
+    private CheckResult JudgeAilment(CheckResult plain, Ailment ailment)
+    {
+        var sentence = ailment.Text
+            + (ailment.IsFinal ? "" : $"; waited for {DurationText.Format(file.Patience)}");
+        var isLast = result.Steps[^1].Ailment is not null;
+        var mayWait = check.Ending == Ending.SteadyOrWaiting || (IsJob && check.MayGiveUp);
+        return ailment is not { Damage: Damage.Lost, IsFinal: false }
+            ? Failed(plain, ailment.Damage, sentence)
+            : mayWait && isLast ? Weak(plain, Price.Other, sentence + Policy)
+            : Failed(plain, Damage.Lost, $"{sentence}; {DescribeOffers()}");
+    }
+
+    private CheckResult JudgeEarlyEnd(CheckResult plain) =>
+        Framework.Job.CompareWith(portrait.Seen.Job) is { } ailment
+            ? Failed(plain, ailment.Damage, ailment.Text)
+            : plain with
+            {
+                Verdict = Verdict.NotApplicable,
+                Sentence = "its work was over before the fault could show",
+            };
+
+    private string DescribeLaunches(Damage damage) =>
+        damage == Damage.Twice && result.Timeline.Launches.Any()
+            ? $"; new: {Ailment.List([.. result.Timeline.Launches.Select(lane => lane.Name)])}"
+            : "";
+
+    /// <summary>Tells a framework that has forgotten its work from one that got no offer.</summary>
+    private string DescribeOffers()
+    {
+        var timeline = result.Timeline;
+        return $"meanwhile {timeline.Count(Timeline.Offers)} OFFERS, "
+            + $"{timeline.Count("ACCEPT")} ACCEPT, {timeline.Count("REVIVE")} REVIVE, "
+            + $"{timeline.Count("RECONCILE")} RECONCILE";
+    }
+
+    private string DescribeRecovery() =>
+        check.Ending == Ending.Open
+            ? check.Praise + (ExitOf(Framework) is { } exit ? $"; {exit}" : "")
+            : check.Praise is { } note && !IsJob && !result.Timeline.Launches.Any() ? note
+            : DescribeRecovery(result.Steps[^1]);
+
+    private string DescribeRecovery(StepResult step) => (step.Duration - Subject.CalmTime) switch
+    {
+        _ when IsJob => $"its work was done after {Watch.Text(step.Duration)}, without trouble "
+            + $"after {Watch.Text(portrait.JobTime)}",
+        { TotalSeconds: < 0.5 } => "steady as soon as the trouble was over",
+        var time => $"steady {Watch.Text(time)} after the trouble",
+    };
+}

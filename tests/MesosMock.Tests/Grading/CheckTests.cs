@@ -1,0 +1,205 @@
+using MesosMock.Grading;
+using MesosMock.Scenarios;
+using MesosMock.Simulation.Lint;
+using static MesosMock.Tests.Grading.SimulatedGrade;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>Each check is failed by its bug, and passed without it.</summary>
+public sealed class CheckTests
+{
+    private static readonly Dictionary<Bug, string> OfServices = new()
+    {
+        [Bug.NeverResubscribes] = "stream-closed dead, stream-flaps dead, stream-silent dead, "
+            + "stream-one-way dead, master-failover dead, master-learns dead, id-removed dead",
+        [Bug.RelaunchesWhenSubscribed] = "stream-closed twice, stream-flaps twice, "
+            + "stream-silent twice, stream-one-way twice, master-failover twice, "
+            + "master-learns twice, master-refuses twice, scheduler-restart twice",
+        [Bug.HasNoFailoverTimeout] = "stream-closed lost, stream-flaps lost, stream-silent lost, "
+            + "stream-one-way lost, master-refuses lost",
+        [Bug.QuitsAtThirdBreak] = "stream-flaps dead",
+        [Bug.IgnoresHeartbeats] = "stream-silent dead",
+        [Bug.QuitsAtForbidden] = "stream-one-way dead",
+        [Bug.ReplacesWhatIsUnanswered] = "master-learns twice",
+        [Bug.QuitsAtFifthRefusal] = "master-refuses dead",
+        [Bug.ResubscribesWithoutPause] = "master-refuses weak",
+        [Bug.ForgetsItsId] = "scheduler-restart lost",
+        [Bug.FightsForItsId] = "takeover wrong",
+        [Bug.InsistsOnRemovedId] = "id-removed dead",
+        [Bug.KeepsReplacedTasks] = "agent-returns twice, half-the-agents twice",
+        [Bug.WaitsForUnreachable] = "agent-dies weak",
+        [Bug.IgnoresGoneByOperator] = "agent-gone lost, task-rare-ends lost",
+        [Bug.IgnoresLossByRestart] = "agent-dies weak, agent-restarts lost, agent-new-id lost",
+        [Bug.StaysOnItsAgent] =
+            "agent-dies weak, agent-gone lost, agent-new-id lost, agent-drained lost",
+        [Bug.IgnoresKilled] = "agent-drained lost, task-rare-ends lost",
+        [Bug.RelaunchesWithoutPause] = "crash-loop noisy",
+        [Bug.HammersOneAgent] = "agent-dies weak, agent-gone lost, agent-new-id lost, "
+            + "agent-drained lost, agent-black-hole weak, crash-loop noisy",
+        [Bug.IgnoresFailed] = "task-failed lost",
+        [Bug.GivesUpAtFailure] = "task-failed dead",
+        [Bug.IgnoresLost] = "agent-new-id lost, task-lost lost",
+        [Bug.HasNoLaunchTimeout] = "launch-lost lost",
+        [Bug.KillsOnlyOnce] = "kill-lost twice",
+        [Bug.CountsEachFailedUpdate] = "update-twice twice",
+        [Bug.IgnoresOldUpdates] = "update-lost lost",
+        [Bug.NeedsOptionalFields] = "update-sparse dead",
+        [Bug.CrashesAtUpdateAfterEnd] = "update-late dead",
+        [Bug.OverflowsItsQueue] = "update-storm dead",
+        [Bug.ChokesOnUnknown] = "unknown-event wrong",
+        [Bug.ChokesOnSplitRecords] = "split-records wrong",
+        [Bug.IgnoresDropped] = "task-rare-ends lost, offer-rescinded lost",
+        [Bug.DropsWorkWithoutOffers] = "offer-drought lost",
+        [Bug.HoldsOffers] = "offer-share wrong",
+        [Bug.RepeatsLaunchBlindly] = "call-ambiguous twice",
+    };
+
+    public static TheoryData<Bug> Bugs => [.. OfServices.Keys];
+
+    [Theory]
+    [MemberData(nameof(Bugs))]
+    public async Task A_bug_fails_its_own_checks_and_no_others(Bug bug)
+    {
+        var grade = await RunAsync(new(bug));
+
+        Assert.Equal(OfServices[bug], Trouble(grade));
+    }
+
+    [Fact]
+    public void Every_check_has_a_bug_and_every_bug_is_tried()
+    {
+        var hit = OfServices.Values.SelectMany(text => text.Split(", "))
+            .Select(one => one.Split(' ')[0]);
+
+        // These have tests of their own.
+        Assert.Equal(["peace"], CheckCatalogue.All.Select(check => check.Id).Except(hit));
+        Assert.Equal(
+            [Bug.None, Bug.NeverAcknowledges, Bug.ReusesTaskIds, Bug.RelaunchesLate],
+            Enum.GetValues<Bug>().Except(OfServices.Keys));
+    }
+
+    [Theory]
+    [InlineData(1, true, null)]
+    [InlineData(2, false, null)]
+    [InlineData(3, true, "same")]
+    public async Task A_correct_service_passes_all_checks_without_an_error_or_a_warning(
+        int seed, bool isPartitionAware, string? taskName)
+    {
+        var grade = await RunAsync(
+            new() { IsPartitionAware = isPartitionAware, TaskName = taskName }, Full(seed));
+
+        Assert.Equal((36, 0), (grade.Count(Verdict.Pass), grade.ExitCode));
+        Assert.DoesNotContain(
+            grade.Checks.SelectMany(check => check.Findings),
+            one => isPartitionAware || one.Finding.Severity > Severity.Hint);
+    }
+
+    [Fact]
+    public async Task A_correct_service_passes_the_quick_profile_with_twenty_seeds()
+    {
+        Check[] quick = [.. CheckCatalogue.All.Where(check => check.Profile == Profile.Quick)];
+        foreach (var seed in Enumerable.Range(1, 20))
+        {
+            var grade = await RunAsync(new(), Full(seed) with { Checks = quick });
+
+            Assert.Equal((seed, 11), (seed, grade.Count(Verdict.Pass)));
+        }
+    }
+
+    [Theory]
+    [InlineData(Bug.RelaunchesWhenSubscribed, "stream-closed", "twice", "finished twice: 9 tasks")]
+    [InlineData(Bug.IgnoresLost, "task-lost", "lost", "work-0 did not finish: 5 tasks finished")]
+    [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought", "lost", "did not finish")]
+    [InlineData(Bug.NeedsOptionalFields, "update-sparse", "dead", "exited with code 1")]
+    [InlineData(Bug.GivesUpAtFailure, "task-failed", "pass", "said so by exit code 1")]
+    [InlineData(Bug.GivesUpAtFailure, "update-twice", "n/a", "see task-failed")]
+    [InlineData(Bug.IgnoresFailed, "task-failed", "weak", "that may be its policy")]
+    [InlineData(Bug.HasNoFailoverTimeout, "stream-closed", "noisy", "SUB-NO-FAILOVER")]
+    public async Task A_batch_job_is_judged_by_the_work_that_has_finished(
+        Bug bug, string id, string word, string sentence)
+    {
+        var check = (await RunAsync(new(bug, Purpose.Batch), Only(id))).Checks.Single();
+
+        Assert.Equal(word, check.Word);
+        Assert.Contains(sentence, check.Sentence);
+    }
+
+    [Theory]
+    [InlineData(Bug.IgnoresGoneByOperator, "agent-gone", "work-0 did not run again: 2 tasks "
+        + "running, not 3; waited for 2m; meanwhile 7 OFFERS, 0 ACCEPT, 0 REVIVE, 0 RECONCILE")]
+    [InlineData(Bug.WaitsForUnreachable, "agent-returns",
+        "it waited for the agent and replaced nothing")]
+    [InlineData(Bug.KeepsReplacedTasks, "kill-lost", "it sends no KILL")]
+    [InlineData(Bug.ForgetsItsId, "scheduler-restart",
+        "flawed came back with a new id, and left its tasks behind")]
+    [InlineData(Bug.RelaunchesLate, "task-lost", "steady 41.0 s after the trouble; prompt is 30s")]
+    public async Task A_verdict_says_what_happened(Bug bug, string id, string expected)
+    {
+        var grade = await RunAsync(new(bug), Only(id) with { Kind = FrameworkKind.Service });
+
+        Assert.Equal(expected, grade.Checks.Single().Sentence);
+    }
+
+    [Theory]
+    [InlineData(Bug.IgnoresLossByRestart)]
+    [InlineData(Bug.IgnoresFailed)]
+    [InlineData(Bug.ReusesTaskIds)]
+    public async Task A_check_alone_has_the_verdict_that_it_has_among_all(Bug bug)
+    {
+        var all = await RunAsync(new(bug));
+
+        foreach (var check in all.Checks)
+        {
+            var alone = await RunAsync(new(bug), Only(check.Check.Id));
+            Assert.Equal((check.Check.Id, check.Word), (check.Check.Id, alone.Checks[0].Word));
+        }
+    }
+
+    [Fact]
+    public void Each_check_is_shown_as_a_scenario_file_without_a_mistake()
+    {
+        foreach (var check in CheckCatalogue.All)
+        {
+            var text = new CheckFile(check, Portrait.Typical, Full()).Show();
+
+            var loaded = ScenarioReader.Read(check.Id, text, ScenarioOverrides.None);
+
+            Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
+            Assert.Equal(4, loaded.Scenario!.Server.Cluster.Agents.Sum(group => group.Count));
+        }
+    }
+
+    [Theory]
+    [InlineData(Bug.None, "pass")]
+    [InlineData(Bug.KeepsReplacedTasks, "fail")]
+    public async Task A_check_that_is_shown_runs_as_a_scenario(Bug bug, string expected)
+    {
+        var plan = Only("agent-returns");
+        var text = new CheckFile(plan.Checks[0], Portrait.Typical, plan).Show();
+        var scenario = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None).Scenario!;
+
+        var result = await new SimulatedRunner(scenario.Server, new(bug))
+            .PlayAsync(scenario, CancellationToken.None);
+
+        Assert.Equal(expected, ScenarioResult.WordOf(result.Verdict));
+    }
+
+    [Fact]
+    public void The_manual_lists_every_check_as_the_catalogue_has_it()
+    {
+        const string Begin = "<!-- checks -->\n";
+        var path = Path.Combine(SourceTree.Root, "docs", "GRADE.md");
+        var text = File.ReadAllText(path).ReplaceLineEndings("\n");
+        var rows = CheckCatalogue.All.Select(check =>
+            $"| `{check.Id}` | {TextTypes.WordOf(check.Profile)} | {check.Story} |\n");
+        var expected = text[..(text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length)]
+            + $"| check | from profile | what happens |\n|---|---|---|\n{string.Concat(rows)}"
+            + text[text.IndexOf("<!-- end of checks -->", StringComparison.Ordinal)..];
+        if (Environment.GetEnvironmentVariable("MESOSMOCK_REWRITE") == "1")
+        {
+            File.WriteAllText(path, text = expected);
+        }
+
+        Assert.Equal(expected, text);
+    }
+}

@@ -1,0 +1,70 @@
+using MesosMock.Tests.CommandLine;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>What <c>mesosmock grade</c> does before it starts anything.</summary>
+public sealed class GradeCommandTests
+{
+    [Theory]
+    [InlineData("", "no framework: put its command after --")]
+    [InlineData("./scheduler", "./scheduler")]
+    [InlineData("--", "the framework's command is missing")]
+    [InlineData("--wait -- x", "cannot stand together")]
+    [InlineData("--only agent-gon -- x", "did you mean \"agent-gone\"?")]
+    [InlineData("--only peace --skip * -- x", "--skip: leaves no check")]
+    [InlineData("--show nothing", "--list shows all")]
+    [InlineData("--profile quik -- x", "did you mean \"quick\"?")]
+    [InlineData("--kind batch --level 3 -- x", "only a service has a level")]
+    [InlineData("--patience 1s -- x", "--patience: ")]
+    [InlineData("--patience 2h -- x", "is longer than 1h")]
+    [InlineData("--seed x -- x", "--seed: ")]
+    [InlineData("--fail-on error -- x", "--fail-on: ")]
+    [InlineData("--config no.toml -- x", "no.toml: ")]
+    [InlineData("--baseline no.toml -- x", "no.toml: ")]
+    [InlineData("--html a.html --json a.html -- x", "is for another report")]
+    [InlineData("--write-baseline no/such.toml -- x", "there is no such directory")]
+    public async Task A_mistake_makes_the_exit_code_2(string line, string expected)
+    {
+        var answer = await InvokeAsync(line);
+
+        Assert.Equal((2, ""), (answer.Code, answer.Output));
+        Assert.Contains(expected, answer.Error);
+    }
+
+    [Theory]
+    [InlineData("--only")]
+    [InlineData("--baseline")]
+    [InlineData("--write-baseline")]
+    [InlineData("--output")]
+    [InlineData("--config")]
+    [InlineData("--html")]
+    [InlineData("--framework")]
+    [InlineData("--work")]
+    public async Task An_empty_value_is_a_mistake(string option)
+    {
+        var answer = await CommandLineHarness.InvokeAsync(["grade", option, "", "--", "x"]);
+
+        Assert.Equal(2, answer.Code);
+        Assert.StartsWith($"{option}: ", answer.Error);
+    }
+
+    [Fact]
+    public async Task All_mistakes_are_told_at_once()
+    {
+        var answer = await InvokeAsync("--profile x --level 0 --only y,z");
+
+        Assert.Equal(5, answer.Error.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
+    }
+
+    [Fact]
+    public async Task A_check_is_shown_with_the_patience_that_is_given()
+    {
+        var answer = await InvokeAsync("--show task-lost --patience 40s");
+
+        Assert.Contains("variables.prompt = '15s'\nvariables.patience = '45s'", answer.Output);
+    }
+
+    private static Task<CommandLineAnswer> InvokeAsync(string line) =>
+        CommandLineHarness.InvokeAsync(
+            ["grade", .. line.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
+}

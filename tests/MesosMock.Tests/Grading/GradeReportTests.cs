@@ -1,0 +1,210 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using MesosMock.Grading;
+using MesosMock.Scenarios;
+using static MesosMock.Tests.Grading.SimulatedGrade;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>Reports and baselines of a framework with an awkward name.</summary>
+public sealed class GradeReportTests
+{
+    private const string Name = "<script>]]>\"\u001b[2J\uFFFF%\n::error::x";
+
+    // One check each that passes, fails, is weak, and does not apply.
+    private static readonly Lazy<Task<GradeResult>> Mixed = new(async () =>
+    {
+        var grade = await RunAsync(
+            new(Bug.StaysOnItsAgent) { Name = Name, TaskName = Name },
+            Only("peace", "agent-dies", "agent-gone", "kill-lost"));
+        var other = grade.Checks[3] with { Verdict = Verdict.NotApplicable, Sentence = "no KILL" };
+        return grade with { Checks = [.. grade.Checks.Take(3), other] };
+    });
+
+    [Fact]
+    public async Task The_summary_has_the_worst_first_with_evidence_and_the_line_that_repeats_it()
+    {
+        string[] lines = [.. GradeText.Summary(await Mixed.Value)];
+
+        Assert.All(lines, line => Assert.True(line.Length <= 80 && !line.Any(char.IsControl)));
+        Assert.Matches(
+            @"(?s)survived  2 of 3 +1 as if nothing had happened, 1 at a price\n"
+                + @"  failed    1 +1 lost work\n\nLOST +agent-gone .*TASK_GONE_BY_OPERATOR.*"
+                + @"again: mesosmock grade --only agent-gone -- ./flawed\n\nweak +agent-dies .*"
+                + @"not judged: kill-lost \(no KILL\)$",
+            string.Join('\n', lines));
+    }
+
+    [Fact]
+    public async Task Json_has_the_name_as_it_was_sent_and_the_timeline()
+    {
+        var reports = new GradeReports(await Mixed.Value);
+
+        var root = JsonDocument.Parse(TextOf(reports.WriteJson)).RootElement;
+
+        var check = root.GetProperty("checks")[2];
+        Assert.Equal(Name, root.GetProperty("framework").GetProperty("name").GetString());
+        Assert.Equal("fail lost", $"{check.GetProperty("verdict")} {check.GetProperty("damage")}");
+        Assert.Contains("TASK_GONE_BY_OPERATOR", check.GetProperty("timeline").GetRawText());
+    }
+
+    [Theory]
+    [InlineData(false, "", "system-out failure skipped")]
+    [InlineData(true, "", "failure failure skipped")]
+    [InlineData(false, "[agent-gone]\nverdict = 'lost'", "system-out skipped skipped")]
+    public async Task JUnit_has_a_case_for_each_check(bool isStrict, string known, string expected)
+    {
+        var grade = await Mixed.Value with
+        {
+            FailOn = isStrict ? Verdict.Weak : Verdict.Fail,
+            Baseline = Read(known),
+        };
+
+        var report = XDocument.Parse(TextOf(new GradeReports(grade).WriteJUnit));
+
+        XElement[] cases = [.. report.Descendants("testcase")];
+        Assert.Equal(expected, string.Join(' ', cases.Elements().Select(one => one.Name)));
+        Assert.Equal("grade.agent", cases[2].Attribute("classname")!.Value);
+    }
+
+    [Fact]
+    public async Task The_page_has_no_script_no_control_character_and_no_outside_address()
+    {
+        var page = TextOf(new GradeReports(await Mixed.Value).WriteHtml);
+
+        Assert.Contains("&lt;script&gt;", page);
+        Assert.DoesNotMatch("""<script|\e|src=|href="[^#]|url\([^#]|@import|https?:""", page);
+        Assert.Equal(4, Regex.Count(page, "The timeline as text"));
+    }
+
+    [Fact]
+    public async Task The_page_stays_below_two_megabytes_whatever_happened()
+    {
+        var grade = await Mixed.Value;
+        var text = new string('x', 5000);
+        Moment[] moments = [.. Enumerable.Range(0, 1000).Select(at => new Moment(at, text))];
+        Lane[] lanes =
+        [
+            .. Enumerable.Range(0, 500).Select(number => new Lane(
+                (LaneKind)Math.Min(2, (number + 99) / 100), $"{number}{text}", $"{number}{text}")),
+        ];
+        Array.ForEach(lanes, lane => lane.Stretches.AddRange(Enumerable.Range(0, 200)
+            .Select(at => new Stretch(at * 80, (Phase)(at % 3), "TASK_UNREACHABLE"))));
+        var flood = grade.Checks[2] with
+        {
+            Timeline = new(1000, lanes, moments, moments, IsIncomplete: true),
+            Evidence = [.. moments.Take(20).Select(one => new Evidence(1, default, text, 1))],
+            Output = [.. moments.Take(20).Select(one => text)],
+        };
+        grade = grade with
+        {
+            Checks = [.. CheckCatalogue.All.Select(one => flood with { Check = one })],
+        };
+
+        var page = TextOf(new GradeReports(grade).WriteHtml);
+
+        Assert.InRange(Encoding.UTF8.GetByteCount(page), 100_000, 2_000_000);
+    }
+
+    [Fact]
+    public async Task GitHub_gets_nine_annotations_of_a_kind_and_the_number_of_the_rest()
+    {
+        var grade = await Mixed.Value;
+        var failed = grade.Checks[2] with { Sentence = Name };
+        grade = grade with { Checks = [grade.Checks[1], .. Enumerable.Repeat(failed, 12)] };
+
+        string[] lines = [.. new GradeReports(grade).Annotations()];
+
+        Assert.Equal(11, lines.Length);
+        Assert.Matches(@"^::error title=agent-gone lost::<script>\P{Cc}*%25\P{Cc}*$", lines[0]);
+        Assert.Equal("::error title=mesosmock grade::3 more in the log", lines[9]);
+        Assert.StartsWith("::warning title=agent-dies weak::", lines[10]);
+    }
+
+    [Theory]
+    [InlineData("lost", 0)]
+    [InlineData("dead", 0)]
+    [InlineData("fail", 0)]
+    [InlineData("twice", 1)]
+    [InlineData("weak", 1)]
+    [InlineData("unclear", 1)]
+    public async Task A_known_failure_is_excused_and_a_worse_one_is_not(string word, int exitCode)
+    {
+        var grade = await Mixed.Value with { Baseline = Read($"agent-gone.verdict = '{word}'") };
+
+        Assert.Equal(exitCode, grade.ExitCode);
+    }
+
+    [Fact]
+    public async Task A_baseline_that_is_written_again_keeps_reasons_and_checks_that_did_not_run()
+    {
+        var grade = await Mixed.Value with
+        {
+            Baseline = Read("""
+                peace.verdict = "wrong"
+                takeover.verdict = "wrong"
+                agent-gone = { verdict = "twice", because = "see \"{ticket}\"\nno. 7" }
+                """),
+        };
+
+        var written = Read(grade.Baseline.After(grade).Write());
+
+        Assert.Contains(GradeText.Rest(grade), line => line.EndsWith("the baseline: peace"));
+        Assert.Equal(["agent-gone", "takeover"], written.Entries.Keys);
+        Assert.Equal(new("lost", "see \"{ticket}\"\nno. 7"), written.Entries["agent-gone"]);
+    }
+
+    [Fact]
+    public void All_mistakes_of_a_baseline_are_told_with_their_lines()
+    {
+        using var file = new TemporaryFile(
+            "[agent-gon]\nverdict = 'lost'\n[peace]\nverdict = 'lots'\nbecause = 1\n[takeover]");
+        var problems = new List<string>();
+
+        Baseline.Load(file.Path, problems);
+
+        Assert.Collection(
+            problems.Select(line => line[file.Path.Length..]),
+            line => Assert.Matches("^:1: .* did you mean .agent-gone", line),
+            line => Assert.StartsWith(":4: peace: verdict: ", line),
+            line => Assert.Equal(":5: peace: because is an integer; allowed: a text", line),
+            line => Assert.StartsWith(":6: takeover: verdict is missing", line));
+    }
+
+    [Fact]
+    public void The_output_of_the_framework_goes_into_the_file_of_its_check()
+    {
+        var folder = Directory.CreateTempSubdirectory().FullName;
+        File.WriteAllText(Path.Combine(folder, "peace.log"), "of an earlier run");
+        using (var logs = new FrameworkLogs(folder, TextWriter.Null))
+        {
+            logs.Begin(CheckCatalogue.Peace);
+            logs.Write("a");
+            logs.Begin(CheckCatalogue.TaskFailed);
+            logs.Write(new('b', FrameworkLogs.BytesMax + 1));
+            logs.Write("c");
+        }
+
+        Assert.Equal("a", File.ReadAllText(Path.Combine(folder, "peace.log")));
+        Assert.EndsWith("left out\n", File.ReadAllText(Path.Combine(folder, "task-failed.log")));
+        Directory.Delete(folder, recursive: true);
+    }
+
+    private static Baseline Read(string text)
+    {
+        using var file = new TemporaryFile(text);
+        var problems = new List<string>();
+        var baseline = Baseline.Load(file.Path, problems);
+        Assert.Empty(problems);
+        return baseline;
+    }
+
+    private static string TextOf(Action<Stream> write)
+    {
+        using var stream = new MemoryStream();
+        write(stream);
+        return Encoding.UTF8.GetString(stream.ToArray());
+    }
+}

@@ -1,0 +1,175 @@
+using MesosMock.Protocol.V1.Scheduler;
+using MesosMock.Scenarios;
+using MesosMock.Simulation.Lint;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>
+/// A mock and a <see cref="FlawedFramework"/> without sockets, in a time that takes none. It does
+/// what the server does: heartbeats, silence, refusals at the door and the linter's ticks.
+/// </summary>
+internal sealed class SimulatedRunner : IScenarioRunner, IStage
+{
+    /// <summary>The cluster's time at the start, in seconds.</summary>
+    public const long Epoch = 1_700_000_000;
+
+    private static readonly TimeSpan Stride = TimeSpan.FromMilliseconds(250);
+
+    private readonly KeptJournal _journal = new();
+    private readonly Queue<Action> _unread = new();
+    private readonly List<Effect> _effects = [];
+    private readonly FrameworkStore _store = new();
+    private readonly FrameworkTraits _traits;
+    private readonly Cluster _cluster;
+    private readonly Linter _linter;
+    private readonly Subject _subject;
+    private readonly TimeSpan _heartbeatInterval;
+    private FlawedFramework? _framework;
+    private StreamShape _shape = StreamShape.Usual;
+    private string? _streamId;
+    private int _streams;
+    private bool _asksAtTheDoor;
+
+    public SimulatedRunner(MasterServerOptions options, FrameworkTraits traits)
+    {
+        _traits = traits;
+        _cluster = new(options.Cluster, new Instant(Epoch * TimeSpan.TicksPerSecond), _journal);
+        _linter = _cluster.StartLinter(options.Lint);
+        _subject = new(this, _journal);
+        _heartbeatInterval = options.Cluster.HeartbeatInterval;
+    }
+
+    public TimeSpan Now { get; private set; }
+
+    public bool IsStarted => _framework is not null && !_traits.IsByHand;
+
+    public int? ExitCode => IsStarted ? _framework!.ExitCode : null;
+
+    public TimeSpan? Patience => TimeSpan.FromSeconds(60);
+
+    public Task<ScenarioResult> PlayAsync(Scenario scenario, CancellationToken cancellationToken)
+    {
+        var story = new Story(scenario, this, _journal, _subject);
+        for (story.Advance(_cluster, Now); story.Result is null; story.Advance(_cluster, Now))
+        {
+            Pass();
+        }
+
+        return Task.FromResult(story.Result);
+    }
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+
+    public void Invite() => _framework = new(this, _traits, _store);
+
+    public Task<Deed> DoAsync(string line)
+    {
+        switch (line)
+        {
+            case Step.Work:
+                _framework!.TakeWork();
+                return Task.FromResult(new Deed(null, null));
+            case Step.Restart:
+                Close();
+                Invite();
+                return Task.FromResult(new Deed(null, null));
+            default:
+                var reply = _cluster.Apply(new Command.Act(line));
+                return Task.FromResult(reply.Content is ReplyContent.Action { Result: var result }
+                    ? new Deed(result.Sequence, null)
+                    : new Deed(null, reply.Body));
+        }
+    }
+
+    public void Tell(StepResult result)
+    {
+    }
+
+    /// <returns>Whether a stream was opened.</returns>
+    public bool Subscribe(Call call)
+    {
+        TakeEffects();
+        if (_asksAtTheDoor
+            && _cluster.Apply(new Command.Knock(call)).Content is ReplyContent.Spoilt)
+        {
+            return false;
+        }
+
+        (_streamId, _shape) = ($"stream-{_streams++}", StreamShape.Usual);
+        _cluster.Apply(new Command.Subscribe(_streamId, call));
+        return true;
+    }
+
+    /// <returns>The status; 0 if no answer came.</returns>
+    public int Call(Call call) => _cluster.Apply(new Command.Scheduler(_streamId, call)) switch
+    {
+        { Content: ReplyContent.Spoilt } => 0,
+        var reply => reply.Status,
+    };
+
+    /// <summary>The framework leaves its stream.</summary>
+    public void Close()
+    {
+        if (_streamId is { } id)
+        {
+            _streamId = null;
+            _unread.Clear();
+            _cluster.Apply(new Command.StreamClosed(id));
+        }
+    }
+
+    private void Pass()
+    {
+        _linter.Now = Now += Stride;
+        _cluster.AdvanceTo(_cluster.Now + Stride);
+        TakeEffects();
+        if (Now.Ticks % _heartbeatInterval.Ticks == 0 && _streamId is not null)
+        {
+            _unread.Enqueue(() => Receive(new() { Type = EventType.Heartbeat }, null));
+        }
+
+        while (!_shape.IsSilent && _unread.TryDequeue(out var read))
+        {
+            read();
+        }
+
+        _framework?.Tick();
+        if (Now.Ticks % Linter.TickInterval.Ticks == 0)
+        {
+            _linter.Tick(_ => false);
+        }
+    }
+
+    private void TakeEffects()
+    {
+        _cluster.TakeEffects(_effects);
+        foreach (var effect in _effects)
+        {
+            switch (effect)
+            {
+                case Effect.AskBeforeSubscribe ask:
+                    _asksAtTheDoor = ask.IsWanted;
+                    break;
+                case Effect.Shape shape when shape.StreamId == _streamId:
+                    _shape = shape.Form;
+                    break;
+                case Effect.Send send when send.StreamId == _streamId && !_shape.Discards:
+                    _unread.Enqueue(() => Receive(send.Event, null));
+                    break;
+                case Effect.SendDamaged send when send.StreamId == _streamId:
+                    _unread.Enqueue(() => Receive(send.Event, send.Damage.Kind));
+                    break;
+                case Effect.Cut cut when cut.StreamId == _streamId:
+                case Effect.EndStream end when end.StreamId == _streamId:
+                    _shape = StreamShape.Usual;
+                    _unread.Enqueue(() => _framework!.Disconnect());
+                    break;
+            }
+        }
+
+        _effects.Clear();
+    }
+
+    private void Receive(Event message, RecordDamageKind? damage) => _framework!.Receive(
+        message, isUnknown: damage is not null, isSplit: _shape.Split != StreamSplit.None);
+}
