@@ -51,6 +51,9 @@ internal abstract class FrameworkRule : LintRule
 {
     public WatchedFramework Framework { get; set; } = null!; // set before anything is seen
 
+    /// <summary>What <see cref="OnCall"/> and <see cref="OnEvent"/> are called for.</summary>
+    public virtual Traffic Watches => Traffic.None;
+
     /// <summary>Real time.</summary>
     protected TimeSpan Now => Framework.Now;
 

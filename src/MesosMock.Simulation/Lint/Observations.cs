@@ -3,6 +3,29 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Lint;
 
+/// <summary>Kinds of calls and events. A call may be of several, or of none.</summary>
+[Flags]
+internal enum Traffic
+{
+    None = 0,
+
+    /// <summary>Any call whose answer is no success.</summary>
+    Refusal = 1 << 0,
+
+    /// <summary>An ACCEPT with operations.</summary>
+    Use = 1 << 1,
+    Decline = 1 << 2,
+    Revive = 1 << 3,
+    Kill = 1 << 4,
+    Reconcile = 1 << 5,
+    Acknowledgement = 1 << 6,
+    OperationAcknowledgement = 1 << 7,
+
+    /// <summary>The update of a task.</summary>
+    Update = 1 << 8,
+    OtherEvent = 1 << 9,
+}
+
 /// <summary>A call that reached the master, with its answer.</summary>
 /// <param name="Call">The call.</param>
 /// <param name="StreamId">Its <c>Mesos-Stream-Id</c>; null without one.</param>
@@ -36,6 +59,21 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
     public ReconcileCall? Reconcile => Call.Type == CallType.Reconcile ? Call.Reconcile : null;
 
     public string TypeName => EnumNames<CallType>.Name(Call.Type ?? CallType.Unknown);
+
+    public Traffic Kinds => (Reply.IsSuccess ? Traffic.None : Traffic.Refusal)
+        | (Call.Acknowledge is null ? Traffic.None : Traffic.Acknowledgement)
+        | (Call.AcknowledgeOperationStatus is null
+            ? Traffic.None
+            : Traffic.OperationAcknowledgement)
+        | Call.Type switch
+        {
+            CallType.Accept when Use is not null => Traffic.Use,
+            CallType.Decline => Traffic.Decline,
+            CallType.Revive => Traffic.Revive,
+            CallType.Kill => Traffic.Kill,
+            CallType.Reconcile => Traffic.Reconcile,
+            _ => Traffic.None,
+        };
 }
 
 /// <summary>An event that was sent to a framework.</summary>
@@ -53,6 +91,8 @@ internal readonly record struct SeenEvent(
 
     /// <summary>The update of a task, if it is genuine.</summary>
     public TaskStatusInfo? GenuineStatus => IsGenuine ? Status : null;
+
+    public Traffic Kind => Status is null ? Traffic.OtherEvent : Traffic.Update;
 }
 
 /// <summary>What only the web server knows of a request.</summary>

@@ -14,6 +14,9 @@ internal sealed class WatchedFramework
     private readonly FrameworkRule[] _rules;
     private readonly List<SeenStream> _streams = [];
 
+    // Most rules have nothing to say of most messages.
+    private readonly (Traffic Watches, FrameworkRule Rule)[] _watchers;
+
     // Since when nothing keeps it from acting on events; may lie ahead.
     private TimeSpan _clearSince;
 
@@ -23,6 +26,7 @@ internal sealed class WatchedFramework
         (Tasks, Offers) = (new(this), new(this));
         _rules = [.. LintCatalogue.Create<FrameworkRule>()];
         Array.ForEach(_rules, rule => rule.Framework = this);
+        _watchers = Array.ConvertAll(_rules, rule => (rule.Watches, rule));
     }
 
     /// <summary>The master's record: what is true, whatever the framework was told.</summary>
@@ -88,9 +92,13 @@ internal sealed class WatchedFramework
 
     public void OnCall(in SeenCall seen)
     {
-        foreach (var rule in _rules)
+        var kinds = seen.Kinds;
+        foreach (var (watches, rule) in _watchers)
         {
-            rule.OnCall(seen);
+            if ((watches & kinds) != Traffic.None)
+            {
+                rule.OnCall(seen);
+            }
         }
 
         LastCallAt = Now;
@@ -108,9 +116,13 @@ internal sealed class WatchedFramework
 
     public void OnEvent(in SeenEvent seen)
     {
-        foreach (var rule in _rules)
+        var kind = seen.Kind;
+        foreach (var (watches, rule) in _watchers)
         {
-            rule.OnEvent(seen);
+            if ((watches & kind) != Traffic.None)
+            {
+                rule.OnEvent(seen);
+            }
         }
 
         Tasks.OnEvent(seen);

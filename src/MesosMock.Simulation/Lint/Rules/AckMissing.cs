@@ -16,6 +16,8 @@ internal sealed class AckMissing : AcknowledgementRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Update | Traffic.Acknowledgement;
+
     public override void OnEvent(in SeenEvent seen)
     {
         if (Simulator.Options.RequireAcknowledgement

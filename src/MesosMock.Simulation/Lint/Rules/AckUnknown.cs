@@ -18,6 +18,8 @@ internal sealed class AckUnknown : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Acknowledgement;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen.Call is not { Type: CallType.Acknowledge, Acknowledge: { } acknowledge })

@@ -17,6 +17,8 @@ internal sealed class CallDeaf : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Refusal;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen is not { Reply.Status: 403, IsIntercepted: false }

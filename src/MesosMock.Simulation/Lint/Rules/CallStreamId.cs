@@ -16,6 +16,8 @@ internal sealed class CallStreamId : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Refusal;
+
     public override void OnCall(in SeenCall seen)
     {
         var sent = seen.StreamId;

@@ -19,6 +19,8 @@ internal sealed class CallUnknownId : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Refusal;
+
     public override void OnCall(in SeenCall seen)
     {
         var id = seen.Call.FrameworkId?.Value ?? "";

@@ -24,6 +24,8 @@ internal sealed class EventFatal : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Update | Traffic.OtherEvent;
+
     public override void OnSubscribed(SeenStream stream) => _kinds.Clear();
 
     public override void OnEvent(in SeenEvent seen)

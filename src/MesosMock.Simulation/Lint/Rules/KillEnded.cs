@@ -16,6 +16,8 @@ internal sealed class KillEnded : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Kill;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen is not { Kill: { } kill, IsTaken: true }

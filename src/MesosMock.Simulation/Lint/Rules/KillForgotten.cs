@@ -19,6 +19,8 @@ internal sealed class KillForgotten : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Kill | Traffic.Reconcile;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen.Kill is { } kill)

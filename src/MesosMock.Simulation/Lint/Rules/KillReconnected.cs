@@ -22,6 +22,8 @@ internal sealed class KillReconnected : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Use | Traffic.Kill;
+
     public override void OnSubscribed(SeenStream stream)
     {
         _killed.Clear();

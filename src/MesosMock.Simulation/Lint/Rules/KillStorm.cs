@@ -18,6 +18,8 @@ internal sealed class KillStorm : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Kill;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen is not { Kill.TaskId.Value: { } id, IsTaken: true })

@@ -27,6 +27,8 @@ internal sealed class LaunchInvalid : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Use | Traffic.OtherEvent;
+
     public override void OnEvent(in SeenEvent seen) =>
         _executorEnd = seen.Event.Failure?.ExecutorId is null ? _executorEnd : seen.Entry;
 

@@ -22,6 +22,8 @@ internal sealed class LaunchNoPause : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Update;
+
     public override void OnEvent(in SeenEvent seen)
     {
         if (!_chains.IsEmpty && seen.Status is { State: TaskState.Finished, TaskId: var id }

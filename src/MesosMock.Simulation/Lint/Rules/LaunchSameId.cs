@@ -15,6 +15,8 @@ internal sealed class LaunchSameId : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Use;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen.Use is null || !seen.IsTaken)

@@ -21,6 +21,9 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches =>
+        Traffic.Use | Traffic.Kill | Traffic.Reconcile | Traffic.Update;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen is { Use: not null, Reply.IsSuccess: true })

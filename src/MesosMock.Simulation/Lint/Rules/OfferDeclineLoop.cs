@@ -22,6 +22,8 @@ internal sealed class OfferDeclineLoop : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Use | Traffic.Decline;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen.Use is not null)

@@ -14,6 +14,8 @@ internal sealed class OfferMixed : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Use;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen.Use is not { OfferIds.Count: > 1 } accept)

@@ -14,6 +14,8 @@ internal sealed class OfferOldMaster : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Use;
+
     public override void OnCall(in SeenCall seen)
     {
         foreach (var id in seen.Use?.OfferIds ?? [])

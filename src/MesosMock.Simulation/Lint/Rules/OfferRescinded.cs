@@ -15,6 +15,8 @@ internal sealed class OfferRescinded : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Use;
+
     public override void OnCall(in SeenCall seen)
     {
         foreach (var id in seen.Use?.OfferIds ?? [])

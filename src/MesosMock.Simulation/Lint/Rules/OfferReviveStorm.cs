@@ -20,6 +20,8 @@ internal sealed class OfferReviveStorm : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Use | Traffic.Revive;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen.Use is not null)

@@ -17,6 +17,8 @@ internal sealed class OpAckMissing : AcknowledgementRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.OtherEvent | Traffic.OperationAcknowledgement;
+
     public override void OnEvent(in SeenEvent seen)
     {
         if (seen.IsGenuine && seen.Event.UpdateOperationStatus?.Status

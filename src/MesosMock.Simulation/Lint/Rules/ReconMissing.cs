@@ -17,6 +17,8 @@ internal sealed class ReconMissing : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Reconcile;
+
     public override void OnSubscribed(SeenStream stream) => _isOwed = stream.Attempt.Id is not null;
 
     public override void OnCall(in SeenCall seen) => _isOwed &= seen.Reconcile is null;

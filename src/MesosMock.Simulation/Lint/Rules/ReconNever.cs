@@ -18,6 +18,8 @@ internal sealed class ReconNever : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Reconcile;
+
     public override void OnCall(in SeenCall seen) =>
         _quietSince = seen.Reconcile is null ? _quietSince : Now;
 

@@ -20,6 +20,8 @@ internal sealed class ReconStorm : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Reconcile;
+
     /// <summary>Each subscription has to reconcile.</summary>
     public override void OnSubscribed(SeenStream stream) => _calls.Clear();
 

@@ -18,6 +18,8 @@ internal sealed class SubNoCheckpoint : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Update;
+
     public override void OnEvent(in SeenEvent seen)
     {
         if (!Framework.Record.Info.Checkpoint && seen.GenuineStatus is

@@ -17,6 +17,8 @@ internal sealed class SubNotPartitionAware : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Update;
+
     public override void OnEvent(in SeenEvent seen)
     {
         if (seen.GenuineStatus is { State: TaskState.Running } status

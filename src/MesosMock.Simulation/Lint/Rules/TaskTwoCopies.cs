@@ -20,6 +20,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    public override Traffic Watches => Traffic.Update;
+
     public override void OnEvent(in SeenEvent seen)
     {
         if (seen.GenuineStatus is { State: TaskState.Running } status
