@@ -196,11 +196,19 @@ public sealed class Linter
         }
     }
 
-    private static bool HasLongId(in SeenCall seen) =>
-        seen.Kill?.TaskId.Value.Length > TextLengthMax
-        || seen.Reconcile?.Tasks.Any(task => task.TaskId.Value.Length > TextLengthMax) == true
-        || (seen.Use is not null && seen.Launches.Any(task =>
-            task.TaskId.Value.Length > TextLengthMax || task.Name.Length > TextLengthMax));
+    private static bool HasLongId(in SeenCall seen)
+    {
+        foreach (var task in seen.Launches)
+        {
+            if (task.TaskId.Value.Length > TextLengthMax || task.Name.Length > TextLengthMax)
+            {
+                return true;
+            }
+        }
+
+        return seen.Kill?.TaskId.Value.Length > TextLengthMax
+            || seen.Reconcile?.Tasks.Any(task => task.TaskId.Value.Length > TextLengthMax) == true;
+    }
 
     /// <summary>Its next subscription is judged again, as one with an unknown past.</summary>
     private void GiveUp(WatchedFramework framework)

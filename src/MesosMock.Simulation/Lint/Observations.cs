@@ -1,3 +1,4 @@
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
@@ -51,8 +52,13 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
         ? Call.Accept
         : null;
 
-    public IEnumerable<TaskInfo> Launches =>
-        Use?.Operations.SelectMany(operation => LaunchedTasks.Of(operation)) ?? [];
+    /// <summary>The tasks of all its operations.</summary>
+    public Repeated<TaskInfo> Launches => Use?.Operations switch
+    {
+        null => [],
+        [var only] => LaunchedTasks.Of(only),
+        { } several => several.SelectMany(operation => LaunchedTasks.Of(operation)).ToRepeated(),
+    };
 
     public KillCall? Kill => Call.Type == CallType.Kill ? Call.Kill : null;
 
