@@ -190,12 +190,12 @@ internal readonly record struct UuidSet(UInt128 Bits)
     /// <summary>Three bits, each chosen by a third of the bytes, which are random.</summary>
     private static UInt128 BitsOf(Bytes uuid)
     {
-        Span<byte> places = stackalloc byte[3];
-        for (var i = 0; i < uuid.Length; i++)
+        var (first, second, third) = (0, 0, 0);
+        foreach (var value in uuid.Span)
         {
-            places[i % 3] += uuid.Span[i];
+            (first, second, third) = (second, third, first + value);
         }
 
-        return (UInt128.One << places[0]) | (UInt128.One << places[1]) | (UInt128.One << places[2]);
+        return (UInt128.One << first) | (UInt128.One << second) | (UInt128.One << third);
     }
 }
