@@ -165,7 +165,11 @@ public sealed class Linter
         // Without SUBSCRIBED, which a fault may have taken, it is told something all the same.
         var framework = stream.Framework ?? FindByRecord(streamId);
         var arrives = stream is { Framework: not null, Shape.Discards: false, IsSpoilt: false };
-        framework?.OnEvent(seen with { IsGenuine = seen.IsGenuine && arrives });
+        framework?.OnEvent(seen with
+        {
+            IsGenuine = seen.IsGenuine && arrives,
+            Task = seen.Status is { } status ? framework.Tasks.Find(status.TaskId) : null,
+        });
     }
 
     internal void OnShape(string streamId, StreamShape shape, long entry)

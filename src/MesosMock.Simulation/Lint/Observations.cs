@@ -93,6 +93,9 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
 internal readonly record struct SeenEvent(
     Event Event, long Entry, bool IsGenuine, RecordDamageKind? Damage)
 {
+    /// <summary>The task of its update as the framework knew it before; null for none.</summary>
+    public SeenTask? Task { get; init; }
+
     public TaskStatusInfo? Status => Event.Update?.Status;
 
     /// <summary>The update of a task, if it is genuine.</summary>

@@ -76,7 +76,7 @@ internal sealed class TaskBook(WatchedFramework framework)
             return;
         }
 
-        var task = Find(status.TaskId) ?? Put(new(status.TaskId));
+        var task = seen.Task ?? Put(new(status.TaskId));
         task.Change = ++_changes;
         task.Tell(status, framework.Now, seen.Entry);
         task.IsDisturbed |= !seen.IsGenuine;

@@ -26,16 +26,15 @@ internal sealed class LaunchNoPause : FrameworkRule
 
     public override void OnEvent(in SeenEvent seen)
     {
-        if (!_chains.IsEmpty && seen.Status is { State: TaskState.Finished, TaskId: var id }
-            && Framework.Tasks.Find(id)?.Work is { } done)
+        if (!_chains.IsEmpty && seen.Status is { State: TaskState.Finished }
+            && seen.Task?.Work is { } done)
         {
             _chains.Set(done, default);
         }
 
         // In fast motion a long life of a task looks short.
-        if (seen.Status is not { State: TaskState.Failed or TaskState.Error } status
-            || Framework.Tasks.Find(status.TaskId)
-                is not { IsEnded: false, LaunchedAt: { } launched, Work: { } work } task
+        if (seen.Status is not { State: TaskState.Failed or TaskState.Error }
+            || seen.Task is not { IsEnded: false, LaunchedAt: { } launched, Work: { } work } task
             || (Now - launched) * Math.Max(1, Simulator.Clock.Speed) > Seconds(5))
         {
             return;

@@ -21,10 +21,9 @@ internal sealed class SubNotPartitionAware : FrameworkRule
 
     public override void OnEvent(in SeenEvent seen)
     {
-        if (seen.GenuineStatus is { State: TaskState.Running } status
-            && !Framework.Record.Has(Capabilities.PartitionAware)
-            && Framework.Tasks.Find(status.TaskId)
-                is { State: TaskState.Lost, IsDisturbed: false } task)
+        if (seen.GenuineStatus is { State: TaskState.Running }
+            && seen.Task is { State: TaskState.Lost, IsDisturbed: false } task
+            && !Framework.Record.Has(Capabilities.PartitionAware))
         {
             Report(
                 task.Id.Value,

@@ -24,9 +24,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
 
     public override void OnEvent(in SeenEvent seen)
     {
-        if (seen.GenuineStatus is { State: TaskState.Running } status
-            && Framework.Tasks.Find(status.TaskId) is
-            { State: TaskState.Unreachable or TaskState.Lost, Name: not null } task)
+        if (seen.GenuineStatus is { State: TaskState.Running }
+            && seen.Task is { State: TaskState.Unreachable or TaskState.Lost, Name: not null } task)
         {
             _back[task] = new(task.StateSince, task.StateEntry, Now, seen.Entry);
         }
