@@ -1,3 +1,4 @@
+using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Lint;
@@ -29,9 +30,7 @@ internal sealed class AckUnknown : FrameworkRule
 
         var isUnknown = Framework.Tasks.Find(acknowledge.TaskId) is { } task
             ? task.LaunchedAt is not null && !task.Uuids.MayContain(acknowledge.Uuid)
-            : !Framework.IsForeign && !Framework.Tasks.HasForgotten
-                && Framework.Caller.Frameworks.All(
-                    former => former.Tasks.Find(acknowledge.TaskId) is null);
+            : HasNeverExisted(acknowledge.TaskId);
         if (isUnknown && !Framework.Streams.Any(stream => stream.IsSpoilt))
         {
             var id = acknowledge.TaskId.Value;
@@ -47,4 +46,7 @@ internal sealed class AckUnknown : FrameworkRule
             Report("", $"an acknowledgement of {Name} was refused: \"{text}\"");
         }
     }
+
+    private bool HasNeverExisted(TaskId id) => !Framework.IsForeign && !Framework.Tasks.HasForgotten
+        && Framework.Caller.Frameworks.All(former => former.Tasks.Find(id) is null);
 }
