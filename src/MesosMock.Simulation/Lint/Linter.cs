@@ -23,6 +23,9 @@ public sealed class Linter
     private readonly Dictionary<string, SeenStream> _streams = [];
     private readonly Dictionary<FrameworkId, WatchedFramework> _frameworks = [];
     private readonly Dictionary<string, WatchedName> _names = [];
+
+    // Calls and events come in runs for one stream. Null or one of the open streams.
+    private SeenStream? _recent;
     private TimeSpan _lastTick;
     private int _sweepAt;
 
@@ -124,7 +127,7 @@ public sealed class Linter
         }
 
         var held = info.Id is { } id ? Simulator.FrameworkTable.Known.Find(id) : null;
-        _streams[streamId] = new(streamId, new(info, Now, entry))
+        _recent = _streams[streamId] = new(streamId, new(info, Now, entry))
         {
             TakesOver = held is { IsConnected: true },
             TakesOverTwin = held is { IsConnected: true, IsPhantom: true },
@@ -133,8 +136,14 @@ public sealed class Linter
 
     internal void OnCall(in SeenCall seen)
     {
-        var framework = seen.Call.FrameworkId is { } id ? Find(id) : null;
-        framework ??= FindByStream(seen.StreamId);
+        // The id decides. It need not be looked up for a call on its own subscription.
+        var framework = FindByStream(seen.StreamId);
+        if (seen.Call.FrameworkId is { } id
+            && (framework?.Id != id || framework.Stream?.Id != seen.StreamId))
+        {
+            framework = Find(id) ?? framework;
+        }
+
         if (framework is not null && HasLongId(seen))
         {
             GiveUp(framework);
@@ -147,7 +156,7 @@ public sealed class Linter
 
     internal void OnEvent(string streamId, SeenEvent seen)
     {
-        if (!_streams.TryGetValue(streamId, out var stream))
+        if (FindStream(streamId) is not { } stream)
         {
             return;
         }
@@ -194,6 +203,7 @@ public sealed class Linter
 
     internal void OnEnded(string streamId, long entry, bool isByClient)
     {
+        _recent = null;
         if (_streams.Remove(streamId, out var stream))
         {
             stream.Framework?.OnEnded(stream, entry, isByClient);
@@ -217,6 +227,7 @@ public sealed class Linter
     /// <summary>Its next subscription is judged again, as one with an unknown past.</summary>
     private void GiveUp(WatchedFramework framework)
     {
+        _recent = null;
         _streams.Remove(framework.Streams[^1].Id);
         _frameworks.Remove(framework.Id);
         framework.Caller.Forget(framework);
@@ -249,7 +260,10 @@ public sealed class Linter
     }
 
     private WatchedFramework? FindByStream(string? streamId) =>
-        streamId is null ? null : _streams.GetValueOrDefault(streamId)?.Framework;
+        streamId is null ? null : FindStream(streamId)?.Framework;
+
+    private SeenStream? FindStream(string id) =>
+        _recent?.Id == id || _streams.TryGetValue(id, out _recent) ? _recent : null;
 
     private WatchedFramework? FindByRecord(string streamId) =>
         Simulator.FrameworkTable.FindByStream(streamId) is { } record
