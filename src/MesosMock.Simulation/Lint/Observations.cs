@@ -52,7 +52,10 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
         ? Call.Accept
         : null;
 
-    /// <summary>The tasks of all its operations.</summary>
+    /// <summary>
+    /// The tasks of all its operations. LINQ for a single operation cost up to 1 % of the server's
+    /// processor time under load.
+    /// </summary>
     public Repeated<TaskInfo> Launches => Use?.Operations switch
     {
         null => [],

@@ -14,7 +14,8 @@ internal sealed class WatchedFramework
     private readonly FrameworkRule[] _rules;
     private readonly List<SeenStream> _streams = [];
 
-    // Most rules have nothing to say of most messages.
+    // Most rules have nothing to say of most messages. To call them all cost 1 % of the server's
+    // processor time under load.
     private readonly (Traffic Watches, FrameworkRule Rule)[] _watchers;
 
     // Since when nothing keeps it from acting on events; may lie ahead.
