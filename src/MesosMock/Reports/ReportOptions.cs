@@ -69,9 +69,17 @@ internal sealed class ReportOptions
     }
 
     /// <returns>Whether all that were asked for are written.</returns>
-    public bool Write(ParseResult line, IReports reports, TextWriter errors) => _kinds.Count(kind =>
-        line.GetValue(kind.Option) is { } path
-        && !TryWrite(path, stream => kind.Write(reports, stream), errors)) == 0;
+    public bool Write(ParseResult line, IReports reports, TextWriter errors)
+    {
+        var areWritten = true;
+        foreach (var (option, write) in _kinds)
+        {
+            areWritten &= line.GetValue(option) is not { } path
+                || TryWrite(path, stream => write(reports, stream), errors);
+        }
+
+        return areWritten;
+    }
 
     private static Option<string?> FileOption(string name, string description) =>
         new(name) { Description = description, HelpName = "FILE" };

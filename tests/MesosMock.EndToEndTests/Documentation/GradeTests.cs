@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using MesosMock.EndToEndTests.Executable;
 using MesosMock.EndToEndTests.Samples;
 
 namespace MesosMock.EndToEndTests.Documentation;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json;
-using MesosMock.EndToEndTests.Documentation;
 using MesosMock.EndToEndTests.Page;
 using MesosMock.EndToEndTests.Samples;
 

@@ -1,5 +1,3 @@
-using MesosMock.Tests.CommandLine;
-
 namespace MesosMock.Tests.Grading;
 
 /// <summary>What <c>mesosmock grade</c> does before it starts anything.</summary>
