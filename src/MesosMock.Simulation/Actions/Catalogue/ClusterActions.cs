@@ -116,9 +116,7 @@ internal static class ClusterActions
             WhyNoUndo = "time never goes back",
         })
         {
-            Refuse = context => context.Simulator.Timers.FindNextEvent() is null
-                ? "nothing is due: a framework has to do something first"
-                : null,
+            Refuse = context => WhyNoNextEvent(context.Simulator),
             Act = context =>
             {
                 var next = context.Simulator.Timers.FindNextEvent()!.Value; // not refused
@@ -183,6 +181,16 @@ internal static class ClusterActions
             Stands = () => simulator.JournalRecord == name,
         };
     }
+
+    private static string? WhyNoNextEvent(Simulator simulator) =>
+        (simulator.Timers.FindNextEvent() - simulator.Now) switch
+        {
+            null => "nothing is due: a framework has to do something first",
+
+            // Tasks that are kept running end in a year, and the way there blocks the cluster.
+            { TotalDays: > 1 } => "nothing is due within a day; time step goes further",
+            _ => null,
+        };
 
     private static ActionOutcome Jump(TimeSpan span, ActionContext context)
     {

@@ -1,0 +1,19 @@
+using MesosMock.Tests.Journal;
+
+namespace MesosMock.Tests.Actions;
+
+/// <summary><c>time next</c>.</summary>
+public sealed class TimeNextTests
+{
+    [Fact]
+    public void It_does_not_jump_a_year_to_the_end_of_a_task_that_is_kept_running()
+    {
+        var world = new WorkWorld();
+        world.Launch("a.1", "a");
+        world.Cluster.Advance(60);
+
+        var reply = world.Cluster.Apply(new Command.Act("time next"));
+
+        Assert.Contains("nothing is due within a day", reply.Body);
+    }
+}
