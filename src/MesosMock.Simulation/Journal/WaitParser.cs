@@ -217,7 +217,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
     private WaitNode? EntryOf(JournalKind kind, string arguments, Comparison comparison)
     {
-        var parts = arguments.Split(',', StringSplitOptions.TrimEntries);
+        var parts = SplitAtCommas(arguments);
         if (FindTypeProblem(kind, parts[0]) is { } problem)
         {
             return Fail(problem);
@@ -236,7 +236,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
                     + string.Join(", ", known) + NearestName.Suggest(pair[0], known));
             }
 
-            var glob = new Glob(pair[1].Trim('"'));
+            var glob = new Glob(Unquote(pair[1]));
             if (pair[0] == EntryCondition.State
                 && !TaskStates.Any(state => EntryCondition.IsState(state, glob)))
             {
@@ -324,6 +324,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         var depth = 1;
         for (; _at < text.Length; _at++)
         {
+            _at = EndOfQuote(text, _at);
             depth += text[_at] == '(' ? 1 : text[_at] == ')' ? -1 : 0;
             if (depth == 0)
             {
@@ -332,6 +333,46 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         }
 
         return null;
+    }
+
+    private static string[] SplitAtCommas(string arguments)
+    {
+        var (parts, start) = (new List<string>(), 0);
+        for (var at = 0; at < arguments.Length; at = EndOfQuote(arguments, at) + 1)
+        {
+            if (arguments[at] == ',')
+            {
+                parts.Add(arguments[start..at].Trim());
+                start = at + 1;
+            }
+        }
+
+        return [.. parts, arguments[start..].Trim()];
+    }
+
+    private static string Unquote(string value) =>
+        value.Length > 1 && EndOfQuote(value, 0) == value.Length - 1
+            ? value[1..^1].Replace("\"\"", "\"", StringComparison.Ordinal)
+            : value.Trim('"');
+
+    /// <summary>Where a value in quotes ends; see <see cref="QuotedText"/>.</summary>
+    /// <returns>The given place if none begins there: a quote within a word is a letter.</returns>
+    private static int EndOfQuote(string text, int start)
+    {
+        if (text[start] != '"' || text.AsSpan(0, start).TrimEnd() is [.., not ('(' or ',' or '=')])
+        {
+            return start;
+        }
+
+        for (var at = text.IndexOf('"', start + 1); at >= 0; at = text.IndexOf('"', at + 2))
+        {
+            if (at + 1 == text.Length || text[at + 1] != '"')
+            {
+                return at;
+            }
+        }
+
+        return start;
     }
 
     private bool TakeWord(string word)

@@ -30,7 +30,8 @@ internal sealed partial class StoryVariables(
 
     /// <summary>The journal knows a framework by its name, and a selector does, too.</summary>
     public string FillExpression(string text) => Fill(FrameworkField().Replace(
-        text, _ => $"framework={NoLetter().Replace(subject.Name ?? "", "?")}"));
+        text,
+        _ => $"framework={(subject.Name is [_, ..] name ? NoLetter().Replace(name, "?") : "*")}"));
 
     [GeneratedRegex("""\bframework\s*=\s*\{framework\}""")]
     private static partial Regex FrameworkField();

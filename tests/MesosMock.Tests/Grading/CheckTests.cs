@@ -94,6 +94,16 @@ public sealed class CheckTests
             one => isPartitionAware || one.Finding.Severity > Severity.Hint);
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("a, b) \"{task}\" 😀")]
+    public async Task Any_name_does_for_a_framework_and_its_tasks(string name)
+    {
+        var grade = await RunAsync(new() { Name = name, TaskName = name });
+
+        Assert.Equal(("", 36), (Trouble(grade), grade.Count(Verdict.Pass)));
+    }
+
     [Fact]
     public async Task A_correct_service_passes_the_quick_profile_with_twenty_seeds()
     {

@@ -111,6 +111,22 @@ public sealed class WaitExpressionTests
         Assert.Contains("at most 100", error, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("a,b")]
+    [InlineData("a)")]
+    [InlineData("(a")]
+    [InlineData("\"a\", state=x")]
+    public void A_value_in_quotes_is_text(string id)
+    {
+        var quoted = QuotedText.Of(id);
+        var text = $"event(UPDATE, task={quoted}, state=FAILED) and count(task({quoted})) == 1";
+        Assert.True(WaitExpression.TryParse(text, out var expression, out var error), error);
+
+        expression!.Observe(Failed with { Task = id });
+
+        Assert.True(expression.IsMet(selector => selector.Names[0].Text == id ? 1 : 0));
+    }
+
     [Fact]
     public void Nesting_below_the_limit_is_read()
     {
