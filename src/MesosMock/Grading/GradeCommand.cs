@@ -231,6 +231,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
     {
         public void OnBegin(Check check) => logs.Begin(check);
 
+        public void OnDelay(string why) => Print(output, Wrap("", why));
+
         public void OnMet(Portrait portrait) =>
             Print(output, Wrap("", GradeText.Introduce(portrait)));
 

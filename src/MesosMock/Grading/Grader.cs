@@ -24,7 +24,7 @@ internal sealed class Grader(GradePlan plan, Bench bench, IGradeOnlooker onlooke
         try
         {
             onlooker.OnBegin(CheckCatalogue.Peace);
-            var introduction = new Introduction(plan, bench);
+            var introduction = new Introduction(plan, bench, onlooker);
             _portrait = await introduction.RunAsync();
             _results[CheckCatalogue.Peace] = CheckJudge.JudgePeace(_portrait, introduction.Result);
             isDeserted = _portrait.Seen.Info is null;
@@ -179,6 +179,9 @@ internal interface IGradeOnlooker
 {
     /// <summary>All that the framework does from now on is for this check.</summary>
     void OnBegin(Check check);
+
+    /// <summary>Getting to know it takes longer than usual.</summary>
+    void OnDelay(string why);
 
     void OnMet(Portrait portrait);
 

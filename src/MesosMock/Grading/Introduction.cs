@@ -4,7 +4,7 @@ namespace MesosMock.Grading;
 
 /// <summary>Gets to know a framework: its kind, its level, and the rules that it always breaks.
 /// </summary>
-internal sealed class Introduction(GradePlan plan, Bench bench)
+internal sealed class Introduction(GradePlan plan, Bench bench, IGradeOnlooker onlooker)
 {
     private const string Given = "as --kind says";
 
@@ -115,6 +115,8 @@ internal sealed class Introduction(GradePlan plan, Bench bench)
             return new(FrameworkKind.Service, "as many tasks ran after one had finished");
         }
 
+        onlooker.OnDelay("it may be a batch job: waiting up to 2 min for its work to end; "
+            + "--kind spares that");
         if (await RunJobAsync("its work came to an end when tasks took 3 s") is { } job)
         {
             return job;

@@ -44,6 +44,10 @@ internal sealed class SimulatedGrade : IGradeOnlooker
     {
     }
 
+    public void OnDelay(string why)
+    {
+    }
+
     public void OnMet(Portrait portrait)
     {
     }
