@@ -35,13 +35,13 @@ internal static class Programs
 
     /// <summary>Runs a program that ends by itself.</summary>
     public static async Task<(int ExitCode, string Output, string Errors)> RunAsync(
-        ProcessStartInfo start, string input = "")
+        ProcessStartInfo start, string input = "", TimeSpan? timeMax = null)
     {
         start.RedirectStandardInput = true;
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
         using var process = Process.Start(start)!; // a program that cannot be started throws
-        using var patience = new CancellationTokenSource(Patience);
+        using var patience = new CancellationTokenSource(timeMax ?? Patience);
         try
         {
             var output = process.StandardOutput.ReadToEndAsync(patience.Token);

@@ -28,7 +28,7 @@ internal sealed partial class WorkCensus
         foreach (var named in byName.Where(named => !TryAddPiece(named)))
         {
             var byId = named.GroupBy(task =>
-                new WorkKey(named.Key.Framework, Counter().Replace(task.Id.Value, ""), false));
+                new WorkKey(named.Key.Framework, StemOf(task.Id.Value), false));
             foreach (var tasks in byId.Where(tasks => !TryAddPiece(tasks)))
             {
                 _nameless.AddRange(tasks);
@@ -42,11 +42,15 @@ internal sealed partial class WorkCensus
         : _pieces.TrueForAll(piece => piece.Key.IsName) ? "task names"
         : "task ids";
 
+    /// <summary>An id without a last part that only counts: <c>web-2</c> of <c>web-2.17</c>.
+    /// </summary>
+    public static string StemOf(string id) => Counter().Replace(id, "");
+
     /// <summary>The piece of work that a task is for; its name if that is not known.</summary>
     public static string PieceOf(ClusterTask task, KnownWork? known)
     {
         var name = new WorkKey(task.Framework.Info.Name, task.Info.Name, IsName: true);
-        var id = new WorkKey(name.Framework, Counter().Replace(task.Id.Value, ""), false);
+        var id = new WorkKey(name.Framework, StemOf(task.Id.Value), false);
         return known?.Keys.GetValueOrDefault(id) == true ? id.Text : name.Text;
     }
 

@@ -251,7 +251,8 @@ internal sealed partial class LastingNames
 
     /// <summary>An id up to a last part that only counts: <c>web-2.</c> of <c>web-2.17</c>.
     /// </summary>
-    private static string StemOf(string id) => Counter().Replace(id, "");
+    private static string StemOf(string id) =>
+        id[..Math.Min(id.Length, WorkCensus.StemOf(id).Length + 1)];
 
     /// <summary>The form with parentheses, which a file needs no quotes for.</summary>
     private static string TextOf(Selector selector) =>
@@ -259,10 +260,6 @@ internal sealed partial class LastingNames
 
     private string Escape(string text) => text.Replace("{", "{{").Replace("}", "}}")
         .Replace(_variable, $"{{{Template.Framework}}}");
-
-    [GeneratedRegex(
-        @"(?<=[._:-])([0-9]+|[0-9a-fA-F]{6,}|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4,12}){4})\z")]
-    private static partial Regex Counter();
 
     // A part of a UUID, a hash or a timestamp.
     [GeneratedRegex("[0-9a-fA-F]{8}")]

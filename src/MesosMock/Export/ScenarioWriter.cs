@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Globalization;
 using System.Text;
 
@@ -10,12 +9,8 @@ internal static class ScenarioWriter
     private const string Within = "60s";
     private const string Connected = "count(framework(state=connected)) > 0";
 
-    // The default timeout of a scenario, and what it needs besides its pauses.
-    private static readonly TimeSpan TimeoutDefault = TimeSpan.FromMinutes(10);
+    // What a scenario needs besides its pauses.
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(5);
-
-    private static readonly SearchValues<char> PlainInShell = SearchValues.Create(
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./-");
 
     /// <summary>Writes the text of a file.</summary>
     /// <param name="source">The cluster and its journal.</param>
@@ -92,7 +87,7 @@ internal static class ScenarioWriter
     }
 
     private static IEnumerable<string> TimeoutOf(StepList story) =>
-        story.RealTime + Margin is var needed && needed > TimeoutDefault
+        story.RealTime + Margin is var needed && needed > ScenarioReader.TimeoutDefault
             ? [$"timeout = \"{Math.Ceiling(needed.TotalMinutes):0}m\""]
             : [];
 
@@ -153,7 +148,6 @@ internal static class ScenarioWriter
 
     private static string Comment(string text) => $"# {Visible(text)}";
 
-    private static string ShellWord(string path) => path.StartsWith('-') ? ShellWord($"./{path}")
-        : path.AsSpan().ContainsAnyExcept(PlainInShell) ? $"'{path.Replace("'", "'\\''")}'"
-        : path;
+    private static string ShellWord(string path) =>
+        TerminalLines.Join([path.StartsWith('-') ? $"./{path}" : path]);
 }

@@ -11,12 +11,13 @@ internal sealed record Check(string Id, Profile Profile, string Story, params Ch
     public Needs Needs { get; init; } = Needs.Tasks;
 
     /// <summary>Seconds from its last step to the end of the trouble.</summary>
-    public int Lasts { get; init; }
+    public int TroubleSeconds { get; init; }
 
     /// <summary>Seconds that a careful framework waits on purpose before it recovers.</summary>
-    public int Slack { get; init; }
+    public int GraceSeconds { get; init; }
 
-    /// <summary>The least patience in the profile <c>full</c>.</summary>
+    /// <summary>How long a correct framework may take, whatever the patience. Only the profile
+    /// <c>full</c> waits for it.</summary>
     public TimeSpan PatienceOfFull { get; init; }
 
     public Ending Ending { get; init; }
@@ -26,11 +27,10 @@ internal sealed record Check(string Id, Profile Profile, string Story, params Ch
 
     /// <summary>What is said of a framework that passes with an open ending, or without a launch;
     /// null for the time that it took.</summary>
-    public string? Praise { get; init; }
+    public string? PassSentence { get; init; }
 
     /// <summary>Whether it leaves the cluster with other agents than it had.</summary>
-    public bool ReplacesAgent => Steps.Any(step => step.Text.Contains(
-        CheckCatalogue.AddAgent, StringComparison.Ordinal));
+    public bool ReplacesAgent { get; init; }
 }
 
 internal enum Profile
@@ -76,5 +76,5 @@ internal enum Ending
 internal sealed record CheckStep(string Text, Damage Damage = Damage.Wrong)
 {
     /// <summary>Whether the step makes sense for a framework.</summary>
-    public Predicate<Portrait> Fits { get; init; } = _ => true;
+    public Predicate<FrameworkFacts> Fits { get; init; } = _ => true;
 }

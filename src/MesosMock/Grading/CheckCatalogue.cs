@@ -3,8 +3,7 @@ namespace MesosMock.Grading;
 /// <summary>All checks of <c>grade</c>, in the order in which they run.</summary>
 internal static class CheckCatalogue
 {
-    public const string AddAgent = "agents add 1";
-
+    private const string AddAgent = "agents add 1";
     private const string Framework = "framework({framework})";
     private const string Agent = "agent({agent})";
     private const string Task = "task({task})";
@@ -66,7 +65,7 @@ internal static class CheckCatalogue
             NoKill, NoCopy, Do(Add("conn.reset", "flap=3 flap_every=3s")))
         {
             Needs = Needs.Nothing,
-            Lasts = 6,
+            TroubleSeconds = 6,
         },
         new("stream-silent", Profile.Standard, "The stream stays open and says nothing more.",
             NoKill,
@@ -92,23 +91,34 @@ internal static class CheckCatalogue
                 + "otherwise = 'weak', because = 'it got a 403, and did not subscribe again'"))
         {
             Needs = Needs.Nothing,
+            GraceSeconds = 30,
         },
     ];
 
     private static Check[] OfMasters() =>
     [
         new("master-failover", Profile.Quick, "The master fails, and another one leads after 5 s.",
-            NoKill, NoCopy, Do("master failover --gap 5s"))
+            NoKill,
+            NoCopy,
+            Do("master failover --gap 5s"),
+            ForService(
+                $"after = '5s', expect = 'event(SUBSCRIBED, framework={{framework}})', {Limits}, "
+                    + "because = 'it did not subscribe to the new master in time'",
+                Damage.Dead),
+            ForService(
+                "expect = 'call(RECONCILE, framework={framework})', within = '{patience}', "
+                    + "otherwise = 'weak', because = 'it did not reconcile with the new master'",
+                Damage.Wrong))
         {
             Needs = Needs.Nothing,
-            Lasts = 7,
+            TroubleSeconds = 5,
         },
         new("master-learns", Profile.Full,
             "After a failover the agents take up to 30 s to register. Silence is no loss.",
             NoKill, NoCopy, Do("master failover --gap 2s --agents-back uniform(10s,30s)"))
         {
             Needs = Needs.Nothing,
-            Lasts = 32,
+            TroubleSeconds = 32,
         },
         new("master-refuses", Profile.Standard, "SUBSCRIBE is answered with 503 for 20 s.",
             NoKill,
@@ -121,8 +131,8 @@ internal static class CheckCatalogue
                 + "because = 'its pauses do not grow: 5 tries in the last 10 s'"))
         {
             Needs = Needs.Nothing,
-            Lasts = 10,
-            Slack = 20,
+            TroubleSeconds = 10,
+            GraceSeconds = 20,
         },
     ];
 
@@ -146,17 +156,21 @@ internal static class CheckCatalogue
         new("agent-returns", Profile.Quick,
             "An agent is cut off, and comes back with its tasks after 20 s.", Do(Partition))
         {
-            Lasts = 21,
-            Praise = "it waited for the agent and replaced nothing",
+            TroubleSeconds = 21,
+            PassSentence = "it waited for the agent and replaced nothing",
         },
         new("agent-dies", Profile.Standard, "An agent dies, and stays unreachable.",
             Do($"agents kill {Agent} --detect 1s", AddAgent))
         {
-            Lasts = 1,
+            TroubleSeconds = 1,
+            ReplacesAgent = true,
             Ending = Ending.SteadyOrWaiting,
         },
         new("agent-gone", Profile.Quick, "An operator marks an agent as gone for good.",
-            Do($"agents gone {Agent}", AddAgent)),
+            Do($"agents gone {Agent}", AddAgent))
+        {
+            ReplacesAgent = true,
+        },
     ];
 
     private static Check[] OfChangedAgents() =>
@@ -165,17 +179,18 @@ internal static class CheckCatalogue
             "An agent's process restarts. Tasks with checkpointing run on.",
             NoKill, NoCopy, Do($"agents restart {Agent} --down 3s"))
         {
-            Lasts = 3,
+            TroubleSeconds = 3,
         },
         new("agent-new-id", Profile.Standard, "An agent comes back with a new id and no tasks.",
             Do($"agents new-id {Agent} --down 3s"))
         {
-            Lasts = 3,
+            TroubleSeconds = 3,
         },
         new("agent-drained", Profile.Standard, "An operator drains an agent: its tasks are killed.",
             Do($"agents drain {Agent} --grace 2s", AddAgent))
         {
-            Lasts = 2,
+            TroubleSeconds = 2,
+            ReplacesAgent = true,
         },
         new("agent-black-hole", Profile.Full, "Every launch on one agent fails at once, for 40 s.",
             new("never = 'event(UPDATE, agent={agent}, reason=CONTAINER_LAUNCH_FAILED) > 10', "
@@ -192,14 +207,14 @@ internal static class CheckCatalogue
             Do("agents reactivate agent(state=deactivated)"))
         {
             Needs = Needs.Retry,
-            Lasts = 40,
-            Slack = 40,
+            TroubleSeconds = 40,
+            GraceSeconds = 40,
             MayGiveUp = true,
         },
         new("half-the-agents", Profile.Full, "Half of the agents are cut off for 30 s.",
             Do("fault add agents.mass-loss percent=50% rate=1s return=30s"))
         {
-            Lasts = 33,
+            TroubleSeconds = 33,
         },
     ];
 
@@ -224,14 +239,14 @@ internal static class CheckCatalogue
             Do($"tasks crash-loop {Task} --for 40s after=1s"))
         {
             Needs = Needs.Retry,
-            Lasts = 40,
-            Slack = 40,
+            TroubleSeconds = 40,
+            GraceSeconds = 40,
             MayGiveUp = true,
         },
         AfterFailure("launch-lost", Profile.Standard,
             "A launch is accepted, and no update ever comes.", "launch.lost", "--max 1") with
         {
-            Slack = 30,
+            GraceSeconds = 30,
             PatienceOfFull = TimeSpan.FromMinutes(5),
         },
         new("kill-lost", Profile.Standard,
@@ -240,7 +255,7 @@ internal static class CheckCatalogue
             new("after = '21s', need = 'fault(kill.lost)', because = 'it sends no KILL'"))
         {
             Needs = Needs.Service,
-            Slack = 30,
+            GraceSeconds = 30,
         },
     ];
 
@@ -249,19 +264,19 @@ internal static class CheckCatalogue
         AfterFailure("update-twice", Profile.Quick, "Each update comes three times.",
             "update.duplicate", "--for 15s copies=3 spacing=1s", NoKill, NoCopy) with
         {
-            Lasts = 3,
+            TroubleSeconds = 3,
         },
         AfterFailure("update-lost", Profile.Standard,
             "The update of a failure is lost. The agent sends it again after 10 s.",
-            "update.lost", "--max 1 state=failed") with { Lasts = 10 },
+            "update.lost", "--max 1 state=failed") with { TroubleSeconds = 10 },
         AfterFailure("update-sparse", Profile.Standard, "Updates lack all optional fields.",
             "update.sparse", "--for 15s"),
         AfterFailure("update-late", Profile.Full, "A task that has ended is reported as running.",
-            "update.after-terminal", "--max 1 after=2s") with { Lasts = 2 },
+            "update.after-terminal", "--max 1 after=2s") with { TroubleSeconds = 2 },
         new("update-storm", Profile.Full, "5,000 updates come within a second.",
             Do(Add("update.storm", "n=5000")))
         {
-            Lasts = 1,
+            TroubleSeconds = 1,
         },
     ];
 
@@ -286,7 +301,7 @@ internal static class CheckCatalogue
             Do($"frameworks no-offers {Framework} --for 20s", Fail))
         {
             Needs = Needs.Retry,
-            Lasts = 20,
+            TroubleSeconds = 20,
         },
         new("offer-share", Profile.Standard, "Another framework wants what this one does not use.",
             Do(Add("offer.hoard-pressure", "--for 30s scarcity=0")),
@@ -313,7 +328,7 @@ internal static class CheckCatalogue
     {
         Needs = Needs.Nothing,
         Ending = Ending.Open,
-        Praise = "it did not fight for its id",
+        PassSentence = "it did not fight for its id",
     };
 
     private static Check IdRemoved() => new(
@@ -325,22 +340,22 @@ internal static class CheckCatalogue
             + "because = 'it neither subscribed without its id nor exited in time'",
             Damage.Dead)
         {
-            Fits = portrait => portrait.HasProcess,
+            Fits = facts => facts.HasProcess,
         },
         new("expect = 'not process(EXITED, code=0)', within = '0s', otherwise = 'weak', "
             + "because = 'it exited with code 0, as if all were well'")
         {
-            Fits = portrait => portrait.HasProcess,
+            Fits = facts => facts.HasProcess,
         },
         new("need = 'event(SUBSCRIBED)', within = '{prompt}', "
             + "because = 'it did not subscribe again, and its exit cannot be seen'")
         {
-            Fits = portrait => !portrait.HasProcess,
+            Fits = facts => !facts.HasProcess,
         })
     {
         Needs = Needs.Nothing,
         Ending = Ending.Open,
-        Praise = "it gave its id up",
+        PassSentence = "it gave its id up",
     };
 
     private static Check AfterFailure(
@@ -354,7 +369,7 @@ internal static class CheckCatalogue
     /// <summary>A master tells the states of partitions only to those who know them.</summary>
     private static IEnumerable<CheckStep> EndAs(string state, bool isOfPartitions) =>
         from step in (CheckStep[])[Force(state), new($"expect = 'steady', {Limits}")]
-        select step with { Fits = portrait => !isOfPartitions || portrait.IsPartitionAware };
+        select step with { Fits = facts => !isOfPartitions || facts.IsPartitionAware };
 
     private static CheckStep Force(string state) =>
         Do($"tasks force task({Running}) {state} --mode one");
@@ -369,8 +384,8 @@ internal static class CheckCatalogue
         ? $"do = '{only}'"
         : $"do = [\n{string.Concat(lines.Select(line => $"    '{line}',\n"))}  ]");
 
-    /// <summary>Only a service is known to have no reason of its own for a launch or a KILL.
-    /// </summary>
+    /// <summary>Only a service is known to be still there, and to have no reason of its own for a
+    /// launch or a KILL.</summary>
     private static CheckStep ForService(string text, Damage damage) =>
-        new(text, damage) { Fits = portrait => portrait.Kind == FrameworkKind.Service };
+        new(text, damage) { Fits = facts => facts.Kind == FrameworkKind.Service };
 }

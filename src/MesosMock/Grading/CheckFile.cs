@@ -2,9 +2,9 @@ namespace MesosMock.Grading;
 
 /// <summary>A check as a scenario file for one framework.</summary>
 /// <param name="check">The check.</param>
-/// <param name="portrait">The framework.</param>
+/// <param name="facts">The framework.</param>
 /// <param name="plan">Has the patience and the cluster.</param>
-internal sealed class CheckFile(Check check, Portrait portrait, GradePlan plan)
+internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan plan)
 {
     /// <summary>The expression for a framework that has a running task.</summary>
     public const string Runs = "count(task(state=RUNNING, framework={framework})) > 0";
@@ -21,15 +21,15 @@ internal sealed class CheckFile(Check check, Portrait portrait, GradePlan plan)
     public static CheckStep Work { get; } = new($"after = '1s', do = '{Step.Work}'");
 
     /// <summary>The steps before the trouble.</summary>
-    public IReadOnlyList<CheckStep> Opening => portrait.Kind switch
+    public IReadOnlyList<CheckStep> Opening => facts.Kind switch
     {
         _ when check == CheckCatalogue.Peace => [],
-        FrameworkKind.Batch => OpeningOfJob(portrait.NeedsWork),
+        FrameworkKind.Batch => OpeningOfJob(facts.NeedsWork),
         _ => [new("wait = 'steady', within = '60s', hold = '1s'")],
     };
 
     public IReadOnlyList<CheckStep> Steps =>
-        [.. Opening, .. check.Steps.Where(step => step.Fits(portrait)), .. Closing];
+        [.. Opening, .. check.Steps.Where(step => step.Fits(facts)), .. Closing];
 
     /// <summary>How long the framework may take to recover, from the end of the trouble.</summary>
     public TimeSpan Patience => Extra
@@ -55,20 +55,26 @@ internal sealed class CheckFile(Check check, Portrait portrait, GradePlan plan)
         }
     }
 
-    private bool IsJob => portrait.Kind == FrameworkKind.Batch;
+    /// <summary>Whether the patience ends before a correct framework must have recovered.</summary>
+    public bool IsImpatient => Patience - Extra < check.PatienceOfFull;
+
+    /// <summary>Whether it is only weak to be still waiting at the end.</summary>
+    public bool MayWait => check.Ending == Ending.SteadyOrWaiting || IsImpatient;
+
+    private bool IsJob => facts.Kind == FrameworkKind.Batch;
 
     /// <summary>A job may be over before the trouble is, so that time is part of its limits.
     /// </summary>
-    private TimeSpan Extra => TimeSpan.FromSeconds(
-        check.Slack + (IsJob ? check.Lasts + Math.Ceiling(portrait.JobTime.TotalSeconds) : 0));
+    private TimeSpan Extra => TimeSpan.FromSeconds(check.GraceSeconds
+        + (IsJob ? check.TroubleSeconds + Math.Ceiling(facts.JobTime.TotalSeconds) : 0));
 
     private CheckStep[] Closing => check.Ending == Ending.Open
         ? []
         :
         [
-            new((check.Lasts > 0 && !IsJob ? $"after = '{check.Lasts}s', " : "")
+            new((check.TroubleSeconds > 0 && !IsJob ? $"after = '{check.TroubleSeconds}s', " : "")
                 + "expect = 'steady', within = '{prompt}', late = '{patience}'"
-                + (check.Ending == Ending.SteadyOrWaiting ? ", otherwise = 'weak'" : "")),
+                + (MayWait ? ", otherwise = 'weak'" : "")),
         ];
 
     /// <summary>The steps up to the first running task of a job that has just been started.
@@ -84,7 +90,7 @@ internal sealed class CheckFile(Check check, Portrait portrait, GradePlan plan)
         var values = variables.Where(one => used.Contains(one.Name))
             .Select(one => $"variables.{one.Name} = '{DurationText.Format(one.Value)}'\n");
 
-        // Each step has a limit of its own.
+        // Each wait has a limit of its own, and so has the command of --work.
         return $"timeout = '24h'\n{string.Concat(values)}"
             + $"step = [\n{string.Concat(steps.Select(step => $"  {{ {step.Text} }},\n"))}]\n";
     }

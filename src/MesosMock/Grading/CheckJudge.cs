@@ -3,19 +3,17 @@ namespace MesosMock.Grading;
 /// <summary>Turns what came of a check's scenario into its verdict.</summary>
 /// <param name="check">The check.</param>
 /// <param name="file">Its steps and limits.</param>
-/// <param name="portrait">The framework.</param>
+/// <param name="facts">The framework.</param>
 /// <param name="result">What came of the steps.</param>
 internal sealed class CheckJudge(
-    Check check, CheckFile file, Portrait portrait, ScenarioResult result)
+    Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
 {
-    private const string Policy = "; that may be its policy";
-
-    private bool IsJob => portrait.Kind == FrameworkKind.Batch;
+    private bool IsJob => facts.Kind == FrameworkKind.Batch;
 
     private SeenFramework Framework => result.Framework;
 
     private bool HasDied => Framework.HasExited && check.Ending != Ending.Open
-        && (!IsJob || Framework.ExitCode != portrait.Seen.ExitCode);
+        && (!IsJob || Framework.ExitCode != facts.Seen.ExitCode);
 
     /// <summary>The findings about the framework under test that fail something.</summary>
     public static IEnumerable<ProvenFinding> FindingsOf(ScenarioResult result) =>
@@ -26,34 +24,37 @@ internal sealed class CheckJudge(
     public static string WhyStopped(ScenarioResult result) =>
         result.Steps.FirstOrDefault(step => step.Verdict >= Verdict.Broken) is not { } step
             ? result.Trouble ?? ""
-            : step.Ailment?.Text ?? ExitOf(result.Framework) ?? step.Because
+            : step.Problem?.Text ?? ExitOf(result.Framework) ?? step.Because
                 ?? $"{step.Text}: {string.Join("; ", step.Details)}";
 
     /// <summary>The verdict on the time in which the framework was got to know.</summary>
-    public static CheckResult JudgePeace(Portrait portrait, ScenarioResult result)
+    public static CheckResult JudgePeace(FrameworkFacts facts, ScenarioResult result)
     {
         ProvenFinding[] findings = [.. FindingsOf(result)];
         var calm = Of(CheckCatalogue.Peace, result, findings);
-        return portrait.Trouble is not null && result.Framework.HasExited
-            ? Failed(calm, Damage.Dead, portrait.Trouble)
-            : ByFindings(calm, findings, Severity.Error)
-                ?? (portrait.Trouble is { } trouble
-                    ? calm with { Verdict = Verdict.Broken, Sentence = trouble }
-                    : ByFindings(calm, findings, Severity.Warning))
+        if (facts.Trouble is not { } trouble)
+        {
+            return ByFindings(calm, findings, Severity.Error)
+                ?? ByFindings(calm, findings, Severity.Warning)
                 ?? calm with { Sentence = "no error and no warning" };
+        }
+
+        return result.Framework.HasExited
+            ? Failed(calm, Damage.Dead, trouble)
+            : ByFindings(calm, findings, Severity.Error) ?? Unclear(calm, trouble);
     }
 
     public CheckResult Judge()
     {
         ProvenFinding[] findings =
         [
-            .. FindingsOf(result).Where(one => !portrait.Habits.TryGetValue(
+            .. FindingsOf(result).Where(one => !facts.RulesOfPeace.TryGetValue(
                 one.Finding.Rule, out var usual) || one.Finding.Severity > usual),
         ];
         var plain = Of(check, result, findings) with
         {
             HasRecovered = check.Ending != Ending.Open
-                && result.Steps[^1] is { Verdict: Verdict.Pass or Verdict.Weak, Ailment: null },
+                && result.Steps[^1] is { Verdict: Verdict.Pass or Verdict.Weak, Problem: null },
         };
         if (result.Steps.Take(file.Opening.Count).Any(step => step.Verdict != Verdict.Pass))
         {
@@ -90,7 +91,7 @@ internal sealed class CheckJudge(
         CheckResult plain, IEnumerable<ProvenFinding> findings, Severity severity)
     {
         ProvenFinding[] found =
-            [.. findings.Where(one => !one.IsOld && one.Finding.Severity == severity)];
+            [.. findings.Where(one => !one.IsLate && one.Finding.Severity == severity)];
         if (found.MaxBy(one => DamageOf(one.Finding.Rule)) is not ({ } finding, var evidence))
         {
             return null;
@@ -118,7 +119,13 @@ internal sealed class CheckJudge(
         plain with { Verdict = Verdict.Fail, Damage = damage, Sentence = sentence };
 
     private static CheckResult Weak(CheckResult plain, Price price, string sentence) =>
-        plain with { Verdict = Verdict.Weak, Price = price, Sentence = sentence };
+        plain with
+        {
+            Verdict = Verdict.Weak,
+            Price = price,
+            Sentence = sentence,
+            MayBeBackoff = price == Price.Slow,
+        };
 
     private static CheckResult Unclear(CheckResult plain, string sentence) =>
         plain with { Verdict = Verdict.Broken, Sentence = sentence };
@@ -132,7 +139,7 @@ internal sealed class CheckJudge(
     private CheckResult? JudgeStep(CheckResult plain, (StepResult, CheckStep) pair) => pair switch
     {
         ({ Verdict: <= Verdict.Pass }, _) => null,
-        ({ Ailment: { } ailment }, _) => JudgeAilment(plain, ailment),
+        ({ Problem: { } problem }, _) => JudgeProblem(plain, problem),
 
         // A short job may end before it meets the fault.
         ({ Verdict: not Verdict.Weak }, _) when IsJob && Framework.HasExited
@@ -140,7 +147,10 @@ internal sealed class CheckJudge(
         ({ Verdict: Verdict.NotApplicable } step, _) =>
             plain with { Verdict = step.Verdict, Sentence = step.Because ?? "" },
         ({ Verdict: Verdict.Broken }, _) =>
-            Unclear(plain, $"the situation did not come about: {WhyStopped(result)}"),
+            Unclear(plain, $"the situation did not come about: {WhyStopped(result)}") with
+            {
+                MayBeBackoff = true,
+            },
         ({ Verdict: Verdict.Fail } step, var source) =>
             Failed(plain, source.Damage, Explain(step) + DescribeLaunches(source.Damage)),
         ({ Step.Late: null } step, _) => Weak(plain, Price.Other, Explain(step)),
@@ -158,21 +168,32 @@ internal sealed class CheckJudge(
         _ => $"; waited for {Watch.Text(step.Duration)}",
     };
 
-    private CheckResult JudgeAilment(CheckResult plain, Ailment ailment)
+    private CheckResult JudgeProblem(CheckResult plain, Problem problem)
     {
-        var sentence = ailment.Text
-            + (ailment.IsFinal ? "" : $"; waited for {DurationText.Format(file.Patience)}");
-        var isLast = result.Steps[^1].Ailment is not null;
-        var mayWait = check.Ending == Ending.SteadyOrWaiting || (IsJob && check.MayGiveUp);
-        return ailment is not { Damage: Damage.Lost, IsFinal: false }
-            ? Failed(plain, ailment.Damage, sentence)
-            : mayWait && isLast ? Weak(plain, Price.Other, sentence + Policy)
-            : Failed(plain, Damage.Lost, $"{sentence}; {DescribeOffers()}");
+        var sentence = problem.Text
+            + (problem.IsFinal ? "" : $"; waited for {DurationText.Format(file.Patience)}");
+        if (problem is not { Damage: Damage.Lost, IsFinal: false })
+        {
+            return Failed(plain, problem.Damage, sentence);
+        }
+
+        var isLast = result.Steps[^1].Problem is not null;
+        if (isLast && (file.MayWait || (IsJob && check.MayGiveUp)))
+        {
+            return Weak(plain, Price.Other, sentence + (file.IsImpatient
+                ? $"; --profile full waits for {DurationText.Format(check.PatienceOfFull)}"
+                : "; that may be its policy"));
+        }
+
+        return Failed(plain, Damage.Lost, $"{sentence}; {DescribeOffers()}") with
+        {
+            MayBeBackoff = true,
+        };
     }
 
     private CheckResult JudgeEarlyEnd(CheckResult plain) =>
-        Framework.Job.CompareWith(portrait.Seen.Job) is { } ailment
-            ? Failed(plain, ailment.Damage, ailment.Text)
+        Framework.Job.CompareWith(facts.Seen.Job) is { } problem
+            ? Failed(plain, problem.Damage, problem.Text)
             : plain with
             {
                 Verdict = Verdict.NotApplicable,
@@ -181,7 +202,7 @@ internal sealed class CheckJudge(
 
     private string DescribeLaunches(Damage damage) =>
         damage == Damage.Twice && result.Timeline.Launches.Any()
-            ? $"; new: {Ailment.List([.. result.Timeline.Launches.Select(lane => lane.Name)])}"
+            ? $"; new: {Problem.List([.. result.Timeline.Launches.Select(lane => lane.Name)])}"
             : "";
 
     /// <summary>Tells a framework that has forgotten its work from one that got no offer.</summary>
@@ -193,17 +214,36 @@ internal sealed class CheckJudge(
             + $"{timeline.Count("RECONCILE")} RECONCILE";
     }
 
-    private string DescribeRecovery() =>
-        check.Ending == Ending.Open
-            ? check.Praise + (ExitOf(Framework) is { } exit ? $"; {exit}" : "")
-            : check.Praise is { } note && !IsJob && !result.Timeline.Launches.Any() ? note
-            : DescribeRecovery(result.Steps[^1]);
-
-    private string DescribeRecovery(StepResult step) => (step.Duration - Subject.CalmTime) switch
+    private string DescribeRecovery()
     {
-        _ when IsJob => $"its work was done after {Watch.Text(step.Duration)}, without trouble "
-            + $"after {Watch.Text(portrait.JobTime)}",
-        { TotalSeconds: < 0.5 } => "steady as soon as the trouble was over",
-        var time => $"steady {Watch.Text(time)} after the trouble",
-    };
+        if (check.Ending == Ending.Open)
+        {
+            return check.PassSentence + (ExitOf(Framework) is { } exit ? $"; {exit}" : "");
+        }
+
+        if (check.PassSentence is { } note && !IsJob && !result.Timeline.Launches.Any())
+        {
+            return note;
+        }
+
+        var subscription = result.Steps.FirstOrDefault(step =>
+            step.Step.Expression?.StartsWith("event(SUBSCRIBED", StringComparison.Ordinal) == true);
+        return subscription is null || IsJob
+            ? DescribeRecovery(result.Steps[^1])
+            : $"subscribed again after {Watch.Text(subscription.Duration)}";
+    }
+
+    private string DescribeRecovery(StepResult step)
+    {
+        // An exit needs no calm time to be believed.
+        var time = step.Duration - (Framework.HasExited ? TimeSpan.Zero : Subject.CalmTime);
+        if (IsJob)
+        {
+            return $"its work was done after {Watch.Text(time < TimeSpan.Zero ? default : time)}";
+        }
+
+        return time.TotalSeconds < 0.5
+            ? "steady as soon as the trouble was over"
+            : $"steady {Watch.Text(time)} after the trouble";
+    }
 }

@@ -25,7 +25,7 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors) : IDisposa
             _path = Path.Combine(folder, $"{check.Id}.log");
             if (_begun.Add(check.Id) && File.Exists(_path))
             {
-                Try(() => File.Delete(_path));
+                Guard(() => File.Delete(_path));
             }
         }
     }
@@ -36,7 +36,7 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors) : IDisposa
         {
             if (_path is { } path && !(_file?.Position > BytesMax))
             {
-                Try(() => Append(path, text));
+                Guard(() => Append(path, text));
             }
         }
     }
@@ -65,7 +65,7 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors) : IDisposa
         }
     }
 
-    private void Try(Action change)
+    private void Guard(Action change)
     {
         try
         {

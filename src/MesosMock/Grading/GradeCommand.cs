@@ -13,6 +13,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
     private const string OutputDefault = "grade-output";
 
     private static readonly TimeSpan PatienceByHand = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan WorkTimeMax = TimeSpan.FromSeconds(60);
 
     private static readonly TextType<Verdict> FailOn =
         TextTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
@@ -23,18 +24,18 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
     private readonly Option<bool> _list = new("--list") { Description = "List all checks." };
 
     private readonly Option<string?> _show =
-        GradeOptions.Text("--show", "ID", "Print a check as a scenario file.");
+        TextOptions.Create("--show", "ID", "Print a check as a scenario file.");
 
-    private readonly Option<string?> _failOn = GradeOptions.Text(
+    private readonly Option<string?> _failOn = TextOptions.Create(
         "--fail-on", "VERDICT", "What makes the exit code 1: fail (the default) or weak.");
 
-    private readonly Option<string?> _baseline = GradeOptions.Text(
+    private readonly Option<string?> _baseline = TextOptions.Create(
         "--baseline", "FILE", "Known failures, which do not make the exit code 1.");
 
-    private readonly Option<string?> _writeBaseline = GradeOptions.Text(
+    private readonly Option<string?> _writeBaseline = TextOptions.Create(
         "--write-baseline", "FILE", "Write the failures of this run as known ones.");
 
-    private readonly Option<string?> _output = GradeOptions.Text(
+    private readonly Option<string?> _output = TextOptions.Create(
         "--output", "DIR", $"Where the framework's output goes. Default {OutputDefault}.");
 
     private readonly Option<bool> _github = new("--github")
@@ -77,7 +78,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         var (plan, baseline) = await Task.Run(
             () => (_options.Read(line, problems, warnings), ReadBaseline(line, problems)),
             CancellationToken.None).WaitAsync(cancellationToken);
-        var failOn = GradeOptions.Read(line, _failOn, FailOn, problems) ?? Verdict.Fail;
+        var failOn = TextOptions.Read(line, _failOn, FailOn, problems) ?? Verdict.Fail;
         var shown = CheckCatalogue.All.FirstOrDefault(check => check.Id == line.GetValue(_show));
         problems.AddRange(line.GetValue(_show) is not { } id ? FindRunProblems(line, plan)
             : shown is null ? [$"{_show.Name}: {GradeOptions.Unknown(id)}"]
@@ -90,7 +91,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
         if (shown is not null)
         {
-            await context.Output.WriteAsync(new CheckFile(shown, Portrait.Typical, plan).Show());
+            var file = new CheckFile(shown, FrameworkFacts.Typical, plan);
+            await context.Output.WriteAsync(file.Show());
             return ExitCodes.Good;
         }
 
@@ -150,15 +152,16 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         var run = new RunPlan(framework, _options.WorkOf(line))
         {
             PatienceByHand = PatienceByHand,
+            WorkTimeMax = WorkTimeMax,
             OnOutput = logs.Write,
             OnListening = url => Print(
                 context.Output,
                 plan.IsByHand ? [$"listening on {url}; start the framework now"] : []),
         };
         Print(context.Output, ["getting to know the framework; that takes 40 s or more"]);
-        await using var bench = new Bench(
+        await using var bed = new TestBed(
             plan, options => StartAsync(options, run, time), cancellationToken);
-        var grade = await new Grader(plan, bench, new Onlooker(context.Output, logs)).RunAsync();
+        var grade = await new Grader(plan, bed, new Listener(context.Output, logs)).RunAsync();
         return grade with
         {
             Duration = time.GetElapsedTime(start),
@@ -215,6 +218,10 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             line.GetValue(_writeBaseline) is { } path && ReportOptions.FindProblem(path) is { } why
                 ? $"{_writeBaseline.Name}: {why}"
                 : null,
+            (line.GetValue(_baseline), line.GetValue(_writeBaseline)) is ({ } read, { } written)
+                && read != written
+                ? $"{_baseline.Name} and {_writeBaseline.Name} name different files; give one"
+                : null,
             line.GetValue(_baseline) is "" ? $"{_baseline.Name}: is empty" : null,
             line.GetValue(_output) is { } folder && (folder.Length == 0 || File.Exists(folder))
                 ? $"{_output.Name}: \"{folder}\" is no directory"
@@ -227,14 +234,14 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         ];
     }
 
-    private sealed class Onlooker(TextWriter output, FrameworkLogs logs) : IGradeOnlooker
+    private sealed class Listener(TextWriter output, FrameworkLogs logs) : IGradeListener
     {
         public void OnBegin(Check check) => logs.Begin(check);
 
         public void OnDelay(string why) => Print(output, Wrap("", why));
 
-        public void OnMet(Portrait portrait) =>
-            Print(output, Wrap("", GradeText.Introduce(portrait)));
+        public void OnMet(FrameworkFacts facts) =>
+            Print(output, Wrap("", GradeText.Introduce(facts)));
 
         public void OnResult(CheckResult result) => Print(output, GradeText.Progress(result));
     }

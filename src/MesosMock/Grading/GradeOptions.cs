@@ -9,34 +9,34 @@ internal sealed class GradeOptions
     private static readonly TimeSpan PatienceMin = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan PatienceMax = TimeSpan.FromHours(1);
 
-    private readonly Option<string?> _profile = Text(
+    private readonly Option<string?> _profile = TextOptions.Create(
         "--profile", "PROFILE", "How many checks: quick, standard (the default) or full.");
 
     private readonly Option<string[]> _only = Patterns("--only", "Run only these checks.");
     private readonly Option<string[]> _skip = Patterns("--skip", "Leave these checks out.");
 
-    private readonly Option<string?> _kind = Text(
+    private readonly Option<string?> _kind = TextOptions.Create(
         "--kind", "KIND", "What the framework is: service, batch or idle. Default: find out.");
 
-    private readonly Option<string?> _level = Text(
+    private readonly Option<string?> _level = TextOptions.Create(
         "--level", "N", "How many tasks a service keeps running. Default: find out.");
 
-    private readonly Option<string?> _work = Text(
+    private readonly Option<string?> _work = TextOptions.Create(
         "--work", "CMD", "Shell command that gives work to a framework that works on demand.");
 
-    private readonly Option<string?> _patience = Text(
+    private readonly Option<string?> _patience = TextOptions.Create(
         "--patience", "D", "How long it may take to recover; a quarter is prompt. Default 2m.");
 
-    private readonly Option<string?> _framework = Text(
+    private readonly Option<string?> _framework = TextOptions.Create(
         "--framework", "NAME", "The one that is judged if several subscribe. Default: the first.");
 
-    private readonly Option<string?> _config = Text(
+    private readonly Option<string?> _config = TextOptions.Create(
         "--config", "FILE", "The cluster, if the framework needs attributes, GPUs or roles.");
 
-    private readonly Option<string?> _seed = Text(
+    private readonly Option<string?> _seed = TextOptions.Create(
         "--seed", "N", "Seed of all IDs and random draws. Default 1.");
 
-    private readonly Option<string?> _port = Text(
+    private readonly Option<string?> _port = TextOptions.Create(
         "--port", "PORT", "Where the mock listens, on 127.0.0.1. Default: a free port.");
 
     private readonly Option<bool> _wait = new("--wait")
@@ -51,28 +51,6 @@ internal sealed class GradeOptions
     public static string Unknown(string id) => $"no check is called \"{id}\""
         + (NearestName.Suggest(id, CheckCatalogue.All.Select(check => check.Id))
             is { Length: > 0 } nearest ? nearest : "; --list shows all");
-
-    public static Option<string?> Text(string name, string value, string description) =>
-        new(name) { Description = description, HelpName = value };
-
-    /// <summary>Reads an option; null without a valid value.</summary>
-    public static T? Read<T>(
-        ParseResult line, Option<string?> option, TextType<T> type, List<string> problems)
-        where T : struct
-    {
-        if (line.GetValue(option) is not { } text)
-        {
-            return null;
-        }
-
-        if (type.Read(text, out var value) is { } error)
-        {
-            problems.Add($"{option.Name}: {type.Explain(error, text)}");
-            return null;
-        }
-
-        return value;
-    }
 
     public void AddTo(Command command)
     {
@@ -93,14 +71,14 @@ internal sealed class GradeOptions
         var loaded = GradeCluster.Load(line.GetValue(_config), line.GetValue(_seed));
         problems.AddRange(loaded.Problems);
         warnings.AddRange([.. loaded.Warnings, .. GradeCluster.WarnOfIgnored(loaded.Rows)]);
-        var profile = Read(line, _profile, TextTypes.Choice<Profile>(), problems)
+        var profile = TextOptions.Read(line, _profile, TextTypes.Choice<Profile>(), problems)
             ?? Profile.Standard;
         var server = GradeCluster.Calm(loaded.Settings?.Server ?? new()) with
         {
-            Port = Read(line, _port, OptionTypes.Port.Text, problems) ?? 0,
+            Port = TextOptions.Read(line, _port, OptionTypes.Port.Text, problems) ?? 0,
         };
-        var kind = Read(line, _kind, TextTypes.Choice<FrameworkKind>(), problems);
-        var level = Read(line, _level, TextTypes.Integer(1, 1_000_000), problems);
+        var kind = TextOptions.Read(line, _kind, TextTypes.Choice<FrameworkKind>(), problems);
+        var level = TextOptions.Read(line, _level, TextTypes.Integer(1, 1_000_000), problems);
         problems.AddRange(new[] { _work, _framework }.Where(option => line.GetValue(option) is "")
             .Select(option => $"{option.Name}: is empty"));
         if (level is not null && kind is not (null or FrameworkKind.Service))
@@ -139,7 +117,8 @@ internal sealed class GradeOptions
 
     private TimeSpan ReadPatience(ParseResult line, List<string> problems)
     {
-        var patience = Read(line, _patience, TextTypes.DurationFrom(PatienceMin), problems);
+        var patience =
+            TextOptions.Read(line, _patience, TextTypes.DurationFrom(PatienceMin), problems);
         if (patience > PatienceMax)
         {
             problems.Add($"{_patience.Name}: is longer than {DurationText.Format(PatienceMax)}");

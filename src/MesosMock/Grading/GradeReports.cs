@@ -10,9 +10,9 @@ internal sealed class GradeReports(GradeResult grade) : IReports
     // GitHub shows 10 annotations of a kind for each step.
     private const int AnnotationsMax = 10;
 
-    private Portrait Portrait => grade.Portrait;
+    private FrameworkFacts Facts => grade.Facts;
 
-    private string Kind => Portrait.Trouble is null ? TextTypes.WordOf(Portrait.Kind) : "";
+    private string Kind => Facts.Trouble is null ? TextTypes.WordOf(Facts.Kind) : "";
 
     public void WriteJson(Stream stream) => JsonParts.WriteReport(stream, json =>
     {
@@ -20,16 +20,18 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteNumber("seed", grade.Plan.Server.Cluster.Seed);
         json.WriteSeconds("seconds", grade.Duration.TotalSeconds);
         json.WriteNumber("exit_code", grade.ExitCode);
-        json.WriteString("trouble", Portrait.Trouble);
+        json.WriteString("trouble", Facts.Trouble);
         json.WriteStartObject("framework");
-        json.WriteString("name", Portrait.Seen.Name);
-        json.WriteString("kind", Portrait.Trouble is null ? Kind : null);
-        json.Write("level", Portrait.Seen.Level);
-        json.WriteString("found_out", Portrait.How);
-        json.WriteString("compared_by", Portrait.Seen.Naming);
-        json.Write("others", Portrait.Seen.Others);
+        json.WriteString("name", Facts.Seen.Name);
+        json.WriteString("kind", Facts.Trouble is null ? Kind : null);
+        json.Write("level", Facts.Seen.Level);
+        json.WriteString("found_out", Facts.How);
+        json.WriteString("compared_by", Facts.Seen.Naming);
+        json.Write("others", Facts.Seen.Others);
         json.WriteEndObject();
         json.WriteAll("checks", grade.Checks, check => Write(json, check));
+        json.WriteAll("not_counted", grade.Unplanned, check => Write(json, check));
+        json.Write(grade.LateFindings);
     });
 
     public void WriteJUnit(Stream stream) => JUnitFile.Write(
@@ -40,10 +42,10 @@ internal sealed class GradeReports(GradeResult grade) : IReports
                 Title,
                 grade.Duration,
                 [
-                    ("framework", Portrait.Seen.Name ?? ""),
+                    ("framework", Facts.Seen.Name ?? ""),
                     ("seed", $"{grade.Plan.Server.Cluster.Seed}"),
                     ("kind", Kind),
-                    ("level", $"{Portrait.Seen.Level}"),
+                    ("level", $"{Facts.Seen.Level}"),
                 ],
                 [.. grade.Checks.Select(CaseOf)],
                 GradeText.Summary(grade)),
@@ -55,16 +57,17 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         [
             string.Join("; ", GradeText.Tally(grade).Select(row =>
                 $"{row.What} {row.Number}" + (row.Parts.Length > 0 ? $" ({row.Parts})" : ""))),
-            GradeText.Introduce(Portrait),
+            GradeText.Introduce(Facts),
             GradeText.Settings(grade),
             .. GradeText.Rest(grade),
         ],
-        [.. grade.Faults.Union(GradeText.Unsteady(grade)).Union(grade.Checks).Select(SectionOf)]);
+        [.. grade.Noteworthy.Union(grade.Checks).Select(SectionOf)]);
 
     /// <summary>The workflow commands that make GitHub show what failed or was weak.</summary>
     public IEnumerable<string> Annotations()
     {
-        var kinds = grade.Faults.Concat(grade.Checks.Where(one => one.Verdict == Verdict.Broken))
+        var kinds = grade.FailedOrWeak
+            .Concat(grade.Checks.Where(one => one.Verdict == Verdict.Broken))
             .Where(one => grade.Baseline.Excuse(one) is null)
             .GroupBy(one => one.Verdict == Verdict.Weak && !grade.Fails(one) ? "warning" : "error");
         foreach (var kind in kinds)
@@ -93,6 +96,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteString("story", result.Check.Story);
         json.WriteString("verdict", result.VerdictWord);
         json.WriteString("damage", result.Damage is null ? null : result.Word);
+        json.WriteString("price", result.Verdict == Verdict.Weak ? result.Word : null);
         json.WriteString("sentence", result.Sentence);
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
         json.WriteString("known", grade.Baseline.Excuse(result)?.Because);

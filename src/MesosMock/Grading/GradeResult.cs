@@ -2,13 +2,17 @@ namespace MesosMock.Grading;
 
 /// <summary>What came of a grade: all that its reports are made of.</summary>
 /// <param name="Plan">What was to be done.</param>
-/// <param name="Portrait">The framework.</param>
-/// <param name="Peace">The time without trouble, even if it is no check of the plan; null if it
-/// was interrupted.</param>
+/// <param name="Facts">The framework.</param>
 /// <param name="Checks">The checks of the plan.</param>
 internal sealed record GradeResult(
-    GradePlan Plan, Portrait Portrait, CheckResult? Peace, IReadOnlyList<CheckResult> Checks)
+    GradePlan Plan, FrameworkFacts Facts, IReadOnlyList<CheckResult> Checks)
 {
+    /// <summary>Checks that others needed, and that did not pass. They are not counted.</summary>
+    public IReadOnlyList<CheckResult> Unplanned { get; init; } = [];
+
+    /// <summary>Errors and warnings that came too late to count for a check.</summary>
+    public IReadOnlyList<ProvenFinding> LateFindings { get; init; } = [];
+
     /// <summary>Whether no framework subscribed.</summary>
     public bool IsDeserted { get; init; }
 
@@ -22,12 +26,18 @@ internal sealed record GradeResult(
     /// <summary>The words of the command that repeats a check.</summary>
     public Func<Check, IReadOnlyList<string>> Again { get; init; } = _ => [];
 
-    public string Name => Portrait.Seen.Name ?? "no framework";
+    public string Name => Facts.Seen.Name ?? "no framework";
 
     /// <summary>The checks that failed or were weak, the worst first.</summary>
-    public IEnumerable<CheckResult> Faults => Checks
+    public IEnumerable<CheckResult> FailedOrWeak => Checks
         .Where(one => one.Verdict is Verdict.Fail or Verdict.Weak)
         .OrderByDescending(one => (one.Verdict, one.Damage));
+
+    /// <summary>The checks whose evidence a report shows first. If the framework was never steady,
+    /// that is among them.</summary>
+    public IEnumerable<CheckResult> Noteworthy => FailedOrWeak.Concat(Checks
+        .Where(one => one.Check == CheckCatalogue.Peace && one.Verdict == Verdict.Broken))
+        .Concat(Unplanned);
 
     /// <summary>The checks of the baseline that pass now.</summary>
     public IEnumerable<CheckResult> Mended =>
@@ -64,6 +74,9 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
 
     /// <summary>Whether the framework was steady at its end.</summary>
     public bool HasRecovered { get; init; }
+
+    /// <summary>Whether a long pause before a launch would explain its verdict.</summary>
+    public bool MayBeBackoff { get; init; }
 
     /// <summary>Whether it was the first trouble that mock and framework had.</summary>
     public bool IsOnFreshStart { get; init; }

@@ -21,12 +21,12 @@ internal static class GradeText
     ];
 
     /// <summary>Its kind and its level, and how they were found out.</summary>
-    public static string Introduce(Portrait portrait) => portrait.Trouble is { } trouble
+    public static string Introduce(FrameworkFacts facts) => facts.Trouble is { } trouble
         ? trouble
-        : $"{portrait.Seen.Name} is {portrait.Text} ({portrait.How})"
-            + (portrait.Seen.Naming is { } naming ? $"; work is compared by {naming}" : "")
-            + (portrait.Seen.Others is { Count: > 0 } others
-                ? $"; not judged: {Ailment.List(others)}"
+        : $"{facts.Seen.Name} is {facts.Text} ({facts.How})"
+            + (facts.Seen.Naming is { } naming ? $"; work is compared by {naming}" : "")
+            + (facts.Seen.Others is { Count: > 0 } others
+                ? $"; not judged: {Problem.List(others)}"
                 : "");
 
     public static string Settings(GradeResult grade) =>
@@ -61,11 +61,11 @@ internal static class GradeText
     public static IEnumerable<string> Summary(GradeResult grade) =>
     [
         "",
-        .. Wrap("", $"{grade.Name}   {grade.Portrait.Text}   {Settings(grade)}"),
+        .. Wrap("", $"{grade.Name}   {grade.Facts.Text}   {Settings(grade)}"),
         "",
         .. Tally(grade).SelectMany(row => Wrap($"  {row.What,-10}{row.Number,-11}", row.Parts))
             .Select(line => line.TrimEnd()),
-        .. grade.Faults.Concat(Unsteady(grade)).SelectMany(one => Explain(grade, one).Prepend("")),
+        .. grade.Noteworthy.SelectMany(one => Explain(grade, one).Prepend("")),
         .. Rest(grade).SelectMany(paragraph => Wrap("", paragraph).Prepend("")),
     ];
 
@@ -106,7 +106,19 @@ internal static class GradeText
             yield return $"{title}: " + string.Join("; ", grade.Checks
                 .Where(one => one.Verdict == verdict)
                 .GroupBy(one => one.Sentence, one => one.Check.Id)
-                .Select(ids => $"{Ailment.List([.. ids])} ({ids.Key})"));
+                .Select(ids => $"{Problem.List([.. ids])} ({ids.Key})"));
+        }
+
+        if (grade.Unplanned.Count > 0)
+        {
+            yield return "needed by the chosen checks, and not counted: "
+                + string.Join(", ", grade.Unplanned.Select(one => one.Check.Id));
+        }
+
+        foreach (var (finding, _) in grade.LateFindings)
+        {
+            yield return $"too late to count for a check: {Severities.NameOf(finding.Severity)} "
+                + $"{finding.Rule}: {finding.Message}. {finding.Remedy}";
         }
 
         if (grade.Mended.Any())
@@ -115,12 +127,6 @@ internal static class GradeText
                 + string.Join(", ", grade.Mended.Select(one => one.Check.Id));
         }
     }
-
-    /// <summary>If the framework was never steady, that needs its evidence in any case.</summary>
-    public static IEnumerable<CheckResult> Unsteady(GradeResult grade) =>
-        grade is { Portrait.Trouble: not null, Peace: { } peace } && !grade.Faults.Contains(peace)
-            ? [peace]
-            : [];
 
     private static string Parts(params (int Count, string What)[] parts) => string.Join(
         ", ", parts.Where(part => part.Count > 0).Select(part => $"{part.Count} {part.What}"));

@@ -2,20 +2,20 @@ namespace MesosMock.Grading;
 
 /// <summary>Puts a framework through checks, one after the other. It prints nothing.</summary>
 /// <param name="plan">What is to be done.</param>
-/// <param name="bench">Has the mock and the framework.</param>
-/// <param name="onlooker">Hears of the progress.</param>
-internal sealed class Grader(GradePlan plan, Bench bench, IGradeOnlooker onlooker)
+/// <param name="bed">Has the mock and the framework, and ends a scenario at Ctrl-C.</param>
+/// <param name="listener">Hears of the progress.</param>
+internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listener)
 {
     private readonly Dictionary<Check, CheckResult> _results = [];
-    private Portrait _portrait = new(FrameworkKind.Service, "") { Trouble = "interrupted" };
+    private FrameworkFacts _facts = new(FrameworkKind.Service, "") { Trouble = "interrupted" };
 
-    // Why mock and framework must start anew before the next check; null if they need not.
-    private string? _restartReason;
+    // The newest check on this mock; null if it has had none.
+    private CheckResult? _last;
+
+    // Why no more checks can be done; null while they can.
     private string? _trouble;
-    private bool _isFresh = true;
-    private bool _mayHaveLeft;
 
-    private Premise Premise => new() { Kind = _portrait.Kind, Job = _portrait.Seen.Job };
+    private Assumptions Assumptions => new() { Kind = _facts.Kind, Job = _facts.Seen.Job };
 
     /// <summary>Does all checks. After a cancellation the rest of them is skipped.</summary>
     public async Task<GradeResult> RunAsync()
@@ -23,19 +23,19 @@ internal sealed class Grader(GradePlan plan, Bench bench, IGradeOnlooker onlooke
         var isDeserted = false;
         try
         {
-            onlooker.OnBegin(CheckCatalogue.Peace);
-            var introduction = new Introduction(plan, bench, onlooker);
-            _portrait = await introduction.RunAsync();
-            _results[CheckCatalogue.Peace] = CheckJudge.JudgePeace(_portrait, introduction.Result);
-            isDeserted = _portrait.Seen.Info is null;
-            _trouble = _portrait.Trouble is { } why ? $"it was never steady: {why}" : null;
-            onlooker.OnMet(_portrait);
+            listener.OnBegin(CheckCatalogue.Peace);
+            var probe = new Probe(plan, bed, listener);
+            _facts = await probe.RunAsync();
+            _results[CheckCatalogue.Peace] = CheckJudge.JudgePeace(_facts, probe.Result);
+            isDeserted = _facts.Seen.Info is null;
+            _trouble = _facts.Trouble is { } why ? $"it was never steady: {why}" : null;
+            listener.OnMet(_facts);
             foreach (var check in plan.Checks)
             {
                 var result = await ResultOfAsync(check);
-                if (_portrait.Trouble is null)
+                if (_facts.Trouble is null)
                 {
-                    onlooker.OnResult(result);
+                    listener.OnResult(result);
                 }
             }
         }
@@ -44,16 +44,27 @@ internal sealed class Grader(GradePlan plan, Bench bench, IGradeOnlooker onlooke
             // Ctrl-C reports what there is.
         }
 
-        return new(
-            plan,
-            _portrait,
-            _results.GetValueOrDefault(CheckCatalogue.Peace),
-            [
-                .. plan.Checks.Select(check => _results.GetValueOrDefault(check)
-                    ?? new(check, Verdict.Skipped, "the run was interrupted")),
-            ])
+        return Conclude() with { IsDeserted = isDeserted };
+    }
+
+    private GradeResult Conclude()
+    {
+        var counted = _results.Values.SelectMany(result => result.Findings)
+            .Where(one => !one.IsLate).Select(one => one.Finding.Rule).ToHashSet();
+        var checks = plan.Checks.Select(check => _results.GetValueOrDefault(check)
+            ?? new(check, Verdict.Skipped, "the run was interrupted"));
+        return new(plan, _facts, [.. checks])
         {
-            IsDeserted = isDeserted,
+            Unplanned =
+            [
+                .. _results.Values.Where(one => !plan.Checks.Contains(one.Check)
+                    && one.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Broken),
+            ],
+            LateFindings =
+            [
+                .. bed.Findings.Where(one =>
+                    one.Finding.Severity > Severity.Hint && !counted.Contains(one.Finding.Rule)),
+            ],
         };
     }
 
@@ -62,7 +73,7 @@ internal sealed class Grader(GradePlan plan, Bench bench, IGradeOnlooker onlooke
 
     private async Task<CheckResult> JudgeAsync(Check check)
     {
-        var lack = _portrait.Trouble is null ? _portrait.FindLack(check.Needs) : null;
+        var lack = _facts.Trouble is null ? _facts.FindLack(check.Needs) : null;
 
         // One bug is to fail one check, and not all that need a launch.
         if (lack is null && check.Needs == Needs.Retry
@@ -77,105 +88,120 @@ internal sealed class Grader(GradePlan plan, Bench bench, IGradeOnlooker onlooke
             return new(check, Verdict.NotApplicable, lack);
         }
 
-        var result = await PlayAsync(check);
-
-        // A framework may pause longer for each failure that earlier checks have brought it.
-        if (result is { Verdict: Verdict.Weak, Price: Price.Slow, IsOnFreshStart: false }
-            && !plan.IsByHand)
-        {
-            _restartReason = $"to see whether {check.Id} is slow without the checks before it";
-            var again = await PlayAsync(check);
-            result = again with { Duration = result.Duration + again.Duration };
-        }
-
-        return result;
+        var result = await PlayAsync(check, null);
+        return result is { MayBeBackoff: true, IsOnFreshStart: false } && !plan.IsByHand
+            ? await RepeatAsync(result)
+            : result;
     }
 
-    private async Task<CheckResult> PlayAsync(Check check)
+    /// <summary>A framework may pause longer for each failure that earlier checks have brought it.
+    /// </summary>
+    private async Task<CheckResult> RepeatAsync(CheckResult first)
     {
-        if (_trouble is null)
-        {
-            onlooker.OnBegin(check);
-            await PrepareAsync();
-        }
+        var fresh = await PlayAsync(
+            first.Check, $"to try {first.Check.Id} without the checks before it");
+        var result = first.Verdict == Verdict.Fail && fresh.Verdict == Verdict.Pass
+            ? first with
+            {
+                Verdict = Verdict.Weak,
+                Damage = null,
+                HasRecovered = true,
+                Sentence = $"only after other checks, not from a fresh start: {first.Sentence}",
+            }
+            : fresh;
+        return result with { Duration = first.Duration + fresh.Duration, Restart = fresh.Restart };
+    }
 
+    /// <param name="check">The check.</param>
+    /// <param name="reason">Why it needs a fresh start; null if it does not.</param>
+    private async Task<CheckResult> PlayAsync(Check check, string? reason)
+    {
+        var restart = _trouble is null ? await PrepareAsync(check, reason) : null;
         if (_trouble is not null)
         {
-            return _mayHaveLeft && plan.IsByHand
+            return plan.IsByHand && _last?.Check.Ending == Ending.Open
                 ? new(check, Verdict.NotApplicable, "it has left after the check before, as it may")
                 : new(check, Verdict.Broken, _trouble);
         }
 
-        var file = new CheckFile(check, _portrait, plan);
-        var played = await bench.PlayAsync(Premise, CheckFile.Write(file.Steps, file.Variables));
-        var result = new CheckJudge(check, file, _portrait, played).Judge() with
-        {
-            Restart = _restartReason,
-            IsOnFreshStart = _isFresh,
-        };
-        (_isFresh, _mayHaveLeft) = (false, check.Ending == Ending.Open);
+        var file = new CheckFile(check, _facts, plan);
+        var played = await bed.PlayAsync(Assumptions, CheckFile.Write(file.Steps, file.Variables));
         _trouble = played.IsDeserted ? played.Trouble : null;
-        _restartReason = result.Verdict == Verdict.Fail ? $"after {check.Id} had failed"
-            : !result.HasRecovered ? $"since {check.Id} did not leave it steady"
-            : check.ReplacesAgent && plan.Server.Cluster.Agents.Count > 1
-                ? $"since {check.Id} changed the agents"
-            : null;
-        return result;
+        return _last = new CheckJudge(check, file, _facts, played).Judge() with
+        {
+            Restart = restart,
+            IsOnFreshStart = _last is null,
+        };
     }
 
-    /// <summary>Brings the cluster and the framework back to where they were at the start.
-    /// </summary>
-    private async Task PrepareAsync()
+    /// <summary>Brings the cluster and the framework back to where they were at the start, or
+    /// sets the trouble.</summary>
+    /// <returns>Why they were started anew; null if they were not, or if they always are.</returns>
+    private async Task<string?> PrepareAsync(Check check, string? reason)
     {
-        if (_portrait.Kind == FrameworkKind.Batch)
+        listener.OnBegin(check);
+        if (_facts.Kind == FrameworkKind.Batch)
         {
-            await bench.StartAsync(FrameworkKind.Batch);
-            (_restartReason, _isFresh) = (null, true);
-            return;
+            await bed.StartAsync(FrameworkKind.Batch);
+            _last = null;
         }
 
-        if (_isFresh || ((_restartReason is null || plan.IsByHand) && await TryHealAsync()))
+        if (_last is null)
         {
-            _restartReason = null;
-            return;
+            return null;
         }
 
-        if (_trouble is null)
+        if (plan.IsByHand)
         {
-            _restartReason ??= "since it was not steady again after the check before";
-            var started = await Introduction.StartAsync(bench, _portrait, plan);
-            _isFresh = true;
+            _trouble = await HealAsync(_last, "{patience}") is { } why
+                ? "it is not steady since an earlier check, and only a command after -- can be "
+                    + $"started anew: {why}"
+                : null;
+            return null;
+        }
+
+        reason ??= FindRestartReason(_last) ?? (await HealAsync(_last, "60s") is { } unwell
+            ? $"since it was not steady after {_last.Check.Id}: {unwell}"
+            : null);
+        if (reason is not null)
+        {
+            var started = await Probe.StartAsync(bed, _facts, plan);
+            _last = null;
             _trouble = started.Verdict == Verdict.Pass
                 ? null
                 : $"it was not steady after a new start: {CheckJudge.WhyStopped(started)}";
         }
+
+        return reason;
     }
 
-    private async Task<bool> TryHealAsync()
+    private string? FindRestartReason(CheckResult last) => last switch
     {
-        if (_restartReason is not null)
+        { Verdict: Verdict.Fail } => $"after {last.Check.Id} had failed",
+        { HasRecovered: false } => $"since {last.Check.Id} did not leave it steady",
+        { Check.ReplacesAgent: true } when plan.Server.Cluster.Agents.Count > 1 =>
+            $"since {last.Check.Id} changed the agents",
+        _ => null,
+    };
+
+    /// <returns>Why it is not steady within the limit; null if it is.</returns>
+    private async Task<string?> HealAsync(CheckResult last, string limit)
+    {
+        if (!last.HasRecovered)
         {
             // A check that ended early may have left agents deactivated. If not, this is refused.
-            await bench.PlayAsync(
-                Premise, new CheckStep("do = 'agents reactivate agent(state=deactivated)'"));
+            await bed.PlayAsync(
+                Assumptions, new CheckStep("do = 'agents reactivate agent(state=deactivated)'"));
         }
 
-        var healed = await bench.PlayAsync(
-            Premise,
-            new("do = 'panic'"),
-            new($"wait = 'steady', within = '{(plan.IsByHand ? "{patience}" : "60s")}'"));
-        if (healed.Verdict != Verdict.Pass && plan.IsByHand)
-        {
-            _trouble = "it is not steady since an earlier check, and only a command after -- "
-                + $"can be started anew: {CheckJudge.WhyStopped(healed)}";
-        }
-
-        return healed.Verdict == Verdict.Pass;
+        var healed = await bed.PlayAsync(
+            Assumptions, new("do = 'panic'"), new($"wait = 'steady', within = '{limit}'"));
+        return healed.Verdict == Verdict.Pass ? null : CheckJudge.WhyStopped(healed);
     }
 }
 
 /// <summary>Hears how a grade goes on.</summary>
-internal interface IGradeOnlooker
+internal interface IGradeListener
 {
     /// <summary>All that the framework does from now on is for this check.</summary>
     void OnBegin(Check check);
@@ -183,7 +209,7 @@ internal interface IGradeOnlooker
     /// <summary>Getting to know it takes longer than usual.</summary>
     void OnDelay(string why);
 
-    void OnMet(Portrait portrait);
+    void OnMet(FrameworkFacts facts);
 
     void OnResult(CheckResult result);
 }

@@ -82,5 +82,5 @@ internal sealed class ReportOptions
     }
 
     private static Option<string?> FileOption(string name, string description) =>
-        new(name) { Description = description, HelpName = "FILE" };
+        TextOptions.Create(name, "FILE", description);
 }

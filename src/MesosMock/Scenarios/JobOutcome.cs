@@ -7,7 +7,7 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
 {
     /// <summary>Compares this run with one without trouble.</summary>
     /// <returns>Null if the same work has finished, each piece once.</returns>
-    public Ailment? CompareWith(JobOutcome calm)
+    public Problem? CompareWith(JobOutcome calm)
     {
         // Names that differ from run to run say nothing.
         var known = calm.Finished.Select(task => task.Name).ToHashSet();
@@ -29,7 +29,7 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
         static string Name(KeyValuePair<string, int> work) => work.Key;
 
         string Tell(string[] names, string what) =>
-            hasNames ? $"{Ailment.List(names)} {what}: " : "";
+            hasNames ? $"{Problem.List(names)} {what}: " : "";
     }
 }
 

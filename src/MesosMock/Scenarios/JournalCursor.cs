@@ -52,14 +52,25 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
     }
 
     /// <summary>The findings that were made or repeated in the time of the new entries.</summary>
-    public IReadOnlyList<ProvenFinding> Prove(IEnumerable<Finding> findings) =>
-    [
-        .. findings.Where(finding => finding.LastEntry > _seen).Select(finding =>
-            new ProvenFinding(finding, [.. finding.Evidence.SelectMany(Find).Select(EvidenceOf)])
-            {
-                IsOld = finding.Count == 1 && finding.Evidence is [.., var last] && last <= _seen,
-            }),
-    ];
+    /// <param name="findings">All findings.</param>
+    /// <param name="before">All findings as they were before that time.</param>
+    public IReadOnlyList<ProvenFinding> Prove(IEnumerable<Finding> findings, LintView before)
+    {
+        var counts = before.Findings.ToDictionary(finding => finding.Number, one => one.Count);
+        return [.. findings.Where(finding => finding.LastEntry > _seen).Select(ProveOne)];
+
+        ProvenFinding ProveOne(Finding finding)
+        {
+            // A repetition keeps the evidence of the first time.
+            var isOfEarlier = finding.Evidence is [.., var last] && last <= _seen;
+            return isOfEarlier && finding.Count > counts.GetValueOrDefault(finding.Number, 1)
+                ? new(finding, [])
+                : new(finding, [.. finding.Evidence.SelectMany(Find).Select(EvidenceOf)])
+                {
+                    IsLate = isOfEarlier,
+                };
+        }
+    }
 
     /// <returns>None if the journal has forgotten it.</returns>
     private JournalEntry[] Find(long sequence) =>

@@ -20,7 +20,7 @@ internal sealed record Scenario
 
     public required IReadOnlyList<Step> Steps { get; init; }
 
-    public Premise Premise { get; init; } = new();
+    public Assumptions Assumptions { get; init; } = new();
 
     /// <summary>Whether a step needs the command of <c>--work</c>.</summary>
     public bool NeedsWork => AllSteps.Any(step => step.Lines.Contains(Step.Work));

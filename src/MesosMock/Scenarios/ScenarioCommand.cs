@@ -66,10 +66,10 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     private async Task<int> RunAsync(ParseResult line, CancellationToken cancellationToken)
     {
         var problems = new List<string>();
+        var seed = TextOptions.Read(line, _seed, TextTypes.Long(0, long.MaxValue), problems);
 
         // Reading a pipe may block; this lets Ctrl-C stop it.
-        var scenarios = await Task.Run(
-            () => Load(line, ReadSeed(line, problems), problems), CancellationToken.None)
+        var scenarios = await Task.Run(() => Load(line, seed, problems), CancellationToken.None)
             .WaitAsync(cancellationToken);
         problems.AddRange(FrameworkCommand.FindProblems(framework));
         problems.AddRange([.. FindRunProblems(line, scenarios), .. _reports.FindProblems(line)]);
@@ -107,23 +107,6 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         return cancellationToken.IsCancellationRequested ? ExitCodes.Interrupted
             : code == ExitCodes.Good && !areWritten ? ExitCodes.Usage
             : code;
-    }
-
-    private long? ReadSeed(ParseResult line, List<string> problems)
-    {
-        var type = TextTypes.Long(0, long.MaxValue);
-        if (line.GetValue(_seed) is not { } text)
-        {
-            return null;
-        }
-
-        if (type.Read(text, out var seed) is { } error)
-        {
-            problems.Add($"{_seed.Name}: {type.Explain(error, text)}");
-            return null;
-        }
-
-        return seed;
     }
 
     /// <returns>The files without a mistake.</returns>

@@ -7,7 +7,7 @@ internal static class ScenarioReader
 {
     private const string SeedKey = "seed";
 
-    private static readonly TimeSpan TimeoutDefault = TimeSpan.FromMinutes(10);
+    public static readonly TimeSpan TimeoutDefault = TimeSpan.FromMinutes(10);
 
     private static readonly string[] Keys =
         ["name", SeedKey, "timeout", "config", "cluster", "variables", "step"];

@@ -92,7 +92,7 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Level, string? Na
 internal sealed record ProvenFinding(Finding Finding, IReadOnlyList<Evidence> Evidence)
 {
     /// <summary>Whether it is the late result of what happened before the scenario.</summary>
-    public bool IsOld { get; init; }
+    public bool IsLate { get; init; }
 }
 
 /// <summary>What came of a step.</summary>
@@ -108,7 +108,7 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
     public string? Because { get; init; }
 
     /// <summary>Why its <c>steady</c> never held; null for other steps.</summary>
-    public Ailment? Ailment { get; init; }
+    public Problem? Problem { get; init; }
 
     /// <summary>What happened or was missing, a sentence each.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];

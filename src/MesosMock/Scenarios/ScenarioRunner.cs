@@ -205,7 +205,14 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         string[] shell = OperatingSystem.IsWindows() ? ["cmd.exe", "/c"] : ["/bin/sh", "-c"];
         var worker = new ChildProcess([.. shell, Fill(line)], Url, _time);
         _workers[worker] = true;
-        await worker.WaitAsync();
+        await worker.WaitAsync().WaitAsync(_plan.WorkTimeMax, _time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (worker.ExitCode is null)
+        {
+            return new(null, "the command of --work has not exited in "
+                + $"{DurationText.Format(_plan.WorkTimeMax)}; it is only to submit the work");
+        }
+
         var deed = new Deed(null, worker.ExitCode is not 0 and var code
             ? $"the command of --work exited with code {code}"
                 + (worker.LastLines is [.., var last] ? $": {last}" : "")
@@ -236,6 +243,9 @@ internal sealed record RunPlan(IReadOnlyList<string>? Command, string? Work)
 {
     /// <summary>How long somebody may take to start the framework; null for no limit.</summary>
     public TimeSpan? PatienceByHand { get; init; }
+
+    /// <summary>How long the command of <c>--work</c> may run.</summary>
+    public TimeSpan WorkTimeMax { get; init; } = Timeout.InfiniteTimeSpan;
 
     /// <summary>Gets the mock's URL when it is ready for the framework.</summary>
     public Action<string> OnListening { get; init; } = _ => { };

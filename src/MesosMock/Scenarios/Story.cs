@@ -49,6 +49,7 @@ internal sealed class Story
     private readonly List<(Step Step, IEnumerator<bool> Rounds)> _beside = [];
     private readonly List<string> _notes = [];
     private Cluster _cluster = null!; // set by each turn before anything reads it
+    private LintView _findingsBefore = LintView.Off;
     private TimeSpan? _origin;
     private TimeSpan _now;
     private TimeSpan _began;
@@ -92,7 +93,8 @@ internal sealed class Story
         {
             _origin = now;
             _newestDo = _firstEntry = _subject.Name is null ? 0 : _journal.Last;
-            _subject.Begin(_scenario.Premise, cluster.Simulator);
+            _findingsBefore = cluster.Simulator.Linter?.View ?? LintView.Off;
+            _subject.Begin(_scenario.Assumptions, cluster.Simulator);
         }
 
         (_cluster, _now) = (cluster, now - _origin.Value);
@@ -310,10 +312,10 @@ internal sealed class Story
         (_awaited, _awaitedUpTo) = (null, _journal.Last);
         if (step.Verb != Verb.Do || watch.Verdict != Verdict.Pass)
         {
-            Conclude(step, watch.Verdict, watch.Details, watch.Since, watch.Ailment);
+            Conclude(step, watch.Verdict, watch.Details, watch.Since, watch.Problem);
         }
 
-        if (_scenario.Premise.EndsAtFailure && watch.Verdict == Verdict.Fail)
+        if (_scenario.Assumptions.EndsAtFailure && watch.Verdict == Verdict.Fail)
         {
             End(null);
         }
@@ -497,11 +499,11 @@ internal sealed class Story
         Verdict verdict,
         IReadOnlyList<string> details,
         long since = 0,
-        Ailment? ailment = null)
+        Problem? problem = null)
     {
         Record(ResultOf(step, verdict, _began) with
         {
-            Ailment = ailment,
+            Problem = problem,
             Details = [.. details, .. _notes],
             Evidence = verdict == Verdict.Pass ? [] : EvidenceSince(since),
         });
@@ -565,7 +567,7 @@ internal sealed class Story
         Timeline = _subject.Timeline,
         Evidence = EvidenceSince(_firstEntry + 1),
         Findings = new JournalCursor(_journal, _firstEntry)
-            .Prove(_cluster.Simulator.Linter?.View.Findings ?? []),
+            .Prove(_cluster.Simulator.Linter?.View.Findings ?? [], _findingsBefore),
     };
 
     private static string Text(TimeSpan span) => Watch.Text(span);

@@ -13,6 +13,10 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     /// <summary>How long its tasks must stay the same before it is steady.</summary>
     public static readonly TimeSpan CalmTime = TimeSpan.FromSeconds(5);
 
+    /// <summary>How long a job that stays must run no task before its work counts as over. A
+    /// service that is slow to launch again is not to look like one.</summary>
+    public static readonly TimeSpan JobEndTime = TimeSpan.FromSeconds(35);
+
     // A framework that starts one task for each round of offers pauses for 5 s.
     private static readonly TimeSpan LearningTime = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan AcknowledgementTime = TimeSpan.FromSeconds(10);
@@ -23,7 +27,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     private readonly JournalCursor _cursor = new(journal, 0);
     private readonly Queue<TimeSpan> _calls = new();
     private Simulator _simulator = null!; // set by Begin
-    private Chronicle _chronicle = null!; // set by Begin
+    private TimelineRecorder _recorder = null!; // set by Begin
     private FrameworkId _id;
     private TimeSpan _now;
     private TimeSpan _calmSince;
@@ -33,7 +37,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     private bool _isDisturbed;
 
     /// <summary>That of the current scenario.</summary>
-    public Premise Premise { get; private set; } = new();
+    public Assumptions Assumptions { get; private set; } = new();
 
     /// <summary>What it has subscribed with; null until it has.</summary>
     public FrameworkInfo? Info { get; private set; }
@@ -50,7 +54,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     public KnownWork? KnownWork { get; private set; }
 
     /// <summary>Why it was not steady when that was last asked; null if it was.</summary>
-    public Ailment? Ailment { get; private set; }
+    public Problem? Problem { get; private set; }
 
     public bool IsStarted => stage.IsStarted;
 
@@ -63,9 +67,12 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     public bool HasExited =>
         Name is not null && _exitedAt is not null && !IsDetached && Record?.CanAnswer != true;
 
-    public Timeline Timeline => _chronicle.Close();
+    public Timeline Timeline => _recorder.Close();
 
-    private JobOutcome Job => new([.. _chronicle.Finished], IsDetached ? null : ExitCode);
+    private JobOutcome Job => new([.. _recorder.Finished], IsDetached ? null : ExitCode);
+
+    /// <summary>Only a service surely loses something with its id.</summary>
+    private bool MayChangeId => Assumptions.Kind != FrameworkKind.Service;
 
     private Framework? Record => Name is null ? null : _simulator.FrameworkTable.Known.Find(_id);
 
@@ -78,11 +85,11 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     private double CallRate => _calls.Count / CalmTime.TotalSeconds;
 
     /// <summary>A scenario begins.</summary>
-    public void Begin(Premise premise, Simulator simulator)
+    public void Begin(Assumptions assumptions, Simulator simulator)
     {
-        (Premise, _simulator) = (premise, simulator);
-        _chronicle = new(simulator.Now, keepsFinished: premise.Kind == FrameworkKind.Batch);
-        if (premise.LearnsAnew)
+        (Assumptions, _simulator) = (assumptions, simulator);
+        _recorder = new(simulator.Now, keepsFinished: assumptions.Kind == FrameworkKind.Batch);
+        if (assumptions.LearnsAnew)
         {
             (Level, KnownWork, _isDisturbed) = (null, null, false);
         }
@@ -93,16 +100,15 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     {
         _now = now;
         if (Info is null
-            && Clients.FirstOrDefault(one => (Premise.Name ?? one.Info.Name) == one.Info.Name)
+            && Clients.FirstOrDefault(one => (Assumptions.Name ?? one.Info.Name) == one.Info.Name)
                 is { } first)
         {
             (_id, Info) = (first.Id, first.Info);
         }
 
-        // A job that begins anew under another id may still get its work done.
-        _id = Premise.Kind == FrameworkKind.Batch ? FindSuccessor()?.Id ?? _id : _id;
+        _id = MayChangeId ? FindSuccessor()?.Id ?? _id : _id;
         _cursor.Read(Observe);
-        _chronicle.Observe(
+        _recorder.Observe(
             _simulator,
             [.. _simulator.FrameworkTable.Known.Where(one => one.Info.Name == Name)],
             KnownWork);
@@ -128,7 +134,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     {
         if (line is Step.Work or Step.Restart)
         {
-            _chronicle.Mark(line);
+            _recorder.Mark(line);
         }
     }
 
@@ -141,23 +147,23 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
 
     public bool? IsSteady(out string whyNot)
     {
-        var isJob = Premise.Kind == FrameworkKind.Batch;
+        var isJob = Assumptions.Kind == FrameworkKind.Batch;
         if (Level is null && _isDisturbed && !isJob)
         {
             whyNot = "its level was not learned before the first do";
             return null;
         }
 
-        Ailment = isJob ? ExamineJob() : FindAbsence() ?? ExamineService();
-        whyNot = Ailment?.Text ?? "";
-        if (Ailment is null && Level is null && !isJob)
+        Problem = isJob ? ExamineJob() : FindAbsence() ?? ExamineService();
+        whyNot = Problem?.Text ?? "";
+        if (Problem is null && Level is null && !isJob)
         {
             var census = TakeCensus();
             (Level, _callRate) = (_running.Count, CallRate);
             (KnownWork, Naming) = (census.Learn(), census.Naming);
         }
 
-        return Ailment is null;
+        return Problem is null;
     }
 
     /// <summary>What is known of it now.</summary>
@@ -172,7 +178,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
 
     /// <summary>An addition to the message that it has not subscribed; may be empty.</summary>
     public string DescribeStrangers() => Describe().Others is { Count: > 0 } others
-        ? $" under the name {Premise.Name}; only {Ailment.List(others)} has"
+        ? $" under the name {Assumptions.Name}; only {Problem.List(others)} has"
         : "";
 
     /// <summary>The value of a ready-made variable now; null if it has none yet.</summary>
@@ -190,7 +196,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     private void Observe(JournalEntry entry)
     {
         var isOwn = Name is not null && entry.Framework == Name;
-        _chronicle.Observe(entry, isOwn);
+        _recorder.Observe(entry, isOwn);
         if (entry.Kind == JournalKind.Call && isOwn)
         {
             _calls.Enqueue(_now);
@@ -200,7 +206,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     private WorkCensus TakeCensus() => new(_simulator, task => task.Framework.Id == _id, KnownWork);
 
     /// <summary>Why it is not there with the id that it had; null if it is.</summary>
-    private Ailment? FindAbsence()
+    private Problem? FindAbsence()
     {
         if (Record is { IsConnected: true })
         {
@@ -212,12 +218,16 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
             return new(Damage.Dead, $"the process has exited with code {ExitCode}", true);
         }
 
-        if (_simulator.FrameworkTable.Completed.FirstOrDefault(one => one.Id == _id) is { } gone)
+        var gone = _simulator.FrameworkTable.Completed.FirstOrDefault(one => one.Id == _id);
+        if (gone is { HasLeft: true })
         {
-            return gone.HasLeft
-                ? new(Damage.Dead, $"{Name} has left by a TEARDOWN", true)
-                : new(Damage.Lost, $"the master has removed {Name} and killed its tasks; its "
-                    + $"failover_timeout is {gone.Info.FailoverTimeout:0.###} s", true);
+            return new(Damage.Dead, $"{Name} has left by a TEARDOWN", true);
+        }
+
+        if (gone is not null && !MayChangeId)
+        {
+            return new(Damage.Lost, $"the master has removed {Name} and killed its tasks; its "
+                + $"failover_timeout is {gone.Info.FailoverTimeout:0.###} s", true);
         }
 
         return FindSuccessor() is not null
@@ -233,44 +243,60 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
                 one => one.Info.Name == Name && one.IsConnected && one.RegisteredAt >= left)
             : null;
 
-    private Ailment? ExamineService()
+    private Problem? ExamineService()
     {
-        var calm = Level is null ? LearningTime : CalmTime;
-        var isIdle = Premise.Kind == FrameworkKind.Idle;
-        return (isIdle ? null : FindWrongNumber() ?? FindBusyTask())
-            ?? FindUnrest(calm)
-            ?? FindLateAcknowledgement()
-            ?? (Level is null ? null : (isIdle ? null : FindCopies()) ?? FindFlood());
+        var hasTasks = Assumptions.Kind != FrameworkKind.Idle;
+        if (hasTasks && (FindWrongNumber() ?? FindBusyTask()) is { } ofTasks)
+        {
+            return ofTasks;
+        }
+
+        if (Level is null)
+        {
+            return FindUnrest(LearningTime) ?? FindLateAcknowledgement();
+        }
+
+        return FindUnrest(CalmTime) ?? FindLateAcknowledgement()
+            ?? (hasTasks ? FindCopies() : null) ?? FindFlood();
     }
 
     /// <summary>A job is steady when it is over, and has done what it does without trouble.
     /// </summary>
-    private Ailment? ExamineJob()
+    private Problem? ExamineJob()
     {
-        var (job, calm) = (Job, Premise.Job);
+        var (job, usual) = (Job, Assumptions.Job);
+        var difference = usual is null ? null : job.CompareWith(usual);
         if (HasExited)
         {
-            return calm is null ? null
-                : calm.ExitCode != ExitCode ? FindAbsence()
-                : job.CompareWith(calm) is { } difference ? difference with { IsFinal = true }
-                : null;
+            return usual is not null && usual.ExitCode != ExitCode
+                ? FindAbsence()
+                : difference is null ? null : difference with { IsFinal = true };
         }
 
         // A job may leave before its process exits.
         var hasLeft = _simulator.FrameworkTable.Completed.Any(one => one.Id == _id && one.HasLeft);
-        return (!hasLeft && FindAbsence() is { } absence ? absence with { IsFinal = false } : null)
-            ?? (calm is null ? null : job.CompareWith(calm))
-            ?? (calm?.ExitCode is null ? null : new Ailment(Damage.Dead, "it does not exit"))
-            ?? (Record?.TaskCounts.Living > 0 || job.Finished.Count == 0
-                ? new Ailment(Damage.Twice, "it still has tasks")
-                : null)
-            ?? (hasLeft && (IsDetached || !IsStarted) ? null
-                : FindUnrest(calm is null ? LearningTime : CalmTime));
+        if (((hasLeft ? null : FindAbsence()) ?? difference) is { } found)
+        {
+            return found;
+        }
+
+        if (usual?.ExitCode is not null)
+        {
+            return new(Damage.Dead, "its work is done, and it does not exit");
+        }
+
+        if (Record?.TaskCounts.Living > 0 || job.Finished.Count == 0)
+        {
+            return new(Damage.Twice, "it still has tasks");
+        }
+
+        var isExitUnseen = hasLeft && (IsDetached || !IsStarted);
+        return isExitUnseen ? null : FindUnrest(usual is null ? JobEndTime : CalmTime);
     }
 
-    private Ailment? FindWrongNumber()
+    private Problem? FindWrongNumber()
     {
-        if ((Level ?? Premise.Level) is not { } level)
+        if ((Level ?? Assumptions.Level) is not { } level)
         {
             return _running.Count == 0 ? new(Damage.Lost, "no task runs") : null;
         }
@@ -282,22 +308,28 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         }
 
         return new(Damage.Lost, TakeCensus().FindMissing() is { Count: > 0 } missing
-            ? $"{Ailment.List(missing)} did not run again: {count}"
+            ? $"{Problem.List(missing)} did not run again: {count}"
             : count);
     }
 
-    private Ailment? FindBusyTask() => Record?.Tasks.FirstOrDefault(task => task.State
+    private Problem? FindBusyTask() => Record?.Tasks.FirstOrDefault(task => task.State
         is TaskState.Staging or TaskState.Starting or TaskState.Killing) is { } busy
         ? new(Damage.Wrong, $"{busy.Id.Value} is {EnumNames<TaskState>.Name(busy.State)}")
+        {
+            IsPassing = true,
+        }
         : null;
 
-    private Ailment? FindUnrest(TimeSpan calm) => _now - _calmSince < calm
+    private Problem? FindUnrest(TimeSpan calm) => _now - _calmSince < calm
         ? new(
             Damage.Wrong,
             $"its stream and tasks have not stayed the same for {DurationText.Format(calm)}")
+        {
+            IsPassing = true,
+        }
         : null;
 
-    private Ailment? FindLateAcknowledgement()
+    private Problem? FindLateAcknowledgement()
     {
         var limit = AcknowledgementTime * _simulator.Clock.Speed;
         var late = _simulator.PendingStatuses.Views.FirstOrDefault(
@@ -306,11 +338,11 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         return late is null ? null : new(Damage.Wrong, $"an update of {what} is not acknowledged");
     }
 
-    private Ailment? FindCopies() => TakeCensus().FindCopies() is { Count: > 1 } copies
-        ? new(Damage.Twice, $"{Ailment.List(copies)} run for the same work")
+    private Problem? FindCopies() => TakeCensus().FindCopies() is { Count: > 1 } copies
+        ? new(Damage.Twice, $"{Problem.List(copies)} run for the same work")
         : null;
 
-    private Ailment? FindFlood() => CallRate > (5 * _callRate) + 5
+    private Problem? FindFlood() => CallRate > (5 * _callRate) + 5
         ? new(Damage.Wrong, $"it makes {CallRate:0} calls a second; before it made {_callRate:0}")
         : null;
 }

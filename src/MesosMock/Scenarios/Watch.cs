@@ -12,9 +12,8 @@ namespace MesosMock.Scenarios;
 internal sealed class Watch(
     Step step, WaitExpression expression, IClusterJournal journal, long since, TimeSpan began)
 {
-    // Nothing that these count happens without a framework.
-    private static readonly string[] OfFramework =
-        ["call", "event", "refusal", SteadyCondition.Word, ProcessCondition.Word];
+    // Nothing that these ask for changes once the framework has exited.
+    private static readonly string[] OfFramework = [SteadyCondition.Word, ProcessCondition.Word];
 
     private readonly JournalCursor _cursor = new(journal, since);
     private TimeSpan? _heldFrom;
@@ -40,7 +39,7 @@ internal sealed class Watch(
     public IReadOnlyList<string> Details { get; private set; } = [];
 
     /// <summary>Why a <c>steady</c> that stands alone never held; else null.</summary>
-    public Ailment? Ailment { get; private set; }
+    public Problem? Problem { get; private set; }
 
     /// <summary>What was missing at the last look.</summary>
     public IReadOnlyList<string> Unmet => expression.DescribeUnmet();
@@ -80,16 +79,20 @@ internal sealed class Watch(
         _heldFrom = null;
         _wasLate = elapsed >= step.Within;
         var limit = step.Late ?? step.Within;
-        var ailment = expression.Words.SetEquals([SteadyCondition.Word]) ? subject?.Ailment : null;
-        var isHopeless = ailment?.IsFinal == true
+        var problem = expression.Words.SetEquals([SteadyCondition.Word]) ? subject?.Problem : null;
+        var isHopeless = problem?.IsFinal == true
             || (subject?.HasExited == true
-                && (subject.Premise.EndsAtFailure || expression.Words.IsSubsetOf(OfFramework)));
-        if (elapsed < limit && !isHopeless)
+                && (subject.Assumptions.EndsAtFailure || expression.Words.IsSubsetOf(OfFramework)));
+
+        // What recovers just before the last limit is late, and has not failed.
+        var isNearlyWell = problem?.IsPassing == true && step.Late is not null
+            && elapsed < limit + (2 * Subject.CalmTime);
+        if ((elapsed < limit && !isHopeless) || isNearlyWell)
         {
             return null;
         }
 
-        Ailment = ailment;
+        Problem = problem;
         var verdict = expression.IsForgotten ? Verdict.Broken
             : step.Verb == Verb.Expect ? step.Otherwise
             : step.Verb == Verb.Need ? Verdict.NotApplicable

@@ -23,7 +23,8 @@ public sealed class GradeTests
             Environment = { ["PATH"] = MockProgram.SearchPath, ["GITHUB_ACTIONS"] = "" },
         };
 
-        var (exitCode, output, errors) = await Programs.RunAsync(start);
+        var (exitCode, output, errors) =
+            await Programs.RunAsync(start, timeMax: TimeSpan.FromMinutes(10));
 
         Assert.True(exitCode == 0, output + errors);
         Assert.Contains("sample-python is a service: keeps 3 tasks running", output);

@@ -22,16 +22,17 @@ public sealed class GradeRunTests : IDisposable
         string[] check =
             ["--only", "scheduler-restart", "--kind", "service", "--", "python3", "framework.py"];
 
-        var known = RunAsync(["--baseline", "known.toml", "--output", "other", .. check]);
-        var (exitCode, output, errors) = await RunAsync(
-            ["--json", "a.json", "--junit", "a.xml", "--html", "a.html", "--github", .. check]);
+        var runs = await Task.WhenAll(
+            RunAsync(["--json=a.json", "--junit=a.xml", "--html=a.html", "--github", .. check]),
+            RunAsync(["--baseline", "known.toml", "--output", "other", .. check]));
 
+        var (exitCode, output, errors) = runs[0];
         Assert.True(exitCode == 1, output + errors);
         Assert.Matches("^::stop-commands::(\\w+)\n(?s:.*)\n::\\1::\n::error title=sched", output);
         Assert.Contains("<failure message=\"sample-python came back with a new id", Read("a.xml"));
         var report = JsonDocument.Parse(Read("a.json")).RootElement.GetProperty("checks")[0];
         Assert.Equal("lost", report.Text("damage"));
-        Assert.True((await known).ExitCode == 0, (await known).Output);
+        Assert.True(runs[1].ExitCode == 0, runs[1].Output);
         await BrowserTests.RunAsync(script, ("REPORT", PathOf("a.html")));
     }
 

@@ -17,6 +17,7 @@ public sealed class CheckTests
             + "master-learns twice, master-refuses twice, scheduler-restart twice",
         [Bug.HasNoFailoverTimeout] = "stream-closed lost, stream-flaps lost, stream-silent lost, "
             + "stream-one-way lost, master-refuses lost",
+        [Bug.NeverReconciles] = "master-failover weak",
         [Bug.QuitsAtThirdBreak] = "stream-flaps dead",
         [Bug.IgnoresHeartbeats] = "stream-silent dead",
         [Bug.QuitsAtForbidden] = "stream-one-way dead",
@@ -74,7 +75,10 @@ public sealed class CheckTests
         // These have tests of their own.
         Assert.Equal(["peace"], CheckCatalogue.All.Select(check => check.Id).Except(hit));
         Assert.Equal(
-            [Bug.None, Bug.NeverAcknowledges, Bug.ReusesTaskIds, Bug.RelaunchesLate],
+            [
+                Bug.None, Bug.NeverAcknowledges, Bug.ReusesTaskIds, Bug.RelaunchesLate,
+                Bug.NeverForgetsFailures, Bug.CrashesAtFinish,
+            ],
             Enum.GetValues<Bug>().Except(OfServices.Keys));
     }
 
@@ -170,7 +174,7 @@ public sealed class CheckTests
     {
         foreach (var check in CheckCatalogue.All)
         {
-            var text = new CheckFile(check, Portrait.Typical, Full()).Show();
+            var text = new CheckFile(check, FrameworkFacts.Typical, Full()).Show();
 
             var loaded = ScenarioReader.Read(check.Id, text, ScenarioOverrides.None);
 
@@ -185,7 +189,7 @@ public sealed class CheckTests
     public async Task A_check_that_is_shown_runs_as_a_scenario(Bug bug, string expected)
     {
         var plan = Only("agent-returns");
-        var text = new CheckFile(plan.Checks[0], Portrait.Typical, plan).Show();
+        var text = new CheckFile(plan.Checks[0], FrameworkFacts.Typical, plan).Show();
         var scenario = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None).Scenario!;
 
         var result = await new SimulatedRunner(scenario.Server, new(bug))

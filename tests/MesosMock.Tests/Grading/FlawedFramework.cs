@@ -26,6 +26,7 @@ internal sealed class FlawedFramework(
     private bool _hasStream;
     private bool _isSubscribed;
     private int _refusals;
+    private int _ends;
     private int _unhandled;
     private double _subscribeAt;
     private double _heardAt;
@@ -144,7 +145,8 @@ internal sealed class FlawedFramework(
 
         (store.Id, _id, _isSubscribed, _reviveAt) = (id, id, true, 0);
         _offers.Clear();
-        _slots.FindAll(slot => slot.Task is not null).ForEach(slot => slot.Due = Now);
+        _slots.FindAll(slot => slot.Task is not null && !Has(Bug.NeverReconciles))
+            .ForEach(slot => slot.Due = Now);
     }
 
     private void OnError(string text)
@@ -160,6 +162,7 @@ internal sealed class FlawedFramework(
         var old = _failed.GetValueOrDefault(id);
         ExitIf(Has(Bug.NeedsOptionalFields) && status.Timestamp is null);
         ExitIf(Has(Bug.CrashesAtUpdateAfterEnd) && state == TaskState.Running && old is not null);
+        ExitIf(Has(Bug.CrashesAtFinish) && state == TaskState.Finished);
         ExitIf(Has(Bug.GivesUpAtFailure) && state == TaskState.Failed);
         if (status is { Uuid: { } uuid, AgentId: { } agent } && !Has(Bug.NeverAcknowledges))
         {
@@ -220,7 +223,8 @@ internal sealed class FlawedFramework(
         var hasEnded = status.State is TaskState.Finished or TaskState.Lost;
         slot.EndedId = hasEnded ? status.TaskId : null;
         slot.Pause = hasCrashed ? Math.Clamp(2 * slot.Pause, 0.5, 16) : 0;
-        slot.Pause = Has(Bug.RelaunchesLate) ? 40 : slot.Pause;
+        slot.Pause = Has(Bug.RelaunchesLate) ? traits.Lateness : slot.Pause;
+        slot.Pause = Has(Bug.NeverForgetsFailures) ? Math.Pow(20, _ends++) : slot.Pause;
         Free(slot, Has(Bug.RelaunchesWithoutPause) ? 0 : slot.Pause);
     }
 
@@ -280,6 +284,7 @@ internal sealed class FlawedFramework(
     {
         var isReused = Has(Bug.ReusesTaskIds) && slot.EndedId is not null;
         var id = isReused ? slot.EndedId!.Value.Value : $"{slot.Name}.{++store.Launches}";
+        id = traits.HasSerialIds ? $"task.{store.Launches}" : id;
         var task = TestFramework.TaskOf(offer, id) with { Name = traits.TaskName ?? slot.Name };
         _offers.Remove(offer);
         (slot.Task, slot.Agent, slot.LaunchedAt, _reviveAt) = (task.TaskId, offer.AgentId, Now, 0);

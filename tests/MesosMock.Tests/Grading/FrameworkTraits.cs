@@ -10,6 +10,12 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>The name of its tasks; null if each has its own.</summary>
     public string? TaskName { get; init; }
 
+    /// <summary>Whether the ids of its tasks say nothing about their work.</summary>
+    public bool HasSerialIds { get; init; }
+
+    /// <summary>The seconds of <see cref="Bug.RelaunchesLate"/>.</summary>
+    public double Lateness { get; init; } = 40;
+
     public bool IsPartitionAware { get; init; } = true;
 
     /// <summary>Whether the mock does not know its process.</summary>
@@ -41,6 +47,9 @@ public enum Bug
     NeverAcknowledges,
     ReusesTaskIds,
     RelaunchesLate,
+    NeverForgetsFailures,
+    CrashesAtFinish,
+    NeverReconciles,
     NeverResubscribes,
     RelaunchesWhenSubscribed,
     HasNoFailoverTimeout,

@@ -19,6 +19,7 @@ public sealed class GradeCommandTests
     [InlineData("--fail-on error -- x", "--fail-on: ")]
     [InlineData("--config no.toml -- x", "no.toml: ")]
     [InlineData("--baseline no.toml -- x", "no.toml: ")]
+    [InlineData("--baseline a.toml --write-baseline b.toml -- x", "name different files")]
     [InlineData("--html a.html --json a.html -- x", "is for another report")]
     [InlineData("--write-baseline no/such.toml -- x", "there is no such directory")]
     public async Task A_mistake_makes_the_exit_code_2(string line, string expected)

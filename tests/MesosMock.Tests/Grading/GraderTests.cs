@@ -10,15 +10,15 @@ public sealed class GraderTests
     [Theory]
     [InlineData(Purpose.Service, 36, "a service: keeps 3 tasks running (work-0 ran again after")]
     [InlineData(Purpose.Queue, 36, "a service: keeps 3 tasks running (its work did not end")]
-    [InlineData(Purpose.Batch, 33, "a batch job: finishes 6 tasks and exits with 0")]
-    [InlineData(Purpose.OnDemand, 33, "a batch job: finishes 6 tasks and stays")]
+    [InlineData(Purpose.Batch, 33, "a batch job: finishes 6 tasks in 6.5 s and exits with 0")]
+    [InlineData(Purpose.OnDemand, 33, "a batch job: finishes 6 tasks in 6.8 s and stays")]
     [InlineData(Purpose.Idle, 11, "idle: runs no task")]
     public async Task Each_kind_is_told_apart_and_passes_all_that_applies(
         Purpose purpose, int passed, string expected)
     {
         var grade = await RunAsync(new(Purpose: purpose));
 
-        Assert.StartsWith($"flawed is {expected}", GradeText.Introduce(grade.Portrait));
+        Assert.StartsWith($"flawed is {expected}", GradeText.Introduce(grade.Facts));
         Assert.Equal(("", passed), (Trouble(grade), grade.Count(Verdict.Pass)));
     }
 
@@ -50,6 +50,90 @@ public sealed class GraderTests
     }
 
     [Fact]
+    public async Task A_service_without_names_that_is_slow_to_launch_is_no_batch_job()
+    {
+        var traits = new FrameworkTraits(Bug.RelaunchesLate)
+        {
+            TaskName = "same",
+            HasSerialIds = true,
+            Lateness = 15,
+        };
+
+        var grade = await RunAsync(traits, Only("task-failed"));
+
+        Assert.Equal(("", FrameworkKind.Service), (Trouble(grade), grade.Facts.Kind));
+    }
+
+    [Fact]
+    public async Task A_service_that_crashes_when_a_task_finishes_is_no_batch_job()
+    {
+        var grade = await RunAsync(new(Bug.CrashesAtFinish), Only("peace"));
+
+        Assert.Equal("peace dead", Trouble(grade));
+    }
+
+    [Fact]
+    public async Task An_idle_framework_loses_nothing_with_its_id()
+    {
+        var grade = await RunAsync(new(Bug.HasNoFailoverTimeout, Purpose.Idle));
+
+        Assert.Equal("", Trouble(grade));
+    }
+
+    [Theory]
+    [InlineData(Bug.RelaunchesLate, "agent-dies", 120, "agent-dies slow")]
+    [InlineData(Bug.HasNoLaunchTimeout, "launch-lost", 120, "launch-lost weak")]
+    [InlineData(Bug.None, "stream-one-way", 8, "")]
+    public async Task The_end_of_the_patience_fails_no_framework_that_may_be_correct(
+        Bug bug, string id, int patience, string expected)
+    {
+        var plan = Only(id) with
+        {
+            Profile = Profile.Standard,
+            Kind = FrameworkKind.Service,
+            Patience = TimeSpan.FromSeconds(patience),
+        };
+
+        var grade = await RunAsync(new(bug) { Lateness = 120 }, plan);
+
+        Assert.Equal(expected, Trouble(grade));
+    }
+
+    [Fact]
+    public async Task A_pause_that_earlier_checks_have_made_long_is_no_lost_work()
+    {
+        var grade = await RunAsync(
+            new(Bug.NeverForgetsFailures),
+            Only("task-failed", "task-lost", "update-sparse") with
+            {
+                Kind = FrameworkKind.Service,
+            });
+
+        Assert.Equal("update-sparse weak", Trouble(grade));
+        Assert.StartsWith("only after other checks", grade.Checks[2].Sentence);
+    }
+
+    [Fact]
+    public async Task A_check_that_another_one_needs_is_shown_if_it_fails()
+    {
+        var grade = await RunAsync(new(Bug.GivesUpAtFailure), Only("offer-rescinded"));
+
+        Assert.Contains(GradeText.Summary(grade), line => line.StartsWith("DEAD     task-failed"));
+    }
+
+    [Fact]
+    public async Task A_finding_that_comes_after_its_check_is_told_and_counts_for_no_other()
+    {
+        var plan = Only("stream-closed", "agent-restarts");
+        Check[] checks = [plan.Checks[0], plan.Checks[1] with { TroubleSeconds = 130 }];
+
+        var grade = await RunAsync(new(Bug.NeverReconciles), plan with { Checks = checks });
+
+        Assert.Equal("", Trouble(grade));
+        Assert.Contains(GradeText.Rest(grade), line => line.Contains("warning RECON-MISSING"));
+    }
+
+    [Fact]
     public async Task A_level_that_is_not_reached_makes_all_unclear()
     {
         var grade = await RunAsync(
@@ -64,17 +148,18 @@ public sealed class GraderTests
         var grade = await RunAsync(new(), Only("peace") with { Framework = "other" });
 
         Assert.Equal(3, grade.ExitCode);
-        Assert.Contains("only flawed has", GradeText.Introduce(grade.Portrait));
+        Assert.Contains("only flawed has", GradeText.Introduce(grade.Facts));
     }
 
     [Fact]
     public async Task After_a_failure_mock_and_framework_start_anew()
     {
         var grade = await RunAsync(
-            new(Bug.IgnoresLost), Only("task-failed", "task-lost", "update-twice"));
+            new(Bug.ChokesOnUnknown), Only("task-failed", "unknown-event", "split-records"));
 
         Assert.Equal(
-            [null, null, "after task-lost had failed"], grade.Checks.Select(one => one.Restart));
+            [null, null, "after unknown-event had failed"],
+            grade.Checks.Select(one => one.Restart));
     }
 
     [Fact]
@@ -85,7 +170,7 @@ public sealed class GraderTests
             Only("stream-closed", "task-lost") with { Kind = FrameworkKind.Service });
 
         Assert.Equal("task-lost slow", Trouble(grade));
-        Assert.StartsWith("to see whether task-lost is slow", grade.Checks[1].Restart);
+        Assert.StartsWith("to try task-lost without", grade.Checks[1].Restart);
     }
 
     [Theory]

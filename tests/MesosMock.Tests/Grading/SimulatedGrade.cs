@@ -4,7 +4,7 @@ using MesosMock.Scenarios;
 namespace MesosMock.Tests.Grading;
 
 /// <summary>Grades a <see cref="FlawedFramework"/>.</summary>
-internal sealed class SimulatedGrade : IGradeOnlooker
+internal sealed class SimulatedGrade : IGradeListener
 {
     /// <summary>The profile <c>full</c> on the usual cluster.</summary>
     public static GradePlan Full(int seed = 1) =>
@@ -25,11 +25,11 @@ internal sealed class SimulatedGrade : IGradeOnlooker
             HasWork = traits.Purpose == Purpose.OnDemand,
             IsByHand = traits.IsByHand,
         };
-        await using var bench = new Bench(
+        await using var bed = new TestBed(
             plan,
             options => Task.FromResult<IScenarioRunner>(new SimulatedRunner(options, traits)),
             CancellationToken.None);
-        return await new Grader(plan, bench, new SimulatedGrade()).RunAsync() with
+        return await new Grader(plan, bed, new SimulatedGrade()).RunAsync() with
         {
             Again = check => ["mesosmock", "grade", "--only", check.Id, "--", "./flawed"],
         };
@@ -48,7 +48,7 @@ internal sealed class SimulatedGrade : IGradeOnlooker
     {
     }
 
-    public void OnMet(Portrait portrait)
+    public void OnMet(FrameworkFacts facts)
     {
     }
 

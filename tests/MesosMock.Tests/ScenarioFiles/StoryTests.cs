@@ -44,7 +44,7 @@ public sealed class StoryTests
     [Fact]
     public void A_wait_for_a_framework_that_has_exited_ends_at_once()
     {
-        var stage = new TestStage("{ expect = 'call(KILL)', within = '5m' }");
+        var stage = new TestStage("{ expect = 'steady', within = '5m' }");
         stage.World.Subscribe();
         stage.Pass(1);
 

@@ -4,7 +4,7 @@ namespace MesosMock.Grading;
 
 /// <summary>Gets to know a framework: its kind, its level, and the rules that it always breaks.
 /// </summary>
-internal sealed class Introduction(GradePlan plan, Bench bench, IGradeOnlooker onlooker)
+internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener)
 {
     private const string Given = "as --kind says";
 
@@ -21,7 +21,7 @@ internal sealed class Introduction(GradePlan plan, Bench bench, IGradeOnlooker o
         [
             .. _seen.SelectMany(one => one.Findings).Reverse()
                 .DistinctBy(one => (one.Finding.Rule, one.Finding.Framework, one.Finding.Subject))
-                .Reverse().Select(one => one with { IsOld = false }),
+                .Reverse().Select(one => one with { IsLate = false }),
         ],
     };
 
@@ -31,45 +31,45 @@ internal sealed class Introduction(GradePlan plan, Bench bench, IGradeOnlooker o
     /// </summary>
     /// <returns>The last scenario that was needed for it.</returns>
     public static async Task<ScenarioResult> StartAsync(
-        Bench bench, Portrait portrait, GradePlan plan)
+        TestBed bed, FrameworkFacts facts, GradePlan plan)
     {
-        await bench.StartAsync(portrait.Kind);
-        var premise = new Premise { Kind = portrait.Kind, LearnsAnew = true };
-        var result = await bench.PlayAsync(
-            premise with { Level = portrait.Seen.Level },
-            portrait.NeedsWork ? [CheckFile.Work, Steady] : [Steady]);
+        await bed.StartAsync(facts.Kind);
+        var assumptions = new Assumptions { Kind = facts.Kind, LearnsAnew = true };
+        var result = await bed.PlayAsync(
+            assumptions with { Level = facts.Seen.Level },
+            facts.NeedsWork ? [CheckFile.Work, Steady] : [Steady]);
 
         // One that keeps a queue on disk may have less work now.
         return result is { Verdict: Verdict.Broken, IsDeserted: false } && plan.Level is null
-            ? await bench.PlayAsync(premise, new CheckStep("wait = 'steady', within = '15s'"))
+            ? await bed.PlayAsync(assumptions, new CheckStep("wait = 'steady', within = '15s'"))
             : result;
     }
 
     /// <summary>Leaves a service or an idle framework steady.</summary>
-    public async Task<Portrait> RunAsync()
+    public async Task<FrameworkFacts> RunAsync()
     {
         _needsWork = plan is { Kind: FrameworkKind.Batch, HasWork: true };
-        var portrait = plan.Kind == FrameworkKind.Batch
+        var facts = plan.Kind == FrameworkKind.Batch
             ? await RunJobAsync(Given) ?? Troubled("its work was not over after 2 min")
             : await MeetAsync();
-        if (portrait is { Trouble: null, Kind: not FrameworkKind.Batch }
-            && !await HoldsAsync(LearningOf(portrait.Kind), CheckCatalogue.Peace.Steps))
+        if (facts is { Trouble: null, Kind: not FrameworkKind.Batch }
+            && !await HoldsAsync(LearningOf(facts.Kind), CheckCatalogue.Peace.Steps))
         {
-            portrait = Troubled();
+            facts = Troubled();
         }
 
-        return portrait with
+        return facts with
         {
             Seen = Last.Framework,
             NeedsWork = _needsWork,
-            Habits = CheckJudge.FindingsOf(Result).GroupBy(one => one.Finding.Rule)
+            RulesOfPeace = CheckJudge.FindingsOf(Result).GroupBy(one => one.Finding.Rule)
                 .ToDictionary(rule => rule.Key, rule => rule.Max(one => one.Finding.Severity)),
         };
     }
 
-    private async Task<Portrait> MeetAsync()
+    private async Task<FrameworkFacts> MeetAsync()
     {
-        await bench.StartAsync(FrameworkKind.Service);
+        await bed.StartAsync(FrameworkKind.Service);
         if (plan.Kind == FrameworkKind.Idle)
         {
             return new(FrameworkKind.Idle, Given);
@@ -92,11 +92,11 @@ internal sealed class Introduction(GradePlan plan, Bench bench, IGradeOnlooker o
 
         return !await HoldsAsync(LearningOf(FrameworkKind.Service), Steady) ? Troubled()
             : plan.Kind is not null ? new(FrameworkKind.Service, Given)
-            : await ProbeAsync();
+            : await FinishOneAsync();
     }
 
     /// <summary>Lets one task finish, and sees what comes after it.</summary>
-    private async Task<Portrait> ProbeAsync()
+    private async Task<FrameworkFacts> FinishOneAsync()
     {
         var isAsBefore = await HoldsAsync(
             new(),
@@ -115,48 +115,67 @@ internal sealed class Introduction(GradePlan plan, Bench bench, IGradeOnlooker o
             return new(FrameworkKind.Service, "as many tasks ran after one had finished");
         }
 
-        onlooker.OnDelay("it may be a batch job: waiting up to 2 min for its work to end; "
+        listener.OnDelay("it may be a batch job: waiting up to 3 min for its work to end; "
             + "--kind spares that");
         if (await RunJobAsync("its work came to an end when tasks took 3 s") is { } job)
         {
             return job;
         }
 
-        var queue = new Portrait(
+        var queue = new FrameworkFacts(
             FrameworkKind.Service, "its work did not end in 2 min when tasks took 3 s")
         {
             NeedsWork = _needsWork,
         };
-        _seen.Add(await StartAsync(bench, queue, plan));
+        _seen.Add(await StartAsync(bed, queue, plan));
         return Last.Verdict == Verdict.Pass ? queue : Troubled();
     }
 
     /// <returns>Null if its work does not end.</returns>
-    private async Task<Portrait?> RunJobAsync(string how)
+    private async Task<FrameworkFacts?> RunJobAsync(string how)
     {
-        await bench.StartAsync(FrameworkKind.Batch);
+        await bed.StartAsync(FrameworkKind.Batch);
+
+        // Two minutes, and the time that the end of a job that stays takes to show.
         var isOver = await HoldsAsync(
             new() { Kind = FrameworkKind.Batch },
-            [.. CheckFile.OpeningOfJob(_needsWork), new("need = 'steady', within = '2m'")]);
-        return Last.Verdict == Verdict.NotApplicable ? null
-            : !isOver ? Troubled()
-            : Last.Framework.Job.Finished.Count == 0 ? Troubled("it exited before a task finished")
-            : new(FrameworkKind.Batch, how) { JobTime = Last.Steps[^1].Duration };
+            [.. CheckFile.OpeningOfJob(_needsWork), new("need = 'steady', within = '155s'")]);
+        var job = Last.Framework.Job;
+        if (!isOver)
+        {
+            return Last.Verdict == Verdict.NotApplicable ? null : Troubled();
+        }
+
+        if (job.Finished.Count == 0)
+        {
+            return Troubled($"it exited with code {job.ExitCode} before a task finished");
+        }
+
+        if (job.ExitCode is not (null or 0) && plan.Kind is null)
+        {
+            return Troubled($"it exits with code {job.ExitCode} when tasks finish; if it is meant "
+                + "to, give --kind batch");
+        }
+
+        var quiet = Last.Framework.HasExited ? TimeSpan.Zero : Subject.JobEndTime;
+        var time = Last.Steps[^1].Duration;
+        return new(FrameworkKind.Batch, how) { JobTime = time > quiet ? time - quiet : time };
     }
 
-    private Premise LearningOf(FrameworkKind kind) =>
+    private Assumptions LearningOf(FrameworkKind kind) =>
         new() { Kind = kind, LearnsAnew = true, Level = plan.Level };
 
     private Task<bool> RunsWithinAsync(string limit) => HoldsAsync(
         new(),
         new CheckStep($"need = '{CheckFile.Runs}', within = '{limit}', because = 'no task ran'"));
 
-    private async Task<bool> HoldsAsync(Premise premise, params IReadOnlyList<CheckStep> steps)
+    private async Task<bool> HoldsAsync(
+        Assumptions assumptions, params IReadOnlyList<CheckStep> steps)
     {
-        _seen.Add(await bench.PlayAsync(premise, steps));
+        _seen.Add(await bed.PlayAsync(assumptions, steps));
         return Last.Verdict == Verdict.Pass;
     }
 
-    private Portrait Troubled(string? why = null) =>
+    private FrameworkFacts Troubled(string? why = null) =>
         new(FrameworkKind.Service, "") { Trouble = why ?? CheckJudge.WhyStopped(Last) };
 }

@@ -1,7 +1,7 @@
 namespace MesosMock.Scenarios;
 
 /// <summary>What a scenario takes for granted about its framework. A file takes nothing.</summary>
-internal sealed record Premise
+internal sealed record Assumptions
 {
     /// <summary>The name of the framework under test; null for the first that subscribes.</summary>
     public string? Name { get; init; }
@@ -55,9 +55,13 @@ internal enum Damage
 /// <param name="Damage">What it costs if it stays so.</param>
 /// <param name="Text">The reason, with names.</param>
 /// <param name="IsFinal">Whether waiting is of no use.</param>
-internal sealed record Ailment(Damage Damage, string Text, bool IsFinal = false)
+internal sealed record Problem(Damage Damage, string Text, bool IsFinal = false)
 {
     private const int NamesMax = 5;
+
+    /// <summary>Whether the right number of tasks runs, and only a little time is lacking.
+    /// </summary>
+    public bool IsPassing { get; init; }
 
     /// <summary>The first few names, with commas between them.</summary>
     public static string List(IReadOnlyList<string> names) =>

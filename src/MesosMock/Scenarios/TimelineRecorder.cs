@@ -10,7 +10,7 @@ namespace MesosMock.Scenarios;
 /// </summary>
 /// <param name="start">The time of the cluster when the scenario began.</param>
 /// <param name="keepsFinished">Whether <see cref="Finished"/> is wanted.</param>
-internal sealed class Chronicle(Instant start, bool keepsFinished)
+internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 {
     // Beyond these the timeline says that it is incomplete.
     private const int LanesMax = 2000;

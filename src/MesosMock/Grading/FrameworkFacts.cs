@@ -5,10 +5,10 @@ namespace MesosMock.Grading;
 /// <summary>What <c>grade</c> has found out about a framework before it broke anything.</summary>
 /// <param name="Kind">What it is for.</param>
 /// <param name="How">How that was found out.</param>
-internal sealed record Portrait(FrameworkKind Kind, string How)
+internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
 {
     /// <summary>The one for which <c>--show</c> writes a check: all steps fit it.</summary>
-    public static Portrait Typical { get; } = new(FrameworkKind.Service, "")
+    public static FrameworkFacts Typical { get; } = new(FrameworkKind.Service, "")
     {
         Seen = new(
             new()
@@ -37,7 +37,7 @@ internal sealed record Portrait(FrameworkKind Kind, string How)
     public string? Trouble { get; init; }
 
     /// <summary>The rules that it breaks without any trouble, and how badly.</summary>
-    public IReadOnlyDictionary<string, Severity> Habits { get; init; } =
+    public IReadOnlyDictionary<string, Severity> RulesOfPeace { get; init; } =
         new Dictionary<string, Severity>();
 
     public bool HasProcess => Seen.HasProcess;
@@ -51,6 +51,7 @@ internal sealed record Portrait(FrameworkKind Kind, string How)
         _ when Trouble is not null => "never steady",
         FrameworkKind.Service => $"a service: keeps {Counts.Of(Seen.Level ?? 0, "task")} running",
         FrameworkKind.Batch => $"a batch job: finishes {Counts.Of(Seen.Job.Finished.Count, "task")}"
+            + $" in {Watch.Text(JobTime)}"
             + (Seen.Job.ExitCode is { } code ? $" and exits with {code}" : " and stays"),
         _ => "idle: runs no task",
     };

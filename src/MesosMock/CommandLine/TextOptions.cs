@@ -1,0 +1,29 @@
+using System.CommandLine;
+
+namespace MesosMock.CommandLine;
+
+/// <summary>Options that are read after parsing, so that all mistakes are told at once.</summary>
+internal static class TextOptions
+{
+    public static Option<string?> Create(string name, string value, string description) =>
+        new(name) { Description = description, HelpName = value };
+
+    /// <summary>Reads an option; null without a valid value.</summary>
+    public static T? Read<T>(
+        ParseResult line, Option<string?> option, TextType<T> type, List<string> problems)
+        where T : struct
+    {
+        if (line.GetValue(option) is not { } text)
+        {
+            return null;
+        }
+
+        if (type.Read(text, out var value) is { } error)
+        {
+            problems.Add($"{option.Name}: {type.Explain(error, text)}");
+            return null;
+        }
+
+        return value;
+    }
+}
