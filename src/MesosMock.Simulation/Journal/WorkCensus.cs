@@ -157,7 +157,9 @@ internal sealed partial class WorkCensus
     private static double LastHeardOf(ClusterTask task) =>
         task.Statuses is [.., { Timestamp: { } time }] ? time : 0;
 
-    [GeneratedRegex("[._:-]([0-9]+|[0-9a-fA-F]{6,}|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4,12}){4})$")]
+    // An id may also be nothing but a UUID.
+    [GeneratedRegex(
+        "([._:-]([0-9]+|[0-9a-fA-F]{6,})|(^|[._:-])[0-9a-fA-F]{8}(-[0-9a-fA-F]{4,12}){4})$")]
     private static partial Regex Counter();
 
     /// <param name="Key">What its tasks share.</param>

@@ -79,6 +79,8 @@ public sealed class ExportTests
     [InlineData("web-1.7", "web", "web-2.7", "web", "task(web-1.*)")]
     [InlineData("db.0a1b2c3d", "db.0a1b2c3d", "web", "web", "task(db.*)")]
     [InlineData("web.0a1b2c3d", "web", "web.4e5f6a7b", "web", "task(web.*) --mode 1")]
+    [InlineData("5e5f8285-0a6d-4144-90e7-0123456789ab", "web",
+        "2563fea4-f615-40a6-951c-ba9876543210", "web", "task(*) --mode 1")]
     public void A_task_is_named_by_its_work(
         string id, string name, string otherId, string otherName, string expected)
     {
