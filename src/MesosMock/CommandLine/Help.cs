@@ -252,7 +252,8 @@ internal static class UsageError
         return commands.Length > 0
             ? $"unknown command \"{token}\"; known: {string.Join(", ", commands)}"
                 + NearestName.Suggest(token, commands)
-            : $"unexpected argument \"{token}\"";
+            : $"unexpected argument \"{token}\""
+                + (command.Name == GradeCommand.Name ? "; the framework's command follows --" : "");
     }
 
     private static string DescribeError(ParseError error, Command command)

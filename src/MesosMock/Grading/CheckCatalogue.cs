@@ -34,8 +34,9 @@ internal static class CheckCatalogue
     public static Check Peace { get; } = new(
         "peace",
         Profile.Quick,
-        "Nothing breaks for 20 s.",
-        new CheckStep("after = '20s', wait = 'steady', within = '{patience}'"))
+        "Nothing breaks for 30 s.",
+        new("wait = 'steady', within = '{patience}'"),
+        new("after = '20s', need = 'steady', within = '0s'"))
     {
         Needs = Needs.Nothing,
         Ending = Ending.Open,
@@ -223,7 +224,8 @@ internal static class CheckCatalogue
         TaskFailed,
         new("task-lost", Profile.Quick, "A task is lost.", Do($"tasks force {Task} LOST")),
         new("task-rare-ends", Profile.Standard,
-            "Tasks end as DROPPED, GONE, GONE_BY_OPERATOR, KILLED and ERROR.",
+            "Tasks end as KILLED and ERROR; for a PARTITION_AWARE framework also as DROPPED, GONE "
+                + "and GONE_BY_OPERATOR.",
             [
                 .. EndAs("DROPPED", isOfPartitions: true), .. EndAs("GONE", isOfPartitions: true),
                 .. EndAs("GONE_BY_OPERATOR", isOfPartitions: true),
@@ -236,7 +238,9 @@ internal static class CheckCatalogue
             Ending = Ending.SteadyOrWaiting,
         },
         new("crash-loop", Profile.Standard, "One piece of work fails a second after each start.",
-            Do($"tasks crash-loop {Task} --for 40s after=1s"))
+            Do($"tasks crash-loop {Task} --for 40s after=1s"),
+            new("need = 'event(UPDATE, state=FAILED) >= 2', "
+                + "because = 'no task that followed was known by its name as the same work'"))
         {
             Needs = Needs.Retry,
             TroubleSeconds = 40,

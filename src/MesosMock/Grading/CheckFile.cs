@@ -80,7 +80,10 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// <summary>The steps up to the first running task of a job that has just been started.
     /// </summary>
     public static IReadOnlyList<CheckStep> OpeningOfJob(bool needsWork) =>
-        [.. needsWork ? [Work] : (CheckStep[])[], new($"wait = '{Runs}', within = '60s'")];
+    [
+        .. needsWork ? [Work] : (CheckStep[])[],
+        new($"wait = '{Runs}', within = '60s', because = 'no task ran in 60 s'"),
+    ];
 
     /// <summary>The text of a scenario file, with those variables that its steps use.</summary>
     public static string Write(

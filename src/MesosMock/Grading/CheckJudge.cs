@@ -119,13 +119,7 @@ internal sealed class CheckJudge(
         plain with { Verdict = Verdict.Fail, Damage = damage, Sentence = sentence };
 
     private static CheckResult Weak(CheckResult plain, Price price, string sentence) =>
-        plain with
-        {
-            Verdict = Verdict.Weak,
-            Price = price,
-            Sentence = sentence,
-            MayBeBackoff = price == Price.Slow,
-        };
+        plain with { Verdict = Verdict.Weak, Price = price, Sentence = sentence };
 
     private static CheckResult Unclear(CheckResult plain, string sentence) =>
         plain with { Verdict = Verdict.Broken, Sentence = sentence };
@@ -147,10 +141,7 @@ internal sealed class CheckJudge(
         ({ Verdict: Verdict.NotApplicable } step, _) =>
             plain with { Verdict = step.Verdict, Sentence = step.Because ?? "" },
         ({ Verdict: Verdict.Broken }, _) =>
-            Unclear(plain, $"the situation did not come about: {WhyStopped(result)}") with
-            {
-                MayBeBackoff = true,
-            },
+            Unclear(plain, $"the situation did not come about: {WhyStopped(result)}"),
         ({ Verdict: Verdict.Fail } step, var source) =>
             Failed(plain, source.Damage, Explain(step) + DescribeLaunches(source.Damage)),
         ({ Step.Late: null } step, _) => Weak(plain, Price.Other, Explain(step)),
@@ -185,10 +176,8 @@ internal sealed class CheckJudge(
                 : "; that may be its policy"));
         }
 
-        return Failed(plain, Damage.Lost, $"{sentence}; {DescribeOffers()}") with
-        {
-            MayBeBackoff = true,
-        };
+        var lost = Failed(plain, Damage.Lost, $"{sentence}; {DescribeOffers()}");
+        return lost with { MayBeBackoff = true };
     }
 
     private CheckResult JudgeEarlyEnd(CheckResult plain) =>
@@ -236,12 +225,16 @@ internal sealed class CheckJudge(
     private string DescribeRecovery(StepResult step)
     {
         // An exit needs no calm time to be believed.
-        var time = step.Duration - (Framework.HasExited ? TimeSpan.Zero : Subject.CalmTime);
+        var calm = Framework.HasExited ? TimeSpan.Zero : Subject.CalmTime;
         if (IsJob)
         {
-            return $"its work was done after {Watch.Text(time < TimeSpan.Zero ? default : time)}";
+            var began = result.Timeline.Marks.First(mark => mark.Text != Step.Work).At;
+            var whole = result.Timeline.Seconds - began - calm.TotalSeconds;
+            return $"its work was done {Watch.Text(TimeSpan.FromSeconds(Math.Max(0, whole)))} "
+                + "after the trouble began";
         }
 
+        var time = step.Duration - calm;
         return time.TotalSeconds < 0.5
             ? "steady as soon as the trouble was over"
             : $"steady {Watch.Text(time)} after the trouble";

@@ -24,6 +24,10 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
         },
     };
 
+    /// <summary>Of a run that was interrupted before it knew the framework.</summary>
+    public static FrameworkFacts Unknown { get; } =
+        new(FrameworkKind.Service, "") { Trouble = "interrupted" };
+
     /// <summary>The framework at the end of its time without trouble.</summary>
     public SeenFramework Seen { get; init; } = new(null, null, null);
 
@@ -48,6 +52,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>What it is, such as <c>a service: keeps 6 tasks running</c>.</summary>
     public string Text => Kind switch
     {
+        _ when ReferenceEquals(this, Unknown) => "not yet known",
         _ when Trouble is not null => "never steady",
         FrameworkKind.Service => $"a service: keeps {Counts.Of(Seen.Level ?? 0, "task")} running",
         FrameworkKind.Batch => $"a batch job: finishes {Counts.Of(Seen.Job.Finished.Count, "task")}"
@@ -60,7 +65,8 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     public string? FindLack(Needs needs) => needs switch
     {
         Needs.Nothing => null,
-        _ when Kind == FrameworkKind.Idle => "it ran no task; --work can give it some",
+        _ when Kind == FrameworkKind.Idle =>
+            "it ran no task; --work can give it some, and --config the agents that it needs",
         _ when needs.HasFlag(Needs.Service) && Kind != FrameworkKind.Service =>
             "that needs tasks which run on",
         Needs.Restart when !HasProcess => "its process was not started by mesosmock",

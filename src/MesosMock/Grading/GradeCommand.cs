@@ -21,7 +21,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
     private readonly GradeOptions _options = new();
     private readonly ReportOptions _reports = new();
 
-    private readonly Option<bool> _list = new("--list") { Description = "List all checks." };
+    private readonly Option<bool> _list = new("--list") { Description = "List the checks." };
 
     private readonly Option<string?> _show =
         TextOptions.Create("--show", "ID", "Print a check as a scenario file.");
@@ -66,12 +66,6 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
     private async Task<int> RunAsync(ParseResult line, CancellationToken cancellationToken)
     {
-        if (line.GetValue(_list))
-        {
-            Print(context.Output, GradeText.List());
-            return ExitCodes.Good;
-        }
-
         List<string> problems = [], warnings = [];
 
         // Reading a pipe may block; this lets Ctrl-C stop it.
@@ -80,13 +74,26 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             CancellationToken.None).WaitAsync(cancellationToken);
         var failOn = TextOptions.Read(line, _failOn, FailOn, problems) ?? Verdict.Fail;
         var shown = CheckCatalogue.All.FirstOrDefault(check => check.Id == line.GetValue(_show));
-        problems.AddRange(line.GetValue(_show) is not { } id ? FindRunProblems(line, plan)
-            : shown is null ? [$"{_show.Name}: {GradeOptions.Unknown(id)}"]
-            : []);
+        if (line.GetValue(_show) is { } id && shown is null)
+        {
+            problems.Add($"{_show.Name}: {GradeOptions.Unknown(id)}");
+        }
+        else if (shown is null && !line.GetValue(_list))
+        {
+            problems.AddRange(FindRunProblems(line, plan));
+        }
+
         Print(context.Error, problems.Concat(warnings).Select(SafeText.Of));
         if (problems.Count > 0)
         {
             return ExitCodes.Usage;
+        }
+
+        if (line.GetValue(_list))
+        {
+            var checks = _options.HasChoice(line) ? plan.Checks : CheckCatalogue.All;
+            Print(context.Output, GradeText.List(checks));
+            return ExitCodes.Good;
         }
 
         if (shown is not null)
@@ -123,16 +130,16 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         {
             grade = await GradeAsync(line, plan, cancellationToken);
             grade = grade with { Baseline = rules.Baseline, FailOn = rules.FailOn };
-            if (line.GetValue(_writeBaseline) is not null)
-            {
-                grade = grade with { Baseline = rules.Baseline.After(grade) };
-            }
-
             Print(context.Output, GradeText.Summary(grade));
         }
         finally
         {
             Print(context.Output, isGitHub ? [$"::{token}::"] : []);
+        }
+
+        if (line.GetValue(_writeBaseline) is not null)
+        {
+            grade = grade with { Baseline = rules.Baseline.After(grade) };
         }
 
         var reports = new GradeReports(grade);
@@ -199,10 +206,19 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             var path => Baseline.Load(path, problems),
         };
 
-    private bool WriteBaseline(ParseResult line, GradeResult grade) =>
-        line.GetValue(_writeBaseline) is not { } path
-        || ReportOptions.TryWrite(
-            path, to => to.Write(Encoding.UTF8.GetBytes(grade.Baseline.Write())), context.Error);
+    private bool WriteBaseline(ParseResult line, GradeResult grade)
+    {
+        if (line.GetValue(_writeBaseline) is not { } path || grade.Facts.Seen.Info is null)
+        {
+            return true;
+        }
+
+        var bytes = Encoding.UTF8.GetBytes(grade.Baseline.Write());
+        var isWritten = ReportOptions.TryWrite(path, to => to.Write(bytes), context.Error);
+        var known = Counts.Of(grade.Baseline.Entries.Count, "known failure");
+        Print(context.Output, isWritten ? ["", .. Wrap("", $"{path} now has {known}")] : []);
+        return isWritten;
+    }
 
     private IEnumerable<string> FindRunProblems(ParseResult line, GradePlan plan)
     {

@@ -60,6 +60,10 @@ internal sealed class GradeOptions
         Array.ForEach(all, command.Add);
     }
 
+    /// <summary>Whether the command line says which checks are meant.</summary>
+    public bool HasChoice(ParseResult line) =>
+        Array.Exists<Option>([_profile, _only, _skip], one => line.GetResult(one) is not null);
+
     public string? WorkOf(ParseResult line) => line.GetValue(_work);
 
     /// <param name="line">The command line.</param>

@@ -135,10 +135,12 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         var word = result.Word == result.VerdictWord
             ? result.Word
             : $"{result.VerdictWord}: {result.Word}";
+        var known = grade.Baseline.Excuse(result);
+        word += known is null ? "" : " (known)";
         string?[] notes =
         [
-            grade.Baseline.Excuse(result)?.Text,
-            result.Restart is { } why ? $"Mock and framework were started anew, {why}." : null,
+            known?.Text,
+            result.Restart is { } why ? $"First all was started anew, {why}." : null,
         ];
         return new(result.Check.Id, result.Verdict, word, result.Sentence)
         {

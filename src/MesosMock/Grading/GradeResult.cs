@@ -26,7 +26,7 @@ internal sealed record GradeResult(
     /// <summary>The words of the command that repeats a check.</summary>
     public Func<Check, IReadOnlyList<string>> Again { get; init; } = _ => [];
 
-    public string Name => Facts.Seen.Name ?? "no framework";
+    public string Name => Facts.Seen.Name ?? (IsDeserted ? "no framework" : "the framework");
 
     /// <summary>The checks that failed or were weak, the worst first.</summary>
     public IEnumerable<CheckResult> FailedOrWeak => Checks

@@ -10,7 +10,7 @@ internal static class GradeText
     private static readonly int IdWidth = CheckCatalogue.All.Max(check => check.Id.Length) + 1;
 
     /// <summary>The lines of <c>--list</c>.</summary>
-    public static IEnumerable<string> List() => CheckCatalogue.All.SelectMany(check =>
+    public static IEnumerable<string> List(IEnumerable<Check> checks) => checks.SelectMany(check =>
         Wrap($"{check.Id.PadRight(IdWidth)}{TextTypes.WordOf(check.Profile),-9}", check.Story));
 
     /// <summary>The line of a check as soon as it has a verdict.</summary>
@@ -44,7 +44,7 @@ internal static class GradeText
         yield return (
             "survived",
             $"{passed + weak} of {passed + weak + failed}",
-            Parts((passed, "as if nothing had happened"), (weak, "at a price")));
+            Parts((passed, "in good order"), (weak, "at a price")));
         if (failed > 0)
         {
             yield return ("failed", $"{failed}", Parts(

@@ -7,13 +7,15 @@ namespace MesosMock.Grading;
 internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listener)
 {
     private readonly Dictionary<Check, CheckResult> _results = [];
-    private FrameworkFacts _facts = new(FrameworkKind.Service, "") { Trouble = "interrupted" };
+    private FrameworkFacts _facts = FrameworkFacts.Unknown;
 
-    // The newest check on this mock; null if it has had none.
+    // The newest check whose traces may be left; null for none.
     private CheckResult? _last;
 
     // Why no more checks can be done; null while they can.
     private string? _trouble;
+
+    private bool IsJob => _facts.Kind == FrameworkKind.Batch;
 
     private Assumptions Assumptions => new() { Kind = _facts.Kind, Job = _facts.Seen.Job };
 
@@ -89,26 +91,31 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
         }
 
         var result = await PlayAsync(check, null);
-        return result is { MayBeBackoff: true, IsOnFreshStart: false } && !plan.IsByHand
+        var isDoubtful = result is { Verdict: Verdict.Fail or Verdict.Broken }
+            or { Verdict: Verdict.Weak, Price: Price.Slow };
+        return isDoubtful && !result.IsOnFreshStart && _trouble is null && !plan.IsByHand
             ? await RepeatAsync(result)
             : result;
     }
 
-    /// <summary>A framework may pause longer for each failure that earlier checks have brought it.
+    /// <summary>Earlier checks may have made its pauses long, or left a job half done on disk.
     /// </summary>
     private async Task<CheckResult> RepeatAsync(CheckResult first)
     {
         var fresh = await PlayAsync(
             first.Check, $"to try {first.Check.Id} without the checks before it");
-        var result = first.Verdict == Verdict.Fail && fresh.Verdict == Verdict.Pass
-            ? first with
+        var result = fresh;
+        if (first.Verdict == Verdict.Fail && fresh.Verdict == Verdict.Pass && !IsJob)
+        {
+            result = first with
             {
-                Verdict = Verdict.Weak,
-                Damage = null,
+                Verdict = first.MayBeBackoff ? Verdict.Weak : Verdict.Fail,
+                Damage = first.MayBeBackoff ? null : first.Damage,
                 HasRecovered = true,
                 Sentence = $"only after other checks, not from a fresh start: {first.Sentence}",
-            }
-            : fresh;
+            };
+        }
+
         return result with { Duration = first.Duration + fresh.Duration, Restart = fresh.Restart };
     }
 
@@ -140,10 +147,12 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
     private async Task<string?> PrepareAsync(Check check, string? reason)
     {
         listener.OnBegin(check);
-        if (_facts.Kind == FrameworkKind.Batch)
+        if (IsJob)
         {
+            // Only a job that came to its end has surely left nothing behind.
             await bed.StartAsync(FrameworkKind.Batch);
-            _last = null;
+            _last = _last is { HasRecovered: false } ? _last : null;
+            return null;
         }
 
         if (_last is null)

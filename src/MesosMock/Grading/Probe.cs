@@ -7,6 +7,8 @@ namespace MesosMock.Grading;
 internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener)
 {
     private const string Given = "as --kind says";
+    private const string NoEnd = "its work was not over after 2 min";
+    private const int RoundsMax = 8;
 
     private static readonly CheckStep Steady = new("wait = 'steady', within = '{patience}'");
 
@@ -50,14 +52,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     {
         _needsWork = plan is { Kind: FrameworkKind.Batch, HasWork: true };
         var facts = plan.Kind == FrameworkKind.Batch
-            ? await RunJobAsync(Given) ?? Troubled("its work was not over after 2 min")
+            ? await RunJobAsync(Given) ?? Troubled(NoEnd)
             : await MeetAsync();
-        if (facts is { Trouble: null, Kind: not FrameworkKind.Batch }
-            && !await HoldsAsync(LearningOf(facts.Kind), CheckCatalogue.Peace.Steps))
-        {
-            facts = Troubled();
-        }
-
         return facts with
         {
             Seen = Last.Framework,
@@ -72,7 +68,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         await bed.StartAsync(FrameworkKind.Service);
         if (plan.Kind == FrameworkKind.Idle)
         {
-            return new(FrameworkKind.Idle, Given);
+            return await KeepPeaceAsync(new(FrameworkKind.Idle, Given));
         }
 
         var hasTasks = await RunsWithinAsync(plan.HasWork ? "15s" : "60s");
@@ -86,13 +82,33 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         {
             return Last.Verdict == Verdict.NotApplicable && plan is { Kind: null, Level: null }
                 && !Last.Framework.HasExited
-                ? new(FrameworkKind.Idle, "no task ran in 60 s")
+                ? await KeepPeaceAsync(new(FrameworkKind.Idle, "no task ran in 60 s"))
                 : Troubled();
         }
 
-        return !await HoldsAsync(LearningOf(FrameworkKind.Service), Steady) ? Troubled()
-            : plan.Kind is not null ? new(FrameworkKind.Service, Given)
-            : await FinishOneAsync();
+        var service = await KeepPeaceAsync(new(FrameworkKind.Service, Given));
+        return service.Trouble is null && plan.Kind is null ? await FinishOneAsync() : service;
+    }
+
+    /// <summary>Learns the level, again and again while the framework still grows.</summary>
+    /// <returns>The facts, or the trouble.</returns>
+    private async Task<FrameworkFacts> KeepPeaceAsync(FrameworkFacts facts)
+    {
+        var learning = new Assumptions { Kind = facts.Kind, LearnsAnew = true, Level = plan.Level };
+        for (var round = 0; round < RoundsMax; round++)
+        {
+            if (await HoldsAsync(learning, CheckCatalogue.Peace.Steps))
+            {
+                return facts;
+            }
+
+            if (Last.Verdict != Verdict.NotApplicable || Last.Framework.HasExited)
+            {
+                break;
+            }
+        }
+
+        return Troubled();
     }
 
     /// <summary>Lets one task finish, and sees what comes after it.</summary>
@@ -117,9 +133,12 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
 
         listener.OnDelay("it may be a batch job: waiting up to 3 min for its work to end; "
             + "--kind spares that");
-        if (await RunJobAsync("its work came to an end when tasks took 3 s") is { } job)
+        const string How = "its work came to an end when tasks took 3 s; if it is a service, give "
+            + "--kind service";
+        if (await RunJobAsync(How) is { } job)
         {
-            return job;
+            // A job that notes on disk what is done had one task less to do in that run.
+            return job.Trouble is null ? await RunJobAsync(How) ?? Troubled(NoEnd) : job;
         }
 
         var queue = new FrameworkFacts(
@@ -128,7 +147,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             NeedsWork = _needsWork,
         };
         _seen.Add(await StartAsync(bed, queue, plan));
-        return Last.Verdict == Verdict.Pass ? queue : Troubled();
+        return Last.Verdict == Verdict.Pass ? await KeepPeaceAsync(queue) : Troubled();
     }
 
     /// <returns>Null if its work does not end.</returns>
@@ -141,6 +160,12 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             new() { Kind = FrameworkKind.Batch },
             [.. CheckFile.OpeningOfJob(_needsWork), new("need = 'steady', within = '155s'")]);
         var job = Last.Framework.Job;
+        if (Last is { Verdict: Verdict.Broken, Framework: { HasExited: true, ExitCode: 0 } })
+        {
+            return Troubled("it exited before a task ran; if it stores what is done, let its "
+                + "command delete that first");
+        }
+
         if (!isOver)
         {
             return Last.Verdict == Verdict.NotApplicable ? null : Troubled();
@@ -161,9 +186,6 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         var time = Last.Steps[^1].Duration;
         return new(FrameworkKind.Batch, how) { JobTime = time > quiet ? time - quiet : time };
     }
-
-    private Assumptions LearningOf(FrameworkKind kind) =>
-        new() { Kind = kind, LearnsAnew = true, Level = plan.Level };
 
     private Task<bool> RunsWithinAsync(string limit) => HoldsAsync(
         new(),

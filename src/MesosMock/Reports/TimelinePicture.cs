@@ -6,6 +6,7 @@ namespace MesosMock.Reports;
 /// </summary>
 internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
 {
+    private const string Finished = "TASK_FINISHED";
     private const int Width = 960;
     private const int Left = 130;
     private const int Right = 930;
@@ -47,9 +48,10 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         <text x="217" y="16">starting or being killed</text>
         <rect class="away" x="380" y="4" width="30" height="16"/>
         <text x="417" y="16">out of reach or out of service</text>
-        <text class="end" x="620" y="17">×</text><text x="632" y="16">a task ends</text>
-        <circle class="mark" cx="740" cy="12" r="8"/><text class="number" x="740" y="16">1</text>
-        <text x="754" y="16">what was broken or healed</text>
+        <text class="end done" x="615" y="17">✓</text><text x="626" y="16">finished</text>
+        <text class="end" x="690" y="17">×</text><text x="700" y="16">other end</text>
+        <circle class="mark" cx="780" cy="12" r="8"/><text class="number" x="780" y="16">1</text>
+        <text x="794" y="16">what was broken or healed</text>
         <text x="0" y="46">Calls of the framework: S subscribe, A accept, K kill, R reconcile,
         V revive, T teardown. Small bars count the others, such as acknowledge and decline.</text>
         </svg>
@@ -165,8 +167,10 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
             {
                 var next = row.Lanes.ElementAtOrDefault(row.Lanes.IndexOf(lane) + 1);
                 to = next is null ? Width : X(next.Stretches[0].From);
+                var (style, sign) = stretch.State == Finished ? ("end done", "✓") : ("end", "×");
                 html.Add($"""
-                    <text class="end" x="{from}" y="{y + 13}">×<title>{title}</title></text>
+                    <text class="{style}" x="{from}" y="{y + 13}">{sign}
+                    <title>{title}</title></text>
                     """);
                 from += 3;
             }

@@ -22,14 +22,16 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
             .. due.Where(one => all[one.Key].Count(task => !task.WasLost) > one.Value).Select(Name),
         ];
         var counts = $"{Counts.Of(Finished.Count, "task")} finished, not {calm.Finished.Count}";
-        return lost.Length > 0 ? new(Damage.Lost, Tell(lost, "did not finish") + counts)
-            : twice.Length > 0 ? new(Damage.Twice, Tell(twice, "finished twice") + counts, true)
+        string?[] parts = [Tell(lost, "did not finish"), Tell(twice, "finished twice")];
+        var text = hasNames ? string.Join("; ", parts.OfType<string>()) : counts;
+        return lost.Length > 0 ? new(Damage.Lost, text)
+            : twice.Length > 0 ? new(Damage.Twice, text, IsFinal: true)
             : null;
 
         static string Name(KeyValuePair<string, int> work) => work.Key;
 
-        string Tell(string[] names, string what) =>
-            hasNames ? $"{Problem.List(names)} {what}: " : "";
+        static string? Tell(string[] names, string what) =>
+            names.Length > 0 ? $"{Problem.List(names)} {what}" : null;
     }
 }
 

@@ -3,6 +3,7 @@ using MesosMock.Simulation;
 using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Selectors;
+using MesosMock.Simulation.State;
 
 namespace MesosMock.Scenarios;
 
@@ -19,6 +20,9 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     private const int CallsMax = 20_000;
 
     private const string Registered = "registered";
+
+    // Its rule lasts longer than the failover, so its end tells nothing.
+    private const string Failover = "master.failover";
 
     private readonly Lane _stream = new(LaneKind.Stream, "stream", "");
     private readonly Dictionary<Agent, Lane> _agents = [];
@@ -79,7 +83,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         {
             Keep(_marks, new(at, entry.Text), MarksMax);
         }
-        else if (entry.Kind == JournalKind.Fault
+        else if (entry is { Kind: JournalKind.Fault, Type: not Failover }
             && entry.State == EnumNames<FaultMoment>.Name(FaultMoment.Expired))
         {
             Keep(_marks, new(at, $"{entry.Type} ends"), MarksMax);
@@ -137,7 +141,10 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
         lane.HasEnded = task.State == TaskState.Finished || hasEnded;
         lane.WasLost |= task.Place == TaskPlace.Unreachable;
-        Move(lane, phase, EnumNames<TaskState>.Name(task.State));
+
+        // A new master has not heard of the task yet, and so has no state for it.
+        var isAwaited = phase == Phase.Away && task.Agent.Status == AgentStatus.Awaited;
+        Move(lane, phase, isAwaited ? "awaited" : EnumNames<TaskState>.Name(task.State));
 
         // An ended task stays in its framework's list until its end is acknowledged.
         if (hasEnded && task.Place != TaskPlace.Tracked)

@@ -83,14 +83,12 @@ public sealed class CheckTests
     }
 
     [Theory]
-    [InlineData(1, true, null)]
-    [InlineData(2, false, null)]
-    [InlineData(3, true, "same")]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
     public async Task A_correct_service_passes_all_checks_without_an_error_or_a_warning(
-        int seed, bool isPartitionAware, string? taskName)
+        int seed, bool isPartitionAware)
     {
-        var grade = await RunAsync(
-            new() { IsPartitionAware = isPartitionAware, TaskName = taskName }, Full(seed));
+        var grade = await RunAsync(new() { IsPartitionAware = isPartitionAware }, Full(seed));
 
         Assert.Equal((36, 0), (grade.Count(Verdict.Pass), grade.ExitCode));
         Assert.DoesNotContain(
@@ -105,7 +103,8 @@ public sealed class CheckTests
     {
         var grade = await RunAsync(new() { Name = name, TaskName = name });
 
-        Assert.Equal(("", 36), (Trouble(grade), grade.Count(Verdict.Pass)));
+        // A crash loop follows work only by a name of its own.
+        Assert.Equal(("", 35), (Trouble(grade), grade.Count(Verdict.Pass)));
     }
 
     [Fact]
@@ -121,8 +120,8 @@ public sealed class CheckTests
     }
 
     [Theory]
-    [InlineData(Bug.RelaunchesWhenSubscribed, "stream-closed", "twice", "finished twice: 9 tasks")]
-    [InlineData(Bug.IgnoresLost, "task-lost", "lost", "work-0 did not finish: 5 tasks finished")]
+    [InlineData(Bug.RelaunchesWhenSubscribed, "stream-closed", "twice", "work-2 finished twice")]
+    [InlineData(Bug.IgnoresLost, "task-lost", "lost", "work-0 did not finish")]
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought", "lost", "did not finish")]
     [InlineData(Bug.NeedsOptionalFields, "update-sparse", "dead", "exited with code 1")]
     [InlineData(Bug.GivesUpAtFailure, "task-failed", "pass", "said so by exit code 1")]

@@ -211,6 +211,7 @@ internal sealed class FlawedFramework(
         if (status.State == TaskState.Finished && traits.Purpose != Purpose.Service)
         {
             _slots.Remove(slot);
+            traits.Checkpoint?.Add(slot.Name);
             return;
         }
 
@@ -241,13 +242,16 @@ internal sealed class FlawedFramework(
         };
         while (_slots.Count < SlotsMax && store.Jobs < jobs)
         {
-            _slots.Add(new($"work-{store.Jobs++}") { Due = Now });
+            var due = Now + (traits.Ramp * store.Jobs);
+            var slot = new WorkSlot($"work-{store.Jobs++}") { Due = due };
+            _slots.AddRange(traits.Checkpoint?.Contains(slot.Name) == true ? [] : [slot]);
         }
 
         _slots.RemoveAll(slot =>
             Has(Bug.DropsWorkWithoutOffers) && slot.Task is null && Now > slot.Due + 15);
         if (traits.Purpose == Purpose.Batch && _slots.Count == 0)
         {
+            traits.Checkpoint?.Clear();
             Send(CallType.Teardown);
             ExitIf(isDue: true, 0);
         }

@@ -16,6 +16,12 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>The seconds of <see cref="Bug.RelaunchesLate"/>.</summary>
     public double Lateness { get; init; } = 40;
 
+    /// <summary>Seconds from one piece of work to the next at its start.</summary>
+    public double Ramp { get; init; }
+
+    /// <summary>The jobs that are done, on disk until all are; null if it keeps none.</summary>
+    public HashSet<string>? Checkpoint { get; init; }
+
     public bool IsPartitionAware { get; init; } = true;
 
     /// <summary>Whether the mock does not know its process.</summary>

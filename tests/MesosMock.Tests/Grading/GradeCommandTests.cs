@@ -5,7 +5,7 @@ public sealed class GradeCommandTests
 {
     [Theory]
     [InlineData("", "no framework: put its command after --")]
-    [InlineData("./scheduler", "./scheduler")]
+    [InlineData("./scheduler", "the framework's command follows --")]
     [InlineData("--", "the framework's command is missing")]
     [InlineData("--wait -- x", "cannot stand together")]
     [InlineData("--only agent-gon -- x", "did you mean \"agent-gone\"?")]
@@ -53,6 +53,17 @@ public sealed class GradeCommandTests
         var answer = await InvokeAsync("--profile x --level 0 --only y,z");
 
         Assert.Equal(5, answer.Error.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
+    }
+
+    [Theory]
+    [InlineData("--list", 36)]
+    [InlineData("--list --profile quick", 11)]
+    [InlineData("--list --only stream-* --skip *-way", 3)]
+    public async Task The_list_has_the_checks_that_are_chosen(string line, int count)
+    {
+        var answer = await InvokeAsync(line);
+
+        Assert.Equal(count, answer.Output.Split('\n').Count(text => text is [not ' ', ..]));
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public sealed class GradeReportTests
 
         Assert.All(lines, line => Assert.True(line.Length <= 80 && !line.Any(char.IsControl)));
         Assert.Matches(
-            @"(?s)survived  2 of 3 +1 as if nothing had happened, 1 at a price\n"
+            @"(?s)survived  2 of 3 +1 in good order, 1 at a price\n"
                 + @"  failed    1 +1 lost work\n\nLOST +agent-gone .*TASK_GONE_BY_OPERATOR.*"
                 + @"again: mesosmock grade --only agent-gone -- ./flawed\n\nweak +agent-dies .*"
                 + @"not judged: kill-lost \(no KILL\)$",

@@ -73,6 +73,34 @@ public sealed class GraderTests
     }
 
     [Fact]
+    public async Task A_service_that_starts_its_tasks_one_by_one_has_its_whole_level()
+    {
+        var grade = await RunAsync(new() { Ramp = 25 }, Only("peace", "task-failed"));
+
+        Assert.Equal(("", 3), (Trouble(grade), grade.Facts.Seen.Level));
+    }
+
+    [Fact]
+    public async Task A_job_that_goes_on_from_a_checkpoint_is_not_judged_by_what_was_left_there()
+    {
+        var traits = new FrameworkTraits(Bug.IgnoresLost, Purpose.Batch) { Checkpoint = [] };
+
+        var grade = await RunAsync(traits, Only("task-failed", "task-lost", "update-twice"));
+
+        Assert.Equal("task-lost lost", Trouble(grade));
+    }
+
+    [Fact]
+    public async Task A_crash_loop_that_cannot_follow_the_work_is_no_pass()
+    {
+        var traits = new FrameworkTraits(Bug.RelaunchesWithoutPause) { TaskName = "same" };
+
+        var grade = await RunAsync(traits, Only("crash-loop"));
+
+        Assert.Equal("n/a", grade.Checks[0].Word);
+    }
+
+    [Fact]
     public async Task An_idle_framework_loses_nothing_with_its_id()
     {
         var grade = await RunAsync(new(Bug.HasNoFailoverTimeout, Purpose.Idle));
@@ -155,10 +183,10 @@ public sealed class GraderTests
     public async Task After_a_failure_mock_and_framework_start_anew()
     {
         var grade = await RunAsync(
-            new(Bug.ChokesOnUnknown), Only("task-failed", "unknown-event", "split-records"));
+            new(Bug.ChokesOnUnknown), Only("unknown-event", "task-failed", "task-lost"));
 
         Assert.Equal(
-            [null, null, "after unknown-event had failed"],
+            [null, "after unknown-event had failed", null],
             grade.Checks.Select(one => one.Restart));
     }
 
