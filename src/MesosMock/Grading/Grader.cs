@@ -104,18 +104,19 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
     {
         var fresh = await PlayAsync(
             first.Check, $"to try {first.Check.Id} without the checks before it");
-        var result = fresh;
-        if (first.Verdict == Verdict.Fail && fresh.Verdict == Verdict.Pass && !IsJob)
+        var result = (first.Verdict, fresh.Verdict) switch
         {
-            result = first with
+            (not Verdict.Fail, _) or (_, Verdict.Fail) => fresh,
+            (_, Verdict.Broken or Verdict.NotApplicable) => first,
+            _ when IsJob => fresh,
+            _ => first with
             {
                 Verdict = first.MayBeBackoff ? Verdict.Weak : Verdict.Fail,
                 Damage = first.MayBeBackoff ? null : first.Damage,
                 HasRecovered = true,
                 Sentence = $"only after other checks, not from a fresh start: {first.Sentence}",
-            };
-        }
-
+            },
+        };
         return result with { Duration = first.Duration + fresh.Duration, Restart = fresh.Restart };
     }
 

@@ -77,7 +77,7 @@ public sealed class CheckTests
         Assert.Equal(
             [
                 Bug.None, Bug.NeverAcknowledges, Bug.ReusesTaskIds, Bug.RelaunchesLate,
-                Bug.NeverForgetsFailures, Bug.CrashesAtFinish,
+                Bug.NeverForgetsFailures, Bug.CrashesAtFinish, Bug.CrashesAtSecondEnd,
             ],
             Enum.GetValues<Bug>().Except(OfServices.Keys));
     }

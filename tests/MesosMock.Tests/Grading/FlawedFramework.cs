@@ -225,7 +225,8 @@ internal sealed class FlawedFramework(
         slot.EndedId = hasEnded ? status.TaskId : null;
         slot.Pause = hasCrashed ? Math.Clamp(2 * slot.Pause, 0.5, 16) : 0;
         slot.Pause = Has(Bug.RelaunchesLate) ? traits.Lateness : slot.Pause;
-        slot.Pause = Has(Bug.NeverForgetsFailures) ? Math.Pow(20, _ends++) : slot.Pause;
+        slot.Pause = Has(Bug.NeverForgetsFailures) ? Math.Pow(20, _ends) : slot.Pause;
+        ExitIf(++_ends == 2 && Has(Bug.CrashesAtSecondEnd));
         Free(slot, Has(Bug.RelaunchesWithoutPause) ? 0 : slot.Pause);
     }
 

@@ -55,6 +55,7 @@ public enum Bug
     RelaunchesLate,
     NeverForgetsFailures,
     CrashesAtFinish,
+    CrashesAtSecondEnd,
     NeverReconciles,
     NeverResubscribes,
     RelaunchesWhenSubscribed,

@@ -142,6 +142,17 @@ public sealed class GraderTests
     }
 
     [Fact]
+    public async Task A_crash_that_needs_an_earlier_check_is_a_failure_and_says_so()
+    {
+        var grade = await RunAsync(
+            new(Bug.CrashesAtSecondEnd),
+            Only("task-failed", "task-lost") with { Kind = FrameworkKind.Service });
+
+        Assert.Equal("task-lost dead", Trouble(grade));
+        Assert.StartsWith("only after other checks", grade.Checks[1].Sentence);
+    }
+
+    [Fact]
     public async Task A_check_that_another_one_needs_is_shown_if_it_fails()
     {
         var grade = await RunAsync(new(Bug.GivesUpAtFailure), Only("offer-rescinded"));
