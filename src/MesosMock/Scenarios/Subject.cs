@@ -21,8 +21,8 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     private static readonly TimeSpan LearningTime = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan AcknowledgementTime = TimeSpan.FromSeconds(10);
 
-    // The master needs a moment to notice that a process has gone.
-    private static readonly TimeSpan LauncherTime = TimeSpan.FromSeconds(2);
+    // The end of a process and that of its stream are seen this far apart, in either order.
+    private static readonly TimeSpan ExitTime = TimeSpan.FromSeconds(2);
 
     private readonly JournalCursor _cursor = new(journal, 0);
     private readonly Queue<TimeSpan> _calls = new();
@@ -31,6 +31,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     private FrameworkId _id;
     private TimeSpan _now;
     private TimeSpan _calmSince;
+    private TimeSpan _connectedAt;
     private TimeSpan? _exitedAt;
     private (int Count, int Hash) _running;
     private double _callRate;
@@ -125,8 +126,9 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
             (_running, _calmSince) = (running, now);
         }
 
+        _connectedAt = isConnected ? now : _connectedAt;
         _exitedAt = ExitCode is null ? null : _exitedAt ?? now;
-        IsDetached |= ExitCode == 0 && Record?.CanAnswer == true && now - _exitedAt > LauncherTime;
+        IsDetached |= ExitCode == 0 && Record?.CanAnswer == true && now - _exitedAt > ExitTime;
     }
 
     /// <summary>A line of a <c>do</c> begins.</summary>
@@ -218,20 +220,23 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
             return new(Damage.Dead, $"the process has exited with code {ExitCode}", true);
         }
 
+        // If its process is about to exit, the verdict is not to depend on which is seen first.
+        var isFinal = _now - _connectedAt > ExitTime;
         var gone = _simulator.FrameworkTable.Completed.FirstOrDefault(one => one.Id == _id);
         if (gone is { HasLeft: true })
         {
-            return new(Damage.Dead, $"{Name} has left by a TEARDOWN", true);
+            return new(Damage.Dead, $"{Name} has left by a TEARDOWN", isFinal);
         }
 
         if (gone is not null && !MayChangeId)
         {
             return new(Damage.Lost, $"the master has removed {Name} and killed its tasks; its "
-                + $"failover_timeout is {gone.Info.FailoverTimeout:0.###} s", true);
+                + $"failover_timeout is {gone.Info.FailoverTimeout:0.###} s", isFinal);
         }
 
         return FindSuccessor() is not null
-            ? new(Damage.Lost, $"{Name} came back with a new id, and left its tasks behind", true)
+            ? new(
+                Damage.Lost, $"{Name} came back with a new id, and left its tasks behind", isFinal)
             : new(Damage.Dead, $"{Name ?? "the framework"} is not subscribed");
     }
 

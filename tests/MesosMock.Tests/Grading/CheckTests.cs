@@ -78,6 +78,7 @@ public sealed class CheckTests
             [
                 Bug.None, Bug.NeverAcknowledges, Bug.ReusesTaskIds, Bug.RelaunchesLate,
                 Bug.NeverForgetsFailures, Bug.CrashesAtFinish, Bug.CrashesAtSecondEnd,
+                Bug.ExitsSoonAfterItsStream,
             ],
             Enum.GetValues<Bug>().Except(OfServices.Keys));
     }
@@ -143,6 +144,7 @@ public sealed class CheckTests
     [InlineData(Bug.WaitsForUnreachable, "agent-returns",
         "it waited for the agent and replaced nothing")]
     [InlineData(Bug.KeepsReplacedTasks, "kill-lost", "it sends no KILL")]
+    [InlineData(Bug.ExitsSoonAfterItsStream, "stream-closed", "the process has exited with code 1")]
     [InlineData(Bug.ForgetsItsId, "scheduler-restart",
         "flawed came back with a new id, and left its tasks behind")]
     [InlineData(Bug.RelaunchesLate, "task-lost", "steady 41.0 s after the trouble; prompt is 30s")]

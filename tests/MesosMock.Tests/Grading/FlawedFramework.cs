@@ -44,6 +44,7 @@ internal sealed class FlawedFramework(
     public void Tick()
     {
         _unhandled = 0;
+        ExitIf(Has(Bug.ExitsSoonAfterItsStream) && _breaks.Count > 0 && Now >= _subscribeAt);
         if (ExitCode is null && !_hasStream && Now >= _subscribeAt)
         {
             Subscribe();
@@ -100,8 +101,12 @@ internal sealed class FlawedFramework(
         ExitIf(Has(Bug.QuitsAtThirdBreak) && _breaks.Count(at => Now - at < 8) == 3);
     }
 
-    private bool Has(Bug bug) => traits.Bug == bug || (traits.Bug == Bug.HammersOneAgent
-        && bug is Bug.StaysOnItsAgent or Bug.RelaunchesWithoutPause);
+    private bool Has(Bug bug) => traits.Bug == bug || traits.Bug switch
+    {
+        Bug.HammersOneAgent => bug is Bug.StaysOnItsAgent or Bug.RelaunchesWithoutPause,
+        Bug.ExitsSoonAfterItsStream => bug is Bug.HasNoFailoverTimeout,
+        _ => false,
+    };
 
     private void ExitIf(bool isDue, int code = 1)
     {

@@ -56,6 +56,7 @@ public enum Bug
     NeverForgetsFailures,
     CrashesAtFinish,
     CrashesAtSecondEnd,
+    ExitsSoonAfterItsStream,
     NeverReconciles,
     NeverResubscribes,
     RelaunchesWhenSubscribed,
