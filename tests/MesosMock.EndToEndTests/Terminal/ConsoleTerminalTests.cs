@@ -35,7 +35,12 @@ public sealed class ConsoleTerminalTests
 
         using var kill = Process.Start("kill", [$"-{signal}", $"{screen.MockId}"]);
 
-        await screen.WaitForPromptAsync();
+        // After SIGKILL the shell may write its prompt before the guard has left the other screen.
+        if (signal != "KILL")
+        {
+            await screen.WaitForPromptAsync();
+        }
+
         await screen.WaitUntilLeftAsync();
     }
 
