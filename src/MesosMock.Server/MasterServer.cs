@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server;
@@ -15,26 +14,21 @@ public sealed class MasterServer : IAsyncDisposable
     /// </summary>
     public const int ConnectionsMax = 65_536;
 
-    // Streams end at once. After this time, responses to clients that do not read are aborted.
-    private static readonly TimeSpan StopTimeMax = TimeSpan.FromMilliseconds(500);
-
-    private readonly KestrelServer _kestrel;
+    private readonly WebServers _web;
     private readonly EndpointServices _services;
     private readonly CommandLog? _log;
     private readonly CancellationTokenSource _stopping;
-    private KestrelServer? _control;
-    private KestrelServer? _agents;
     private bool _isDisposed;
 
     private MasterServer(
         IPEndPoint endPoint,
-        KestrelServer kestrel,
+        WebServers web,
         EndpointServices services,
         CommandLog? log,
         CancellationTokenSource stopping)
     {
         EndPoint = endPoint;
-        _kestrel = kestrel;
+        _web = web;
         _services = services;
         _log = log;
         _stopping = stopping;
@@ -43,6 +37,14 @@ public sealed class MasterServer : IAsyncDisposable
 
     /// <summary>The address and the port that the server listens on.</summary>
     public IPEndPoint EndPoint { get; }
+
+    /// <summary>The scheme of its URLs: <c>http</c> or <c>https</c>.</summary>
+    public string Scheme => _web.Scheme;
+
+    /// <summary>
+    /// The certificate of the authority that the mock made, as PEM; null if it made none.
+    /// </summary>
+    public string? Authority => _web.Authority;
 
     /// <summary>Where the control API listens if it has its own listener; else null.</summary>
     public IPEndPoint? ControlEndPoint { get; private set; }
@@ -107,7 +109,7 @@ public sealed class MasterServer : IAsyncDisposable
         var stopping = opened.Add(new CancellationTokenSource());
         var (services, log) = Assemble(options, loggers, time, opened, stopping.Token);
         var (loop, agents) = (services.Loop, services.Loop.Agents);
-        var kestrel = opened.Add(KestrelFactory.Create(options, socket, loggers));
+        var web = opened.Add(new WebServers(services, loggers));
         var application = new MasterApplication(EndpointTable.Create(services), services.Pages);
         loop.Tick();
         if (agents?.Problem is { } problem)
@@ -120,20 +122,18 @@ public sealed class MasterServer : IAsyncDisposable
             await loop.PostAsync(new Command.Inherit(part)).ConfigureAwait(false);
         }
 
-        await kestrel.StartAsync(application, CancellationToken.None).ConfigureAwait(false);
+        await web.StartAsync(socket, application).ConfigureAwait(false);
         opened.Release();
-        var server = opened.Add(new MasterServer(endPoint, kestrel, services, log, stopping));
+        var server = opened.Add(new MasterServer(endPoint, web, services, log, stopping));
         if (agents is not null)
         {
-            server._agents = KestrelFactory.CreateForAgents(options, agents, loggers);
-            await server._agents.StartAsync(
-                new MasterApplication(AgentEndpointTable.Create(services), services.Pages),
-                CancellationToken.None).ConfigureAwait(false);
+            await web.StartAsync(agents, new(AgentEndpointTable.Create(services), services.Pages))
+                .ConfigureAwait(false);
         }
 
         if (options.HasControlListener)
         {
-            await server.StartControlAsync(loggers).ConfigureAwait(false);
+            await server.StartControlAsync().ConfigureAwait(false);
         }
 
         server.IsControlOpen = options.IsControlEnabled
@@ -168,17 +168,7 @@ public sealed class MasterServer : IAsyncDisposable
 
         _services.Hub.Stop();
         await _stopping.CancelAsync().ConfigureAwait(false);
-        using var patience = new CancellationTokenSource(StopTimeMax);
-        await _kestrel.StopAsync(patience.Token).ConfigureAwait(false);
-        if (_control is not null)
-        {
-            await _control.StopAsync(patience.Token).ConfigureAwait(false);
-        }
-
-        if (_agents is not null)
-        {
-            await _agents.StopAsync(patience.Token).ConfigureAwait(false);
-        }
+        await _web.StopAsync().ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -191,11 +181,9 @@ public sealed class MasterServer : IAsyncDisposable
 
         _isDisposed = true;
         await StopAsync().ConfigureAwait(false);
-        _kestrel.Dispose();
+        _web.Dispose();
         _services.Loop.Dispose();
         _log?.Dispose();
-        _control?.Dispose();
-        _agents?.Dispose();
         _services.Journal.Dispose();
         _stopping.Dispose();
     }
@@ -255,7 +243,7 @@ public sealed class MasterServer : IAsyncDisposable
         return (services, log);
     }
 
-    private async Task StartControlAsync(ILoggerFactory loggers)
+    private async Task StartControlAsync()
     {
         var options = _services.Options;
         var (address, port) = (
@@ -274,10 +262,9 @@ public sealed class MasterServer : IAsyncDisposable
         }
 
         ControlEndPoint = (IPEndPoint)socket.LocalEndPoint!; // A bound socket has one.
-        _control = KestrelFactory.Create(options, socket, loggers);
         var application = new MasterApplication(
             EndpointTable.CreateControl(_services), _services.Pages);
-        await _control.StartAsync(application, CancellationToken.None).ConfigureAwait(false);
+        await _web.StartAsync(socket, application).ConfigureAwait(false);
     }
 
     // Bound here and not by Kestrel, since the cluster must know the port first.

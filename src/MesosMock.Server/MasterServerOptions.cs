@@ -71,6 +71,22 @@ public sealed record MasterServerOptions
     /// <value>Default true.</value>
     public bool IsJsonpEnabled { get; init; } = true;
 
+    /// <summary>Who must authenticate.</summary>
+    public AuthenticationOptions Authentication { get; init; } = new();
+
+    /// <summary>Whether and how TLS is spoken.</summary>
+    public TlsOptions Tls { get; init; } = new();
+
+    /// <summary>Where the masters register. Mesos flag <c>--zk</c>.</summary>
+    /// <value>A URL such as <c>zk://host:2181/mesos</c>. Default null: nowhere.</value>
+    public string? ZooKeeper { get; init; }
+
+    /// <summary>
+    /// How long ZooKeeper keeps a silent session. Mesos flag <c>--zk_session_timeout</c>.
+    /// </summary>
+    /// <value>Above 0. Default 10 s.</value>
+    public TimeSpan ZooKeeperSessionTimeout { get; init; } = TimeSpan.FromSeconds(10);
+
     /// <summary>The settings of the linter.</summary>
     public LintOptions Lint { get; init; } = new();
 

@@ -46,13 +46,16 @@ public abstract record Command
     /// <summary>A scheduler made any other call.</summary>
     /// <param name="StreamId">The request's `Mesos-Stream-Id` header; null if missing.</param>
     /// <param name="Call">The call; validated except against the cluster's state.</param>
-    public sealed record Scheduler(string? StreamId, Call Call) : Command;
+    /// <param name="Principal">Who was authenticated; null if nobody was.</param>
+    public sealed record Scheduler(string? StreamId, Call Call, string? Principal = null) : Command;
 
     /// <summary>
     /// An operator made a call. The simulator validates it, so that code that turns other requests
     /// into calls need not know the rules.
     /// </summary>
-    public sealed record Operator(Protocol.V1.Master.Call Call) : Command;
+    /// <param name="Call">The call.</param>
+    /// <param name="Principal">Who was authenticated; null if nobody was.</param>
+    public sealed record Operator(Protocol.V1.Master.Call Call, string? Principal = null) : Command;
 
     /// <summary>Reads metrics or figures. Changes nothing.</summary>
     public sealed record Read(Reading Wanted) : Command;

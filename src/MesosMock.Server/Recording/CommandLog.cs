@@ -181,12 +181,14 @@ internal sealed class CommandLog : IDisposable
                 break;
             case Command.Scheduler scheduler:
                 _json.WriteString(RecordJson.StreamId, scheduler.StreamId);
+                WritePrincipal(scheduler.Principal);
                 WriteCall(scheduler.Call);
                 break;
             case Command.Knock { Call: var call }:
                 WriteCall(call);
                 break;
-            case Command.Operator { Call: var call }:
+            case Command.Operator { Call: var call, Principal: var principal }:
+                WritePrincipal(principal);
                 WriteCall(call);
                 break;
             case Command.Inherit { State: var state }:
@@ -201,6 +203,14 @@ internal sealed class CommandLog : IDisposable
                 JsonSerializer.Serialize(
                     _json, command, command.GetType(), RecordContext.Default);
                 break;
+        }
+    }
+
+    private void WritePrincipal(string? principal)
+    {
+        if (principal is not null)
+        {
+            _json.WriteString(RecordJson.Principal, principal);
         }
     }
 
@@ -243,6 +253,7 @@ internal static class RecordJson
     public const string Digest = "digest";
     public const string Command = "command";
     public const string StreamId = "stream_id";
+    public const string Principal = "principal";
     public const string Call = "call";
     public const string Parts = "parts";
     public const string End = "end";

@@ -136,10 +136,12 @@ internal sealed class RecordReader : IDisposable
             nameof(Command.Subscribe) =>
                 new Command.Subscribe(Text(line, RecordJson.StreamId), CallOf<Call>(line)),
             nameof(Command.Scheduler) => new Command.Scheduler(
-                line.GetProperty(RecordJson.StreamId).GetString(), CallOf<Call>(line)),
+                line.GetProperty(RecordJson.StreamId).GetString(),
+                CallOf<Call>(line),
+                PrincipalOf(line)),
             nameof(Command.Knock) => new Command.Knock(CallOf<Call>(line)),
             nameof(Command.Operator) =>
-                new Command.Operator(CallOf<Protocol.V1.Master.Call>(line)),
+                new Command.Operator(CallOf<Protocol.V1.Master.Call>(line), PrincipalOf(line)),
             nameof(Command.Inherit) => new Command.Inherit(
                 CallOf<Protocol.V1.Master.GetStateResponse>(line)),
             nameof(Command.StreamClosed) =>
@@ -147,6 +149,9 @@ internal sealed class RecordReader : IDisposable
             _ => Other(name, line),
         };
     }
+
+    private static string? PrincipalOf(JsonElement line) =>
+        line.TryGetProperty(RecordJson.Principal, out var principal) ? principal.GetString() : null;
 
     private static Command Other(string name, JsonElement line)
     {

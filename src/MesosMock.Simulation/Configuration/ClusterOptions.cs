@@ -8,6 +8,9 @@ public sealed record ClusterOptions
     /// <summary>The most agents that can listen; see <see cref="AgentPort"/>.</summary>
     public const int ListeningAgentsMax = 1000;
 
+    /// <summary>The most masters of a cluster.</summary>
+    public const int MastersMax = 9;
+
     /// <summary>The seed of all ids, uuids and random draws.</summary>
     /// <value>0 to 9223372036854775807. The host picks one when none is configured.</value>
     public ulong Seed { get; init; }
@@ -37,6 +40,35 @@ public sealed record ClusterOptions
     /// </summary>
     /// <value>0 to 65535. Default 5050.</value>
     public int Port { get; init; } = 5050;
+
+    /// <summary>
+    /// Ports of the second master and all further ones, which follow in the beginning. The host
+    /// replaces each 0 by a port that is free.
+    /// </summary>
+    /// <value>Fewer than <see cref="MastersMax"/>, each 0 to 65535. Default none.</value>
+    public IReadOnlyList<int> FollowerPorts { get; init; } = [];
+
+    /// <summary>
+    /// Flags of the master that the host carries out, such as <c>credentials</c>; it fills them in.
+    /// The simulator only reports them.
+    /// </summary>
+    /// <value>Default none.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public IReadOnlyList<KeyValuePair<string, string>> HostFlags { get; init; } = [];
+
+    /// <summary>Who may do what, as JSON text. Mesos flag <c>--acls</c>.</summary>
+    /// <value>Default null: everybody may do everything.</value>
+    public string? Acls { get; init; }
+
+    /// <summary>The only roles there are, besides <c>*</c>. Mesos flag <c>--roles</c>.</summary>
+    /// <value>Default none: every role is welcome.</value>
+    public IReadOnlyList<string> Roles { get; init; } = [];
+
+    /// <summary>
+    /// Whether frameworks of the user root may subscribe. Mesos flag <c>--root_submissions</c>.
+    /// </summary>
+    /// <value>Default true.</value>
+    public bool AllowRootSubmissions { get; init; } = true;
 
     /// <summary>
     /// Port of the first agent's own HTTP endpoints; each further agent has the next free one. The

@@ -56,7 +56,6 @@ public static class MasterFlags
         ("registry_strict", "false"),
         ("require_agent_domain", "false"),
         ("role_sorter", "drf"),
-        ("root_submissions", "true"),
         ("version", "false"),
         ("webui_dir", "/usr/share/mesos/webui"),
         ("work_dir", "/var/lib/mesos"),
@@ -95,6 +94,22 @@ public static class MasterFlags
         if (options.OfferTimeout is { } timeout)
         {
             flags.Add("offer_timeout", DurationFlag.Print(timeout));
+        }
+
+        flags.Add("root_submissions", options.AllowRootSubmissions ? "true" : "false");
+        if (options.Acls is { } acls)
+        {
+            flags.Add("acls", acls);
+        }
+
+        if (options.Roles.Count > 0)
+        {
+            flags.Add("roles", string.Join(',', options.Roles));
+        }
+
+        foreach (var (name, value) in options.HostFlags)
+        {
+            flags[name] = value;
         }
 
         return flags;

@@ -11,6 +11,12 @@ internal static class OptionsCopies
         Hostname = codec.Text(source?.Hostname),
         Ip = codec.Text(source?.Ip),
         Port = codec.Number(source?.Port),
+        FollowerPorts = codec.List(
+            source?.FollowerPorts, (part, one) => part.Number<int>(one, "port")),
+        HostFlags = codec.List(source?.HostFlags, RecordCopies.Of),
+        Acls = codec.TextOrNull(source?.Acls),
+        Roles = codec.List(source?.Roles, (part, one) => part.Text(one, "role")),
+        AllowRootSubmissions = codec.Flag(source?.AllowRootSubmissions),
         AgentPort = codec.NumberOrNull(source?.AgentPort),
         AgentIp = codec.Text(source?.AgentIp),
         AgentAdvertiseIp = codec.TextOrNull(source?.AgentAdvertiseIp),

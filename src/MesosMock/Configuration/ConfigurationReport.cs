@@ -21,6 +21,9 @@ internal sealed class ConfigurationReport(
     /// <summary>All keys, in the order in which they were read.</summary>
     public IReadOnlyList<ConfigurationRow> Rows => rows;
 
+    /// <summary>The folder of the file; empty for the current one.</summary>
+    public string Folder => Path.GetDirectoryName(fileName) ?? "";
+
     /// <summary>The problems, one line each, in the order of the file.</summary>
     public IReadOnlyList<string> Problems
     {

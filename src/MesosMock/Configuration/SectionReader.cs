@@ -60,6 +60,13 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         return Read(key, fallback, type);
     }
 
+    /// <summary>The folder that a path in a key is relative to; empty for the current one.
+    /// </summary>
+    public string FolderOf(string key) =>
+        report.FindFlag(PathOf(key)) is { } flag && !(flag.IsFallback && TryGet(key, out _))
+            ? ""
+            : report.Folder;
+
     /// <summary>Opens a subtable, which has no keys if it is not in the file.</summary>
     public SectionReader Section(string key)
     {

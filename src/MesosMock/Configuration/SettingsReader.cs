@@ -96,7 +96,12 @@ internal static class SettingsReader
         var root = new SectionReader(report, "", table);
         var server = ReadRoot(root, new());
         var log = ReadLog(root.Section("log"));
-        server = ReadMaster(root.Section("master"), server);
+        var master = root.Section("master");
+        server = ReadMaster(master, server);
+        server = MastersReader.Read(master, server);
+        server = AuthenticationReader.Read(master, server);
+        server = AuthorizationReader.Read(master, server);
+        server = TlsReader.Read(root.Section("tls"), server);
 
         // In a real cluster what is used is gone.
         var cluster = ReadMesos(root, root.Section("mesos"), agents is null
