@@ -9,7 +9,11 @@ namespace MesosMock.Server;
 /// Handles the requests of the web server. There is no middleware and no framework's routing in
 /// between: that saves more than half of the startup time.
 /// </summary>
-internal sealed class MasterApplication(EndpointMap endpoints, PageGuard pages)
+/// <param name="endpoints">The endpoints of the listener.</param>
+/// <param name="pages">Keeps other web pages out.</param>
+/// <param name="gate">What a master does first; null for agents and the control API.</param>
+internal sealed class MasterApplication(
+    EndpointMap endpoints, PageGuard pages, MasterGate? gate = null)
     : IHttpApplication<DefaultHttpContext>
 {
     public DefaultHttpContext CreateContext(IFeatureCollection contextFeatures)
@@ -47,6 +51,11 @@ internal sealed class MasterApplication(EndpointMap endpoints, PageGuard pages)
         if (Refuse(endpoint.Row, context) is { } refusal)
         {
             return PlainResponse.SendText(context, StatusCodes.Status403Forbidden, refusal);
+        }
+
+        if (gate?.Answer(endpoint, context) is { } answer)
+        {
+            return answer;
         }
 
         return endpoint.Row.IsBrief

@@ -103,6 +103,7 @@ public sealed class MasterServer : IAsyncDisposable
             {
                 Speed = options.Speed,
                 HasFile = options.SaveRatios is not null,
+                HostFlags = [.. options.Authentication.Flags()],
             },
         };
 
@@ -110,7 +111,8 @@ public sealed class MasterServer : IAsyncDisposable
         var (services, log) = Assemble(options, loggers, time, opened, stopping.Token);
         var (loop, agents) = (services.Loop, services.Loop.Agents);
         var web = opened.Add(new WebServers(services, loggers));
-        var application = new MasterApplication(EndpointTable.Create(services), services.Pages);
+        var application = new MasterApplication(
+            EndpointTable.Create(services), services.Pages, new(services));
         loop.Tick();
         if (agents?.Problem is { } problem)
         {
@@ -137,7 +139,7 @@ public sealed class MasterServer : IAsyncDisposable
         }
 
         server.IsControlOpen = options.IsControlEnabled
-            && options.ControlToken is null
+            && !services.ControlAccess.IsRequired
             && !IPAddress.IsLoopback((server.ControlEndPoint ?? endPoint).Address);
         opened.Release();
         return server;
@@ -217,7 +219,6 @@ public sealed class MasterServer : IAsyncDisposable
                 : null,
             Files = new FileEffects(options.SaveRatios, journal, logger),
         });
-        var hosts = new HostCheck([options.Cluster.Hostname, .. options.ControlHosts]);
         var services = new EndpointServices
         {
             Loop = loop,
@@ -231,8 +232,7 @@ public sealed class MasterServer : IAsyncDisposable
             {
                 Traffic = new(time),
             },
-            Hosts = hosts,
-            Pages = new(hosts, new(options.ControlToken), options.IsJsonpEnabled),
+            Hosts = new([options.Cluster.Hostname, .. options.ControlHosts]),
             Bodies = new RequestBodyReader(options.BodyBytesMax, logger),
             Journal = journal,
             Waits = waits,

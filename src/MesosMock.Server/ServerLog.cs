@@ -88,6 +88,10 @@ internal static partial class ServerLog
     public static partial void LintRepeats(
         this ILogger logger, LogLevel level, string rule, long count, string message);
 
+    [LoggerMessage(40, LogLevel.Warning, "realm {Realm} answers {Status}: {Why}")]
+    public static partial void AuthenticationFailed(
+        this ILogger logger, string realm, int status, string why);
+
     [LoggerMessage(17, LogLevel.Error, "{Method} {Path} broke")]
     public static partial void ControlBroke(
         this ILogger logger, Exception error, string method, string path);

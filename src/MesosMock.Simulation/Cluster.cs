@@ -125,8 +125,8 @@ public sealed class Cluster
             case Command.Inherit { State: var state }:
                 _simulator.Inheritance.Take(state);
                 break;
-            case Command.Scheduler { Call: var call, StreamId: var streamId }:
-                return Pass(call, streamId);
+            case Command.Scheduler scheduler:
+                return Pass(scheduler);
             case Command.Operator { Call: var call }:
                 return OperatorCalls.Handle(call, _simulator);
             case Command.Read { Wanted: var wanted }:
@@ -173,9 +173,10 @@ public sealed class Cluster
         return CallReply.Accepted;
     }
 
-    private CallReply Pass(Protocol.V1.Scheduler.Call call, string? streamId)
+    private CallReply Pass(Command.Scheduler command)
     {
-        var reply = SchedulerCalls.Handle(call, streamId, _simulator);
+        var (streamId, call, principal) = command;
+        var reply = SchedulerCalls.Handle(call, streamId, _simulator, principal);
         if (!reply.IsSuccess)
         {
             _simulator.Journal.Refuse(call, reply);

@@ -30,14 +30,14 @@ internal sealed class ControlEndpoint
     ];
 
     private readonly HostCheck _hosts;
-    private readonly BearerToken _token;
+    private readonly ControlAccess _access;
     private readonly ILogger _logger;
     private readonly Dictionary<string, Dictionary<string, ControlHandler>> _routes;
 
     public ControlEndpoint(EndpointServices services)
     {
         _hosts = services.Hosts;
-        _token = new(services.Options.ControlToken);
+        _access = services.ControlAccess;
         _logger = services.Logger;
         _routes = Routes.GroupBy(route => route.Path).ToDictionary(
             path => path.Key,
@@ -56,18 +56,15 @@ internal sealed class ControlEndpoint
     private Task<ControlAnswer?> AnswerAsync(HttpContext context)
     {
         // With a token the name does not matter: a page from elsewhere does not know the token.
-        if (!_token.IsRequired && !_hosts.IsMeant(context))
+        if (!_access.IsRequired && !_hosts.IsMeant(context))
         {
             return Refuse(StatusCodes.Status403Forbidden, HostCheck.Refusal(context));
         }
 
-        if (_token.IsRequired && !_token.IsIn(context))
+        if (_access.IsRequired && !_access.IsGrantedTo(context))
         {
-            context.Response.Headers.WWWAuthenticate = "Bearer";
-            return Refuse(
-                StatusCodes.Status401Unauthorized,
-                "this control API needs its token: ctl --token, or MESOSMOCK_TOKEN; "
-                    + "other clients send the header Authorization: Bearer TOKEN");
+            context.Response.Headers.WWWAuthenticate = _access.ChallengeFor(context);
+            return Refuse(StatusCodes.Status401Unauthorized, _access.Advice);
         }
 
         var path = context.Request.Path.Value ?? "";

@@ -76,6 +76,9 @@ internal sealed class ServedEndpoint(EndpointRow row, RequestDelegate handle)
 {
     public EndpointRow Row => row;
 
+    /// <summary>Its realm at a master; null if it never asks for credentials.</summary>
+    public Realm? Realm { get; } = Realm.Of(row.Path);
+
     /// <summary>Answers a request: with 405 if the endpoint does not allow its method.</summary>
     public Task HandleAsync(HttpContext context) => row.Takes(context.Request.Method)
         ? handle(context)

@@ -13,7 +13,11 @@ internal sealed record EndpointServices
     /// <summary>The names that this listener has.</summary>
     public required HostCheck Hosts { get; init; }
 
-    public required PageGuard Pages { get; init; }
+    public PageGuard Pages => field ??= new(Hosts, ControlAccess, Options.IsJsonpEnabled);
+
+    public Authenticator Authenticator => field ??= new(Options.Authentication, Streams.Time);
+
+    public ControlAccess ControlAccess => field ??= new(Options.ControlToken, Authenticator);
 
     public required RequestBodyReader Bodies { get; init; }
 

@@ -18,9 +18,10 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
 
     public async Task HandleAsync(HttpContext context)
     {
-        var (call, refusal) = await _calls.ReadAsync<Call>(
+        var principal = Principal.Of(context);
+        var (call, refusal) = await _calls.ReadAsync(
             context,
-            static call => CallValidation.Validate(call),
+            principal is null ? static call => CallValidation.Validate(call) : For(principal),
             "Failed to validate scheduler::Call: ").ConfigureAwait(false);
         if (call is null)
         {
@@ -28,13 +29,25 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         }
         else if (call.Type == CallType.Subscribe)
         {
-            await SubscribeAsync(context, call).ConfigureAwait(false);
+            await SubscribeAsync(context, WithPrincipal(call, principal)).ConfigureAwait(false);
         }
         else
         {
-            await CallAsync(context, call).ConfigureAwait(false);
+            await CallAsync(context, call, principal).ConfigureAwait(false);
         }
     }
+
+    private static Func<Call, string?> For(string principal) =>
+        call => CallValidation.Validate(call, principal);
+
+    /// <summary>A framework that names no principal gets the authenticated one.</summary>
+    private static Call WithPrincipal(Call call, string? principal) =>
+        principal is not null && call.Subscribe is { FrameworkInfo: var info } subscribe
+            ? call with
+            {
+                Subscribe = subscribe with { FrameworkInfo = info with { Principal = principal } },
+            }
+            : call;
 
     private async Task SubscribeAsync(HttpContext context, Call call)
     {
@@ -65,7 +78,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         }
     }
 
-    private async Task CallAsync(HttpContext context, Call call)
+    private async Task CallAsync(HttpContext context, Call call, string? principal)
     {
         // Apart from SUBSCRIBE, only this call once had a body in its answer.
         if (call.Type == CallType.ReconcileOperations && AcceptedFormat.Of(context) is null)
@@ -80,7 +93,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             services.Logger.CallReceived(streamId ?? "", WireText.Of(call));
         }
 
-        var reply = await services.Loop.PostAsync(new Command.Scheduler(streamId, call))
+        var reply = await services.Loop.PostAsync(new Command.Scheduler(streamId, call, principal))
             .ConfigureAwait(false);
         if (services.Logger.IsEnabled(LogLevel.Debug))
         {

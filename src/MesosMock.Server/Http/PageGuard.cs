@@ -8,7 +8,7 @@ namespace MesosMock.Server.Http;
 /// without asking. Differs from Mesos, which takes them. Clients that are no browsers send neither
 /// of the headers that are looked at.
 /// </summary>
-internal sealed class PageGuard(HostCheck hosts, BearerToken token, bool isJsonpEnabled)
+internal sealed class PageGuard(HostCheck hosts, ControlAccess access, bool isJsonpEnabled)
 {
     private const string Site = "Sec-Fetch-Site";
 
@@ -30,7 +30,9 @@ internal sealed class PageGuard(HostCheck hosts, BearerToken token, bool isJsonp
         }
 
         // A page can have its own name resolve to this machine, but it does not know the token.
-        return hosts.IsMeant(context) || token.IsIn(context) ? null : HostCheck.Refusal(context);
+        return hosts.IsMeant(context) || access.IsGrantedTo(context)
+            ? null
+            : HostCheck.Refusal(context);
     }
 
     /// <summary>Why a request that only reads is refused; null if it is not.</summary>

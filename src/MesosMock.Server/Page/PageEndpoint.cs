@@ -34,8 +34,10 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
             ["master"] = master,
             ["notice"] = isLive ? "" : WhyStill(own),
 
-            // The master tells these to everybody; the control API's listener only with its token.
-            ["figures"] = isAtMaster ? await FiguresAsync().ConfigureAwait(false) : "",
+            // Only if the master tells these to everybody.
+            ["figures"] = isAtMaster && !_options.Authentication.AuthenticatesReadOnly
+                ? await FiguresAsync().ConfigureAwait(false)
+                : "",
             ["control"] = isLive ? ControlRows() : "",
             ["reading"] = Rows(isAtMaster ? "" : master, isForReading: true),
             ["changing"] = Rows("", isForReading: false),
@@ -51,7 +53,8 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
             Encoding.UTF8.GetBytes(page)).ConfigureAwait(false);
     }
 
-    private static string Url(HostString host) => WebUtility.HtmlEncode($"http://{host.Value}");
+    private string Url(HostString host) =>
+        WebUtility.HtmlEncode($"{(_options.Tls.IsEnabled ? "https" : "http")}://{host.Value}");
 
     /// <summary>Names the mock's other listener for a client that has reached this one.</summary>
     private HostString Beside(HostString own, IPAddress address, int port)

@@ -3,6 +3,7 @@
 const PATIENCE_MS = 10_000;
 const TOKEN_KEY = "mesosmock.token";
 
+// The whole header Authorization; empty for none.
 let token = withStorage(storage => storage.getItem(TOKEN_KEY)) ?? "";
 
 function withStorage(use) {
@@ -14,19 +15,20 @@ function withStorage(use) {
   }
 }
 
+let takesCredentials = false;
+
 function keepToken(given) {
-  token = given;
-  withStorage(storage => storage.setItem(TOKEN_KEY, given));
+  // A header takes bytes, not letters.
+  const bytes = String.fromCharCode(...new TextEncoder().encode(given));
+  token = takesCredentials && given.includes(":") ? `Basic ${btoa(bytes)}` : `Bearer ${bytes}`;
+  withStorage(storage => storage.setItem(TOKEN_KEY, token));
 }
 
 /** Resolves to `{ status, body }`, or to `{ status, error }`; status 0 means no answer. */
 async function call(path, request) {
   const headers = request ? { "Content-Type": "application/json" } : {};
-
-  // A header takes bytes, not letters.
-  if (token) {
-    headers.Authorization = `Bearer ${String.fromCharCode(...new TextEncoder().encode(token))}`;
-  }
+  headers["X-Requested-With"] = "page";
+  if (token) headers.Authorization = token;
 
   let response, text;
   try {
@@ -43,6 +45,7 @@ async function call(path, request) {
   }
 
   const status = response.status;
+  if (status === 401) takesCredentials = response.headers.get("WWW-Authenticate") === "xBasic";
   try {
     const body = JSON.parse(text);
     return response.ok ? { status, body } : { status, error: body.error ?? `HTTP ${status}` };

@@ -22,4 +22,62 @@ public sealed record AuthenticationOptions
     /// </summary>
     /// <value>Default none.</value>
     public IReadOnlyList<KeyValuePair<string, string>> Credentials { get; init; } = [];
+
+    /// <summary>The file of the credentials, which <c>/flags</c> names.</summary>
+    /// <value>A path. Default null: they are from no file.</value>
+    public string? CredentialsFile { get; init; }
+
+    /// <summary>
+    /// The schemes for operators and readers, in order. Mesos flag <c>--http_authenticators</c>.
+    /// </summary>
+    /// <value>At least one. Default Basic.</value>
+    public IReadOnlyList<AuthenticationScheme> Schemes { get; init; } =
+        [AuthenticationScheme.Basic];
+
+    /// <summary>
+    /// The schemes for schedulers, in order. Mesos flag <c>--http_framework_authenticators</c>.
+    /// Differs from Mesos, which has no default.
+    /// </summary>
+    /// <value>At least one. Default Basic.</value>
+    public IReadOnlyList<AuthenticationScheme> FrameworkSchemes { get; init; } =
+        [AuthenticationScheme.Basic];
+
+    /// <summary>The key that signs bearer tokens. Mesos agent flag <c>--jwt_secret_key</c>.
+    /// </summary>
+    /// <value>Default empty: no token is valid.</value>
+    public ReadOnlyMemory<byte> JwtSecretKey { get; init; }
+
+    /// <summary>The flags of a master that these options stand for.</summary>
+    internal IEnumerable<KeyValuePair<string, string>> Flags()
+    {
+        yield return new("authenticate_http_frameworks", Print(AuthenticatesFrameworks));
+        yield return new("authenticate_http_readonly", Print(AuthenticatesReadOnly));
+        yield return new("authenticate_http_readwrite", Print(AuthenticatesReadWrite));
+        yield return new("http_authenticators", Print(Schemes));
+        if (AuthenticatesFrameworks)
+        {
+            yield return new("http_framework_authenticators", Print(FrameworkSchemes));
+        }
+
+        if (CredentialsFile is not null)
+        {
+            yield return new("credentials", CredentialsFile);
+        }
+    }
+
+    private static string Print(bool value) => value ? "true" : "false";
+
+    private static string Print(IEnumerable<AuthenticationScheme> schemes) =>
+        string.Join(',', schemes).ToLowerInvariant();
+}
+
+/// <summary>A way to authenticate over HTTP.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public enum AuthenticationScheme
+{
+    /// <summary>Principal and secret.</summary>
+    Basic,
+
+    /// <summary>A JSON Web Token as a bearer token, signed with HS256.</summary>
+    Jwt,
 }

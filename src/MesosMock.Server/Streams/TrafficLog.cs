@@ -199,14 +199,21 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             Status = reply.Status,
             Answer = reply.Body,
             Latency = time.GetElapsedTime(draft.Start),
-            Headers =
-            [
-                .. context.Request.Headers.Select(
-                    header => KeyValuePair.Create(header.Key, header.Value.ToString())),
-            ],
+            Headers = [.. context.Request.Headers.Select(one => Show(one.Key, $"{one.Value}"))],
             Body = draft.Head,
             Message = message,
         });
+    }
+
+    /// <summary>Of credentials only the scheme is shown.</summary>
+    private static KeyValuePair<string, string> Show(string header, string value)
+    {
+        if (!header.EndsWith("Authorization", StringComparison.OrdinalIgnoreCase))
+        {
+            return new(header, value);
+        }
+
+        return new(header, $"{value[..(value.IndexOf(' ') + 1)]}***");
     }
 
     private void CountCall(bool isAcknowledgement)

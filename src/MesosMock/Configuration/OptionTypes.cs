@@ -85,7 +85,7 @@ internal static class OptionTypes
             Array.FindLast(choices, choice => Equals(choice.Meaning, value)).Word));
 
     /// <summary>An array of texts, or one text with commas between them.</summary>
-    public static OptionType<IReadOnlyList<string>> List(OptionType<string> item, string allowed) =>
+    public static OptionType<IReadOnlyList<T>> List<T>(OptionType<T> item, string allowed) =>
         new(
             TextTypes.List(item.Text, allowed, StringSplitOptions.RemoveEmptyEntries),
             value => value is TomlString

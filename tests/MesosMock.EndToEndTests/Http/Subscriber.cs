@@ -43,7 +43,11 @@ internal sealed class Subscriber : IDisposable
 
     /// <summary>Subscribes over a connection that is there.</summary>
     public static async Task<Subscriber> SubscribeAsync(
-        int port, RawConnection stream, string info = Info, string? id = null)
+        int port,
+        RawConnection stream,
+        string info = Info,
+        string? id = null,
+        string? header = null)
     {
         var framework = id is null ? "" : $$"""
             "framework_id":{"value":"{{id}}"},
@@ -52,7 +56,7 @@ internal sealed class Subscriber : IDisposable
             "POST",
             Path,
             $$$"""{{{{framework}}}"type":"SUBSCRIBE","subscribe":{"framework_info":{{{info}}}}}""",
-            Json);
+            header is null ? [Json] : [Json, header]);
         var subscriber = await OpenAsync(port, stream);
         var subscribed = await subscriber.ReadEventAsync();
         subscriber.FrameworkId = subscribed.GetProperty("subscribed").GetProperty("framework_id")

@@ -32,7 +32,6 @@ internal sealed class EndpointHarness : IDisposable
                 Traffic = Traffic,
             },
             Hosts = new("localhost"),
-            Pages = new(new("localhost"), new(null), isJsonpEnabled: true),
             Bodies = new RequestBodyReader(1 << 20, NullLogger.Instance),
             Journal = _journal,
             Waits = new PendingWaits(_journal),

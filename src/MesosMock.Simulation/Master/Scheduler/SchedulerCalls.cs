@@ -10,9 +10,11 @@ internal static class SchedulerCalls
 
     /// <summary>
     /// Carries out a call after a master's checks, in its order: does the framework exist, is it
-    /// connected, is this its stream (src/master/http.cpp, Master::Http::_scheduler).
+    /// the caller's, is it connected, is this its stream
+    /// (src/master/http.cpp, Master::Http::_scheduler).
     /// </summary>
-    public static CallReply Handle(Call call, string? streamId, Simulator simulator)
+    public static CallReply Handle(
+        Call call, string? streamId, Simulator simulator, string? principal = null)
     {
         if (simulator.Masters.IsRecovering)
         {
@@ -28,6 +30,13 @@ internal static class SchedulerCalls
         var type = call.Type ?? CallType.Unknown;
         framework.Metrics.CountCall(type);
         simulator.Metrics.CountCall(type);
+        if (principal is not null && principal != framework.Info.Principal)
+        {
+            return CallReply.BadRequest(
+                $"Authenticated principal '{principal}' does not match principal "
+                + $"'{framework.Info.Principal}' set in `FrameworkInfo`");
+        }
+
         if (RefuseStream(framework, streamId) is { } refusal)
         {
             return refusal;

@@ -1,0 +1,172 @@
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Security;
+
+/// <summary>
+/// Finds out who sent a request (3rdparty/libprocess/src/authenticator_manager.cpp, and
+/// src/authentication/http/combined_authenticator.cpp for several schemes).
+/// </summary>
+internal sealed class Authenticator
+{
+    private const string Unauthorized = "401 Unauthorized.";
+
+    // src/master/http.cpp, Master::Http::scheduler and the other handlers with a principal.
+    private const string OnlyClaims =
+        "The request's authenticated principal contains claims, but no value string. The master "
+        + "currently requires that principals have a value";
+
+    private readonly AuthenticationOptions _options;
+    private readonly TimeProvider _time;
+    private readonly Dictionary<string, string> _secrets = [];
+
+    public Authenticator(AuthenticationOptions options, TimeProvider time)
+    {
+        (_options, _time) = (options, time);
+
+        // src/authentication/http/basic_authenticator_factory.cpp: the last secret counts.
+        foreach (var (principal, secret) in options.Credentials)
+        {
+            _secrets[principal] = secret;
+        }
+    }
+
+    /// <summary>Whether anybody can authenticate.</summary>
+    public bool HasSecrets => _secrets.Count > 0 || !_options.JwtSecretKey.IsEmpty;
+
+    /// <summary>Whether a request has any valid credential or token, expired or not.</summary>
+    public bool Knows(HttpContext context) => HeaderOf(context) is { } header
+        && (CheckBasic(header, []).Why is null || CheckJwt(header, []).Why is null);
+
+    /// <summary>Sets the <see cref="Principal"/> of a request, or refuses it.</summary>
+    /// <param name="context">The request.</param>
+    /// <param name="realm">The realm of its endpoint.</param>
+    /// <param name="expired">The credentials that a fault has let expire.</param>
+    /// <returns>The refusal; null if the request may pass.</returns>
+    public AuthenticationFailure? Authenticate(
+        HttpContext context, Realm realm, IReadOnlyList<ExpiredCredential> expired)
+    {
+        var schemes = realm.SchemesIn(_options);
+        if (schemes.Count == 0)
+        {
+            return null;
+        }
+
+        var header = HeaderOf(context);
+        var attempts = new List<Attempt>(schemes.Count);
+        foreach (var scheme in schemes)
+        {
+            var attempt = scheme == AuthenticationScheme.Basic
+                ? CheckBasic(header, expired)
+                : CheckJwt(header, expired);
+            if (attempt.Why is not null)
+            {
+                attempts.Add(attempt);
+                continue;
+            }
+
+            if (attempt.Principal is not { } principal)
+            {
+                return new(CallReply.Forbidden(OnlyClaims), null, "the token has no sub or uid");
+            }
+
+            context.Features.Set(new Principal(principal));
+            return null;
+        }
+
+        return Combine(attempts, realm);
+    }
+
+    private static string? HeaderOf(HttpContext context) =>
+        context.Request.Headers.Authorization is { Count: > 0 } header ? header.ToString() : null;
+
+    private static AuthenticationFailure Combine(List<Attempt> attempts, Realm realm)
+    {
+        var challenges = attempts.Select(attempt => $"{attempt.Scheme} realm=\"{realm.Name}\""
+            + (attempt.Description is { } text
+                ? $", error=\"invalid_token\", error_description=\"{ForHeader(text)}\""
+                : ""));
+        var bodies = attempts.Select(attempt => attempts.Count == 1
+            ? Unauthorized
+            : $"\"{attempt.Scheme}\" authenticator returned:\n{Unauthorized}");
+        return new(
+            new(StatusCodes.Status401Unauthorized, string.Join("\n\n", bodies)),
+            string.Join(',', challenges),
+            string.Join("; ", attempts.Select(attempt => attempt.Why).Distinct()));
+    }
+
+    /// <summary>A description repeats parts of the token, which may hold line ends.</summary>
+    private static string ForHeader(string text) =>
+        new([.. text.Select(letter => letter is >= ' ' and <= '~' ? letter : '?')]);
+
+    private Attempt CheckBasic(string? header, IReadOnlyList<ExpiredCredential> expired)
+    {
+        var attempt = new Attempt("Basic");
+        if (BasicCredential.Read(header) is not { } given)
+        {
+            return attempt with
+            {
+                Why = header is null
+                    ? Attempt.NoHeader
+                    : "the header is not Basic with one blank, and one colon in its credential",
+            };
+        }
+
+        // The name is not repeated: a client that mixes up the two has sent its secret.
+        if (!_secrets.TryGetValue(given.Principal, out var secret))
+        {
+            return attempt with { Why = "the principal is not in [master] credentials" };
+        }
+
+        var expiry = ExpiredCredential.Find(expired, given.Principal);
+        var valid = expiry is null ? secret : expiry.NewSecret;
+        if (valid is not null && given.Has(valid))
+        {
+            return attempt with { Principal = given.Principal };
+        }
+
+        var what = expiry is null ? "is wrong" : "has expired";
+        return attempt with { Why = $"the secret of {given.Principal} {what}" };
+    }
+
+    private Attempt CheckJwt(string? header, IReadOnlyList<ExpiredCredential> expired)
+    {
+        var attempt = new Attempt("Bearer");
+        if (header is null)
+        {
+            return attempt with { Why = Attempt.NoHeader };
+        }
+
+        var error = JsonWebToken.Check(
+            header, _options.JwtSecretKey.Span, _time.GetUtcNow(), out var principal);
+        if (principal is not null && ExpiredCredential.Find(expired, principal) is not null)
+        {
+            error = "Invalid JWT: Token has expired";
+        }
+
+        return error is null
+            ? attempt with { Principal = principal }
+            : attempt with { Description = error, Why = "the bearer token is not valid" };
+    }
+
+    /// <summary>What one scheme makes of a request.</summary>
+    /// <param name="Scheme">Its name in a challenge.</param>
+    private sealed record Attempt(string Scheme)
+    {
+        public const string NoHeader = "the header Authorization is missing";
+
+        /// <summary>Who it is; null after a failure, and for a token that names nobody.</summary>
+        public string? Principal { get; init; }
+
+        /// <summary>The cause for the log; null after a success.</summary>
+        public string? Why { get; init; }
+
+        /// <summary>The cause for the client; null if it is told none.</summary>
+        public string? Description { get; init; }
+    }
+}
+
+/// <summary>A request was refused for its credentials.</summary>
+/// <param name="Reply">The answer.</param>
+/// <param name="Challenge">The header <c>WWW-Authenticate</c>; null for none.</param>
+/// <param name="Why">The cause for the log, which a master keeps from the client.</param>
+internal sealed record AuthenticationFailure(CallReply Reply, string? Challenge, string Why);

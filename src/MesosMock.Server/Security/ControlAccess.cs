@@ -1,0 +1,49 @@
+using System.Security.Cryptography;
+using System.Text;
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Security;
+
+/// <summary>
+/// What the control API asks for: its token, or any credential that the master takes.
+/// </summary>
+/// <param name="token">The token; null if there is none.</param>
+/// <param name="authenticator">Knows the master's credentials.</param>
+internal sealed class ControlAccess(string? token, Authenticator authenticator)
+{
+    private readonly byte[]? _header =
+        token is null ? null : Encoding.UTF8.GetBytes($"Bearer {token}");
+
+    public bool IsRequired => _header is not null || authenticator.HasSecrets;
+
+    /// <summary>What a refused client should send.</summary>
+    public string Advice => authenticator.HasSecrets
+        ? "this control API needs a credential of [master] credentials"
+            + (_header is null ? "" : ", or its token")
+            + ": ctl --credential, or MESOSMOCK_CREDENTIAL; other clients use HTTP Basic"
+        : "this control API needs its token: ctl --token, or MESOSMOCK_TOKEN; "
+            + "other clients send the header Authorization: Bearer TOKEN";
+
+    public bool IsGrantedTo(HttpContext context) =>
+        HasToken(context) || (authenticator.HasSecrets && authenticator.Knows(context));
+
+    /// <summary>The header <c>WWW-Authenticate</c> for a refused client.</summary>
+    public string ChallengeFor(HttpContext context)
+    {
+        if (!authenticator.HasSecrets)
+        {
+            return "Bearer";
+        }
+
+        // The web page has a form; for the real name a browser would open a dialog above it.
+        return context.Request.Headers.XRequestedWith.Count > 0
+            ? "xBasic"
+            : "Basic realm=\"mesosmock\"";
+    }
+
+    /// <summary>Compares in a time that tells nothing of the token.</summary>
+    private bool HasToken(HttpContext context) =>
+        _header is not null
+        && CryptographicOperations.FixedTimeEquals(
+            Encoding.UTF8.GetBytes(context.Request.Headers.Authorization.ToString()), _header);
+}

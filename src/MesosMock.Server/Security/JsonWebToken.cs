@@ -1,0 +1,153 @@
+using System.Buffers.Text;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+
+namespace MesosMock.Server.Security;
+
+/// <summary>
+/// Checks bearer tokens in the order and the words of 3rdparty/libprocess/src/jwt.cpp, JWT::parse,
+/// and jwt_authenticator.cpp. Clients see these words, so no library can do it.
+/// </summary>
+internal static class JsonWebToken
+{
+    private const string Invalid = "Invalid JWT: ";
+    private const string Algorithm = "HS256";
+
+    /// <summary>Checks the header <c>Authorization</c>.</summary>
+    /// <param name="header">Its value.</param>
+    /// <param name="key">The key that signs tokens.</param>
+    /// <param name="now">Real time.</param>
+    /// <param name="principal">
+    /// The claim <c>sub</c> or <c>uid</c>; null without them. Differs from Mesos, whose own
+    /// authenticator names nobody: masters with bearer tokens run a module that does.
+    /// </param>
+    /// <returns>The description of the error; null if the token is valid.</returns>
+    public static string? Check(
+        string header, ReadOnlySpan<byte> key, DateTimeOffset now, out string? principal)
+    {
+        principal = null;
+        if (header.Split(' ') is not [var scheme, var token])
+        {
+            return "Malformed 'Authorization' header";
+        }
+
+        if (scheme != "Bearer")
+        {
+            return $"Scheme '{scheme}' unsupported";
+        }
+
+        var parts = token.Split('.');
+        if (parts.Length != 3)
+        {
+            return $"{Invalid}Expected 3 components in token, got {parts.Length}";
+        }
+
+        JsonElement claims = default;
+        var error = Decode(parts[0], "header", out var head) ?? CheckHeader(head)
+            ?? Decode(parts[1], "payload", out claims) ?? CheckExpiry(claims, now)
+            ?? CheckSignature(parts, key);
+        if (error is not null)
+        {
+            return Invalid + error;
+        }
+
+        principal = TextOf(claims, "sub") ?? TextOf(claims, "uid");
+        return claims.GetPropertyCount() == 0 ? "JWT claims missing" : null;
+    }
+
+    private static string? Decode(string part, string name, out JsonElement json)
+    {
+        json = default;
+        var failed = $"Failed to decode token {name}: Failed to";
+        if (!Base64Url.IsValid(part))
+        {
+            return $"{failed} base64url-decode: Invalid character";
+        }
+
+        var bytes = Base64Url.DecodeFromChars(part);
+        if (LenientParser.Parse(bytes, out _) is { } error)
+        {
+            return $"{failed} parse into JSON: {error}";
+        }
+
+        try
+        {
+            json = JsonElement.Parse(bytes);
+        }
+        catch (JsonException)
+        {
+            // A master's parser takes more, such as 01. No library writes that into a token.
+            return $"{failed} parse into JSON: syntax error";
+        }
+
+        return json.ValueKind == JsonValueKind.Object
+            ? null
+            : $"{failed} parse into JSON: Unexpected JSON type parsed";
+    }
+
+    private static string? CheckHeader(JsonElement header)
+    {
+        if (header.TryGetProperty("typ", out _) && TextOf(header, "typ") is null)
+        {
+            return "Token 'typ' is not a string";
+        }
+
+        if (!header.TryGetProperty("alg", out _))
+        {
+            return "Failed to locate 'alg' in token JSON header";
+        }
+
+        return TextOf(header, "alg") switch
+        {
+            null => "Token 'alg' field is not a string",
+            not (Algorithm or "RS256" or "none") and var other =>
+                $"Unsupported token algorithm: {other}",
+            _ when header.TryGetProperty("crit", out _) => "Token 'crit' field is unsupported",
+            Algorithm => null,
+            var other => $"Token 'alg' value \"{other}\" does not match, expected \"{Algorithm}\"",
+        };
+    }
+
+    private static string? CheckExpiry(JsonElement claims, DateTimeOffset now)
+    {
+        if (!claims.TryGetProperty("exp", out var claim))
+        {
+            return null;
+        }
+
+        if (claim.ValueKind != JsonValueKind.Number || !claim.TryGetDouble(out var number))
+        {
+            return "JSON payload 'exp' field is not a number";
+        }
+
+        var (expiry, seconds) = ((long)number, now.ToUnixTimeSeconds());
+        return expiry < seconds ? $"Token has expired: exp({expiry}) < now({seconds})" : null;
+    }
+
+    private static string? CheckSignature(string[] parts, ReadOnlySpan<byte> key)
+    {
+        if (!Base64Url.IsValid(parts[2]))
+        {
+            return "Failed to base64url-decode token signature: Invalid character";
+        }
+
+        var signature = HMACSHA256.HashData(key, Encoding.UTF8.GetBytes($"{parts[0]}.{parts[1]}"));
+        var isSigned = !key.IsEmpty && CryptographicOperations.FixedTimeEquals(
+            signature, Base64Url.DecodeFromChars(parts[2]));
+        return isSigned ? null : "Token signature does not match";
+    }
+
+    private static string? TextOf(JsonElement json, string name)
+    {
+        try
+        {
+            return json.TryGetProperty(name, out var value) ? value.GetString() : null;
+        }
+        catch (InvalidOperationException)
+        {
+            // It is of another type, or has half of a surrogate pair.
+            return null;
+        }
+    }
+}
