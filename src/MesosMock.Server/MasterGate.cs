@@ -4,23 +4,58 @@ using Microsoft.AspNetCore.Http;
 namespace MesosMock.Server;
 
 /// <summary>
-/// What a master does with a request before its endpoint sees it
-/// (3rdparty/libprocess/src/process.cpp, ProcessBase::_consume).
+/// What one master does with a request before its endpoint sees it: first it authenticates
+/// (3rdparty/libprocess/src/process.cpp, ProcessBase::_consume), then it redirects unless it leads
+/// (the first lines of the handlers in src/master/http.cpp).
 /// </summary>
 internal sealed class MasterGate(EndpointServices services)
 {
+    private readonly RedirectEndpoint _redirects = new(services);
+    private readonly CallReader _calls = new(services);
+
     // Each cause is logged once. They are few: a handful, and two for each known principal.
     private readonly ConcurrentDictionary<(Realm, string), bool> _logged = new();
 
-    /// <summary>Answers a request that does not get to its endpoint.</summary>
+    /// <summary>Answers a request that does not go straight to its endpoint.</summary>
     /// <returns>The answer; null if the endpoint gives it.</returns>
-    public Task? Answer(ServedEndpoint endpoint, HttpContext context) =>
-        endpoint.Realm is { } realm
-        && services.Authenticator.Authenticate(context, realm, []) is { } failure
-            ? RefuseAsync(context, realm, failure)
-            : null;
+    public Task? Answer(ServedEndpoint endpoint, HttpContext context)
+    {
+        var self = services.Loop.Masters.All[services.Master - 1];
+        var faults = services.Loop.Masters.Faults;
+        var path = endpoint.Row.Path;
+        if (self.State == MasterState.Down && !IsOfMock(path))
+        {
+            // Differs from Mesos, whose port is closed: the control API is at this port, too.
+            context.Abort();
+            return Task.CompletedTask;
+        }
 
-    private Task RefuseAsync(HttpContext context, Realm realm, AuthenticationFailure failure)
+        if (endpoint.Realm is { } realm
+            && services.Authenticator.Authenticate(context, realm, faults.Credentials) is { } fail)
+        {
+            return RefuseAsync(context, endpoint, realm, fail);
+        }
+
+        var isLoop = faults.Redirects is [.., { Location: BadLocation.Loop }];
+        if ((self.State == MasterState.Following || isLoop) && IsOfLeader(path))
+        {
+            return SendAsync(context, endpoint, _redirects.Redirect(context));
+        }
+
+        return self.State is MasterState.Following or MasterState.Deposed && !IsOfMock(path)
+            ? AnswerWithOwnViewAsync(context, endpoint, self)
+            : null;
+    }
+
+    private static bool IsOfMock(string path) =>
+        path is "/" or ControlEndpoint.Path or PrometheusEndpoint.Path;
+
+    private static bool IsOfLeader(string path) =>
+        path.StartsWith("/master/", StringComparison.Ordinal)
+        && path is not ("/master/flags" or "/master/health" or RedirectEndpoint.Path);
+
+    private Task RefuseAsync(
+        HttpContext context, ServedEndpoint endpoint, Realm realm, AuthenticationFailure failure)
     {
         if (_logged.TryAdd((realm, failure.Why), true))
         {
@@ -28,6 +63,30 @@ internal sealed class MasterGate(EndpointServices services)
         }
 
         context.Response.Headers.WWWAuthenticate = failure.Challenge;
-        return new CallReader(services).RefuseAsync(context, failure.Reply);
+        return SendAsync(context, endpoint, failure.Reply);
+    }
+
+    private Task SendAsync(HttpContext context, ServedEndpoint endpoint, CallReply reply)
+    {
+        // The console lists calls, also those whose body nobody has read.
+        if (endpoint.Row.Path.StartsWith("/master/api/", StringComparison.Ordinal))
+        {
+            services.Traffic.Begin(context, [], WireFormat.Json);
+        }
+
+        return _calls.RefuseAsync(context, reply);
+    }
+
+    private async Task AnswerWithOwnViewAsync(
+        HttpContext context, ServedEndpoint endpoint, MasterStatus self)
+    {
+        var reply = await services.Loop.PostAsync(new Command.ViewMaster(self.Number))
+            .ConfigureAwait(false);
+        context.Features.Set((ReplyContent.Older?)reply.Content);
+        context.Features.Set(self);
+
+        // This may run on a socket's thread, which a long answer would block.
+        await Task.Yield();
+        await endpoint.HandleAsync(context).ConfigureAwait(false);
     }
 }

@@ -21,13 +21,13 @@ public sealed class MasterServer : IAsyncDisposable
     private bool _isDisposed;
 
     private MasterServer(
-        IPEndPoint endPoint,
+        IReadOnlyList<IPEndPoint> endPoints,
         WebServers web,
         EndpointServices services,
         CommandLog? log,
         CancellationTokenSource stopping)
     {
-        EndPoint = endPoint;
+        EndPoints = endPoints;
         _web = web;
         _services = services;
         _log = log;
@@ -35,8 +35,12 @@ public sealed class MasterServer : IAsyncDisposable
         Console = new ClusterConsole(services.Loop);
     }
 
-    /// <summary>The address and the port that the server listens on.</summary>
-    public IPEndPoint EndPoint { get; }
+    /// <summary>The address and the port that the first master listens on.</summary>
+    public IPEndPoint EndPoint => EndPoints[0];
+
+    /// <summary>Where the masters listen, by their numbers. The first one leads at the start.
+    /// </summary>
+    public IReadOnlyList<IPEndPoint> EndPoints { get; }
 
     /// <summary>The scheme of its URLs: <c>http</c> or <c>https</c>.</summary>
     public string Scheme => _web.Scheme;
@@ -94,25 +98,20 @@ public sealed class MasterServer : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(time);
         var opened = new OpenedParts();
         await using var closing = opened.ConfigureAwait(false);
-        var socket = opened.Add(Bind(options.Address, options.Port));
-        var endPoint = (IPEndPoint)socket.LocalEndPoint!; // A bound socket has one.
-        var addressed = options.Cluster with { Port = endPoint.Port };
-        options = options with
-        {
-            Cluster = AgentPorts.Complete(addressed, endPoint.Address) with
-            {
-                Speed = options.Speed,
-                HasFile = options.SaveRatios is not null,
-                HostFlags = [.. options.Authentication.Flags()],
-            },
-        };
+        Socket[] sockets =
+        [
+            opened.Add(Bind(options.Address, options.Port)),
+            .. options.Cluster.FollowerPorts.Select((port, index) => opened.Add(
+                Bind($"master {index + 2}", new(options.Address, port), "[master] ports"))),
+        ];
 
+        // A bound socket has an address.
+        var endPoints = Array.ConvertAll(sockets, socket => (IPEndPoint)socket.LocalEndPoint!);
+        options = options with { Cluster = Complete(options, endPoints) };
         var stopping = opened.Add(new CancellationTokenSource());
         var (services, log) = Assemble(options, loggers, time, opened, stopping.Token);
         var (loop, agents) = (services.Loop, services.Loop.Agents);
         var web = opened.Add(new WebServers(services, loggers));
-        var application = new MasterApplication(
-            EndpointTable.Create(services), services.Pages, new(services));
         loop.Tick();
         if (agents?.Problem is { } problem)
         {
@@ -124,9 +123,15 @@ public sealed class MasterServer : IAsyncDisposable
             await loop.PostAsync(new Command.Inherit(part)).ConfigureAwait(false);
         }
 
-        await web.StartAsync(socket, application).ConfigureAwait(false);
+        foreach (var (index, socket) in sockets.Index())
+        {
+            var own = services.OfMaster(index + 1, endPoints[index].Port);
+            await web.StartAsync(socket, new(EndpointTable.Create(own), own.Pages, new(own)))
+                .ConfigureAwait(false);
+        }
+
         opened.Release();
-        var server = opened.Add(new MasterServer(endPoint, web, services, log, stopping));
+        var server = opened.Add(new MasterServer(endPoints, web, services, log, stopping));
         if (agents is not null)
         {
             await web.StartAsync(agents, new(AgentEndpointTable.Create(services), services.Pages))
@@ -140,7 +145,7 @@ public sealed class MasterServer : IAsyncDisposable
 
         server.IsControlOpen = options.IsControlEnabled
             && !services.ControlAccess.IsRequired
-            && !IPAddress.IsLoopback((server.ControlEndPoint ?? endPoint).Address);
+            && !IPAddress.IsLoopback((server.ControlEndPoint ?? server.EndPoint).Address);
         opened.Release();
         return server;
     }
@@ -188,6 +193,22 @@ public sealed class MasterServer : IAsyncDisposable
         _log?.Dispose();
         _services.Journal.Dispose();
         _stopping.Dispose();
+    }
+
+    /// <summary>Tells the cluster what only its host knows.</summary>
+    private static ClusterOptions Complete(MasterServerOptions options, IPEndPoint[] endPoints)
+    {
+        var addressed = options.Cluster with
+        {
+            Port = endPoints[0].Port,
+            FollowerPorts = [.. endPoints.Skip(1).Select(endPoint => endPoint.Port)],
+        };
+        return AgentPorts.Complete(addressed, endPoints[0].Address) with
+        {
+            Speed = options.Speed,
+            HasFile = options.SaveRatios is not null,
+            HostFlags = [.. options.Cluster.HostFlags, .. options.Authentication.Flags()],
+        };
     }
 
     /// <summary>Creates the cluster, its loop, and all else that endpoints need.</summary>
@@ -246,25 +267,27 @@ public sealed class MasterServer : IAsyncDisposable
     private async Task StartControlAsync()
     {
         var options = _services.Options;
-        var (address, port) = (
-            options.ControlAddress ?? options.Address, options.ControlPort ?? options.Port);
-        Socket socket;
-        try
-        {
-            socket = Bind(address, port);
-        }
-        catch (SocketException error)
-        {
-            throw new IOException(
-                $"the control API cannot listen on {new IPEndPoint(address, port)}: "
-                    + $"{error.Message}; see [control]",
-                error);
-        }
-
+        var socket = Bind(
+            "the control API",
+            new(options.ControlAddress ?? options.Address, options.ControlPort ?? options.Port),
+            "[control]");
         ControlEndPoint = (IPEndPoint)socket.LocalEndPoint!; // A bound socket has one.
         var application = new MasterApplication(
             EndpointTable.CreateControl(_services), _services.Pages);
         await _web.StartAsync(socket, application).ConfigureAwait(false);
+    }
+
+    private static Socket Bind(string who, IPEndPoint endPoint, string setting)
+    {
+        try
+        {
+            return Bind(endPoint.Address, endPoint.Port);
+        }
+        catch (SocketException error)
+        {
+            throw new IOException(
+                $"{who} cannot listen on {endPoint}: {error.Message}; see {setting}", error);
+        }
     }
 
     // Bound here and not by Kestrel, since the cluster must know the port first.

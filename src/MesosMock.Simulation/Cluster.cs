@@ -32,6 +32,12 @@ public sealed class Cluster
     /// <summary>The id of the leading master, derived from the seed.</summary>
     public string MasterId => _simulator.Ids.MasterId;
 
+    /// <summary>The masters; another object after each change, and cheap to read.</summary>
+    public MasterView Master => _simulator.Master;
+
+    /// <summary>What faults do to their HTTP; another object after each change.</summary>
+    public HttpFaults HttpFaults => _simulator.Masters.HttpFaults;
+
     /// <summary>Totals since the start; cheap to read.</summary>
     public ClusterSummary Summary => new(
         _simulator.Options.Seed,
@@ -129,6 +135,10 @@ public sealed class Cluster
                 return Pass(scheduler);
             case Command.Operator { Call: var call }:
                 return OperatorCalls.Handle(call, _simulator);
+            case Command.AtDeposed deposed:
+                return _simulator.Masters.Handle(deposed);
+            case Command.ViewMaster { Master: var number }:
+                return new(200, "", _simulator.Masters.ShownBy(number));
             case Command.Read { Wanted: var wanted }:
                 return new(200, "", Read(wanted));
             case Command.Reconfigure { Options: var options }:
@@ -136,6 +146,7 @@ public sealed class Cluster
                 break;
             case Command.StreamClosed closed:
                 _simulator.OperatorSubscribers.Remove(closed.StreamId);
+                _simulator.Masters.OnStreamClosed(closed.StreamId);
                 _simulator.Frameworks.OnStreamClosed(closed.StreamId);
                 break;
             case Command.Watch watch when _simulator.Masters.IsRecovering:

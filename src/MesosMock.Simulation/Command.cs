@@ -57,6 +57,20 @@ public abstract record Command
     /// <param name="Principal">Who was authenticated; null if nobody was.</param>
     public sealed record Operator(Protocol.V1.Master.Call Call, string? Principal = null) : Command;
 
+    /// <summary>A scheduler made a call to a master that leads no more, and does not know it.
+    /// </summary>
+    /// <param name="Master">The number of that master.</param>
+    /// <param name="StreamId">As of <see cref="Subscribe"/> or <see cref="Scheduler"/>.</param>
+    /// <param name="Call">The call, which may be SUBSCRIBE.</param>
+    public sealed record AtDeposed(int Master, string? StreamId, Call Call) : Command;
+
+    /// <summary>
+    /// Requests what a master that does not lead shows. Changes nothing; answered with
+    /// <see cref="ReplyContent.Older"/>.
+    /// </summary>
+    /// <param name="Master">The number of that master.</param>
+    public sealed record ViewMaster(int Master) : Command;
+
     /// <summary>Reads metrics or figures. Changes nothing.</summary>
     public sealed record Read(Reading Wanted) : Command;
 

@@ -19,7 +19,9 @@ internal sealed class Simulator
         Now = start;
         AgentRatios = options.Agent;
         Random = new(options.Seed);
-        Ids = new(Random.UuidText("master", 0, 0));
+        Masters = new(this);
+        Master = Masters.Group.View(isRecovering: false);
+        Ids = new(Master.Info.Id);
         FrameworkTable = new(options.CompletedFrameworksMax);
         AgentTable = new(Ids);
         AgentAddresses = new(options);
@@ -50,8 +52,6 @@ internal sealed class Simulator
         Clock = new(options.Speed, IsPaused: false);
         Targets = new(this);
         OperatorSubscribers = new(this);
-        Master = new(MasterInfos.Of(this), start, start);
-        Masters = new(this);
         Actions = new(this);
         Faults = new(this);
         Messages = new(this);
@@ -60,7 +60,7 @@ internal sealed class Simulator
     /// <summary>The settings of the cluster; some may change at runtime.</summary>
     public ClusterOptions Options { get; set; }
 
-    public MasterView Master { get; private set; }
+    public MasterView Master { get; set; }
 
     /// <summary>The current ratios and delays of tasks; they may change while tasks run.</summary>
     public TaskStateOptions Ratios { get; set; }
@@ -94,7 +94,7 @@ internal sealed class Simulator
 
     public TimerQueue Timers { get; } = new();
 
-    public IdGenerator Ids { get; private set; }
+    public IdGenerator Ids { get; set; }
 
     public OccurrenceCounter Lives { get; } = new();
 
@@ -243,12 +243,6 @@ internal sealed class Simulator
     {
         Linter?.Turn.OnMade(message);
         Emit(new Effect.Send(streamId, message));
-    }
-
-    public void Elect(string masterId)
-    {
-        Ids = Ids.OfNext(masterId);
-        Master = new(MasterInfos.Of(this), Now, Now);
     }
 
     public void RecordJournal(string? file)

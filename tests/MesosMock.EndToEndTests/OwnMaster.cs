@@ -8,6 +8,9 @@ internal sealed class OwnMaster(MasterServer server) : IAsyncDisposable
 {
     public int Port => server.EndPoint.Port;
 
+    /// <summary>The ports of all masters, the first one's first.</summary>
+    public int[] Ports => [.. server.EndPoints.Select(endPoint => endPoint.Port)];
+
     public ControlClient Control { get; } = new(server.EndPoint.Port);
 
     public IPEndPoint? ControlEndPoint => server.ControlEndPoint;

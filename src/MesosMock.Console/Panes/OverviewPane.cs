@@ -16,6 +16,7 @@ internal sealed class OverviewPane : TablePane<OverviewRow>
 
     // New states are added at the end, so that rows do not move under the cursor.
     private List<OverviewRow> _rows;
+    private bool _hasMasters;
 
     public OverviewPane(ConsoleSources sources)
         : base('1', "Overview", null, sources.Time)
@@ -130,6 +131,12 @@ internal sealed class OverviewPane : TablePane<OverviewRow>
 
     protected override IReadOnlyList<OverviewRow> RowsOf(ClusterView view)
     {
+        if (view.Master.All.Count > 1 && !_hasMasters)
+        {
+            _hasMasters = true;
+            _rows = [.. view.Master.All.Select(master => RowOf(master.Number)), .. _rows];
+        }
+
         foreach (var row in _rows.Union(_states))
         {
             row.Update(view);
@@ -225,6 +232,22 @@ internal sealed class OverviewPane : TablePane<OverviewRow>
             Format = "0.0%",
             WriteGraph = (row, line) => line.AddBar(line.Room, row.Value, row.Tone),
         };
+
+    /// <summary>A console in another process may meet a new mock with fewer masters.</summary>
+    private OverviewRow RowOf(int master) => new(
+        $"master {master}",
+        "timeline /Master",
+        view => view.Master.All.ElementAtOrDefault(master - 1)?.Info.Port ?? 0)
+    {
+        Format = ":0",
+        WriteGraph = (_, line) =>
+        {
+            if (View?.Master.All.ElementAtOrDefault(master - 1) is { } status)
+            {
+                MasterText.WriteState(status, line);
+            }
+        },
+    };
 
     private Action<OverviewRow, TextLine> GraphOf(History history) => (_, line) =>
         line.AddSparkline(

@@ -194,7 +194,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
             : view.Clock.Speed is not 1 and var speed
                 ? line.Add(Tone.Changing, "  ").Add(speed, "0.###").Add("x")
             : line;
-        _ = view.HasLeader ? line : line.Add(Tone.Failed, "  no master leads");
+        MasterText.WriteLeader(view, line);
         var armed = view.Faults.Count(fault => fault.State is FaultState.Armed or FaultState.Spent);
         _ = armed > 0 ? line.Add(Tone.Failed, "  faults ").AddCount(armed) : line;
         WriteLint(view.Lint, line);

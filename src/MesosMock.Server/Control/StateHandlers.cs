@@ -13,7 +13,7 @@ internal sealed class StateHandlers(EndpointServices services)
     private static readonly string[] Parts =
     [
         "seed", "clock", "ratios", "agents", "frameworks", "tasks", "offers", "faults", "waits",
-        "messages",
+        "messages", "masters",
     ];
 
     private readonly string _run = Guid.NewGuid().ToString("N");

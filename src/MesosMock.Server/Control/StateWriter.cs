@@ -24,6 +24,7 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
                 break;
             case "faults": WriteList(view.Faults, Write); break;
             case "messages": WriteList(view.HeldMessages, Write); break;
+            case "masters": WriteList(view.Master.All, Write); break;
             default: WriteList(view.Waits, Write); break;
         }
     }
@@ -60,6 +61,23 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
         }
 
         json.WriteEndArray();
+    }
+
+    private void Write(MasterStatus master)
+    {
+        json.WriteNumber("number"u8, master.Number);
+        json.WriteString("id"u8, master.Info.Id);
+        json.WriteString("hostname"u8, master.Info.Hostname);
+        json.WriteNumber("port"u8, master.Info.Port);
+        json.WriteString("state"u8, JournalJson.NameOf(master.State));
+        if (master.Leader is { } leader)
+        {
+            json.WriteNumber("leader"u8, leader);
+        }
+        else
+        {
+            json.WriteNull("leader"u8);
+        }
     }
 
     private void WriteClock()

@@ -11,7 +11,7 @@ namespace MesosMock.Server.Endpoints;
 /// which needs <c>--advertise_ip</c> and <c>--advertise_port</c> behind a container's mapped port:
 /// a test does not know that port before the container runs.
 /// </summary>
-internal sealed class AdvertisedAddresses(ClusterOptions options)
+internal readonly struct AdvertisedAddresses(ClusterOptions options)
 {
     private const int HttpPort = 80;
 

@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.Endpoints;
@@ -37,10 +38,24 @@ internal sealed record EndpointServices
     /// <summary>Creates the throttle of one long response.</summary>
     public ResponseThrottle NewPace() => new(() => Loop.Commands, Streams.Time);
 
+    /// <summary>The number of the master whose endpoints these are, from 1.</summary>
+    public int Master { get; private init; } = 1;
+
     /// <summary>The Mesos version that the master reports.</summary>
     public string Version => Options.Cluster.Version;
 
-    public AdvertisedAddresses Addresses => field ??= new(Options.Cluster);
+    public AdvertisedAddresses Addresses => new(Options.Cluster);
 
     public VirtualFiles Files => field ??= VirtualFiles.Of(Options);
+
+    /// <summary>Whether a request has reached a master that only believes to lead.</summary>
+    public bool IsAtDeposed(HttpContext context) => Options.Cluster.FollowerPorts.Count > 0
+        && context.Features.Get<MasterStatus>()?.State == MasterState.Deposed;
+
+    /// <summary>The same for another master, which has its own port.</summary>
+    public EndpointServices OfMaster(int number, int port) => this with
+    {
+        Master = number,
+        Options = Options with { Cluster = Options.Cluster with { Port = port } },
+    };
 }

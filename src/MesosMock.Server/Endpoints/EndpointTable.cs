@@ -59,7 +59,7 @@ internal static class EndpointTable
             "Quota of roles; POST sets it, and DELETE removes it.",
             services => new QuotaEndpoint(new(services)).HandleAsync),
         new(RedirectEndpoint.Path, Any, "Redirects to the leading master.",
-            services => new RedirectEndpoint(services.Options.Cluster).HandleAsync),
+            services => new RedirectEndpoint(services).HandleAsync),
         Form("/master/reserve", "Reserves resources: a form with an agent and resources.",
             OperatorForms.Reserve),
         View("/master/roles", "The roles that somebody uses.", RolesEndpoint.WriteAsync),

@@ -41,33 +41,6 @@ internal sealed class FlagsEndpoint(MasterServerOptions options)
     }
 }
 
-/// <summary>
-/// <c>/redirect</c>: 307 to the leader, also on the leader itself, without a scheme
-/// (src/master/http.cpp, Master::Http::redirect). A longer path is 404.
-/// </summary>
-internal sealed class RedirectEndpoint(ClusterOptions options)
-{
-    public const string Path = "/master" + ShortPath;
-
-    private const string ShortPath = "/redirect";
-
-    private readonly AdvertisedAddresses _addresses = new(options);
-
-    public Task HandleAsync(HttpContext context)
-    {
-        if (RequestPath.Of(context) is not (ShortPath or Path))
-        {
-            return PlainResponse.SendNotFound(context);
-        }
-
-        var leader = _addresses.Of(context) is { } address
-            ? new HostString(address.Host, address.Port)
-            : new HostString(options.Hostname, options.Port);
-        context.Response.Headers.Location = $"//{leader.ToUriComponent()}";
-        return PlainResponse.SendEmpty(context, StatusCodes.Status307TemporaryRedirect);
-    }
-}
-
 /// <summary><c>/version</c> (src/version/version.cpp): keys in alphabetical order.</summary>
 internal sealed class VersionEndpoint(string version)
 {

@@ -64,7 +64,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             await _calls.RefuseAsync(context, CallReply.BadRequest(Text), StreamIdOf(context))
                 .ConfigureAwait(false);
         }
-        else if (services.Hub.AsksBeforeSubscribe
+        else if (services.Hub.AsksBeforeSubscribe && !services.IsAtDeposed(context)
             && await services.Loop.PostAsync(new Command.Knock(call)).ConfigureAwait(false)
                 is { Content: ReplyContent.Spoilt } refusal)
         {
@@ -93,8 +93,10 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             services.Logger.CallReceived(streamId ?? "", WireText.Of(call));
         }
 
-        var reply = await services.Loop.PostAsync(new Command.Scheduler(streamId, call, principal))
-            .ConfigureAwait(false);
+        Command command = services.IsAtDeposed(context)
+            ? new Command.AtDeposed(services.Master, streamId, call)
+            : new Command.Scheduler(streamId, call, principal);
+        var reply = await services.Loop.PostAsync(command).ConfigureAwait(false);
         if (services.Logger.IsEnabled(LogLevel.Debug))
         {
             var frameworkId = call.FrameworkId?.Value ?? "";

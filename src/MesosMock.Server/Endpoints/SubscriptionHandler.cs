@@ -31,7 +31,9 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             output,
             new TrafficMessage.OfScheduler(call),
             () => WireText.Of(call),
-            new Command.Subscribe(streamId, call)).ConfigureAwait(false);
+            services.IsAtDeposed(context)
+                ? new Command.AtDeposed(services.Master, streamId, call)
+                : new Command.Subscribe(streamId, call)).ConfigureAwait(false);
     }
 
     /// <summary>Opens an operator's stream and waits for its end. Its id is not sent.</summary>

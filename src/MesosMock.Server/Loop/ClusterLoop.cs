@@ -57,9 +57,12 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         _hub = hub;
         _fault = fault;
         _log = log;
+        Masters = new(cluster);
         _tick = Tick;
         _wakeUp = clock.CreateWakeUp(_tick);
     }
+
+    public MasterWatch Masters { get; }
 
     /// <summary>Carries out effects that need a file; null to ignore them.</summary>
     public FileEffects? Files { get; init; }
@@ -258,6 +261,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     private bool CarryOut()
     {
         var isClockSet = false;
+        Masters.Update();
         TakeEffects();
         foreach (var effect in _effects)
         {

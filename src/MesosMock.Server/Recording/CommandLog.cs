@@ -153,7 +153,7 @@ internal sealed class CommandLog : IDisposable
     // Commands that only read do not influence a run.
     private static bool IsKept(Command command) =>
         command is not (Command.Read or Command.View or Command.ViewAgent or Command.Check
-            or Command.Foretell or Command.Observe);
+            or Command.ViewMaster or Command.Foretell or Command.Observe);
 
     private static string ReasonOf(string path, Exception error) => error switch
     {
@@ -183,6 +183,11 @@ internal sealed class CommandLog : IDisposable
                 _json.WriteString(RecordJson.StreamId, scheduler.StreamId);
                 WritePrincipal(scheduler.Principal);
                 WriteCall(scheduler.Call);
+                break;
+            case Command.AtDeposed deposed:
+                _json.WriteNumber(RecordJson.Master, deposed.Master);
+                _json.WriteString(RecordJson.StreamId, deposed.StreamId);
+                WriteCall(deposed.Call);
                 break;
             case Command.Knock { Call: var call }:
                 WriteCall(call);
@@ -253,6 +258,7 @@ internal static class RecordJson
     public const string Digest = "digest";
     public const string Command = "command";
     public const string StreamId = "stream_id";
+    public const string Master = "master";
     public const string Principal = "principal";
     public const string Call = "call";
     public const string Parts = "parts";

@@ -139,6 +139,10 @@ internal sealed class RecordReader : IDisposable
                 line.GetProperty(RecordJson.StreamId).GetString(),
                 CallOf<Call>(line),
                 PrincipalOf(line)),
+            nameof(Command.AtDeposed) => new Command.AtDeposed(
+                line.GetProperty(RecordJson.Master).GetInt32(),
+                line.GetProperty(RecordJson.StreamId).GetString(),
+                CallOf<Call>(line)),
             nameof(Command.Knock) => new Command.Knock(CallOf<Call>(line)),
             nameof(Command.Operator) =>
                 new Command.Operator(CallOf<Protocol.V1.Master.Call>(line), PrincipalOf(line)),

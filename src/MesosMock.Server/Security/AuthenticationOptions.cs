@@ -4,6 +4,9 @@ namespace MesosMock.Server.Security;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AuthenticationOptions
 {
+    private static readonly IReadOnlyList<AuthenticationScheme> Basic =
+        [AuthenticationScheme.Basic];
+
     /// <summary>For schedulers. Mesos flag <c>--authenticate_http_frameworks</c>.</summary>
     /// <value>Default false.</value>
     public bool AuthenticatesFrameworks { get; init; }
@@ -31,16 +34,14 @@ public sealed record AuthenticationOptions
     /// The schemes for operators and readers, in order. Mesos flag <c>--http_authenticators</c>.
     /// </summary>
     /// <value>At least one. Default Basic.</value>
-    public IReadOnlyList<AuthenticationScheme> Schemes { get; init; } =
-        [AuthenticationScheme.Basic];
+    public IReadOnlyList<AuthenticationScheme> Schemes { get; init; } = Basic;
 
     /// <summary>
     /// The schemes for schedulers, in order. Mesos flag <c>--http_framework_authenticators</c>.
     /// Differs from Mesos, which has no default.
     /// </summary>
     /// <value>At least one. Default Basic.</value>
-    public IReadOnlyList<AuthenticationScheme> FrameworkSchemes { get; init; } =
-        [AuthenticationScheme.Basic];
+    public IReadOnlyList<AuthenticationScheme> FrameworkSchemes { get; init; } = Basic;
 
     /// <summary>The key that signs bearer tokens. Mesos agent flag <c>--jwt_secret_key</c>.
     /// </summary>

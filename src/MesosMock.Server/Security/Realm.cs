@@ -1,7 +1,7 @@
 namespace MesosMock.Server.Security;
 
 /// <summary>
-/// Endpoints that ask for credentials together (src/master/constants.hpp, and src/master/master.cpp,
+/// Endpoints that ask for credentials together (src/master/constants.hpp, and master.cpp,
 /// Master::initialize).
 /// </summary>
 /// <param name="Name">Its name in a challenge.</param>

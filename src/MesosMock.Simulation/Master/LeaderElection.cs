@@ -21,6 +21,12 @@ internal sealed class LeaderElection(Simulator simulator)
     public static CallReply Refusal { get; } = new(
         503, "Master has not finished recovery", new ReplyContent.Spoilt(ReplySpoil.None));
 
+    /// <summary>Who is who; call <see cref="Show"/> after a change.</summary>
+    public MasterGroup Group { get; } = new(simulator);
+
+    /// <summary>What faults do to the HTTP of all masters.</summary>
+    public HttpFaults HttpFaults { get; set; } = HttpFaults.None;
+
     /// <summary>How many masters led before this one.</summary>
     public int Term { get; private set; }
 
@@ -45,8 +51,12 @@ internal sealed class LeaderElection(Simulator simulator)
     /// registry.
     /// </summary>
     /// <param name="how">How the streams of frameworks end.</param>
-    public void FailOver(StreamCut how)
+    /// <param name="next">The number of the next leader; 0 for the next in the line.</param>
+    /// <param name="isUnnoticed">Whether followers go on to redirect to the old leader.</param>
+    public void FailOver(StreamCut how, int next = 0, bool isUnnoticed = false)
     {
+        // It is the winner of an election under way that fails.
+        Group.Elect();
         Note("fails");
         Term++;
         IsRecovering = true;
@@ -64,7 +74,45 @@ internal sealed class LeaderElection(Simulator simulator)
         }
 
         ForgetRecords();
-        simulator.Elect(simulator.Random.UuidText("master", 0, Term));
+        Group.Fail(next, isUnnoticed);
+        simulator.Ids = simulator.Ids.OfNext(Group.Leader.Info.Id);
+        Show();
+    }
+
+    /// <summary>Lets readers of the cluster see the masters as they are now.</summary>
+    public void Show() => simulator.Master = Group.View(IsRecovering);
+
+    /// <summary>A scheduler's call that has reached a deposed master.</summary>
+    public CallReply Handle(Command.AtDeposed command)
+    {
+        if (Group.All.ElementAtOrDefault(command.Master - 1)?.Deposed is { } deposed)
+        {
+            return deposed.Handle(command.Call, command.StreamId);
+        }
+
+        // It has ended while the call travelled.
+        if (command is { Call.Subscribe: not null, StreamId: { } stream })
+        {
+            simulator.EndStream(stream);
+        }
+
+        return Refusal with { Content = new ReplyContent.Spoilt(ReplySpoil.Reset) };
+    }
+
+    /// <summary>What readers see at a master that does not lead.</summary>
+    public ReplyContent.Older ShownBy(int number)
+    {
+        var master = Group.All[number - 1];
+        return master.Deposed?.Shown
+            ?? new(new(simulator), MetricsSnapshot.OfFollower(simulator, master.StartedAt));
+    }
+
+    public void OnStreamClosed(string streamId)
+    {
+        foreach (var master in Group.All)
+        {
+            master.Deposed?.OnStreamClosed(streamId);
+        }
     }
 
     /// <summary>
@@ -72,10 +120,19 @@ internal sealed class LeaderElection(Simulator simulator)
     /// </summary>
     public void Expect(Agent agent) => _waiting.Add(agent);
 
+    /// <summary>Whether an agent is recovered and has no outage of its own.</summary>
+    public static bool IsAwaited(Agent agent) =>
+        agent is { Status: AgentStatus.Awaited, Trouble: null };
+
+    /// <summary>The agents that will come back to the new master by themselves.</summary>
+    public Agent[] Awaited() => [.. simulator.AgentTable.All.Where(IsAwaited)];
+
     /// <summary>The new master has read its registry, and answers calls.</summary>
     public void FinishRecovery()
     {
         IsRecovering = false;
+        Group.Elect();
+        Show();
         Note("leads");
         simulator.Timers.Set(_giveUp, simulator.Now + MasterConstants.ReregisterTimeout);
         var waiting = _waiting.ToArray();
@@ -87,7 +144,7 @@ internal sealed class LeaderElection(Simulator simulator)
     }
 
     private void Note(string words) => simulator.Emit(
-        new Effect.Note(NoteLevel.Information, $"Master {simulator.Ids.MasterId} {words}")
+        new Effect.Note(NoteLevel.Information, $"Master {Group.Leader} {words}")
         {
             IsOfMaster = true,
         });

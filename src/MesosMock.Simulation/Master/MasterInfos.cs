@@ -26,20 +26,19 @@ public static class MasterInfos
         };
     }
 
-    internal static MasterInfo Of(Simulator simulator)
+    internal static MasterInfo Of(ClusterOptions options, string id, int port)
     {
-        var options = simulator.Options;
         var host = IsWildcard(options.Ip) ? options.Hostname : options.Ip;
         var ip = LiteralOf(host);
         return new()
         {
-            Id = simulator.Ids.MasterId,
+            Id = id,
             Ip = PackedIp(ip),
-            Port = (uint)options.Port,
-            Pid = $"master@{host}:{options.Port}",
+            Port = (uint)port,
+            Pid = $"master@{host}:{port}",
             Hostname = options.Hostname,
             Version = options.Version,
-            Address = new() { Hostname = options.Hostname, Ip = ip, Port = options.Port },
+            Address = new() { Hostname = options.Hostname, Ip = ip, Port = port },
             Domain = FaultDomains.Of(options.Region, options.Zone),
             Capabilities =
             [

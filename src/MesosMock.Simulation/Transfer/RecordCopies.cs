@@ -9,7 +9,17 @@ internal static class RecordCopies
     public static MasterView Of(ViewCodec codec, MasterView? source) => new(
         codec.Message(source?.Info),
         codec.Number(source?.StartedAt),
-        codec.Number(source?.ElectedAt));
+        codec.Number(source?.ElectedAt))
+    {
+        All = codec.List(source?.All, Of),
+    };
+
+    public static MasterStatus Of(ViewCodec codec, MasterStatus? source) => new(
+        codec.Number(source?.Number),
+        codec.Message(source?.Info),
+        codec.Number(source?.State),
+        codec.NumberOrNull(source?.Leader),
+        codec.NumberOrNull(source?.Place));
 
     public static ClockState Of(ViewCodec codec, ClockState source) => new(
         codec.Real(source.Speed),

@@ -2,11 +2,44 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
-/// <summary>The master itself. Immutable; a failover creates another one.</summary>
+/// <summary>The master that has the cluster. Immutable; a failover creates another one.</summary>
 /// <param name="Info">Id, address, hostname, port, version and capabilities.</param>
 /// <param name="StartedAt">When the master started.</param>
-/// <param name="ElectedAt">
-/// When the master became the leader: at once, since it has no rivals.
-/// </param>
+/// <param name="ElectedAt">When the master became the leader.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record MasterView(MasterInfo Info, Instant StartedAt, Instant ElectedAt);
+public sealed record MasterView(MasterInfo Info, Instant StartedAt, Instant ElectedAt)
+{
+    /// <summary>All masters, by their numbers.</summary>
+    public IReadOnlyList<MasterStatus> All { get; init; } = [];
+}
+
+/// <summary>One of the masters of a cluster.</summary>
+/// <param name="Number">Its number, from 1; it stays after a restart.</param>
+/// <param name="Info">Its id, which a restart changes, and its address.</param>
+/// <param name="State">What it does.</param>
+/// <param name="Leader">The number of the master that it takes for the leader; null for none.
+/// </param>
+/// <param name="Place">Its place in the election, from 0; null if it is no candidate.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record MasterStatus(
+    int Number, MasterInfo Info, MasterState State, int? Leader, int? Place);
+
+/// <summary>What a master does.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public enum MasterState
+{
+    /// <summary>It leads.</summary>
+    Leading,
+
+    /// <summary>It is elected, and still reads the registry.</summary>
+    Recovering,
+
+    /// <summary>It redirects to the leader, if it knows one.</summary>
+    Following,
+
+    /// <summary>Its process has ended.</summary>
+    Down,
+
+    /// <summary>It has not noticed that another one leads now.</summary>
+    Deposed,
+}

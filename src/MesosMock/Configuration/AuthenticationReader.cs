@@ -53,7 +53,7 @@ internal static class AuthenticationReader
             section.Problem(key, $"is empty; allowed: {Schemes.Text.Allowed}");
         }
 
-        return [.. schemes.Distinct()];
+        return schemes;
     }
 
     /// <summary>A master does not start either (src/common/http.cpp,

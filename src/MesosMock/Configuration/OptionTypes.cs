@@ -89,7 +89,7 @@ internal static class OptionTypes
         new(
             TextTypes.List(item.Text, allowed, StringSplitOptions.RemoveEmptyEntries),
             value => value is TomlString
-                || (value is TomlArray array && array.Items.All(one => one is TomlString)),
+                || (value is TomlArray array && array.Items.All(item.Takes)),
             values => $"[{string.Join(", ", values.Select(item.Format))}]");
 
     /// <summary>A value, or a word for null.</summary>

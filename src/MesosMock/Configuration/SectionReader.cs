@@ -60,6 +60,9 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         return Read(key, fallback, type);
     }
 
+    /// <summary>Whether a flag overrides a key, which may be of another table.</summary>
+    public bool HasFlag(string path) => report.FindFlag(path) is not null;
+
     /// <summary>The folder that a path in a key is relative to; empty for the current one.
     /// </summary>
     public string FolderOf(string key) =>

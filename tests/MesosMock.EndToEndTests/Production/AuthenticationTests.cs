@@ -91,7 +91,8 @@ public sealed class AuthenticationTests
         [
             ("scheduler", "/api/v1/scheduler /master/api/v1/scheduler/x"),
             ("readwrite", "/api/v1 /teardown /reserve /unreserve /create-volumes /destroy-volumes "
-                + "/machine/up /machine/down /weights /quota /maintenance/schedule /logging/toggle"),
+                + "/machine/up /machine/down /weights /quota /maintenance/schedule "
+                + "/logging/toggle"),
             ("readonly", "/state /tasks /slaves /frameworks /roles /flags /state-summary /metrics "
                 + "/maintenance/status /metrics/snapshot /files/browse /files/read /files/debug "
                 + "/files/download /master/state/x"),

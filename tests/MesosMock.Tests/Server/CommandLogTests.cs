@@ -70,7 +70,7 @@ public sealed class CommandLogTests
             typeof(Command.Operator), typeof(Command.StreamClosed), typeof(Command.Read),
             typeof(Command.View), typeof(Command.ViewAgent), typeof(Command.Check),
             typeof(Command.Foretell), typeof(Command.Observe),
-            typeof(Command.Inherit),
+            typeof(Command.Inherit), typeof(Command.AtDeposed), typeof(Command.ViewMaster),
         ]),
         .. typeof(Effect).GetNestedTypes().Except(
         [

@@ -46,8 +46,9 @@ internal sealed class AddFault : ClusterAction
             && rule!.Definition.NeedsFiniteCapacity is { } part
                 ? $"; {part} {FiniteCapacity.Hint}"
                 : "";
+        hint += rule!.Definition.FindLack(simulator.Options) is { } lack ? $"; {lack}" : "";
         return ActionOutcome.Done(
-            $"fault {rule!.Number} added: {rule.Definition.Title}{hint}") with
+            $"fault {rule.Number} added: {rule.Definition.Title}{hint}") with
         {
             UndoAction = $"fault heal {rule.Number}",
         };

@@ -6,6 +6,8 @@ namespace MesosMock.Simulation.Actions;
 internal static class ClusterActions
 {
     private const string Gap = "gap";
+    private const string To = "to";
+    private const string Down = "down";
     private const string AgentsBack = "agents-back";
     private const string FileName = "file";
     private const string Span = "d";
@@ -27,6 +29,11 @@ internal static class ClusterActions
             new(AgentsBack, ParameterType.Distribution, "time from then until each agent is back")
             {
                 Default = "uniform(0s,2s)",
+            },
+            new(To, ParameterType.Integer, "with several masters: the number of the next leader"),
+            new(Down, ParameterType.Duration, "with several masters: until the old leader is back")
+            {
+                Default = "10s",
             },
         ],
         Undo = UndoKind.Healing,
@@ -152,14 +159,30 @@ internal static class ClusterActions
         var back = given.Required(AgentsBack);
         var life = given.Duration(Gap) + FailoverMargin
             + (given.OptionalDistribution(AgentsBack)?.Sample(LatestAgent) ?? TimeSpan.Zero);
+        var group = context.Simulator.Masters.Group;
+        var next = given.Has(To) ? given.Required(To) : null;
+        string[] candidates = [.. group.Candidates.Select(master => $"{master.Number}")];
+        if (next is not null && !candidates.Contains(next))
+        {
+            var allowed = candidates.Length == 0 ? "none" : string.Join(", ", candidates);
+            return ActionRefusal.Bad($"{To}: master {next} is no follower; followers: {allowed}");
+        }
+
+        var parameters = $"gap={gap} agents_back={ActionLexer.Quote(back)}";
+        if (group.All.Count > 1)
+        {
+            parameters += $" down={given.Words(Down)} to={next ?? "0"}";
+            life = given.Duration(Down) > life ? given.Duration(Down) : life;
+        }
+
         var outcome = context.Simulator.Actions.Run(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"fault add master.failover --for {life.TotalSeconds:0.###}s gap={gap} ")
-                + $"agents_back={ActionLexer.Quote(back)}",
+                $"fault add master.failover --for {life.TotalSeconds:0.###}s {parameters}"),
             context.Sequence);
+        var who = candidates.Length > 0 ? $"master {next ?? candidates[0]}" : "another master";
         return outcome.Refusal is null
-            ? outcome with { Effect = $"another master leads in {gap}" }
+            ? outcome with { Effect = $"{who} leads in {gap}" }
             : outcome;
     }
 

@@ -39,6 +39,9 @@ public sealed record FaultDefinition
     /// <summary>What of it needs finite capacity; null for nothing.</summary>
     internal string? NeedsFiniteCapacity { get; init; }
 
+    /// <summary>What a cluster lacks for it to do anything; null for nothing.</summary>
+    internal Func<ClusterOptions, string?> FindLack { get; init; } = _ => null;
+
     /// <summary>
     /// Whether it intercepts starting tasks, and so the replacement tasks of its targets, too.
     /// </summary>

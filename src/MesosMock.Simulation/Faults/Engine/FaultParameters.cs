@@ -51,6 +51,9 @@ internal static class Parameter
         return new(name, "integers", standard, numbers, help);
     }
 
+    public static TypedParameter<string> Text(string name, string standard, string help) =>
+        new(name, "text", standard, TextTypes.Text("any text", _ => null), help);
+
     /// <summary>A pattern for names; null for any.</summary>
     public static TypedParameter<Glob?> Pattern(string name, string help)
     {

@@ -104,6 +104,11 @@ internal sealed class FaultRules(Simulator simulator)
             _rules.RemoveAt(_rules.FindIndex(each => each.IsOver));
         }
 
+        if (rule.Definition.FindLack(simulator.Options) is { } lack && options.Probability > 0)
+        {
+            simulator.Warn($"Fault {rule.Number}: {lack}");
+        }
+
         if (rule.Definition.NeedsFiniteCapacity is { } part && options.Probability > 0)
         {
             simulator.WarnOfInfiniteCapacity($"Fault {rule.Number}: {part}");

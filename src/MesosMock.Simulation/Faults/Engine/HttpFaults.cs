@@ -1,4 +1,55 @@
+using System.Collections.Immutable;
+
 namespace MesosMock.Simulation.Faults;
+
+/// <summary>
+/// What faults do to requests before the cluster sees them; the host carries it out. Of each kind
+/// the last one counts.
+/// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record HttpFaults
+{
+    /// <summary>Nothing.</summary>
+    public static HttpFaults None { get; } = new();
+
+    /// <summary>Redirects that lead nowhere.</summary>
+    public ImmutableList<BadRedirect> Redirects { get; init; } = [];
+
+    /// <summary>Credentials that are refused.</summary>
+    public ImmutableList<ExpiredCredential> Credentials { get; init; } = [];
+}
+
+/// <summary>A redirect that no master should give.</summary>
+/// <param name="Location">Where it points.</param>
+/// <param name="Status">Its status code.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record BadRedirect(BadLocation Location, int Status);
+
+/// <summary>What is wrong with the header <c>Location</c>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public enum BadLocation
+{
+    /// <summary>Every master points to the next one, the leader too.</summary>
+    Loop,
+
+    /// <summary>Nothing: it is as a master writes it.</summary>
+    Usual,
+
+    /// <summary>It is host and port alone, as in the example of Mesos's documentation.</summary>
+    NoScheme,
+
+    /// <summary>It is a whole URL with the other scheme: https without TLS, http with it.</summary>
+    WrongScheme,
+
+    /// <summary>It has a port that nobody can listen on.</summary>
+    WrongPort,
+
+    /// <summary>It has a name that never resolves.</summary>
+    UnknownHost,
+
+    /// <summary>It is empty.</summary>
+    Empty,
+}
 
 /// <summary>Credentials that a master no longer takes.</summary>
 /// <param name="Principals">A pattern with <c>*</c> and <c>?</c> for their principals.</param>

@@ -25,6 +25,22 @@ internal static class MetricsSnapshot
         ];
     }
 
+    /// <summary>A master that does not lead has counted nothing, and knows nobody.</summary>
+    public static IReadOnlyList<MetricGroup> OfFollower(Simulator simulator, Instant startedAt)
+    {
+        var uptime = MetricNames.OfMaster("uptime_secs");
+        var names = ConstantMetrics.All
+            .Concat(new MasterMetrics().Snapshot())
+            .Concat(MasterGauges.Of(simulator))
+            .Concat(OperationMetrics.Of(new()))
+            .Select(metric => metric.Name);
+        return
+        [
+            .. names.Select(name => MetricGroup.Of(
+                name, name == uptime ? (simulator.Now - startedAt).TotalSeconds : 0)),
+        ];
+    }
+
     /// <summary>Only messages of the old driver count here, so they stay at 0.</summary>
     private static IEnumerable<(string Name, double Value)> Principals(Simulator simulator)
     {

@@ -1,0 +1,85 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+
+namespace MesosMock.Server.Endpoints;
+
+/// <summary>
+/// Sends clients to the leader, without a scheme (src/master/http.cpp, Master::Http::redirect):
+/// <c>/redirect</c> on every master, and most other paths on a follower.
+/// </summary>
+internal sealed class RedirectEndpoint(EndpointServices services)
+{
+    public const string Path = Process + ShortPath;
+
+    private const string Process = "/master";
+    private const string ShortPath = "/redirect";
+
+    // RFC 6761: names that end like this never resolve.
+    private const string UnknownHost = "leader.mesos.invalid";
+
+    private static readonly CallReply NoLeader =
+        new(StatusCodes.Status503ServiceUnavailable, "No leader elected");
+
+    public Task HandleAsync(HttpContext context)
+    {
+        var reply = Redirect(context);
+        return PlainResponse.SendText(context, reply.Status, reply.Body);
+    }
+
+    /// <summary>Sets the header <c>Location</c>, if the master knows a leader.</summary>
+    /// <returns>The rest of the answer.</returns>
+    public CallReply Redirect(HttpContext context)
+    {
+        var masters = services.Loop.Masters.All;
+        var bad = services.Loop.Masters.Faults.Redirects.LastOrDefault();
+        var target = bad?.Location == BadLocation.Loop
+            ? (services.Master % masters.Count) + 1
+            : masters[services.Master - 1].Leader;
+        if (target is not { } number)
+        {
+            return NoLeader;
+        }
+
+        var path = RequestPath.Of(context);
+        path = path == Process || path.StartsWith($"{Process}/", StringComparison.Ordinal)
+            ? path
+            : Process + path;
+        if (path.StartsWith($"{Path}/", StringComparison.Ordinal))
+        {
+            return CallReply.NotFound("404 Not Found.");
+        }
+
+        var rest = path == Path ? "" : new PathString(path).ToUriComponent() + QueryOf(context);
+        var leader = AddressOf(masters[number - 1], context);
+        context.Response.Headers.Location = LocationOf(leader, rest, bad?.Location);
+        return new(bad?.Status ?? StatusCodes.Status307TemporaryRedirect, "");
+    }
+
+    /// <summary>The query as it was sent, but for letters that no header takes.</summary>
+    private static string QueryOf(HttpContext context)
+    {
+        var target = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
+        return string.Concat(target.SkipWhile(letter => letter != '?').Select(
+            letter => letter is > ' ' and <= '~' ? $"{letter}" : $"%{(byte)letter:X2}"));
+    }
+
+    private HostString AddressOf(MasterStatus master, HttpContext context)
+    {
+        var own = services.Addresses.Of(context);
+
+        // Behind mapped ports a master knows only the one that the client has used.
+        var port = master.Number == services.Master ? own?.Port : null;
+        return new(own?.Host ?? services.Options.Cluster.Hostname, port ?? (int)master.Info.Port);
+    }
+
+    private string LocationOf(HostString leader, string rest, BadLocation? flaw) => flaw switch
+    {
+        BadLocation.NoScheme => leader.ToUriComponent(),
+        BadLocation.WrongScheme when services.Options.Tls.IsEnabled => $"http://{leader}{rest}",
+        BadLocation.WrongScheme => $"https://{leader}{rest}",
+        BadLocation.WrongPort => $"//{new HostString(leader.Host)}:0{rest}",
+        BadLocation.UnknownHost => $"//{UnknownHost}:{leader.Port}{rest}",
+        BadLocation.Empty => "",
+        _ => $"//{leader}{rest}",
+    };
+}

@@ -1,0 +1,44 @@
+namespace MesosMock.Simulation.Faults;
+
+internal sealed class AuthExpire : MasterFault
+{
+    private static readonly TypedParameter<DurationDistribution?> For = ForParameter("30s");
+
+    private static readonly TypedParameter<string> Principal = Parameter.Text(
+        "principal", "*", "Whose credentials expire: a name with * and ?.");
+
+    private static readonly TypedParameter<string> Secret = Parameter.Text(
+        "secret", "", "The secret that counts instead; none if empty. The journal shows it.");
+
+    public override FaultDefinition Definition => new()
+    {
+        Id = "auth.expire",
+        Rank = 46,
+        Title = "Credentials expire",
+        Target = FaultTargetKind.Master,
+        Does = "The masters answer 401 to secrets and tokens that were good before. Open streams "
+            + "stay, so updates come and cannot be acknowledged. The control API still takes them.",
+        Must = "Tell its operator, read its credentials again, and try again with backoff. Take no "
+            + "call for done that got a 401.",
+        Heals = "The old credentials count again.",
+        Evidence = ["src/master/http.cpp", "d2iq-archive/marathon#3806"],
+        Parameters = [For, Principal, Secret],
+        FindLack = options => options.HostFlags.Any(IsAuthentication)
+            ? null
+            : "it needs [master] authenticate_http_frameworks = true, or another realm",
+    };
+
+    protected override TypedParameter<DurationDistribution?> Lasts => For;
+
+    protected override Action Begin(in FaultSubject target)
+    {
+        var expired = new ExpiredCredential(
+            Value(Principal), Value(Secret) is { Length: > 0 } secret ? secret : null);
+        HttpFaults = HttpFaults with { Credentials = HttpFaults.Credentials.Add(expired) };
+        return () =>
+            HttpFaults = HttpFaults with { Credentials = HttpFaults.Credentials.Remove(expired) };
+    }
+
+    private static bool IsAuthentication(KeyValuePair<string, string> flag) =>
+        flag.Value == "true" && flag.Key.StartsWith("authenticate_http", StringComparison.Ordinal);
+}

@@ -1,0 +1,37 @@
+namespace MesosMock.Simulation.Faults;
+
+internal sealed class MasterBadRedirect : MasterFault
+{
+    private static readonly TypedParameter<DurationDistribution?> For = ForParameter("30s");
+
+    private static readonly TypedParameter<BadLocation> Location = Parameter.Choice(
+        "location", BadLocation.Loop, "What is wrong with the header Location.");
+
+    private static readonly TypedParameter<int> Status = Parameter.Integer(
+        "status", 307, 301, 308, "The status; after 302 many clients turn a POST into a GET.");
+
+    public override FaultDefinition Definition => new()
+    {
+        Id = "master.bad-redirect",
+        Rank = 38,
+        Title = "Redirects go in a circle, or nowhere",
+        Target = FaultTargetKind.Master,
+        Does = "In a loop every master redirects to the next one, the leader too; a single master "
+            + "redirects to itself. The other forms change the redirects of followers and of "
+            + "/redirect. Open streams stay.",
+        Must = "Follow only a few redirects in a row, then pause and try another master.",
+        Heals = "Followers redirect to the leader.",
+        Evidence = ["prometheus-junkyard/mesos_exporter#12", "opentable/nagios-mesos#3"],
+        Parameters = [For, Location, Status],
+    };
+
+    protected override TypedParameter<DurationDistribution?> Lasts => For;
+
+    protected override Action Begin(in FaultSubject target)
+    {
+        var redirect = new BadRedirect(Value(Location), Value(Status));
+        HttpFaults = HttpFaults with { Redirects = HttpFaults.Redirects.Add(redirect) };
+        return () =>
+            HttpFaults = HttpFaults with { Redirects = HttpFaults.Redirects.Remove(redirect) };
+    }
+}

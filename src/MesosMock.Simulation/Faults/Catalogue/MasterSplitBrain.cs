@@ -1,0 +1,48 @@
+namespace MesosMock.Simulation.Faults;
+
+internal sealed class MasterSplitBrain : MasterFault
+{
+    private static readonly TypedParameter<DurationDistribution?> For = ForParameter("30s");
+
+    public override FaultDefinition Definition => new()
+    {
+        Id = "master.split-brain",
+        Rank = 63,
+        Title = "Two masters claim to lead",
+        Target = FaultTargetKind.Master,
+        Does = "Another master is elected, and the agents go over to it. The old one does not "
+            + "notice: its streams stay open with heartbeats, it takes subscriptions, answers "
+            + "calls with 202 and shows the cluster as it was. Nothing that it accepts happens.",
+        Must = "Notice that launches and reconciliation get no answer, or watch ZooKeeper. "
+            + "Then ask the other masters, subscribe again and reconcile.",
+        Heals = "The old leader ends its streams, and starts again as a follower.",
+        Evidence = ["src/master/http.cpp", "src/tests/fault_tolerance_tests.cpp"],
+        Parameters = [For],
+        FindLack = NeedsFollowers,
+    };
+
+    protected override TypedParameter<DurationDistribution?> Lasts => For;
+
+    protected override bool CanBegin => !Simulator.Masters.IsRecovering && Group.Candidates.Any();
+
+    protected override Action Begin(in FaultSubject target)
+    {
+        var old = Group.Leader;
+        var deposed = old.Deposed = new(Simulator);
+        Simulator.Masters.FailOver(StreamCut.Fin);
+        Simulator.Masters.FinishRecovery();
+        foreach (var agent in Simulator.Masters.Awaited())
+        {
+            Simulator.Agents.Return(agent);
+        }
+
+        return () =>
+        {
+            // A later failover may have needed it already.
+            if (old.Deposed == deposed)
+            {
+                Group.Restart(old);
+            }
+        };
+    }
+}

@@ -1,0 +1,82 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation.Master;
+
+/// <summary>
+/// A master that goes on after another one was elected, because ZooKeeper's news has not reached
+/// it. Its agents have left, so nothing that it is asked for happens.
+/// </summary>
+internal sealed class DeposedMaster
+{
+    private readonly Simulator _simulator;
+    private readonly MasterInfo _info;
+    private readonly IdGenerator _ids;
+    private readonly SortedSet<string> _streams = new(StringComparer.Ordinal);
+
+    /// <summary>Takes over the streams of the leader, which is about to be replaced.</summary>
+    public DeposedMaster(Simulator simulator)
+    {
+        (_simulator, _info, _ids) = (simulator, simulator.Master.Info, simulator.Ids);
+        Shown = simulator.Shown;
+        foreach (var framework in simulator.FrameworkTable.Known.ToArray())
+        {
+            if (framework.StreamId is { } stream && !simulator.Phantoms.Contains(stream))
+            {
+                _streams.Add(stream);
+                simulator.Frameworks.OnStreamClosed(stream);
+            }
+        }
+    }
+
+    /// <summary>What its readers see: the cluster when it was deposed.</summary>
+    public ReplyContent.Older Shown { get; }
+
+    public CallReply Handle(Call call, string? streamId)
+    {
+        if (streamId is not null && call.Subscribe is { } subscribe)
+        {
+            Subscribe(streamId, subscribe.FrameworkInfo);
+            return CallReply.Accepted;
+        }
+
+        if (streamId is null || !_streams.Contains(streamId))
+        {
+            return CallReply.Forbidden("Framework is not subscribed");
+        }
+
+        var type = EnumNames<CallType>.Name(call.Type ?? CallType.Unknown);
+        _simulator.Note($"The deposed master {_info.Id} takes {type}, and nothing follows");
+        return CallReply.Accepted;
+    }
+
+    public void OnStreamClosed(string streamId) => _streams.Remove(streamId);
+
+    /// <summary>It notices, and ends its process (src/master/master.cpp, Master::lostCandidacy).
+    /// </summary>
+    public void End()
+    {
+        foreach (var stream in _streams)
+        {
+            _simulator.Emit(new Effect.Cut(stream, StreamCut.Fin));
+        }
+
+        _streams.Clear();
+    }
+
+    private void Subscribe(string streamId, FrameworkInfo info)
+    {
+        _streams.Add(streamId);
+        _simulator.Note($"Framework '{info.Name}' subscribes at the deposed master {_info.Id}");
+        _simulator.Emit(new Effect.Send(streamId, new()
+        {
+            Type = EventType.Subscribed,
+            Subscribed = new()
+            {
+                FrameworkId = info.Id is { Value.Length: > 0 } id ? id : _ids.NewFrameworkId(),
+                HeartbeatIntervalSeconds = _simulator.Options.HeartbeatInterval.TotalSeconds,
+                MasterInfo = _info,
+            },
+        }));
+    }
+}

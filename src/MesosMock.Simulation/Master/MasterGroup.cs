@@ -1,0 +1,166 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Master;
+
+/// <summary>
+/// The processes of the masters, and what each believes of the election. Candidates stand in a
+/// line, and the first one leads (src/zookeeper/contender.cpp and detector.cpp).
+/// </summary>
+internal sealed class MasterGroup
+{
+    private readonly Simulator _simulator;
+    private readonly MasterProcess[] _all;
+    private readonly List<MasterProcess> _line;
+
+    // The leader that failed, while the next one is not elected yet.
+    private MasterProcess? _failed;
+    private bool _isFailureUnnoticed;
+    private Instant _electedAt;
+
+    public MasterGroup(Simulator simulator)
+    {
+        _simulator = simulator;
+        int[] ports = [simulator.Options.Port, .. simulator.Options.FollowerPorts];
+        _all = [.. ports.Select((port, index) => new MasterProcess(index + 1, port, simulator))];
+        _line = [.. _all];
+        _electedAt = simulator.Now;
+    }
+
+    public IReadOnlyList<MasterProcess> All => _all;
+
+    /// <summary>The master that leads, or will when the election is over.</summary>
+    public MasterProcess Leader => _line[0];
+
+    /// <summary>The followers that can be elected, the next one first.</summary>
+    public IEnumerable<MasterProcess> Candidates => _line.Skip(1).Where(one => !one.IsLost);
+
+    /// <summary>How many faults keep all masters from knowing a leader.</summary>
+    public int OutagesOfElection { get; set; }
+
+    /// <summary>The leader's process ends, and the next in the line will be elected.</summary>
+    /// <param name="wanted">The number of the next leader, if that is a candidate.</param>
+    /// <param name="isUnnoticed">Whether followers redirect to the old leader until then.</param>
+    public void Fail(int wanted, bool isUnnoticed)
+    {
+        var old = Leader;
+        var next = Candidates.FirstOrDefault(one => one.Number == wanted)
+            ?? Candidates.FirstOrDefault()
+            ?? _all.FirstOrDefault(one => one is { IsDown: true, IsLost: false })
+            ?? old;
+        _line.Remove(old);
+        old.IsDown = true;
+        Restart(next);
+        _line.Remove(next);
+        _line.Insert(0, next);
+        (_failed, _isFailureUnnoticed) = (next == old ? null : old, isUnnoticed);
+        _electedAt = _simulator.Now;
+    }
+
+    /// <summary>Ends the election, if one is under way.</summary>
+    public void Elect()
+    {
+        if (_failed is not null)
+        {
+            (_failed, _electedAt) = (null, _simulator.Now);
+            _simulator.Note($"Master {Leader} is elected");
+        }
+    }
+
+    /// <summary>Starts a master that is down again, with a new id, at the end of the line.
+    /// </summary>
+    public void Restart(MasterProcess master)
+    {
+        if (!master.IsDown)
+        {
+            return;
+        }
+
+        if (master == _failed)
+        {
+            Elect();
+        }
+
+        master.Start();
+        _line.Add(master);
+        if (_all.Length > 1)
+        {
+            _simulator.Note($"Master {master} starts again");
+        }
+    }
+
+    public MasterView View(bool isRecovering) => new(Leader.Info, Leader.StartedAt, _electedAt)
+    {
+        All = [.. _all.Select(master => StatusOf(master, isRecovering))],
+    };
+
+    private MasterStatus StatusOf(MasterProcess master, bool isRecovering)
+    {
+        var (state, leader) = master switch
+        {
+            { Deposed: not null } => (MasterState.Deposed, master),
+            { IsDown: true } => (MasterState.Down, null),
+            _ when OutagesOfElection > 0 => (MasterState.Following, null),
+            { IsLost: true } => (MasterState.Following, master.OldLeader),
+            _ when _failed is not null =>
+                (MasterState.Following, _isFailureUnnoticed ? _failed : null),
+            _ when master != Leader => (MasterState.Following, Leader),
+            _ => (isRecovering ? MasterState.Recovering : MasterState.Leading, master),
+        };
+
+        // A dead leader keeps its place until its session with ZooKeeper has expired.
+        var line = _failed is null ? _line : [_failed, .. _line];
+        var place = line.IndexOf(master);
+        return new(master.Number, master.Info, state, leader?.Number, place < 0 ? null : place);
+    }
+}
+
+/// <summary>The process of one master.</summary>
+internal sealed class MasterProcess
+{
+    private readonly Simulator _simulator;
+    private readonly int _port;
+
+    public MasterProcess(int number, int port, Simulator simulator)
+    {
+        (Number, _port, _simulator) = (number, port, simulator);
+        StartedAt = simulator.Now;
+        Info = Describe();
+    }
+
+    public int Number { get; }
+
+    public MasterInfo Info { get; private set; }
+
+    public Instant StartedAt { get; private set; }
+
+    /// <summary>How often it was started again.</summary>
+    public int Restarts { get; private set; }
+
+    /// <summary>Whether it has lost the leadership, and was not started again yet.</summary>
+    public bool IsDown { get; set; }
+
+    /// <summary>What it goes on with in a split brain; null outside one.</summary>
+    public DeposedMaster? Deposed { get; set; }
+
+    /// <summary>Whether it hears nothing of the election any more.</summary>
+    public bool IsLost { get; set; }
+
+    /// <summary>The last leader that a lost master has heard of; null for none.</summary>
+    public MasterProcess? OldLeader { get; set; }
+
+    public void Start()
+    {
+        Deposed?.End();
+        Restarts++;
+        (Info, StartedAt, IsDown, Deposed) = (Describe(), _simulator.Now, false, null);
+    }
+
+    public override string ToString() => _simulator.Options.FollowerPorts.Count == 0
+        ? Info.Id
+        : $"{Number} ({Info.Id}, port {_port})";
+
+    private MasterInfo Describe() => MasterInfos.Of(
+        _simulator.Options,
+        _simulator.Random.UuidText("master", (ulong)(Number - 1), Restarts),
+        _port);
+}
