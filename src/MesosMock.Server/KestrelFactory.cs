@@ -21,7 +21,7 @@ internal static class KestrelFactory
     private static readonly TimeSpan Forever = TimeSpan.FromDays(365);
 
     public static KestrelServer Create(
-        MasterServerOptions options, Socket socket, ILoggerFactory loggers)
+        MasterServerOptions options, Socket socket, TlsServer? tls, ILoggerFactory loggers)
     {
         var transport = new SocketTransportOptions
         {
@@ -33,20 +33,23 @@ internal static class KestrelFactory
             UnsafePreferInlineScheduling = true,
         };
         return new KestrelServer(
-            Options.Create(CreateOptions(options, (IPEndPoint)socket.LocalEndPoint!)),
+            Options.Create(CreateOptions(options, (IPEndPoint)socket.LocalEndPoint!, tls)),
             new SocketTransportFactory(Options.Create(transport), loggers),
             loggers);
     }
 
     /// <summary>Creates the web server of all agents.</summary>
     public static KestrelServer CreateForAgents(
-        MasterServerOptions options, AgentListeners listeners, ILoggerFactory loggers) => new(
-            Options.Create(CreateOptions(options, (IPEndPoint)listeners.EndPoint)),
+        MasterServerOptions options,
+        AgentListeners listeners,
+        TlsServer? tls,
+        ILoggerFactory loggers) => new(
+            Options.Create(CreateOptions(options, (IPEndPoint)listeners.EndPoint, tls)),
             listeners,
             loggers);
 
     private static KestrelServerOptions CreateOptions(
-        MasterServerOptions options, IPEndPoint endPoint)
+        MasterServerOptions options, IPEndPoint endPoint, TlsServer? tls)
     {
         var kestrel = new KestrelServerOptions
         {
@@ -67,7 +70,14 @@ internal static class KestrelFactory
         limits.MinResponseDataRate = null;
         limits.KeepAliveTimeout = Forever;
         limits.RequestHeadersTimeout = Forever;
-        kestrel.Listen(endPoint, listener => listener.Protocols = HttpProtocols.Http1);
+        kestrel.Listen(endPoint, listener =>
+        {
+            listener.Protocols = HttpProtocols.Http1;
+            if (tls is not null)
+            {
+                listener.Use(http => connection => tls.ServeAsync(connection, http));
+            }
+        });
         return kestrel;
     }
 

@@ -156,6 +156,7 @@ internal static class BrokenConnection
     public static async Task CloseAsync(HttpContext context, TimeProvider time)
     {
         // The transport sends what it has and then FIN; Kestrel would first complete the response.
+        context.Features.Get<TlsConnection>()?.End(isAnnounced: false);
         var transport = context.Features.Get<IConnectionTransportFeature>();
         if (transport is not null)
         {

@@ -1,3 +1,5 @@
+using System.Net.Security;
+
 namespace MesosMock.Server.Security;
 
 /// <summary>How masters and agents speak TLS.</summary>
@@ -7,4 +9,86 @@ public sealed record TlsOptions
     /// <summary>Whether they do. Mesos variable <c>LIBPROCESS_SSL_ENABLED</c>.</summary>
     /// <value>Default false.</value>
     public bool IsEnabled { get; init; }
+
+    /// <summary>
+    /// File that the certificate of the mock's authority is written to. Its key is kept beside it,
+    /// so that the next start has the same authority.
+    /// </summary>
+    /// <value>A path. Default null: nothing is written, and each start has a new authority.</value>
+    public string? AuthorityFile { get; init; }
+
+    /// <summary>
+    /// The user's own certificate. Mesos variables <c>LIBPROCESS_SSL_CERT_FILE</c> and
+    /// <c>LIBPROCESS_SSL_KEY_FILE</c>.
+    /// </summary>
+    /// <value>Default null: the mock's authority issues one.</value>
+    public PemCertificate? Certificate { get; init; }
+
+    /// <summary>
+    /// Whether the same ports take plain HTTP, too. Mesos variable
+    /// <c>LIBPROCESS_SSL_SUPPORT_DOWNGRADE</c>.
+    /// </summary>
+    /// <value>Default false.</value>
+    public bool SupportsDowngrade { get; init; }
+
+    /// <summary>
+    /// Whether clients must show a certificate. Mesos variable
+    /// <c>LIBPROCESS_SSL_REQUIRE_CLIENT_CERT</c>.
+    /// </summary>
+    /// <value>Default false.</value>
+    public bool RequiresClientCertificate { get; init; }
+
+    /// <summary>
+    /// The authorities of clients' certificates. Mesos variables <c>LIBPROCESS_SSL_CA_FILE</c> and
+    /// <c>LIBPROCESS_SSL_CA_DIR</c>.
+    /// </summary>
+    /// <value>Certificates as PEM. Default null: the mock's authority.</value>
+    public string? ClientAuthorities { get; init; }
+
+    /// <summary>
+    /// Whether a client's certificate must name the host that the client connects from. Mesos
+    /// variable <c>LIBPROCESS_SSL_HOSTNAME_VALIDATION_SCHEME</c>: true is <c>legacy</c>.
+    /// </summary>
+    /// <value>Default true.</value>
+    public bool VerifiesClientName { get; init; } = true;
+
+    /// <summary>
+    /// Whether the client's IPv4 address will do instead of its name. Mesos variable
+    /// <c>LIBPROCESS_SSL_VERIFY_IPADD</c>.
+    /// </summary>
+    /// <value>Default false.</value>
+    public bool VerifiesClientAddress { get; init; }
+
+    /// <summary>Mesos variable <c>LIBPROCESS_SSL_ENABLE_TLS_V1_2</c>.</summary>
+    /// <value>Default true.</value>
+    public bool IsTls12Enabled { get; init; } = true;
+
+    /// <summary>Mesos variable <c>LIBPROCESS_SSL_ENABLE_TLS_V1_3</c>.</summary>
+    /// <value>Default false.</value>
+    public bool IsTls13Enabled { get; init; }
+
+    /// <summary>The ciphers of TLS 1.2. Mesos variable <c>LIBPROCESS_SSL_CIPHERS</c>.</summary>
+    /// <value>Default none: those that .NET chooses.</value>
+    public IReadOnlyList<TlsCipherSuite> Ciphers { get; init; } = [];
+
+    /// <summary>
+    /// File that the certificate for clients is written to, with its key; null if none is written.
+    /// </summary>
+    public string? ClientFile => IssuesClientCertificate && AuthorityFile is { } path
+        ? AuthorityFiles.ClientFileOf(path)
+        : null;
+
+    /// <summary>Whether the mock's authority is the one for clients.</summary>
+    internal bool IssuesClientCertificate =>
+        IsEnabled && RequiresClientCertificate && ClientAuthorities is null;
+}
+
+/// <summary>A certificate and its private key.</summary>
+/// <param name="Chain">The certificate as PEM, then those of its issuers, if any.</param>
+/// <param name="Key">The key as PEM, not encrypted.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record PemCertificate(string Chain, string Key)
+{
+    /// <summary>The chain alone, since the key is a secret.</summary>
+    public override string ToString() => Chain;
 }

@@ -1,0 +1,244 @@
+using System.Diagnostics;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+
+namespace MesosMock.Server.Security;
+
+/// <summary>
+/// Keeps the mock's authority in files, so that clients go on trusting a mock that is restarted,
+/// and all mocks of a folder have the same authority. No file is overwritten unless a mock wrote it.
+/// </summary>
+/// <remarks>
+/// The file of the key has the certificate, too; the others are made from it. It is locked while
+/// this object lives, since mocks may start at the same moment.
+/// </remarks>
+internal sealed class AuthorityFiles : IDisposable
+{
+    private const string Extension = ".pem";
+
+    // Ours have less than 2,000, unless there are very many names.
+    private const int FileBytesMax = 1 << 20;
+
+    // A certificate for clients is replaced when it has less time left.
+    private const int DaysLeftMin = 90;
+
+    private static readonly TimeSpan LockPatience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan LockPause = TimeSpan.FromMilliseconds(20);
+
+    private readonly string _path;
+    private readonly FileStream _keyFile;
+
+    private AuthorityFiles(string path, FileStream keyFile)
+    {
+        _path = path;
+        _keyFile = keyFile;
+    }
+
+    /// <summary>For <c>mesosmock-ca.pem</c> it is <c>mesosmock-ca-key.pem</c>.</summary>
+    public static string KeyFileOf(string path) =>
+        $"{Path.ChangeExtension(path, null)}-key{Extension}";
+
+    /// <summary>For <c>mesosmock-ca.pem</c> it is <c>mesosmock-client.pem</c>.</summary>
+    public static string ClientFileOf(string path)
+    {
+        const string Mark = "-ca";
+        var stem = Path.ChangeExtension(path, null);
+        stem = stem.EndsWith(Mark, StringComparison.Ordinal) ? stem[..^Mark.Length] : stem;
+        return $"{stem}-client{Extension}";
+    }
+
+    /// <summary>Reads the authority, or makes and writes it; likewise for clients.</summary>
+    /// <param name="path">The file of the authority's certificate.</param>
+    /// <param name="clientNames">The hosts of clients; null if they need no certificate.</param>
+    /// <exception cref="IOException">A file is not ours, or cannot be read or written.</exception>
+    public static (CertificateAuthority Authority, X509Certificate2? Client) Load(
+        string path, X509Extension? clientNames)
+    {
+        try
+        {
+            // First of all, so that a refused start leaves nothing behind.
+            ReadOwn(path);
+            using var files = new AuthorityFiles(path, Lock(KeyFileOf(path)));
+            var authority = files.LoadAuthority();
+            return (authority, clientNames is null ? null : files.LoadClient(authority, clientNames));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            var cause = error switch
+            {
+                DirectoryNotFoundException => "there is no such folder",
+                UnauthorizedAccessException => "permission denied for it, or for a file beside it",
+                _ => error.Message.TrimEnd('.'),
+            };
+            throw new IOException(
+                $"the TLS authority cannot be kept in {path}: {cause}; name another file with "
+                    + "[tls] authority_file, or \"\" for none",
+                error);
+        }
+    }
+
+    public void Dispose() => _keyFile.Dispose();
+
+    /// <summary>The text of a file that a mock wrote; empty if there is none.</summary>
+    /// <exception cref="IOException">Somebody else wrote it.</exception>
+    private static string ReadOwn(string path)
+    {
+        if (Directory.Exists(path))
+        {
+            throw new IOException($"{path} is a directory");
+        }
+
+        if (!HasContent(path))
+        {
+            return "";
+        }
+
+        using var file = File.OpenRead(path);
+        return ReadOwn(file);
+    }
+
+    private static string ReadOwn(FileStream file)
+    {
+        using var reader = new StreamReader(file, leaveOpen: true);
+        var text = file.Length <= FileBytesMax ? reader.ReadToEnd() : null;
+        return text is not null && (text.Length == 0 || IsOwn(text))
+            ? text
+            : throw new IOException(
+                $"{Path.GetFileName(file.Name)} was not written by a mock, and stays as it is");
+    }
+
+    private static bool IsOwn(string text)
+    {
+        try
+        {
+            X509Certificate2Collection all = [];
+            all.ImportFromPem(text);
+            return all is [var one] && CertificateAuthority.IsOfMock(one);
+        }
+        catch (CryptographicException)
+        {
+            return false;
+        }
+    }
+
+    private static bool HasContent(string path) => new FileInfo(path) is { Exists: true, Length: > 0 };
+
+    private static FileStream Lock(string path)
+    {
+        var start = Stopwatch.GetTimestamp();
+        while (true)
+        {
+            try
+            {
+                // Files that are complete may lie in a folder that is only for reading.
+                return HasContent(path)
+                    ? new(path, FileMode.Open, FileAccess.Read, FileShare.None)
+                    : Open(path, FileMode.OpenOrCreate, isSecret: true);
+            }
+            catch (IOException) when (
+                File.Exists(path) && Stopwatch.GetElapsedTime(start) < LockPatience)
+            {
+                // Another mock has it.
+                Thread.Sleep(LockPause);
+            }
+        }
+    }
+
+    private static FileStream Open(string path, FileMode mode, bool isSecret)
+    {
+        var options = new FileStreamOptions
+        {
+            Mode = mode,
+            Access = FileAccess.ReadWrite,
+            Share = FileShare.None,
+            BufferSize = 0,
+        };
+        if (isSecret && !OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        }
+
+        return new(path, options);
+    }
+
+    /// <summary>Replaces a file at once, since clients may read it at any time.</summary>
+    private static void Replace(string path, string text, bool isSecret)
+    {
+        var draft = $"{path}.{RandomNumberGenerator.GetHexString(8)}";
+        try
+        {
+            using (var file = Open(draft, FileMode.CreateNew, isSecret))
+            {
+                file.Write(Encoding.ASCII.GetBytes(text));
+            }
+
+            File.Move(draft, path, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(draft);
+        }
+    }
+
+    /// <summary>The certificate with its key; null if the text lacks one of them.</summary>
+    private static X509Certificate2? ReadWithKey(string text)
+    {
+        try
+        {
+            return X509Certificate2.CreateFromPem(text, text);
+        }
+        catch (Exception error) when (error is CryptographicException or ArgumentException)
+        {
+            return null;
+        }
+    }
+
+    private CertificateAuthority LoadAuthority()
+    {
+        var text = ReadOwn(_keyFile);
+        var authority = text.Length == 0
+            ? CreateAuthority()
+            : new(ReadWithKey(text) ?? throw new IOException(
+                $"{KeyFileOf(_path)} has no valid key; delete it to get a new authority"));
+        var pem = CertificateAuthority.Export(authority.Certificate).Chain;
+        if (ReadOwn(_path).ReplaceLineEndings("\n") != pem)
+        {
+            Replace(_path, pem, isSecret: false);
+        }
+
+        return authority;
+    }
+
+    private CertificateAuthority CreateAuthority()
+    {
+        var authority = CertificateAuthority.Create();
+        var pem = CertificateAuthority.Export(authority.Certificate);
+        if (!OperatingSystem.IsWindows())
+        {
+            // An empty file may have been there, with another mode.
+            File.SetUnixFileMode(
+                _keyFile.SafeFileHandle, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        }
+
+        _keyFile.Write(Encoding.ASCII.GetBytes(pem.Chain + pem.Key));
+        return authority;
+    }
+
+    private X509Certificate2 LoadClient(CertificateAuthority authority, X509Extension names)
+    {
+        var path = ClientFileOf(_path);
+        if (ReadWithKey(ReadOwn(path)) is { } kept
+            && kept.Issuer == authority.Certificate.Subject
+            && kept.NotAfter > DateTime.Now.AddDays(DaysLeftMin)
+            && kept.Extensions.Any(other => other.RawData.SequenceEqual(names.RawData)))
+        {
+            return kept;
+        }
+
+        var client = authority.IssueForClients(names);
+        var pem = CertificateAuthority.Export(client);
+        Replace(path, pem.Chain + pem.Key, isSecret: true);
+        return client;
+    }
+}

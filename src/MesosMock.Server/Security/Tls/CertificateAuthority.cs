@@ -1,0 +1,149 @@
+using System.Net;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
+namespace MesosMock.Server.Security;
+
+/// <summary>An authority that the mock made. It issues certificates for servers and clients.
+/// </summary>
+/// <remarks>
+/// Strict clients want both key identifiers, a critical key usage, and names as alternative names
+/// (RFC 5280, section 4.2). Times are those of the computer, since clients compare with that.
+/// </remarks>
+/// <param name="certificate">Its certificate, with the private key.</param>
+internal sealed class CertificateAuthority(X509Certificate2 certificate)
+{
+    public static readonly Oid ForServers = new("1.3.6.1.5.5.7.3.1");
+    public static readonly Oid ForClients = new("1.3.6.1.5.5.7.3.2");
+
+    private const string Organization = "O=MesosMock";
+    private const int YearsValid = 20;
+    private const int SerialBytes = 16;
+    private const int RsaBits = 2048;
+
+    public X509Certificate2 Certificate => certificate;
+
+    /// <summary>Makes a new one. Its name differs from that of all others.</summary>
+    public static CertificateAuthority Create()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var name = $"CN=MesosMock authority {RandomNumberGenerator.GetHexString(8)}, {Organization}";
+        var request = new CertificateRequest(name, key, HashAlgorithmName.SHA256);
+        var extensions = request.CertificateExtensions;
+        extensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority(0));
+        extensions.Add(new X509KeyUsageExtension(
+            X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true));
+        extensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
+        var now = DateTimeOffset.UtcNow;
+        return new(request.CreateSelfSigned(now.AddYears(-2), now.AddYears(YearsValid)));
+    }
+
+    /// <summary>Whether some authority of a mock has issued a certificate.</summary>
+    public static bool IsOfMock(X509Certificate2 certificate) =>
+        certificate.Issuer.StartsWith("CN=MesosMock authority ", StringComparison.Ordinal)
+        && certificate.Issuer.EndsWith(Organization, StringComparison.Ordinal);
+
+    /// <summary>Lists host names and addresses as a certificate has them.</summary>
+    public static X509Extension Name(IEnumerable<string> hosts)
+    {
+        var names = new SubjectAlternativeNameBuilder();
+        foreach (var host in hosts.Distinct(StringComparer.OrdinalIgnoreCase))
+        {
+            if (IPAddress.TryParse(host, out var address))
+            {
+                names.AddIpAddress(address);
+            }
+            else if (Uri.CheckHostName(host) == UriHostNameType.Dns)
+            {
+                TryAdd(names, host.TrimEnd('.'));
+            }
+        }
+
+        return names.Build();
+    }
+
+    /// <summary>Makes a key for <see cref="Issue"/>. One of RSA takes up to half a second.</summary>
+    public static AsymmetricAlgorithm CreateKey(bool isRsa) =>
+        isRsa ? RSA.Create(RsaBits) : ECDsa.Create(ECCurve.NamedCurves.nistP256);
+
+    /// <summary>Issues a certificate.</summary>
+    /// <param name="key">Its key.</param>
+    /// <param name="purpose"><see cref="ForServers"/> or <see cref="ForClients"/>.</param>
+    /// <param name="names">Its hosts.</param>
+    /// <param name="validity">When it is valid.</param>
+    /// <returns>The certificate, with the private key.</returns>
+    public X509Certificate2 Issue(
+        AsymmetricAlgorithm key, Oid purpose, X509Extension names, Validity validity)
+    {
+        var role = purpose == ForServers ? "server" : "client";
+        var request = new CertificateRequest(
+            new X500DistinguishedName($"CN=MesosMock {role}, {Organization}"),
+            new PublicKey(key),
+            HashAlgorithmName.SHA256);
+        var usage = X509KeyUsageFlags.DigitalSignature
+            | (key is RSA ? X509KeyUsageFlags.KeyEncipherment : X509KeyUsageFlags.None);
+        var extensions = request.CertificateExtensions;
+        extensions.Add(X509BasicConstraintsExtension.CreateForEndEntity(critical: true));
+        extensions.Add(new X509KeyUsageExtension(usage, critical: true));
+        extensions.Add(new X509EnhancedKeyUsageExtension([purpose], critical: false));
+        extensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
+        extensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromCertificate(
+            certificate, includeKeyIdentifier: true, includeIssuerAndSerial: false));
+        extensions.Add(names);
+
+        using var own = certificate.GetECDsaPrivateKey()!; // See Create.
+        using var issued = request.Create(
+            certificate.SubjectName,
+            X509SignatureGenerator.CreateForECDsa(own),
+            validity.From,
+            validity.Until,
+            RandomNumberGenerator.GetBytes(SerialBytes));
+        return key is RSA rsa ? issued.CopyWithPrivateKey(rsa)
+            : issued.CopyWithPrivateKey((ECDsa)key);
+    }
+
+    /// <summary>Issues a certificate for clients on the given hosts.</summary>
+    public X509Certificate2 IssueForClients(X509Extension names)
+    {
+        using var key = CreateKey(isRsa: false);
+        return Issue(key, ForClients, names, Validity.Of(CertificateFlaw.None));
+    }
+
+    /// <summary>Writes a certificate of the mock that has an elliptic key.</summary>
+    public static PemCertificate Export(X509Certificate2 certificate)
+    {
+        using var key = certificate.GetECDsaPrivateKey()!; // Only servers have other keys.
+        return new(certificate.ExportCertificatePem() + "\n", key.ExportPkcs8PrivateKeyPem() + "\n");
+    }
+
+    private static void TryAdd(SubjectAlternativeNameBuilder names, string host)
+    {
+        try
+        {
+            names.AddDnsName(host);
+        }
+        catch (ArgumentException)
+        {
+            // It is no valid name of the DNS, so no client asks for it.
+        }
+    }
+}
+
+/// <summary>When a certificate is valid.</summary>
+internal sealed record Validity(DateTimeOffset From, DateTimeOffset Until)
+{
+    // Browsers refuse certificates that are valid for more than 398 days.
+    private const int Days = 365;
+
+    /// <summary>A year. A sound one began yesterday, for clients whose clock is behind.</summary>
+    public static Validity Of(CertificateFlaw flaw)
+    {
+        var from = DateTimeOffset.UtcNow.AddDays(flaw switch
+        {
+            CertificateFlaw.Expired => -1 - Days,
+            CertificateFlaw.NotYetValid => 1,
+            _ => -1,
+        });
+        return new(from, from.AddDays(Days));
+    }
+}

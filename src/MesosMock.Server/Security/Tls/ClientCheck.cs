@@ -1,0 +1,101 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
+namespace MesosMock.Server.Security;
+
+/// <summary>Checks the certificates of clients.</summary>
+/// <param name="options">How strictly.</param>
+/// <param name="authorities">Who may issue them.</param>
+internal sealed class ClientCheck(TlsOptions options, X509Certificate2Collection authorities)
+{
+    /// <summary>How one handshake checks the chain. Nothing is fetched for it.</summary>
+    public X509ChainPolicy CreatePolicy()
+    {
+        var policy = new X509ChainPolicy
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            RevocationMode = X509RevocationMode.NoCheck,
+            DisableCertificateDownloads = true,
+        };
+        policy.CustomTrustStore.AddRange(authorities);
+        policy.ApplicationPolicy.Add(CertificateAuthority.ForClients);
+        return policy;
+    }
+
+    /// <summary>Why a handshake has refused a certificate, and what helps.</summary>
+    public Refusal Explain(X509Certificate? certificate, X509Chain? chain)
+    {
+        var remedy = options.ClientFile is { } file
+            ? $"let it use {file}"
+            : "it needs one of an authority in [tls] ca_file or ca_dir";
+        if (certificate is null)
+        {
+            return new("it has shown no client certificate", remedy);
+        }
+
+        var status = chain?.ChainStatus.Aggregate(
+            X509ChainStatusFlags.NoError, (all, one) => all | one.Status);
+        var cause = status switch
+        {
+            X509ChainStatusFlags.NotTimeValid => "has expired or is not valid yet",
+            X509ChainStatusFlags.NotValidForUsage => "is not meant for clients",
+            _ => "is of an unknown authority",
+        };
+        return new($"its certificate {cause}", remedy);
+    }
+
+    /// <summary>
+    /// Checks that a certificate names the client's host (3rdparty/libprocess/src/openssl.cpp,
+    /// verify). Names are compared letter by letter, and wildcards mean nothing.
+    /// </summary>
+    /// <returns>Why it is refused; null if it is not.</returns>
+    public async Task<Refusal?> CheckNameAsync(
+        X509Certificate2 certificate, IPAddress peer, CancellationToken cancellationToken)
+    {
+        var alternatives =
+            certificate.Extensions.OfType<X509SubjectAlternativeNameExtension>().ToList();
+        if (!options.VerifiesClientName
+            || (options.VerifiesClientAddress
+                && peer.AddressFamily == AddressFamily.InterNetwork
+                && alternatives.SelectMany(names => names.EnumerateIPAddresses()).Contains(peer)))
+        {
+            return null;
+        }
+
+        var host = await LookUpAsync(peer, cancellationToken).ConfigureAwait(false);
+        return alternatives.SelectMany(names => names.EnumerateDnsNames()).Contains(host)
+            || CommonNameOf(certificate) == host
+            ? null
+            : new(
+                "its certificate does not name its host",
+                $"Mesos wants the name {host} there; or set [tls] hostname_validation_scheme = "
+                    + "\"openssl\"");
+    }
+
+    private static string? CommonNameOf(X509Certificate2 certificate)
+    {
+        var commonName = Oid.FromFriendlyName("CN", OidGroup.Attribute).Value;
+        return certificate.SubjectName.EnumerateRelativeDistinguishedNames(reversed: false)
+            .FirstOrDefault(part =>
+                !part.HasMultipleElements && part.GetSingleElementType().Value == commonName)
+            ?.GetSingleElementValue();
+    }
+
+    private static async Task<string> LookUpAsync(
+        IPAddress peer, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var entry = await Dns.GetHostEntryAsync($"{peer}", cancellationToken)
+                .WaitAsync(cancellationToken).ConfigureAwait(false);
+            return entry.HostName;
+        }
+        catch (SocketException)
+        {
+            // 3rdparty/stout/include/stout/net.hpp, getHostname: the address stands for the name.
+            return $"{peer}";
+        }
+    }
+}

@@ -1,0 +1,85 @@
+using System.Net;
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Server.Security;
+
+/// <summary>Tells why connections fail, each cause once a minute: clients try again and again.
+/// </summary>
+internal sealed partial class HandshakeLog(TlsOptions options, ILogger logger, TimeProvider time)
+{
+    public static readonly Refusal PlainHttp = new(
+        "it does not speak TLS",
+        "let it use https://, or allow plain HTTP with [tls] support_downgrade = true");
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
+
+    private readonly Dictionary<string, long> _toldAt = [];
+
+    /// <summary>Some clients look at the certificate only after the handshake.</summary>
+    public Refusal LeftUnused => new(
+        "it has closed the connection right after the handshake",
+        $"if it refuses the certificate, {Trust}");
+
+    private string Trust => options switch
+    {
+        { Certificate: not null } => "let it trust the authority of [tls] cert_file",
+        { AuthorityFile: { } file } => $"let it trust {file}",
+        _ => "let it trust the mock's authority",
+    };
+
+    /// <summary>Says what the error of a handshake means. The words are those of OpenSSL.</summary>
+    public Refusal Explain(Exception error)
+    {
+        var text = error.GetBaseException().Message;
+        bool Has(string words) => text.Contains(words, StringComparison.OrdinalIgnoreCase);
+
+        if (Has("unsupported protocol") || Has("protocol version") || Has("version too low"))
+        {
+            return new(
+                "it has no version of TLS in common with the mock",
+                "see [tls] enable_tls_v1_2 and enable_tls_v1_3; like Mesos, the mock speaks only "
+                    + "1.2 by default");
+        }
+
+        if (Has("no shared cipher") || Has("signature algorithm"))
+        {
+            return new("it has no cipher in common with the mock", "see [tls] ciphers");
+        }
+
+        if (Has("unknown ca"))
+        {
+            return new("it does not know the certificate's authority", Trust);
+        }
+
+        return Has("certificate") || error is IOException
+            ? new(
+                "it has ended the handshake, probably because of the certificate",
+                $"{Trust}, and use a host name that the certificate has")
+            : new("the handshake went wrong", text.ReplaceLineEndings(" "));
+    }
+
+    /// <summary>Tells of a failed connection, unless its cause was told a moment ago.</summary>
+    public void Tell(IPAddress peer, Refusal refusal)
+    {
+        lock (_toldAt)
+        {
+            if (_toldAt.TryGetValue(refusal.Cause, out var at) && time.GetElapsedTime(at) < Pause)
+            {
+                return;
+            }
+
+            _toldAt[refusal.Cause] = time.GetTimestamp();
+        }
+
+        ConnectionFailed(logger, peer, refusal.Cause, refusal.Remedy);
+    }
+
+    [LoggerMessage(60, LogLevel.Warning, "TLS with a client at {Peer} failed: {Cause}; {Remedy}")]
+    private static partial void ConnectionFailed(
+        ILogger logger, IPAddress peer, string cause, string remedy);
+}
+
+/// <summary>Why a connection failed.</summary>
+/// <param name="Cause">One of a few fixed texts.</param>
+/// <param name="Remedy">What to do about it.</param>
+internal sealed record Refusal(string Cause, string Remedy);

@@ -1,0 +1,151 @@
+using System.Net;
+using System.Net.Security;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
+namespace MesosMock.Server.Security;
+
+/// <summary>The certificates that masters and agents show. Any thread may use it.</summary>
+/// <remarks>
+/// One certificate with all names of a thousand agents would be too long for some clients. So a
+/// connection gets one with the mock's names, the address that it came to, and the name of the agent
+/// that it asks for.
+/// </remarks>
+internal sealed class ServerCertificates
+{
+    // Above it all are forgotten, and issued again when they are needed.
+    private const int IssuedMax = 4096;
+
+    private const string WrongName = "wrong-name.invalid";
+
+    private readonly Dictionary<Wanted, SslStreamCertificateContext> _issued = [];
+    private readonly string[] _hosts;
+    private readonly Lazy<HashSet<string>> _agentNames;
+    private readonly Lazy<AsymmetricAlgorithm> _key;
+    private readonly Lazy<CertificateAuthority> _unknown = new(CertificateAuthority.Create);
+    private readonly CertificateAuthority? _authority;
+    private readonly SslStreamCertificateContext? _own;
+    private volatile CertificateFlaw _flaw;
+
+    /// <param name="options">The server's options.</param>
+    /// <param name="authority">The mock's; null if the user has a certificate.</param>
+    public ServerCertificates(MasterServerOptions options, CertificateAuthority? authority)
+    {
+        _authority = authority;
+        _hosts = HostsOf(options);
+        _agentNames = new(() => AgentNamesOf(options.Cluster));
+        _key = new(() => CertificateAuthority.CreateKey(TlsCiphers.NeedRsa(options.Tls.Ciphers)));
+        if (options.Tls.Certificate is { } own)
+        {
+            X509Certificate2Collection chain = [];
+            chain.ImportFromPem(own.Chain);
+            _own = Prepare(X509Certificate2.CreateFromPem(own.Chain, own.Key), chain);
+        }
+    }
+
+    /// <summary>What is wrong with the certificates of handshakes from now on.</summary>
+    public CertificateFlaw Flaw
+    {
+        get => _flaw;
+        set => _flaw = value;
+    }
+
+    /// <summary>The names and addresses that the mock is known by.</summary>
+    public static string[] HostsOf(MasterServerOptions options)
+    {
+        var cluster = options.Cluster;
+        string?[] hosts =
+        [
+            "localhost", $"{IPAddress.Loopback}", $"{IPAddress.IPv6Loopback}",
+            cluster.Hostname, cluster.Ip, $"{options.Address}", Dns.GetHostName(),
+            options.ControlAddress?.ToString(), .. options.ControlHosts, cluster.AgentAdvertiseIp,
+            .. cluster.AgentPort is null
+                ? []
+                : cluster.Agents.SelectMany(group => Words(group.AdvertiseIp ?? "")),
+        ];
+        return [.. hosts.OfType<string>().Distinct()];
+    }
+
+    /// <summary>The certificate for a handshake.</summary>
+    /// <param name="name">The host name that the client asks for; empty if it names none.</param>
+    /// <param name="local">The address that it has connected to.</param>
+    public SslStreamCertificateContext For(string name, IPAddress local)
+    {
+        var flaw = _flaw;
+        if (_own is not null && flaw == CertificateFlaw.None)
+        {
+            return _own;
+        }
+
+        var wanted = new Wanted(
+            flaw, $"{local}", _agentNames.Value.TryGetValue(name, out var agent) ? agent : null);
+        lock (_issued)
+        {
+            if (!_issued.TryGetValue(wanted, out var issued))
+            {
+                if (_issued.Count == IssuedMax)
+                {
+                    _issued.Clear();
+                }
+
+                _issued[wanted] = issued = Issue(wanted);
+            }
+
+            return issued;
+        }
+    }
+
+    private static string[] Words(string text) =>
+        text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>The host names of agents that listen, also of those that are added later.</summary>
+    private static HashSet<string> AgentNamesOf(ClusterOptions cluster)
+    {
+        const string Number = "{n}";
+        var patterns = cluster.AgentPort is null
+            ? []
+            : cluster.Agents.Append(new()).SelectMany(group => Words(group.Hostname)).Distinct();
+        return new(
+            from pattern in patterns
+            let isNumbered = pattern.Contains(Number, StringComparison.Ordinal)
+            from number in Enumerable.Range(0, isNumbered ? 1 + ClusterOptions.ListeningAgentsMax : 1)
+            select pattern.Replace(Number, $"{number}", StringComparison.Ordinal),
+            StringComparer.OrdinalIgnoreCase);
+    }
+
+    private static SslStreamCertificateContext Prepare(
+        X509Certificate2 certificate, X509Certificate2Collection chain)
+    {
+        // The TLS of Windows takes no key that is only in this process's memory.
+        var usable = OperatingSystem.IsWindows()
+            ? X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), null)
+            : certificate;
+        return SslStreamCertificateContext.Create(usable, chain, offline: true);
+    }
+
+    private SslStreamCertificateContext Issue(Wanted wanted)
+    {
+        // Nothing can be signed in the name of the user's authority, so there a flawed certificate
+        // is of an unknown authority, too.
+        var authority = _authority is null || wanted.Flaw == CertificateFlaw.UnknownAuthority
+            ? _unknown.Value
+            : _authority;
+        var certificate = authority.Issue(
+            _key.Value, CertificateAuthority.ForServers, NamesOf(wanted), Validity.Of(wanted.Flaw));
+        return Prepare(certificate, [authority.Certificate]);
+    }
+
+    private X509Extension NamesOf(Wanted wanted)
+    {
+        if (wanted.Flaw == CertificateFlaw.WrongName)
+        {
+            return CertificateAuthority.Name([WrongName]);
+        }
+
+        var own = _own?.TargetCertificate.Extensions.OfType<X509SubjectAlternativeNameExtension>();
+        return own?.FirstOrDefault()
+            ?? CertificateAuthority.Name([.. _hosts, wanted.Address, wanted.Agent ?? _hosts[0]]);
+    }
+
+    private sealed record Wanted(CertificateFlaw Flaw, string Address, string? Agent);
+}

@@ -1,0 +1,283 @@
+using System.Buffers;
+using System.IO.Pipelines;
+using System.Net.Security;
+
+namespace MesosMock.Server.Security;
+
+/// <summary>Decrypts what a socket's connection receives, and encrypts what is sent.</summary>
+/// <remarks>
+/// Streams must behave as without TLS. So it keeps nothing that was flushed: the bytes wait in the
+/// socket's own output, and a flush is late exactly when that is full. And it reads all the time,
+/// since a client may end TLS while the web server only writes.
+/// </remarks>
+internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
+{
+    // The most that one record of TLS holds.
+    private const int RecordBytesMax = 16 * 1024;
+
+    private static readonly PipeOptions Received = new(
+        readerScheduler: PipeScheduler.Inline,
+        writerScheduler: PipeScheduler.Inline,
+        useSynchronizationContext: false);
+
+    private readonly Pipe _received = new(Received);
+    private readonly CancellationTokenSource _disposed = new();
+    private readonly IDuplexPipe _socket;
+
+    // Guards the socket's output and the flags.
+    private readonly Lock _sending = new();
+    private bool _isOpen;
+    private bool _isEnded;
+    private Task _receiving = Task.CompletedTask;
+
+    public TlsConnection(IDuplexPipe socket)
+    {
+        _socket = socket;
+        Ssl = new(new SocketStream(this, socket.Input.AsStream(leaveOpen: true)));
+        Output = new EncryptingWriter(this);
+    }
+
+    /// <summary>For the handshake; after it only this class reads and writes.</summary>
+    public SslStream Ssl { get; }
+
+    public PipeReader Input => _received.Reader;
+
+    public PipeWriter Output { get; }
+
+    /// <summary>Whether the client has closed the connection without sending anything.</summary>
+    public bool WasLeftUnused { get; private set; }
+
+    /// <summary>Begins to read, after the handshake.</summary>
+    public void Open()
+    {
+        _isOpen = true;
+        _receiving = ReceiveAsync();
+    }
+
+    /// <summary>Sends what was flushed and then TCP FIN; later writes are dropped.</summary>
+    /// <param name="isAnnounced">Whether TLS is ended first, which a broken network omits.</param>
+    public void End(bool isAnnounced)
+    {
+        lock (_sending)
+        {
+            if (_isEnded)
+            {
+                return;
+            }
+
+            if (isAnnounced && _isOpen)
+            {
+                Announce();
+            }
+
+            _isEnded = true;
+        }
+
+        // Outside the lock, since the web server may hear of it on this thread and take its own.
+        _socket.Output.Complete();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _disposed.CancelAsync().ConfigureAwait(false);
+        End(isAnnounced: true);
+        await _receiving.ConfigureAwait(false);
+        await _received.Reader.CompleteAsync().ConfigureAwait(false);
+        await Ssl.DisposeAsync().ConfigureAwait(false);
+        _disposed.Dispose();
+    }
+
+    private void Announce()
+    {
+        try
+        {
+            // It is complete at once, since SocketStream never waits.
+            Ssl.ShutdownAsync().GetAwaiter().GetResult();
+        }
+        catch (Exception error) when (IsBroken(error))
+        {
+            // The connection is closed without it.
+        }
+    }
+
+    private static bool IsBroken(Exception error) => error is IOException
+        or System.Security.Authentication.AuthenticationException
+        or System.Security.Cryptography.CryptographicException
+        or InvalidOperationException or OperationCanceledException;
+
+    private async Task ReceiveAsync()
+    {
+        var (writer, isUsed) = (_received.Writer, false);
+        try
+        {
+            while (await Ssl.ReadAsync(writer.GetMemory(), _disposed.Token).ConfigureAwait(false)
+                is > 0 and var count)
+            {
+                isUsed = true;
+                writer.Advance(count);
+                await writer.FlushAsync(_disposed.Token).ConfigureAwait(false);
+            }
+        }
+        catch (Exception error) when (IsBroken(error))
+        {
+            // A reset, or bytes that are not TLS: either way this connection is over.
+        }
+
+        WasLeftUnused = !isUsed && !_disposed.IsCancellationRequested;
+        End(isAnnounced: true);
+        await writer.CompleteAsync().ConfigureAwait(false);
+    }
+
+    private void Encrypt(ReadOnlySpan<byte> bytes)
+    {
+        lock (_sending)
+        {
+            try
+            {
+                if (!_isEnded)
+                {
+                    Ssl.Write(bytes);
+                }
+            }
+            catch (Exception error) when (IsBroken(error))
+            {
+                // Only a failed read breaks it, and the reader ends the connection.
+            }
+        }
+    }
+
+    private void Send(ReadOnlySpan<byte> encrypted)
+    {
+        lock (_sending)
+        {
+            if (!_isEnded)
+            {
+                _socket.Output.Write(encrypted);
+            }
+        }
+    }
+
+    private ValueTask<FlushResult> FlushAsync(CancellationToken cancellationToken)
+    {
+        lock (_sending)
+        {
+            return _isEnded
+                ? new(new FlushResult(isCanceled: false, isCompleted: true))
+                : _socket.Output.FlushAsync(cancellationToken);
+        }
+    }
+
+    /// <summary>What the web server writes to.</summary>
+    private sealed class EncryptingWriter(TlsConnection connection) : PipeWriter
+    {
+        private byte[] _buffer = [];
+        private int _length;
+        private long _unflushed;
+
+        public override bool CanGetUnflushedBytes => true;
+
+        public override long UnflushedBytes => _unflushed;
+
+        public override Memory<byte> GetMemory(int sizeHint = 0)
+        {
+            if (_buffer.Length - _length < Math.Max(1, sizeHint))
+            {
+                Empty();
+                _buffer = ArrayPool<byte>.Shared.Rent(Math.Max(sizeHint, RecordBytesMax));
+            }
+
+            return _buffer.AsMemory(_length);
+        }
+
+        public override Span<byte> GetSpan(int sizeHint = 0) => GetMemory(sizeHint).Span;
+
+        public override void Advance(int bytes)
+        {
+            _length += bytes;
+            _unflushed += bytes;
+        }
+
+        public override ValueTask<FlushResult> FlushAsync(
+            CancellationToken cancellationToken = default)
+        {
+            Empty();
+            _unflushed = 0;
+            return connection.FlushAsync(cancellationToken);
+        }
+
+        public override void CancelPendingFlush() => connection._socket.Output.CancelPendingFlush();
+
+        public override void Complete(Exception? exception = null)
+        {
+            connection.Encrypt(_buffer.AsSpan(0, _length));
+            connection.End(isAnnounced: exception is null);
+        }
+
+        private void Empty()
+        {
+            if (_length > 0)
+            {
+                connection.Encrypt(_buffer.AsSpan(0, _length));
+            }
+
+            if (_buffer.Length > 0)
+            {
+                ArrayPool<byte>.Shared.Return(_buffer);
+            }
+
+            (_buffer, _length) = ([], 0);
+        }
+    }
+
+    /// <summary>What TLS reads from and writes to.</summary>
+    private sealed class SocketStream(TlsConnection connection, Stream input) : Stream
+    {
+        public override bool CanRead => true;
+
+        public override bool CanWrite => true;
+
+        public override bool CanSeek => false;
+
+        public override long Length => throw new NotSupportedException();
+
+        public override long Position
+        {
+            get => throw new NotSupportedException();
+            set => throw new NotSupportedException();
+        }
+
+        public override ValueTask<int> ReadAsync(
+            Memory<byte> buffer, CancellationToken cancellationToken = default) =>
+            input.ReadAsync(buffer, cancellationToken);
+
+        public override void Write(ReadOnlySpan<byte> buffer) => connection.Send(buffer);
+
+        public override void Write(byte[] buffer, int offset, int count) =>
+            connection.Send(buffer.AsSpan(offset, count));
+
+        public override ValueTask WriteAsync(
+            ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            connection.Send(buffer.Span);
+            return default;
+        }
+
+        // After the handshake only the web server flushes: a pipe lets just one caller wait.
+        public override Task FlushAsync(CancellationToken cancellationToken) => connection._isOpen
+            ? Task.CompletedTask
+            : connection.FlushAsync(cancellationToken).AsTask();
+
+        public override void Flush()
+        {
+            // Only writes after the handshake are synchronous; see above.
+        }
+
+        public override int Read(byte[] buffer, int offset, int count) =>
+            throw new NotSupportedException();
+
+        public override long Seek(long offset, SeekOrigin origin) =>
+            throw new NotSupportedException();
+
+        public override void SetLength(long value) => throw new NotSupportedException();
+    }
+}

@@ -1,0 +1,212 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.Security;
+using System.Security.Authentication;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Server.Security;
+
+/// <summary>
+/// Puts TLS between the sockets and the web servers
+/// (3rdparty/libprocess/src/ssl/openssl_socket.cpp, accept). As in Mesos, a handshake may take any
+/// time; it holds no thread.
+/// </summary>
+internal sealed class TlsServer
+{
+    // The first byte of TLS, and of no request of HTTP.
+    private const byte HandshakeRecord = 0x16;
+
+    // A connection that is closed unused after a longer time was a spare one.
+    private static readonly TimeSpan RefusalTimeMax = TimeSpan.FromSeconds(1);
+
+    private readonly TlsOptions _options;
+    private readonly CipherSuitesPolicy? _ciphers;
+    private readonly ClientCheck? _clients;
+    private readonly HandshakeLog _log;
+
+    /// <summary>Reads or makes the certificates.</summary>
+    /// <exception cref="IOException">The files of the authority cannot be used.</exception>
+    public TlsServer(MasterServerOptions options, ILogger logger, TimeProvider time)
+    {
+        _options = options.Tls;
+        _ciphers = TlsCiphers.PolicyOf(_options.Ciphers);
+        _log = new(_options, logger, time);
+
+        // Debian's name for ::1.
+        var clientNames =
+            CertificateAuthority.Name([.. ServerCertificates.HostsOf(options), "ip6-localhost"]);
+        var (authority, client) = LoadAuthority(clientNames);
+        var issuer = _options.Certificate is null ? authority : null;
+        Certificates = new(options, issuer);
+        Authority = issuer is null ? null : CertificateAuthority.Export(issuer.Certificate).Chain;
+        if (_options.RequiresClientCertificate)
+        {
+            // With the user's authorities, the parts of this process get one that nobody else has.
+            var own = _options.IssuesClientCertificate ? authority : CertificateAuthority.Create();
+            X509Certificate2Collection trusted = [own.Certificate];
+            trusted.ImportFromPem(_options.ClientAuthorities);
+            _clients = new(_options, trusted);
+            ClientCertificate =
+                CertificateAuthority.Export(client ?? own.IssueForClients(clientNames));
+        }
+    }
+
+    public ServerCertificates Certificates { get; }
+
+    /// <summary>The issuer of the servers' certificates as PEM; null if it is the user's.</summary>
+    public string? Authority { get; }
+
+    /// <summary>A certificate that the servers accept; null if they ask for none.</summary>
+    public PemCertificate? ClientCertificate { get; }
+
+    /// <summary>Serves one connection.</summary>
+    /// <param name="connection">The connection of a socket.</param>
+    /// <param name="http">The web server.</param>
+    public async Task ServeAsync(ConnectionContext connection, ConnectionDelegate http)
+    {
+        var stopping = connection.Features
+            .GetRequiredFeature<IConnectionLifetimeNotificationFeature>().ConnectionClosedRequested;
+        switch (await PeekAsync(connection, stopping).ConfigureAwait(false))
+        {
+            case null:
+                break;
+            case HandshakeRecord:
+                await ServeTlsAsync(connection, http, stopping).ConfigureAwait(false);
+                break;
+            case not null when _options.SupportsDowngrade:
+                await http(connection).ConfigureAwait(false);
+                break;
+            default:
+                _log.Tell(AddressOf(connection.RemoteEndPoint), HandshakeLog.PlainHttp);
+                break;
+        }
+    }
+
+    /// <returns>The first byte; null if the client has gone without one, as probes do.</returns>
+    private static async Task<byte?> PeekAsync(
+        ConnectionContext connection, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var input = connection.Transport.Input;
+            var bytes = (await input.ReadAsync(cancellationToken).ConfigureAwait(false)).Buffer;
+            byte? first = bytes.IsEmpty ? null : bytes.FirstSpan[0];
+            input.AdvanceTo(bytes.Start);
+            return first;
+        }
+        catch (Exception error) when (error is IOException or OperationCanceledException)
+        {
+            return null;
+        }
+    }
+
+    private static IPAddress AddressOf(EndPoint? endPoint)
+    {
+        var address = ((IPEndPoint)endPoint!).Address; // All connections are of TCP.
+        return address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
+    }
+
+    private (CertificateAuthority Authority, X509Certificate2? Client) LoadAuthority(
+        X509Extension clientNames)
+    {
+        var isNeeded = _options.Certificate is null || _options.IssuesClientCertificate;
+        return isNeeded && _options.AuthorityFile is { } path
+            ? AuthorityFiles.Load(path, _options.IssuesClientCertificate ? clientNames : null)
+            : (CertificateAuthority.Create(), null);
+    }
+
+    private async Task ServeTlsAsync(
+        ConnectionContext connection, ConnectionDelegate http, CancellationToken stopping)
+    {
+        // The thread of the socket answers calls of schedulers, and must not wait for a new key.
+        await Task.Yield();
+        var (socket, peer) = (connection.Transport, AddressOf(connection.RemoteEndPoint));
+        var tls = new TlsConnection(socket);
+        try
+        {
+            if (await ShakeHandsAsync(connection, tls.Ssl, stopping).ConfigureAwait(false)
+                is { } refusal)
+            {
+                _log.Tell(peer, refusal);
+                return;
+            }
+
+            var start = Stopwatch.GetTimestamp();
+            connection.Transport = tls;
+            connection.Features.Set(tls);
+            tls.Open();
+            await http(connection).ConfigureAwait(false);
+            if (tls.WasLeftUnused && Stopwatch.GetElapsedTime(start) < RefusalTimeMax)
+            {
+                _log.Tell(peer, _log.LeftUnused);
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            // The server stops, or the agent is down.
+        }
+        finally
+        {
+            connection.Transport = socket;
+            await tls.DisposeAsync().ConfigureAwait(false);
+        }
+    }
+
+    /// <returns>Why it has failed; null if it has not.</returns>
+    private async Task<Refusal?> ShakeHandsAsync(
+        ConnectionContext connection, SslStream ssl, CancellationToken cancellationToken)
+    {
+        Refusal? refusal = null;
+        var options = CreateOptions();
+        if (_clients is not null)
+        {
+            options.RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
+            {
+                refusal = errors == SslPolicyErrors.None ? null : _clients.Explain(certificate, chain);
+                return refusal is null;
+            };
+        }
+
+        try
+        {
+            await ssl.AuthenticateAsServerAsync(
+                (_, hello, _, _) =>
+                {
+                    options.ServerCertificateContext =
+                        Certificates.For(hello.ServerName, AddressOf(connection.LocalEndPoint));
+                    return new(options);
+                },
+                null,
+                cancellationToken).ConfigureAwait(false);
+            return _clients is not null && ssl.RemoteCertificate is X509Certificate2 client
+                ? await _clients
+                    .CheckNameAsync(client, AddressOf(connection.RemoteEndPoint), cancellationToken)
+                    .ConfigureAwait(false)
+                : null;
+        }
+        catch (Exception error) when (
+            error is AuthenticationException or IOException or CryptographicException)
+        {
+            return refusal ?? _log.Explain(error);
+        }
+    }
+
+    private SslServerAuthenticationOptions CreateOptions() => new()
+    {
+#pragma warning disable CA5398 // The versions are the user's choice, as in Mesos.
+        EnabledSslProtocols = (_options.IsTls12Enabled ? SslProtocols.Tls12 : SslProtocols.None)
+            | (_options.IsTls13Enabled ? SslProtocols.Tls13 : SslProtocols.None),
+#pragma warning restore CA5398
+        CipherSuitesPolicy = _ciphers,
+        ClientCertificateRequired = _clients is not null,
+        CertificateChainPolicy = _clients?.CreatePolicy(),
+
+        // A client that resumes a session would not see that the certificate has changed.
+        AllowTlsResume = false,
+    };
+}
