@@ -20,7 +20,7 @@ internal static class OpenApiDocument
     {
         var host = context.Request.Host;
         var origin = JsonEncodedText.Encode(
-            host.HasValue ? $"http://{host}" : "", JournalJson.Options.Encoder);
+            host.HasValue ? $"{context.Request.Scheme}://{host}" : "", JournalJson.Options.Encoder);
         var body = Encoding.UTF8.GetBytes($"{Halves[0]}{Server}{origin}{Halves[1]}");
         await PlainResponse.SendAsync(context, StatusCodes.Status200OK, MediaType.Json, body)
             .ConfigureAwait(false);

@@ -19,6 +19,10 @@ internal static class TlsReader
     private const string Modern = "modern";
     private const string Mesos = "mesos";
 
+    // The object identifiers of the kinds of keys that .NET can use for TLS.
+    private const string RsaKey = "1.2.840.113549.1.1.1";
+    private const string EllipticKey = "1.2.840.10045.2.1";
+
     private static readonly OptionType<bool> ValidationScheme =
         OptionTypes.Choice(("legacy", true), ("openssl", false));
 
@@ -145,11 +149,17 @@ internal static class TlsReader
             section.Problem(given, $"needs {missing}, too; both may name the same file");
         }
 
-        var chain = certFile is null ? null : NamedFile.Read(section, CertFile, certFile);
+        var chain = certFile is null ? null : ReadText(section, CertFile, certFile);
         var certificates = chain is null ? null : ReadPem(section, CertFile, chain);
-        var key = keyFile is null ? null : NamedFile.Read(section, KeyFile, keyFile);
+        var key = keyFile is null ? null : ReadText(section, KeyFile, keyFile);
         if (key is null || !HasKey(section, key) || chain is null || certificates is null)
         {
+            return null;
+        }
+
+        if (certificates[0].GetKeyAlgorithm() is not (RsaKey or EllipticKey))
+        {
+            section.Problem(CertFile, $"{chain.Path} has a key that is neither RSA nor ECDSA");
             return null;
         }
 
@@ -166,6 +176,36 @@ internal static class TlsReader
                 $"{key.Path} is not the key of the first certificate in {chain.Path}, "
                     + $"which is for {certificates[0].Subject}");
             return null;
+        }
+    }
+
+    /// <summary>Reads a file, and refuses the binary formats with the way out.</summary>
+    private static NamedFile? ReadText(SectionReader section, string key, string name)
+    {
+        var path = NamedFile.Resolve(section, key, name);
+        if (!IsBinary(path))
+        {
+            return NamedFile.Read(section, key, name);
+        }
+
+        section.Problem(
+            key, $"{path} is binary (DER or PKCS #12); convert it to PEM, as openssl does");
+        return null;
+    }
+
+    private static bool IsBinary(string path)
+    {
+        try
+        {
+            // A pipe has no length, and can be read only once. 0x30 begins a sequence of ASN.1.
+            return new FileInfo(path) is { Exists: true, Length: > 0, LinkTarget: null }
+                && ConfigurationLoader.ReadFile(path) is [0x30, ..] bytes
+                && !System.Text.Unicode.Utf8.IsValid(bytes);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // NamedFile tells why.
+            return false;
         }
     }
 
@@ -188,8 +228,7 @@ internal static class TlsReader
     private static void CheckCertificate(
         SectionReader section, X509Certificate2 certificate, TlsOptions tls)
     {
-        using var rsa = certificate.GetRSAPublicKey();
-        var isRsa = rsa is not null;
+        var isRsa = certificate.GetKeyAlgorithm() == RsaKey;
         if (tls.IsTls12Enabled && tls.Ciphers.Count > 0
             && tls.Ciphers.All(suite => TlsCiphers.IsForRsa(suite) != isRsa))
         {
@@ -211,7 +250,7 @@ internal static class TlsReader
     private static string? ReadAuthorities(SectionReader section, string? file, string? folder)
     {
         X509Certificate2Collection all = [];
-        if (file is not null && NamedFile.Read(section, CaFile, file) is { } named)
+        if (file is not null && ReadText(section, CaFile, file) is { } named)
         {
             all.AddRange(ReadPem(section, CaFile, named) ?? []);
         }
@@ -238,7 +277,8 @@ internal static class TlsReader
         {
             try
             {
-                all.ImportFromPem(TextFile.Decode(ConfigurationLoader.ReadFile(path)).Trim('\uFEFF'));
+                var text = TextFile.Decode(ConfigurationLoader.ReadFile(path));
+                all.ImportFromPem(text.TrimStart('\uFEFF'));
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException
                 or FormatException or CryptographicException)

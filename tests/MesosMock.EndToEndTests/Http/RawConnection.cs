@@ -1,3 +1,4 @@
+using System.Net.Security;
 using System.Net.Sockets;
 using System.Text;
 
@@ -15,6 +16,7 @@ internal sealed class RawConnection : IDisposable
     private byte[] _received = new byte[64 * 1024];
     private int _start;
     private int _end;
+    private SslStream? _tls;
 
     public RawConnection(int port) => _socket.Connect("127.0.0.1", port);
 
@@ -40,6 +42,15 @@ internal sealed class RawConnection : IDisposable
     /// </summary>
     public static RawConnection WithSmallBuffer(int port) => new(port, 4096);
 
+    /// <summary>Shakes hands; all bytes after that go through TLS.</summary>
+    public async Task<SslStream> StartTlsAsync(SslClientAuthenticationOptions options)
+    {
+        using var patience = new CancellationTokenSource(Patience);
+        _tls = new(new NetworkStream(_socket));
+        await _tls.AuthenticateAsClientAsync(options, patience.Token);
+        return _tls;
+    }
+
     /// <summary>Sends a request with a body and the headers given, line by line.</summary>
     public void Send(string method, string path, string body, params string[] headers) =>
         Send(method, path, Encoding.UTF8.GetBytes(body), headers);
@@ -54,7 +65,17 @@ internal sealed class RawConnection : IDisposable
 
     public void Send(string text) => Send(Encoding.Latin1.GetBytes(text));
 
-    public void Send(byte[] bytes) => _socket.Send(bytes);
+    public void Send(byte[] bytes)
+    {
+        if (_tls is null)
+        {
+            _socket.Send(bytes);
+        }
+        else
+        {
+            _tls.Write(bytes);
+        }
+    }
 
     public void CloseSendingSide() => _socket.Shutdown(SocketShutdown.Send);
 
@@ -118,7 +139,7 @@ internal sealed class RawConnection : IDisposable
             {
             }
         }
-        catch (SocketException)
+        catch (Exception error) when (error.GetBaseException() is SocketException)
         {
             WasReset = true;
         }
@@ -126,7 +147,11 @@ internal sealed class RawConnection : IDisposable
         return Encoding.Latin1.GetString(Waiting);
     }
 
-    public void Dispose() => _socket.Dispose();
+    public void Dispose()
+    {
+        _tls?.Dispose();
+        _socket.Dispose();
+    }
 
     private async Task<byte[]> ReadToAsync(byte[] end)
     {
@@ -164,7 +189,9 @@ internal sealed class RawConnection : IDisposable
         MakeRoom();
         try
         {
-            var count = await _socket.ReceiveAsync(_received.AsMemory(_end), patience);
+            var room = _received.AsMemory(_end);
+            var count = await (_tls?.ReadAsync(room, patience)
+                ?? _socket.ReceiveAsync(room, patience));
             _end += count;
             return count > 0;
         }

@@ -7,7 +7,7 @@ namespace MesosMock.Server.Security;
 
 /// <summary>
 /// Keeps the mock's authority in files, so that clients go on trusting a mock that is restarted,
-/// and all mocks of a folder have the same authority. No file is overwritten unless a mock wrote it.
+/// and all mocks of a folder have the same authority. Only a mock's files are overwritten.
 /// </summary>
 /// <remarks>
 /// The file of the key has the certificate, too; the others are made from it. It is locked while
@@ -59,9 +59,15 @@ internal sealed class AuthorityFiles : IDisposable
         {
             // First of all, so that a refused start leaves nothing behind.
             ReadOwn(path);
+            if (clientNames is not null)
+            {
+                ReadOwn(ClientFileOf(path));
+            }
+
             using var files = new AuthorityFiles(path, Lock(KeyFileOf(path)));
             var authority = files.LoadAuthority();
-            return (authority, clientNames is null ? null : files.LoadClient(authority, clientNames));
+            var client = clientNames is null ? null : files.LoadClient(authority, clientNames);
+            return (authority, client);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -122,7 +128,8 @@ internal sealed class AuthorityFiles : IDisposable
         }
     }
 
-    private static bool HasContent(string path) => new FileInfo(path) is { Exists: true, Length: > 0 };
+    private static bool HasContent(string path) =>
+        new FileInfo(path) is { Exists: true, Length: > 0 };
 
     private static FileStream Lock(string path)
     {

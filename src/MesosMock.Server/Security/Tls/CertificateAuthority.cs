@@ -16,6 +16,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
     public static readonly Oid ForServers = new("1.3.6.1.5.5.7.3.1");
     public static readonly Oid ForClients = new("1.3.6.1.5.5.7.3.2");
 
+    private const string NameStart = "CN=MesosMock authority ";
     private const string Organization = "O=MesosMock";
     private const int YearsValid = 20;
     private const int SerialBytes = 16;
@@ -27,7 +28,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
     public static CertificateAuthority Create()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var name = $"CN=MesosMock authority {RandomNumberGenerator.GetHexString(8)}, {Organization}";
+        var name = $"{NameStart}{RandomNumberGenerator.GetHexString(8)}, {Organization}";
         var request = new CertificateRequest(name, key, HashAlgorithmName.SHA256);
         var extensions = request.CertificateExtensions;
         extensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority(0));
@@ -40,7 +41,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
 
     /// <summary>Whether some authority of a mock has issued a certificate.</summary>
     public static bool IsOfMock(X509Certificate2 certificate) =>
-        certificate.Issuer.StartsWith("CN=MesosMock authority ", StringComparison.Ordinal)
+        certificate.Issuer.StartsWith(NameStart, StringComparison.Ordinal)
         && certificate.Issuer.EndsWith(Organization, StringComparison.Ordinal);
 
     /// <summary>Lists host names and addresses as a certificate has them.</summary>
@@ -62,7 +63,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
         return names.Build();
     }
 
-    /// <summary>Makes a key for <see cref="Issue"/>. One of RSA takes up to half a second.</summary>
+    /// <summary>Makes a key. One of RSA takes up to half a second.</summary>
     public static AsymmetricAlgorithm CreateKey(bool isRsa) =>
         isRsa ? RSA.Create(RsaBits) : ECDsa.Create(ECCurve.NamedCurves.nistP256);
 
@@ -98,7 +99,8 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
             validity.From,
             validity.Until,
             RandomNumberGenerator.GetBytes(SerialBytes));
-        return key is RSA rsa ? issued.CopyWithPrivateKey(rsa)
+        return key is RSA rsa
+            ? issued.CopyWithPrivateKey(rsa)
             : issued.CopyWithPrivateKey((ECDsa)key);
     }
 
@@ -113,7 +115,8 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
     public static PemCertificate Export(X509Certificate2 certificate)
     {
         using var key = certificate.GetECDsaPrivateKey()!; // Only servers have other keys.
-        return new(certificate.ExportCertificatePem() + "\n", key.ExportPkcs8PrivateKeyPem() + "\n");
+        return new(
+            certificate.ExportCertificatePem() + "\n", key.ExportPkcs8PrivateKeyPem() + "\n");
     }
 
     private static void TryAdd(SubjectAlternativeNameBuilder names, string host)

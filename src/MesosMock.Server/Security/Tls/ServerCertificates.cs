@@ -8,8 +8,8 @@ namespace MesosMock.Server.Security;
 /// <summary>The certificates that masters and agents show. Any thread may use it.</summary>
 /// <remarks>
 /// One certificate with all names of a thousand agents would be too long for some clients. So a
-/// connection gets one with the mock's names, the address that it came to, and the name of the agent
-/// that it asks for.
+/// connection gets one with the mock's names, the address that it came to, and the name of the
+/// agent that it asks for.
 /// </remarks>
 internal sealed class ServerCertificates
 {
@@ -108,7 +108,8 @@ internal sealed class ServerCertificates
         return new(
             from pattern in patterns
             let isNumbered = pattern.Contains(Number, StringComparison.Ordinal)
-            from number in Enumerable.Range(0, isNumbered ? 1 + ClusterOptions.ListeningAgentsMax : 1)
+            let last = isNumbered ? ClusterOptions.ListeningAgentsMax : 0
+            from number in Enumerable.Range(0, last + 1)
             select pattern.Replace(Number, $"{number}", StringComparison.Ordinal),
             StringComparer.OrdinalIgnoreCase);
     }
@@ -120,7 +121,10 @@ internal sealed class ServerCertificates
         var usable = OperatingSystem.IsWindows()
             ? X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), null)
             : certificate;
-        return SslStreamCertificateContext.Create(usable, chain, offline: true);
+
+        // With a trust of its own it does not read the system's authorities, which takes 0.2 s.
+        var trust = SslCertificateTrust.CreateForX509Collection(chain, sendTrustInHandshake: false);
+        return SslStreamCertificateContext.Create(usable, chain, offline: true, trust);
     }
 
     private SslStreamCertificateContext Issue(Wanted wanted)

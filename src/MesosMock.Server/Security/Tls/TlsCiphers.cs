@@ -34,12 +34,13 @@ public static class TlsCiphers
 
     /// <summary>
     /// What a master can agree on by default (3rdparty/libprocess/src/openssl.cpp, Flags). The rest
-    /// of its list has no effect: OpenSSL has dropped RC4, and libprocess sets no parameters for DHE.
+    /// of its list has no effect: OpenSSL has dropped RC4, and libprocess sets no parameters for
+    /// DHE.
     /// </summary>
     public static IReadOnlyList<TlsCipherSuite> OfMesos { get; } =
         [TLS_RSA_WITH_AES_128_CBC_SHA, TLS_RSA_WITH_AES_256_CBC_SHA];
 
-    /// <summary>Whether a cipher is for a certificate with an RSA key, not an elliptic one.</summary>
+    /// <summary>Whether a cipher is for an RSA key, not for an elliptic one.</summary>
     public static bool IsForRsa(TlsCipherSuite suite) =>
         !All.Any(cipher => cipher.Suite == suite
             && cipher.Name.Contains("ECDSA", StringComparison.Ordinal));

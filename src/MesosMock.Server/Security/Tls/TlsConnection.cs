@@ -1,6 +1,8 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Net.Security;
+using System.Security.Authentication;
+using System.Security.Cryptography;
 
 namespace MesosMock.Server.Security;
 
@@ -100,20 +102,18 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         }
     }
 
-    private static bool IsBroken(Exception error) => error is IOException
-        or System.Security.Authentication.AuthenticationException
-        or System.Security.Cryptography.CryptographicException
-        or InvalidOperationException or OperationCanceledException;
+    private static bool IsBroken(Exception error) => error is IOException or AuthenticationException
+        or CryptographicException or InvalidOperationException or OperationCanceledException;
 
     private async Task ReceiveAsync()
     {
-        var (writer, isUsed) = (_received.Writer, false);
+        var (writer, isUnused) = (_received.Writer, true);
         try
         {
             while (await Ssl.ReadAsync(writer.GetMemory(), _disposed.Token).ConfigureAwait(false)
                 is > 0 and var count)
             {
-                isUsed = true;
+                isUnused = false;
                 writer.Advance(count);
                 await writer.FlushAsync(_disposed.Token).ConfigureAwait(false);
             }
@@ -121,9 +121,10 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         catch (Exception error) when (IsBroken(error))
         {
             // A reset, or bytes that are not TLS: either way this connection is over.
+            isUnused &= error is not OperationCanceledException;
         }
 
-        WasLeftUnused = !isUsed && !_disposed.IsCancellationRequested;
+        WasLeftUnused = isUnused;
         End(isAnnounced: true);
         await writer.CompleteAsync().ConfigureAwait(false);
     }

@@ -139,6 +139,9 @@ internal sealed class TlsServer
             var start = Stopwatch.GetTimestamp();
             connection.Transport = tls;
             connection.Features.Set(tls);
+
+            // From this the web server takes the scheme of requests.
+            connection.Features.Set<ITlsConnectionFeature>(new TlsConnectionFeature());
             tls.Open();
             await http(connection).ConfigureAwait(false);
             if (tls.WasLeftUnused && Stopwatch.GetElapsedTime(start) < RefusalTimeMax)
@@ -167,8 +170,9 @@ internal sealed class TlsServer
         {
             options.RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
             {
-                refusal = errors == SslPolicyErrors.None ? null : _clients.Explain(certificate, chain);
-                return refusal is null;
+                var isGood = errors == SslPolicyErrors.None;
+                refusal = isGood ? null : _clients.Explain(certificate, chain);
+                return isGood;
             };
         }
 
