@@ -35,11 +35,11 @@ internal static class TlsReader
     {
         var tls = server.Tls;
         bool Flag(string key, bool fallback) => section.Read(key, fallback, OptionTypes.Boolean);
-        string? File(string key) => section.Read(key, null, OptionTypes.File);
+        string? PathIn(string key) => section.Read(key, null, OptionTypes.File);
 
         var isEnabled = Flag(Enabled, tls.IsEnabled);
         var authorityFile = section.Read("authority_file", "mesosmock-ca.pem", OptionTypes.File);
-        var (certFile, keyFile) = (File(CertFile), File(KeyFile));
+        var (certFile, keyFile) = (PathIn(CertFile), PathIn(KeyFile));
         tls = tls with
         {
             IsEnabled = isEnabled,
@@ -47,7 +47,7 @@ internal static class TlsReader
             SupportsDowngrade = Flag(Downgrade, tls.SupportsDowngrade),
             RequiresClientCertificate = Flag(RequireClientCert, tls.RequiresClientCertificate),
         };
-        var (caFile, caDir) = (File(CaFile), File(CaDir));
+        var (caFile, caDir) = (PathIn(CaFile), PathIn(CaDir));
         tls = tls with
         {
             VerifiesClientName = section.Read(
@@ -173,8 +173,8 @@ internal static class TlsReader
         {
             section.Problem(
                 KeyFile,
-                $"{key.Path} is not the key of the first certificate in {chain.Path}, "
-                    + $"which is for {certificates[0].Subject}");
+                $"{key.Path} is damaged, or is not the key of the first certificate in "
+                    + $"{chain.Path}, which is for {certificates[0].Subject}");
             return null;
         }
     }
@@ -198,7 +198,8 @@ internal static class TlsReader
         try
         {
             // A pipe has no length, and can be read only once. 0x30 begins a sequence of ASN.1.
-            return new FileInfo(path) is { Exists: true, Length: > 0, LinkTarget: null }
+            var file = File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path);
+            return file is FileInfo { Exists: true, Length: > 0 }
                 && ConfigurationLoader.ReadFile(path) is [0x30, ..] bytes
                 && !System.Text.Unicode.Utf8.IsValid(bytes);
         }

@@ -90,9 +90,10 @@ internal sealed class AuthorityFiles : IDisposable
     /// <exception cref="IOException">Somebody else wrote it.</exception>
     private static string ReadOwn(string path)
     {
-        if (Directory.Exists(path))
+        // A device looks like an empty file.
+        if (Directory.Exists(path) || Path.GetDirectoryName(Path.GetFullPath(path)) == "/dev")
         {
-            throw new IOException($"{path} is a directory");
+            throw new IOException($"{path} is not a file");
         }
 
         if (!HasContent(path))
@@ -107,7 +108,7 @@ internal sealed class AuthorityFiles : IDisposable
     private static string ReadOwn(FileStream file)
     {
         using var reader = new StreamReader(file, leaveOpen: true);
-        var text = file.Length <= FileBytesMax ? reader.ReadToEnd() : null;
+        var text = file is { CanSeek: true, Length: <= FileBytesMax } ? reader.ReadToEnd() : null;
         return text is not null && (text.Length == 0 || IsOwn(text))
             ? text
             : throw new IOException(
@@ -209,7 +210,13 @@ internal sealed class AuthorityFiles : IDisposable
             : new(ReadWithKey(text) ?? throw new IOException(
                 $"{KeyFileOf(_path)} has no valid key; delete it to get a new authority"));
         var pem = CertificateAuthority.Export(authority.Certificate).Chain;
-        if (ReadOwn(_path).ReplaceLineEndings("\n") != pem)
+        var written = ReadOwn(_path);
+        if (written.Length == 0 && File.Exists(_path))
+        {
+            // The user has prepared it, maybe as a container's mount, which cannot be replaced.
+            File.WriteAllText(_path, pem);
+        }
+        else if (written.ReplaceLineEndings("\n") != pem)
         {
             Replace(_path, pem, isSecret: false);
         }

@@ -5,7 +5,8 @@ namespace MesosMock.Server.Security;
 
 /// <summary>Tells why connections fail, each cause once a minute: clients try again and again.
 /// </summary>
-internal sealed partial class HandshakeLog(TlsOptions options, ILogger logger, TimeProvider time)
+internal sealed partial class HandshakeLog(
+    TlsOptions options, ServerCertificates certificates, ILogger logger, TimeProvider time)
 {
     public static readonly Refusal PlainHttp = new(
         "it does not speak TLS",
@@ -16,7 +17,7 @@ internal sealed partial class HandshakeLog(TlsOptions options, ILogger logger, T
     private readonly Dictionary<string, long> _toldAt = [];
 
     /// <summary>Some clients look at the certificate only after the handshake.</summary>
-    public Refusal LeftUnused => new(
+    public Refusal LeftUnused => Distrust(
         "it has closed the connection right after the handshake",
         $"if it refuses the certificate, {Trust}");
 
@@ -48,11 +49,11 @@ internal sealed partial class HandshakeLog(TlsOptions options, ILogger logger, T
 
         if (Has("unknown ca"))
         {
-            return new("it does not know the certificate's authority", Trust);
+            return Distrust("it does not know the certificate's authority", Trust);
         }
 
         return Has("certificate") || error is IOException
-            ? new(
+            ? Distrust(
                 "it has ended the handshake, probably because of the certificate",
                 $"{Trust}, and use a host name that the certificate has")
             : new("the handshake went wrong", text.ReplaceLineEndings(" "));
@@ -73,6 +74,11 @@ internal sealed partial class HandshakeLog(TlsOptions options, ILogger logger, T
 
         ConnectionFailed(logger, peer, refusal.Cause, refusal.Remedy);
     }
+
+    private Refusal Distrust(string cause, string remedy) =>
+        certificates.Flaw == CertificateFlaw.None
+            ? new(cause, remedy)
+            : new("it refuses the certificate", "it is right: a fault has put a flaw into it");
 
     [LoggerMessage(60, LogLevel.Warning, "TLS with a client at {Peer} failed: {Cause}; {Remedy}")]
     private static partial void ConnectionFailed(

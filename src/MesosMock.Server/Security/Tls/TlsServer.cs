@@ -35,7 +35,6 @@ internal sealed class TlsServer
     {
         _options = options.Tls;
         _ciphers = TlsCiphers.PolicyOf(_options.Ciphers);
-        _log = new(_options, logger, time);
 
         // Debian's name for ::1.
         var clientNames =
@@ -43,6 +42,7 @@ internal sealed class TlsServer
         var (authority, client) = LoadAuthority(clientNames);
         var issuer = _options.Certificate is null ? authority : null;
         Certificates = new(options, issuer);
+        _log = new(_options, Certificates, logger, time);
         Authority = issuer is null ? null : CertificateAuthority.Export(issuer.Certificate).Chain;
         if (_options.RequiresClientCertificate)
         {
