@@ -1,0 +1,287 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.Security;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.Json;
+using MesosMock.EndToEndTests.Samples;
+
+namespace MesosMock.EndToEndTests.Production;
+
+/// <summary>Who can shake hands with a master that speaks TLS.</summary>
+public sealed class TlsTests
+{
+    private const SslProtocols Old = SslProtocols.Tls12;
+    private const SslProtocols New = SslProtocols.Tls13;
+
+    [Theory]
+    [Trait("Fact", "P-070")]
+    [InlineData("localhost")]
+    [InlineData("127.0.0.1")]
+    [InlineData("::1")]
+    [InlineData("master.example")]
+    [InlineData("mock")]
+    public async Task The_same_port_speaks_HTTP_1_1_over_TLS_under_each_name(string host)
+    {
+        await using var master = await TlsMaster.StartAsync(configure: options => options with
+        {
+            ControlHosts = ["mock"],
+            Cluster = options.Cluster with { Hostname = "master.example" },
+        });
+        var client = master.Client(host);
+        client.ApplicationProtocols = [SslApplicationProtocol.Http2, SslApplicationProtocol.Http11];
+        using var connection = new RawConnection(master.Port);
+
+        var tls = await connection.StartTlsAsync(client);
+        connection.Send("GET", "/health", "");
+
+        Assert.NotEqual(SslApplicationProtocol.Http2, tls.NegotiatedApplicationProtocol);
+        Assert.StartsWith("HTTP/1.1 200", (await connection.ReadResponseAsync()).Head);
+    }
+
+    [Fact]
+    [Trait("Fact", "P-070, P-073")]
+    public async Task An_offer_says_http_and_its_agent_speaks_TLS()
+    {
+        await using var master = await TlsMaster.StartAsync(configure: options =>
+            options with { Cluster = options.Cluster with { AgentPort = 0 } });
+        using var framework = await Subscriber.SubscribeAsync(
+            master.Port, await master.ConnectAsync());
+        JsonElement offers;
+        while (!(await framework.ReadEventAsync()).TryGetProperty("offers", out offers))
+        {
+        }
+
+        var url = offers.GetProperty("offers")[0].GetProperty("url");
+        var address = url.GetProperty("address");
+        var port = address.GetProperty("port").GetInt32();
+
+        Assert.Equal("http", url.GetProperty("scheme").GetString());
+        Assert.Equal(
+            200, await TlsMaster.AskAsync(port, master.Client($"{address.GetProperty("ip")}")));
+        Assert.Equal(
+            200,
+            await TlsMaster.AskAsync(port, master.Client($"{address.GetProperty("hostname")}")));
+    }
+
+    [Fact]
+    public async Task The_description_of_the_control_API_names_https()
+    {
+        await using var master = await TlsMaster.StartAsync();
+
+        var response = await master.AskAsync("GET", "/mesosmock/v1/openapi.json");
+
+        Assert.Contains("\"url\": \"https://localhost/mesosmock/v1\"", response.Body);
+    }
+
+    [Fact]
+    [Trait("Fact", "P-071")]
+    public async Task Plain_HTTP_gets_no_answer_and_the_log_tells_it_once()
+    {
+        await using var master = await TlsMaster.StartAsync();
+
+        for (var i = 0; i < 3; i++)
+        {
+            using var plain = new RawConnection(master.Port);
+            plain.Send("GET", "/health", "");
+            Assert.Equal("", await plain.ReadToEndAsync());
+        }
+
+        Assert.Contains("let it use https://", Assert.Single(master.Warnings));
+    }
+
+    [Fact]
+    [Trait("Fact", "P-072")]
+    public async Task With_downgrade_one_port_speaks_both()
+    {
+        await using var master = await TlsMaster.StartAsync(new() { SupportsDowngrade = true });
+
+        Assert.Equal(200, (await RawConnection.AskAsync(master.Port, "GET", "/health")).Status);
+        Assert.Equal(200, await TlsMaster.AskAsync(master.Port, master.Client()));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("\u0016\u0003\u0001")]
+    public async Task A_peer_that_falls_silent_holds_up_nobody(string said)
+    {
+        await using var master = await TlsMaster.StartAsync();
+        using var silent = new RawConnection(master.Port);
+        silent.Send(said);
+
+        Assert.Equal(200, await TlsMaster.AskAsync(master.Port, master.Client()));
+        await master.Server.StopAsync();
+
+        Assert.Equal("", await silent.ReadToEndAsync());
+        Assert.Empty(master.Warnings);
+    }
+
+    [Fact]
+    public async Task Bytes_that_only_begin_like_TLS_end_their_own_connection()
+    {
+        await using var master = await TlsMaster.StartAsync();
+        using var broken = new RawConnection(master.Port);
+
+        broken.Send("\u0016\u0003\u0001\u0000\u0008nonsense");
+        await broken.ReadToEndAsync();
+
+        Assert.StartsWith("TLS with a client at 127.0.0.1", Assert.Single(master.Warnings));
+        Assert.Equal(200, await TlsMaster.AskAsync(master.Port, master.Client()));
+    }
+
+    [Theory]
+    [Trait("Fact", "P-077")]
+    [InlineData(false, Old | New, Old)]
+    [InlineData(true, Old | New, New)]
+    [InlineData(false, New, SslProtocols.None)]
+    public async Task TLS_1_3_must_be_switched_on(
+        bool isOn, SslProtocols offered, SslProtocols expected)
+    {
+        await using var master = await TlsMaster.StartAsync(new() { IsTls13Enabled = isOn });
+        var client = master.Client();
+        client.EnabledSslProtocols = offered;
+        using var connection = new RawConnection(master.Port);
+
+        var handshake = connection.StartTlsAsync(client);
+
+        if (expected == SslProtocols.None)
+        {
+            await Assert.ThrowsAsync<AuthenticationException>(() => handshake);
+            await master.WarnsAsync("enable_tls_v1_3");
+            return;
+        }
+
+        Assert.Equal(expected, (await handshake).SslProtocol);
+    }
+
+    [FactWith("curl")]
+    [Trait("Fact", "P-077")]
+    public async Task The_ciphers_of_Mesos_refuse_a_client_that_insists_on_ECDHE()
+    {
+        using var folder = new ScratchFolder();
+        var authority = Path.Combine(folder.Path, "ca.pem");
+        await using var master = await TlsMaster.StartAsync(
+            new() { Ciphers = TlsCiphers.OfMesos, AuthorityFile = authority });
+        async Task<int> CurlAsync(string ciphers) => (await Programs.RunAsync(new ProcessStartInfo(
+            "curl",
+            ["--noproxy", "*", "--fail", "--cacert", authority, "--ciphers", ciphers,
+                $"https://127.0.0.1:{master.Port}/health"]))).ExitCode;
+
+        Assert.Equal(0, await CurlAsync("AES128-SHA"));
+        Assert.NotEqual(0, await CurlAsync("ECDHE"));
+        await master.WarnsAsync("no cipher in common");
+    }
+
+    [Fact]
+    [Trait("Fact", "P-069")]
+    public async Task The_users_certificate_is_shown_and_nothing_is_written()
+    {
+        using var folder = new ScratchFolder();
+        var authority = CertificateAuthority.Create();
+        var own = Issue(authority, "own.example", isForServer: true);
+        await using var master = await TlsMaster.StartAsync(new()
+        {
+            Certificate = CertificateAuthority.Export(own),
+            AuthorityFile = Path.Combine(folder.Path, "ca.pem"),
+        });
+        var client =
+            TlsMaster.Trusting(authority.Certificate.ExportCertificatePem(), "own.example");
+
+        Assert.Equal(200, await TlsMaster.AskAsync(master.Port, client));
+        Assert.Null(master.Server.Authority);
+        Assert.Empty(Directory.GetFiles(folder.Path));
+    }
+
+    [Fact]
+    [Trait("Fact", "P-074")]
+    public async Task A_client_needs_the_certificate_that_the_mock_wrote()
+    {
+        using var folder = new ScratchFolder();
+        await using var master = await TlsMaster.StartAsync(new()
+        {
+            RequiresClientCertificate = true,
+            AuthorityFile = Path.Combine(folder.Path, "mesosmock-ca.pem"),
+        });
+        var file = Path.Combine(folder.Path, "mesosmock-client.pem");
+
+        Assert.Equal(200, await AskWithAsync(master, X509Certificate2.CreateFromPemFile(file)));
+        Assert.Null(await TlsMaster.AskAsync(master.Port, master.Client()));
+        Assert.Null(await AskWithAsync(master, Issue(CertificateAuthority.Create(), "localhost")));
+        await master.WarnsAsync($"no client certificate; let it use {file}");
+        await master.WarnsAsync("unknown authority");
+    }
+
+    [Theory]
+    [Trait("Fact", "P-074, P-076")]
+    [InlineData(null, true, false, 200)]
+    [InlineData("elsewhere.example", true, false, null)]
+    [InlineData("elsewhere.example", false, false, 200)]
+    [InlineData("127.0.0.1", true, false, null)]
+    [InlineData("127.0.0.1", true, true, 200)]
+    public async Task A_clients_certificate_must_name_its_host(
+        string? name, bool verifiesName, bool verifiesAddress, int? expected)
+    {
+        var authority = CertificateAuthority.Create();
+        await using var master = await TlsMaster.StartAsync(new()
+        {
+            RequiresClientCertificate = true,
+            ClientAuthorities = authority.Certificate.ExportCertificatePem(),
+            VerifiesClientName = verifiesName,
+            VerifiesClientAddress = verifiesAddress,
+        });
+        name ??= (await Dns.GetHostEntryAsync(IPAddress.Loopback)).HostName;
+
+        Assert.Equal(expected, await AskWithAsync(master, Issue(authority, name)));
+    }
+
+    [Fact]
+    [Trait("Fact", "P-075")]
+    public async Task A_clients_certificate_is_no_credential()
+    {
+        var authority = CertificateAuthority.Create();
+        await using var master = await TlsMaster.StartAsync(
+            new()
+            {
+                RequiresClientCertificate = true,
+                ClientAuthorities = authority.Certificate.ExportCertificatePem(),
+                VerifiesClientName = false,
+            },
+            options => options with
+            {
+                Authentication = new()
+                {
+                    AuthenticatesReadOnly = true,
+                    Credentials = [new("reader", "secret")],
+                },
+            });
+        using var connection = new RawConnection(master.Port);
+        await connection.StartTlsAsync(ClientWith(master, Issue(authority, "reader")));
+
+        connection.Send("GET", "/state", "");
+
+        Assert.Equal(401, (await connection.ReadResponseAsync()).Status);
+    }
+
+    private static X509Certificate2 Issue(
+        CertificateAuthority authority, string host, bool isForServer = false)
+    {
+        using var key = CertificateAuthority.CreateKey(isRsa: false);
+        return authority.Issue(
+            key,
+            isForServer ? CertificateAuthority.ForServers : CertificateAuthority.ForClients,
+            CertificateAuthority.Name([host]),
+            Validity.Of(CertificateFlaw.None));
+    }
+
+    private static SslClientAuthenticationOptions ClientWith(
+        TlsMaster master, X509Certificate2 certificate)
+    {
+        var client = master.Client();
+        client.ClientCertificateContext =
+            SslStreamCertificateContext.Create(certificate, null, offline: true);
+        return client;
+    }
+
+    private static Task<int?> AskWithAsync(TlsMaster master, X509Certificate2 certificate) =>
+        TlsMaster.AskAsync(master.Port, ClientWith(master, certificate));
+}
