@@ -133,8 +133,8 @@ public sealed class Cluster
                 break;
             case Command.Scheduler scheduler:
                 return Pass(scheduler);
-            case Command.Operator { Call: var call }:
-                return OperatorCalls.Handle(call, _simulator);
+            case Command.Operator { Call: var call, Principal: var principal }:
+                return OperatorCalls.Handle(call, principal, _simulator);
             case Command.AtDeposed deposed:
                 return _simulator.Masters.Handle(deposed);
             case Command.ViewMaster { Master: var number }:

@@ -12,6 +12,8 @@ internal sealed class Simulator
 
     public Simulator(ClusterOptions options, Instant start, IJournal? journal = null)
     {
+        RoleWhitelist.Validate(options);
+        Authorizer = Authorizer.Of(options);
         Journal = new(this, journal);
         Options = options;
         Ratios = options.TaskState;
@@ -59,6 +61,9 @@ internal sealed class Simulator
 
     /// <summary>The settings of the cluster; some may change at runtime.</summary>
     public ClusterOptions Options { get; set; }
+
+    /// <summary>Decides by the ACLs; null without any.</summary>
+    public Authorizer? Authorizer { get; }
 
     public MasterView Master { get; set; }
 

@@ -15,13 +15,13 @@ internal static class EndpointTable
     public static readonly IReadOnlyList<EndpointRow> OfMaster =
     [
         new("/files/browse", Any, "Lists a directory: parameter path.",
-            services => new FilesEndpoint(services.Files).BrowseAsync),
+            services => new FilesEndpoint(services).BrowseAsync),
         new("/files/debug", Any, "The virtual paths and where they are.",
-            services => new FilesEndpoint(services.Files).DebugAsync),
+            services => new FilesEndpoint(services).DebugAsync),
         new("/files/download", Any, "A whole file: parameter path.",
-            services => new FilesEndpoint(services.Files).DownloadAsync),
+            services => new FilesEndpoint(services).DownloadAsync),
         new("/files/read", Any, "A part of a file: parameters path, offset, length.",
-            services => new FilesEndpoint(services.Files).ReadAsync),
+            services => new FilesEndpoint(services).ReadAsync),
         new("/logging/toggle", Any, "The level of the log: parameters level, duration.",
             services => new LoggingEndpoint(services).HandleAsync) { ChangesByGet = true },
         new("/master/api/v1/scheduler", [Post], "The v1 API for schedulers.",
@@ -33,7 +33,7 @@ internal static class EndpointTable
         Form("/master/destroy-volumes", "Destroys volumes: a form with an agent and volumes.",
             OperatorForms.DestroyVolumes),
         new("/master/flags", Any, "The flags that the master was started with.",
-            services => new FlagsEndpoint(services.Options).HandleAsync),
+            services => new FlagsEndpoint(services).HandleAsync),
         View("/master/frameworks", "All frameworks: parameter framework_id.",
             FrameworksEndpoint.WriteAsync),
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using MesosMock.Protocol.V1.Master;
+using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;
@@ -14,10 +15,12 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
 {
     private const string NoPath = "Expecting 'path=value' in query.\n";
 
-    public FilesEndpoint(IFiles files)
-        : this(_ => new(files))
-    {
-    }
+    // Null for the files of an agent.
+    private readonly AccessGuard? _access;
+
+    /// <summary>The files of the master.</summary>
+    public FilesEndpoint(EndpointServices services)
+        : this(_ => new(services.Files)) => _access = new(services);
 
     public async Task BrowseAsync(HttpContext context)
     {
@@ -25,6 +28,13 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
         if (query["path"] is not { Length: > 0 } path)
         {
             await Refuse(context, NoPath).ConfigureAwait(false);
+            return;
+        }
+
+        if (IsForbidden(context, path))
+        {
+            await PlainResponse.SendEmpty(context, StatusCodes.Status403Forbidden)
+                .ConfigureAwait(false);
             return;
         }
 
@@ -49,6 +59,12 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
             return;
         }
 
+        if (IsForbidden(context, name))
+        {
+            await AccessGuard.ForbidAsync(context).ConfigureAwait(false);
+            return;
+        }
+
         var files = await find(context).ConfigureAwait(false);
         await (files.Find(name) switch
         {
@@ -60,6 +76,12 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
 
     public async Task DebugAsync(HttpContext context)
     {
+        if (_access?.Allows(context, AclAction.GetEndpoints, "/files/debug") == false)
+        {
+            await AccessGuard.ForbidAsync(context).ConfigureAwait(false);
+            return;
+        }
+
         var files = await find(context).ConfigureAwait(false);
         await JsonResponse.SendAsync(
             context,
@@ -67,7 +89,10 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
             (ref json) => Json.Texts(files.Attached, ref json)).ConfigureAwait(false);
     }
 
-    private static Task Read(HttpContext context, IFiles files)
+    private bool IsForbidden(HttpContext context, string path) =>
+        _access?.AllowsFile(context, path) == false;
+
+    private Task Read(HttpContext context, IFiles files)
     {
         var query = RequestQuery.Of(context);
         if (query["path"] is not { Length: > 0 } name)
@@ -81,6 +106,11 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
         if (problem is not null)
         {
             return Refuse(context, problem);
+        }
+
+        if (IsForbidden(context, name))
+        {
+            return PlainResponse.SendEmpty(context, StatusCodes.Status403Forbidden);
         }
 
         if (files.Find(name) is not { } file)

@@ -51,7 +51,7 @@ internal sealed class QuotaEndpoint(OperatorRelay relay)
         }
 
         var role = string.Join('/', tokens[2..]);
-        var reply = await relay.AskAsync(new()
+        var reply = await relay.AskAsync(context, new()
         {
             Type = CallType.RemoveQuota,
             RemoveQuota = new() { Role = role },
@@ -62,6 +62,12 @@ internal sealed class QuotaEndpoint(OperatorRelay relay)
             "Failed to remove quota:",
             $"Failed to remove quota for path '{path}':",
             StringComparison.Ordinal);
+        if (reply.Status == StatusCodes.Status400BadRequest && !relay.IsWhitelisted(role))
+        {
+            body = $"Failed to validate remove quota request for path '{path}': Unknown role "
+                + $"'{role}'";
+        }
+
         await PlainResponse.SendText(context, reply.Status, body).ConfigureAwait(false);
     }
 }

@@ -1,27 +1,41 @@
 using System.Globalization;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Master;
+using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.Endpoints;
 
 /// <summary>
-/// <c>/flags</c> (src/master/http.cpp, Master::Http::flags). The method is not checked, since there
-/// is no authorizer.
+/// <c>/flags</c> (src/master/http.cpp, Master::Http::flags). The method is checked only if there
+/// are ACLs.
 /// </summary>
-internal sealed class FlagsEndpoint(MasterServerOptions options)
+internal sealed class FlagsEndpoint(EndpointServices services)
 {
-    private readonly SortedDictionary<string, string> _flags = Read(options);
+    private readonly SortedDictionary<string, string> _flags = Read(services.Options);
+    private readonly AccessGuard _access = new(services);
 
-    public Task HandleAsync(HttpContext context) =>
-        JsonResponse.SendAsync(context, RequestQuery.Of(context), (ref json) =>
+    public Task HandleAsync(HttpContext context)
+    {
+        if (_access.HasAcls && context.Request.Method != HttpMethods.Get)
+        {
+            return PlainResponse.SendMethodNotAllowed(context, HttpMethods.Get);
+        }
+
+        if (!_access.Allows(context, AclAction.ViewFlags))
+        {
+            return AccessGuard.ForbidAsync(context);
+        }
+
+        return JsonResponse.SendAsync(context, RequestQuery.Of(context), (ref json) =>
         {
             json.StartObject();
             json.Name("flags"u8);
             Json.Texts(_flags, ref json);
             json.EndObject();
         });
+    }
 
     /// <summary>The flags of a master, and its log file if there is one.</summary>
     public static SortedDictionary<string, string> Read(MasterServerOptions options)
@@ -62,8 +76,16 @@ internal sealed class VersionEndpoint(string version)
 /// </summary>
 internal sealed class LoggingEndpoint(EndpointServices services)
 {
+    private readonly AccessGuard _access = new(services);
+
     public async Task HandleAsync(HttpContext context)
     {
+        if (!_access.Allows(context, AclAction.GetEndpoints, "/logging/toggle"))
+        {
+            await AccessGuard.ForbidAsync(context).ConfigureAwait(false);
+            return;
+        }
+
         var query = RequestQuery.Of(context);
         var (level, duration) = (query["level"], query["duration"]);
         if (level is null && duration is null)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;
@@ -10,8 +11,16 @@ namespace MesosMock.Server.Endpoints;
 /// </summary>
 internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
 {
+    private readonly AccessGuard _access = new(services);
+
     public async Task HandleAsync(HttpContext context)
     {
+        if (!_access.Allows(context, AclAction.GetEndpoints, "/metrics/snapshot"))
+        {
+            await AccessGuard.ForbidAsync(context).ConfigureAwait(false);
+            return;
+        }
+
         var query = RequestQuery.Of(context);
         if (FindProblem(query) is { } problem)
         {

@@ -1,5 +1,6 @@
 using System.Buffers;
 using MesosMock.Protocol.V1.Master;
+using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
@@ -15,6 +16,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
     private readonly CallReader _calls = new(services);
     private readonly ReadGuard _reads = new(services);
     private readonly SubscriptionHandler _streams = new(services);
+    private readonly AccessGuard _access = new(services);
     private readonly FileCalls _files = new(services.Files);
 
     public async Task HandleAsync(HttpContext context)
@@ -41,7 +43,8 @@ internal sealed class OperatorEndpoint(EndpointServices services)
         }
         else if (call.Type == CallType.Subscribe)
         {
-            await _streams.WatchAsync(context, call, format).ConfigureAwait(false);
+            await _streams.WatchAsync(context, call, format, _access.RightsOf(context))
+                .ConfigureAwait(false);
         }
         else
         {
@@ -73,9 +76,9 @@ internal sealed class OperatorEndpoint(EndpointServices services)
             services.Logger.OperatorCalled(WireText.Of(call));
         }
 
-        var reply = _files.Answer(call) ?? services.Addresses.Adapt(
-            context,
-            ReadGuard.Age(context, await services.OperateAsync(call).ConfigureAwait(false)));
+        var reply = Refuse(context, call)
+            ?? _files.Answer(call)
+            ?? await AskAsync(context, call).ConfigureAwait(false);
         if (services.Logger.IsEnabled(LogLevel.Debug))
         {
             services.Logger.OperatorAnswered(
@@ -89,6 +92,28 @@ internal sealed class OperatorEndpoint(EndpointServices services)
         }
 
         await SendAsync(context, call, reply, format).ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Authorizes the calls that the simulator cannot: it has no files, and it gets
+    /// SET_LOGGING_LEVEL also from endpoints with other rules.
+    /// </summary>
+    private CallReply? Refuse(HttpContext context, Call call) => call switch
+    {
+        { Type: CallType.SetLoggingLevel } when !_access.Allows(context, AclAction.SetLogLevel) =>
+            Authorizer.Forbidden,
+        { Type: CallType.ListFiles, ListFiles.Path: var path }
+            when !_access.AllowsFile(context, path) => CallReply.Forbidden(""),
+        { Type: CallType.ReadFile, ReadFile.Path: var path }
+            when !_access.AllowsFile(context, path) => CallReply.Forbidden(""),
+        _ => null,
+    };
+
+    private async ValueTask<CallReply> AskAsync(HttpContext context, Call call)
+    {
+        var reply = await services.OperateAsync(call, Principal.Of(context)).ConfigureAwait(false);
+        return _access.Filter(
+            context, services.Addresses.Adapt(context, ReadGuard.Age(context, reply)));
     }
 
     private Task SendAsync(

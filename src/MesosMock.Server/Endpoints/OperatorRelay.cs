@@ -1,5 +1,6 @@
 using System.Text;
 using MesosMock.Protocol.V1.Master;
+using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;
@@ -16,7 +17,11 @@ internal delegate Call? CallOfBody(string body, out string problem);
 /// </summary>
 internal sealed class OperatorRelay(EndpointServices services)
 {
-    public ValueTask<CallReply> AskAsync(Call call) => services.OperateAsync(call);
+    public ValueTask<CallReply> AskAsync(HttpContext context, Call call) =>
+        services.OperateAsync(call, Principal.Of(context));
+
+    public bool IsWhitelisted(string role) =>
+        RoleWhitelist.Contains(services.Options.Cluster, role);
 
     /// <summary>Turns the body into a call, and answers with the reply's text.</summary>
     public async Task TakeAsync(HttpContext context, CallOfBody read)
@@ -24,7 +29,7 @@ internal sealed class OperatorRelay(EndpointServices services)
         if (await ReadBodyAsync(context).ConfigureAwait(false) is { } body)
         {
             var reply = read(body, out var problem) is { } call
-                ? await AskAsync(call).ConfigureAwait(false)
+                ? await AskAsync(context, call).ConfigureAwait(false)
                 : CallReply.BadRequest(problem);
             await PlainResponse.SendText(context, reply.Status, reply.Body).ConfigureAwait(false);
         }
@@ -33,7 +38,7 @@ internal sealed class OperatorRelay(EndpointServices services)
     /// <summary>Makes a call that only has a type, and writes its answer.</summary>
     public async Task ShowAsync(HttpContext context, CallType type, JsonWriter<Response> write)
     {
-        var reply = await AskAsync(new() { Type = type }).ConfigureAwait(false);
+        var reply = await AskAsync(context, new() { Type = type }).ConfigureAwait(false);
         await (reply.Content is ReplyContent.Operator { Response: var response }
             ? JsonResponse.SendAsync(
                 context, RequestQuery.Of(context), (ref json) => write(response, ref json))

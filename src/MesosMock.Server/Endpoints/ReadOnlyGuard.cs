@@ -18,12 +18,14 @@ internal static class ReadOnlyGuard
 
     /// <summary>Passes an operator's call to the simulator, unless it is a forbidden change.
     /// </summary>
-    public static async ValueTask<CallReply> OperateAsync(this EndpointServices services, Call call)
+    public static async ValueTask<CallReply> OperateAsync(
+        this EndpointServices services, Call call, string? principal = null)
     {
         var isRead = call.Type is { } type
             && (type == CallType.Subscribe || ReadEndpoints.OfCall(type) is not null);
         return services.Options.IsControlReadOnly && !isRead
             ? CallReply.Forbidden(Refusal)
-            : await services.Loop.PostAsync(new Command.Operator(call)).ConfigureAwait(false);
+            : await services.Loop.PostAsync(new Command.Operator(call, principal))
+                .ConfigureAwait(false);
     }
 }

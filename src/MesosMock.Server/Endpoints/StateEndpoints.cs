@@ -10,11 +10,13 @@ namespace MesosMock.Server.Endpoints;
 /// </summary>
 internal sealed class ViewEndpoint(EndpointServices services, ViewWriter write)
 {
+    private readonly AccessGuard _access = new(services);
+
     public async Task HandleAsync(HttpContext context)
     {
         var reply = ReadGuard.Age(
             context, await services.Loop.PostAsync(new Command.View()).ConfigureAwait(false));
-        reply = services.Addresses.Adapt(context, reply);
+        reply = _access.Filter(context, services.Addresses.Adapt(context, reply));
         var view = ((ReplyContent.View)reply.Content!).Cluster; // the reply to View
         await JsonStream.SendAsync(context, services.NewPace(), async (query, stream) =>
         {
@@ -37,18 +39,18 @@ internal sealed class StateEndpoint(MasterServerOptions options)
 
     public async Task WriteAsync(ClusterView view, RequestQuery query, JsonStream stream)
     {
-        var version = view.Options.Version;
         stream.Write((ref json) => WriteMaster(view, ref json));
         await stream.WriteListAsync(
             WireNames.Agents,
             view.Agents,
-            (AgentView agent, ref JsonOutput json) => AgentModel.Write(agent, version, ref json))
+            (AgentView agent, ref JsonOutput json) => AgentModel.Write(agent, view, ref json))
             .ConfigureAwait(false);
         await AgentModel.WriteAwaitedAsync(view, stream).ConfigureAwait(false);
-        await FrameworkModel.WriteAllAsync("frameworks", view.Frameworks, stream)
+        await FrameworkModel.WriteAllAsync("frameworks", view.Frameworks, view.Rights, stream)
             .ConfigureAwait(false);
         await FrameworkModel.WriteAllAsync(
-            "completed_frameworks", view.CompletedFrameworks, stream).ConfigureAwait(false);
+            "completed_frameworks", view.CompletedFrameworks, view.Rights, stream)
+            .ConfigureAwait(false);
         stream.Write(static (ref json) =>
         {
             Json.Strings("orphan_tasks"u8, [], ref json);
@@ -83,6 +85,11 @@ internal sealed class StateEndpoint(MasterServerOptions options)
         Json.Message("domain"u8, info.Domain, ref json);
         Json.Member("leader"u8, info.Pid, ref json);
         WriteLeader(info, ref json);
+        if (!view.Rights.SeesFlags)
+        {
+            return;
+        }
+
         if (options.LogFile is { } log)
         {
             Json.Member("external_log_file"u8, log, ref json);
@@ -114,7 +121,6 @@ internal static class StateSummaryEndpoint
         ClusterView view, RequestQuery query, JsonStream stream)
     {
         var (byAgent, byFramework) = Count(view);
-        var version = view.Options.Version;
         stream.Write(
             (ref json) => Json.Member("hostname"u8, view.Master.Info.Hostname, ref json));
         await stream.WriteListAsync(
@@ -124,14 +130,14 @@ internal static class StateSummaryEndpoint
             {
                 var tally = byAgent.GetValueOrDefault(agent.Id.Value, TaskTally.Empty);
                 json.StartObject();
-                AgentModel.WriteMembers(agent, version, ref json);
+                AgentModel.WriteMembers(agent, view, ref json);
                 tally.Write(ref json);
                 Json.Strings("framework_ids"u8, tally.Ids, ref json);
                 json.EndObject();
             }).ConfigureAwait(false);
         await stream.WriteListAsync(
             "frameworks",
-            view.Frameworks,
+            view.Rights.Filter(view.Frameworks),
             (FrameworkView framework, ref JsonOutput json) =>
             {
                 var tally = byFramework.GetValueOrDefault(framework.Id.Value, TaskTally.Empty);
@@ -172,12 +178,11 @@ internal static class AgentsEndpoint
         ClusterView view, RequestQuery query, JsonStream stream)
     {
         var wanted = query[WireNames.AgentParameter];
-        var version = view.Options.Version;
         await stream.WriteListAsync(
             WireNames.Agents,
             view.Agents.Where(agent => wanted is null || agent.Id.Value == wanted),
             (AgentView agent, ref JsonOutput json) =>
-                AgentModel.WriteFull(agent, version, ref json)).ConfigureAwait(false);
+                AgentModel.WriteFull(agent, view, ref json)).ConfigureAwait(false);
         await AgentModel.WriteAwaitedAsync(view, stream).ConfigureAwait(false);
     }
 }
@@ -193,10 +198,11 @@ internal static class FrameworksEndpoint
         var wanted = query["framework_id"];
         bool IsWanted(FrameworkView framework) => wanted is null || framework.Id.Value == wanted;
 
-        await FrameworkModel.WriteAllAsync("frameworks", view.Frameworks.Where(IsWanted), stream)
+        await FrameworkModel.WriteAllAsync(
+            "frameworks", view.Frameworks.Where(IsWanted), view.Rights, stream)
             .ConfigureAwait(false);
         await FrameworkModel.WriteAllAsync(
-            "completed_frameworks", view.CompletedFrameworks.Where(IsWanted), stream)
+            "completed_frameworks", view.CompletedFrameworks.Where(IsWanted), view.Rights, stream)
             .ConfigureAwait(false);
         stream.Write(static (ref json) =>
         {
@@ -218,9 +224,10 @@ internal static class TasksEndpoint
         ClusterView view, RequestQuery query, JsonStream stream)
     {
         var (frameworkId, taskId) = (query["framework_id"], query["task_id"]);
-        var tasks = view.Frameworks.Concat(view.CompletedFrameworks)
+        var tasks = view.Rights.Filter(view.Frameworks.Concat(view.CompletedFrameworks))
             .Where(framework => frameworkId is null || framework.Id.Value == frameworkId)
-            .SelectMany(FrameworkModel.TasksOf)
+            .SelectMany(
+                framework => view.Rights.Filter(FrameworkModel.TasksOf(framework), framework))
             .Where(task => taskId is null || task.Id.Value == taskId)
             .ToList();
         var sorted = query["order"] == "asc"
@@ -264,7 +271,7 @@ internal static class TasksEndpoint
 internal static class RolesEndpoint
 {
     public static Task WriteAsync(ClusterView view, RequestQuery query, JsonStream stream) =>
-        stream.WriteListAsync("roles", view.Roles, Write);
+        stream.WriteListAsync("roles", view.Rights.Filter(view.Roles), Write);
 
     private static void Write(RoleView role, ref JsonOutput json)
     {

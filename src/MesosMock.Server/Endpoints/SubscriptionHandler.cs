@@ -38,11 +38,15 @@ internal sealed class SubscriptionHandler(EndpointServices services)
 
     /// <summary>Opens an operator's stream and waits for its end. Its id is not sent.</summary>
     /// <returns>Completes when the stream has ended and the simulator knows.</returns>
-    public async Task WatchAsync(HttpContext context, MasterCall call, WireFormat format)
+    public async Task WatchAsync(
+        HttpContext context, MasterCall call, WireFormat format, ViewRights rights)
     {
         var streamId = Guid.NewGuid().ToString();
         var output = await RecordOutput.StartAsync(context, format).ConfigureAwait(false);
-        using var stream = new OperatorStream(streamId, format, output, services.Streams);
+        using var stream = new OperatorStream(streamId, format, output, services.Streams)
+        {
+            Rights = rights,
+        };
         await RunAsync(
             context,
             stream,

@@ -22,6 +22,9 @@ internal sealed class OperatorStream(
     // Written and read in the loop's turns only.
     private bool _hasBegun;
 
+    /// <summary>What its reader may see.</summary>
+    public ViewRights Rights { get; init; } = ViewRights.All;
+
     protected override object Heartbeat => Beating;
 
     /// <summary>
@@ -31,7 +34,7 @@ internal sealed class OperatorStream(
     public void Begin(ClusterView cluster)
     {
         _hasBegun = true;
-        _snapshot = cluster;
+        _snapshot = cluster.With(Rights);
         Enqueue(Opening);
         Enqueue(Heartbeat);
     }
@@ -39,9 +42,9 @@ internal sealed class OperatorStream(
     /// <summary>Sends events that are published after the stream began.</summary>
     public void Publish(OperatorRecord record)
     {
-        if (_hasBegun)
+        if (_hasBegun && Rights.Filter(record.Event) is { } shown)
         {
-            Enqueue(record);
+            Enqueue(ReferenceEquals(shown, record.Event) ? record : new OperatorRecord(shown));
         }
     }
 

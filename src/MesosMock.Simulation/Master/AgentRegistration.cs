@@ -65,6 +65,38 @@ internal sealed class AgentRegistration(Simulator simulator)
     }
 
     /// <summary>
+    /// A configured agent registers for the first time, if the ACLs let it; it has no principal
+    /// (src/master/authorization.cpp, ActionObject::agentRegistration). They never change, so an
+    /// agent is not asked again.
+    /// </summary>
+    public void Arrive(Agent agent)
+    {
+        if (simulator.Authorizer is null || IsAuthorized(agent))
+        {
+            Register(agent);
+            return;
+        }
+
+        simulator.AgentTable.Add(agent);
+        agent.Status = AgentStatus.Removed;
+        simulator.Metrics.Count(MasterCounter.MessagesRegisterAgent);
+        simulator.Warn(
+            $"Refusing registration of agent at {agent.ProcessId} ({agent.Hostname}): Not "
+            + $"authorized to register agent providing resources '{agent.Total}' without a "
+            + "principal");
+    }
+
+    /// <summary>If anything is reserved, Mesos asks about every role, even <c>*</c>.</summary>
+    private bool IsAuthorized(Agent agent)
+    {
+        var caller = Caller.Of(principal: null, simulator);
+        var roles = agent.Total.Items.ToArray()
+            .Select(item => item.Key.ReservationRole ?? RoleNames.Star);
+        return caller.May(AclAction.RegisterAgents)
+            && (agent.Total.Reserved.IsEmpty || caller.MayAll(AclAction.ReserveResources, roles));
+    }
+
+    /// <summary>
     /// Registers a new agent and offers it at once. It is refused if its machine is down.
     /// </summary>
     public void Register(Agent agent)
@@ -443,7 +475,7 @@ internal static class AgentArrivals
             simulator.Random.Uniform("agent_registration", (ulong)number, 0));
         if (delay == TimeSpan.Zero)
         {
-            simulator.Agents.Register(factory.Make(number));
+            simulator.Agents.Arrive(factory.Make(number));
         }
         else
         {
@@ -454,6 +486,6 @@ internal static class AgentArrivals
     private sealed class Registration(AgentFactory factory, int number) : Timer
     {
         public override void Fire(Simulator simulator) =>
-            simulator.Agents.Register(factory.Make(number));
+            simulator.Agents.Arrive(factory.Make(number));
     }
 }

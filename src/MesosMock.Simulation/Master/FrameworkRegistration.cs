@@ -41,6 +41,11 @@ internal sealed class FrameworkRegistration(Simulator simulator)
 
         var refusal = SubscriptionRules.Refuse(
             simulator, info, subscribe.SuppressedRoles, subscribe.OfferConstraints);
+        if (refusal is null && !simulator.Phantoms.Contains(streamId))
+        {
+            refusal = Caller.Of(info.Principal, simulator).RefuseRegistration(info);
+        }
+
         var known = id is { } wanted ? simulator.FrameworkTable.Known.Find(wanted) : null;
         if (refusal is null && known is not null)
         {
@@ -84,6 +89,11 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         if (bad is not null)
         {
             return CallReply.BadRequest($"'UpdateFramework' call is not valid: {bad}");
+        }
+
+        if (Caller.Of(framework, simulator).RefuseRegistration(info) is { } unauthorized)
+        {
+            return CallReply.Forbidden(unauthorized);
         }
 
         var isNews = !FrameworkUpdateValidation.AreSame(framework.Info, info);

@@ -25,7 +25,8 @@ internal static class SubscriptionRules
 
     public static string? RefuseInfo(Simulator simulator, FrameworkInfo info)
     {
-        if (FrameworkInfoValidation.Validate(info) is { } invalid)
+        if ((FrameworkInfoValidation.Validate(info) ?? RefuseByFlags(simulator.Options, info))
+            is { } invalid)
         {
             return invalid;
         }
@@ -50,6 +51,21 @@ internal static class SubscriptionRules
 
         return OfferConstraintsFilter.Validate(constraints) is { } malformed
             ? $"Offer constraints are not valid: {malformed}"
+            : null;
+    }
+
+    private static string? RefuseByFlags(ClusterOptions options, FrameworkInfo info)
+    {
+        var unknown = FrameworkInfoValidation.RolesOf(info)
+            .Where(role => !RoleWhitelist.Contains(options, role))
+            .ToArray();
+        if (unknown.Length > 0)
+        {
+            return $"Roles {SetText.Print(unknown)} are not present in the master's --roles";
+        }
+
+        return info.User == "root" && !options.AllowRootSubmissions
+            ? "User 'root' is not allowed to run frameworks without --root_submissions set"
             : null;
     }
 }

@@ -21,7 +21,7 @@ internal sealed class TaskTable(Simulator simulator)
         Hold(task);
         Track(task);
         Ends.Launched++;
-        simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task));
+        simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task), task);
     }
 
     /// <summary>An agent tells the first master of a task that an earlier one launched.</summary>
@@ -32,7 +32,7 @@ internal sealed class TaskTable(Simulator simulator)
         task.Statuses = [status];
         HoldResources(task);
         Track(task);
-        simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task));
+        simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task), task);
     }
 
     /// <summary>
@@ -114,7 +114,7 @@ internal sealed class TaskTable(Simulator simulator)
 
         TakeAgentStatuses(task);
         Track(task);
-        simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task));
+        simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task), task);
         SendMasterUpdate(task, status);
     }
 
@@ -141,7 +141,7 @@ internal sealed class TaskTable(Simulator simulator)
 
         TakeAgentStatuses(task);
         Track(task);
-        simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task));
+        simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task), task);
     }
 
     /// <summary>Tracks a lost task again without reporting it.</summary>
@@ -214,7 +214,7 @@ internal sealed class TaskTable(Simulator simulator)
 
         if (KeepStatus(task, status))
         {
-            simulator.Watchers?.Publish(OperatorEvents.TaskUpdated(task, status));
+            simulator.Watchers?.Publish(OperatorEvents.TaskUpdated(task, status), task);
         }
 
         // A task that will be recovered is still running, so it keeps its resources.

@@ -155,11 +155,22 @@ public sealed partial class ClusterView
     /// <summary>How many operators' event streams are open.</summary>
     public int OperatorStreams { get; }
 
+    /// <summary>What answers may show of it. The snapshot itself always has everything.</summary>
+    public ViewRights Rights { get; private set; } = ViewRights.All;
+
     /// <summary>The same snapshot, with a master that describes itself otherwise.</summary>
     public ClusterView With(MasterInfo master)
     {
         var copy = (ClusterView)MemberwiseClone();
         copy.Master = Master with { Info = master };
+        return copy;
+    }
+
+    /// <summary>The same snapshot, for answers to a reader who may not see all of it.</summary>
+    public ClusterView With(ViewRights rights)
+    {
+        var copy = (ClusterView)MemberwiseClone();
+        copy.Rights = rights;
         return copy;
     }
 

@@ -45,7 +45,8 @@ public sealed record RoleResourcesView(string Role, ResourcesView Resources);
 
 /// <summary>
 /// Collects the roles of a cluster (src/master/master.cpp, Master::knownRoles): those that are
-/// subscribed to, have resources, a weight or a quota, and all their parents.
+/// subscribed to, have resources, a weight or a quota, and all their parents. With
+/// <c>--roles</c>, only these and their parents, used or not.
 /// </summary>
 internal sealed class RoleViews
 {
@@ -73,10 +74,31 @@ internal sealed class RoleViews
             roles.At(name);
         }
 
+        if (cluster.Options.Roles.Count > 0)
+        {
+            roles.KeepOnly([RoleNames.Star, .. cluster.Options.Roles]);
+        }
+
         return
         [
             .. roles._roles.Select(role => role.Value.ToView(role.Key, cluster.Settings)),
         ];
+    }
+
+    private void KeepOnly(string[] listed)
+    {
+        foreach (var name in listed)
+        {
+            At(name);
+        }
+
+        foreach (var name in _roles.Keys.ToArray())
+        {
+            if (!listed.Any(role => role == name || RoleNames.IsStrictSubroleOf(role, name)))
+            {
+                _roles.Remove(name);
+            }
+        }
     }
 
     private void Add(FrameworkView framework)

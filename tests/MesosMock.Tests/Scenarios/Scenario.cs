@@ -66,9 +66,13 @@ internal sealed class Scenario
         {
             _frameworks[closing].Close();
         }
+        else if (words is ["operator", "as", var principal, ..])
+        {
+            Operate(words[3], string.Join(' ', words[4..]), principal);
+        }
         else if (words[0] == "operator")
         {
-            Operate(words[1], string.Join(' ', words[2..]));
+            Operate(words[1], string.Join(' ', words[2..]), null);
         }
         else if (words is ["read", var endpoint])
         {
@@ -217,10 +221,10 @@ internal sealed class Scenario
     }
 
     /// <summary>An operator's call, with what it was answered.</summary>
-    private void Operate(string type, string rest)
+    private void Operate(string type, string rest, string? principal)
     {
         var call = $"{{\"type\":\"{type}\"{(rest.Length > 0 ? "," : "")}{Long(rest)}}}";
-        var reply = _cluster.Operate(call);
+        var reply = _cluster.Operate(call, principal);
         TellEffects();
         Tell(_cluster.Short($"= {reply.Status} {TestCluster.AnswerOf(reply)}").TrimEnd());
     }

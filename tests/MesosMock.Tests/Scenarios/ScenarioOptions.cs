@@ -40,6 +40,9 @@ internal static class ScenarioOptions
             {
                 Capacity = Enum.Parse<CapacityMode>(value, ignoreCase: true),
             },
+            "acls" => options with { Acls = value },
+            "roles" => options with { Roles = value.Split(',') },
+            "root_submissions" => options with { AllowRootSubmissions = bool.Parse(value) },
             "seed" => options with { Seed = ulong.Parse(value, CultureInfo.InvariantCulture) },
             "offer_timeout" => options with { OfferTimeout = TimeSpan.FromSeconds(Number(value)) },
             "heartbeat" => options with { HeartbeatInterval = TimeSpan.FromSeconds(Number(value)) },

@@ -14,7 +14,7 @@ internal sealed class EndpointHarness : IDisposable
     private readonly EndpointMap _agentEndpoints;
     private readonly JournalStore _journal;
 
-    public EndpointHarness(TestCluster cluster)
+    public EndpointHarness(TestCluster cluster, string? logFile = null)
     {
         _cluster = cluster;
         var time = new FrozenTime();
@@ -36,7 +36,7 @@ internal sealed class EndpointHarness : IDisposable
             Journal = _journal,
             Waits = new PendingWaits(_journal),
             Stopping = CancellationToken.None,
-            Options = new() { Cluster = cluster.Simulator.Options },
+            Options = new() { Cluster = cluster.Simulator.Options, LogFile = logFile },
             Logger = NullLogger.Instance,
         };
         _endpoints = EndpointTable.Create(services);
@@ -56,6 +56,18 @@ internal sealed class EndpointHarness : IDisposable
     public Task<(int Status, string Body)> AskAsync(
         string target, string method = "GET", string body = "") =>
         AskAsync(_endpoints, new DefaultHttpContext(), target, method, body);
+
+    /// <summary>Makes a request as somebody who is authenticated; a call if there is JSON.
+    /// </summary>
+    public Task<(int Status, string Body)> AskAsAsync(
+        string principal, string target, string body = "", string? method = null)
+    {
+        var context = new DefaultHttpContext();
+        context.Features.Set(new Principal(principal));
+        context.Request.ContentType = "application/json";
+        return AskAsync(
+            _endpoints, context, target, method ?? (body.Length > 0 ? "POST" : "GET"), body);
+    }
 
     /// <summary>Makes a request to the first agent, and a call if there is a body.</summary>
     public Task<(int Status, string Body)> AskAgentAsync(

@@ -134,10 +134,10 @@ internal sealed class TestCluster
     }
 
     /// <summary>Makes an operator's call that is written in JSON.</summary>
-    public CallReply Operate(string json)
+    public CallReply Operate(string json, string? principal = null)
     {
         var call = Read<MesosMock.Protocol.V1.Master.Call>(json);
-        var reply = Apply(new Command.Operator(call));
+        var reply = Apply(new Command.Operator(call, principal));
         return reply.Content is ReplyContent.View { Cluster: var view }
             ? reply with
             {

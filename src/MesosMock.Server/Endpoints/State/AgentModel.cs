@@ -15,10 +15,10 @@ internal static class AgentModel
     ];
 
     /// <summary>Writes an agent as <c>/state</c> shows it.</summary>
-    public static void Write(AgentView agent, string version, ref JsonOutput json)
+    public static void Write(AgentView agent, ClusterView view, ref JsonOutput json)
     {
         json.StartObject();
-        WriteMembers(agent, version, ref json);
+        WriteMembers(agent, view, ref json);
         json.EndObject();
     }
 
@@ -35,27 +35,29 @@ internal static class AgentModel
             });
 
     /// <summary>Writes an agent with all its resources one by one.</summary>
-    public static void WriteFull(AgentView agent, string version, ref JsonOutput json)
+    public static void WriteFull(AgentView agent, ClusterView view, ref JsonOutput json)
     {
         json.StartObject();
-        WriteMembers(agent, version, ref json);
-        WriteFullResources(agent.Total, ref json);
-        Json.Messages(
-            "used_resources_full"u8, EndpointResources.Convert(agent.UsedByRole), ref json);
-        Json.Messages(
-            "offered_resources_full"u8, EndpointResources.Convert(agent.OfferedByRole), ref json);
+        WriteMembers(agent, view, ref json);
+        WriteFullResources(agent.Total, ref json, view.Rights);
+        var used = view.Rights.Filter(EndpointResources.Convert(agent.UsedByRole));
+        var offered = view.Rights.Filter(EndpointResources.Convert(agent.OfferedByRole));
+        Json.Messages("used_resources_full"u8, used, ref json);
+        Json.Messages("offered_resources_full"u8, offered, ref json);
         json.EndObject();
     }
 
     /// <summary>Writes all that an agent has, one by one.</summary>
-    public static void WriteFullResources(ResourcesView total, ref JsonOutput json)
+    public static void WriteFullResources(
+        ResourcesView total, ref JsonOutput json, ViewRights? rights = null)
     {
         json.StartObject("reserved_resources_full"u8);
-        foreach (var (role, resources) in EndpointResources.ReservedOf(total))
+        foreach (var (role, resources) in EndpointResources.ReservedOf(total, rights))
         {
+            Repeated<Resource> all = [.. resources];
             json.Key(role);
             json.StartArray();
-            foreach (var resource in resources)
+            foreach (var resource in rights?.Filter(all) ?? all)
             {
                 json.Item();
                 Json.Message(EndpointResources.Convert(resource), ref json);
@@ -82,7 +84,7 @@ internal static class AgentModel
     }
 
     /// <summary>Writes the members that all endpoints show.</summary>
-    public static void WriteMembers(AgentView agent, string version, ref JsonOutput json)
+    public static void WriteMembers(AgentView agent, ClusterView view, ref JsonOutput json)
     {
         WriteInfo(agent, ref json);
         Json.Member("pid"u8, agent.ProcessId, ref json);
@@ -92,10 +94,10 @@ internal static class AgentModel
             Json.Member("reregistered_time"u8, at.UnixSeconds, ref json);
         }
 
-        WriteResources(agent, ref json);
+        WriteResources(agent, view.Rights, ref json);
         Json.Member("active"u8, agent.IsActive, ref json);
         Json.Member("deactivated"u8, agent.IsDeactivated, ref json);
-        Json.Member("version"u8, version, ref json);
+        Json.Member("version"u8, view.Options.Version, ref json);
         Json.Strings("capabilities"u8, Capabilities, ref json);
         if (agent.Drain is { } drain)
         {
@@ -130,19 +132,20 @@ internal static class AgentModel
         json.EndObject();
     }
 
-    private static void WriteResources(AgentView agent, ref JsonOutput json)
+    private static void WriteResources(AgentView agent, ViewRights rights, ref JsonOutput json)
     {
         ResourceSums.Write("resources"u8, agent.Total.ToWire(), ref json);
         ResourceSums.Write("used_resources"u8, agent.Used.ToWire(), ref json);
         ResourceSums.Write("offered_resources"u8, agent.Offered.ToWire(), ref json);
-        WriteReservations(agent.Total, ref json);
+        WriteReservations(agent.Total, ref json, rights);
     }
 
     /// <summary>Writes the sums of what is reserved, by role, and of the rest.</summary>
-    public static void WriteReservations(ResourcesView total, ref JsonOutput json)
+    public static void WriteReservations(
+        ResourcesView total, ref JsonOutput json, ViewRights? rights = null)
     {
         json.StartObject("reserved_resources"u8);
-        foreach (var (role, resources) in EndpointResources.ReservedOf(total))
+        foreach (var (role, resources) in EndpointResources.ReservedOf(total, rights))
         {
             json.Key(role);
             ResourceSums.Write([.. resources], ref json);

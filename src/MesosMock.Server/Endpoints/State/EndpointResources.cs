@@ -12,13 +12,14 @@ internal static class EndpointResources
     public static string? RoleOf(Resource resource) =>
         resource.Reservations is { Count: > 0 } all ? all[^1].Role : null;
 
-    /// <summary>The reserved resources by role, sorted.</summary>
-    public static SortedDictionary<string, List<Resource>> ReservedOf(ResourcesView resources)
+    /// <summary>The reserved resources by role, sorted; of all roles without ACLs.</summary>
+    public static SortedDictionary<string, List<Resource>> ReservedOf(
+        ResourcesView resources, ViewRights? rights)
     {
         var roles = new SortedDictionary<string, List<Resource>>(StringComparer.Ordinal);
         foreach (var resource in resources.ToWire())
         {
-            if (RoleOf(resource) is { } role)
+            if (RoleOf(resource) is { } role && rights?.SeesRole(role) != false)
             {
                 Json.EntryOf(roles, role).Add(resource);
             }

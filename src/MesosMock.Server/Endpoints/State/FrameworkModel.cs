@@ -37,19 +37,36 @@ internal static class FrameworkModel
 
     /// <summary>Writes a list of whole frameworks as a member, and sends it in parts.</summary>
     public static async Task WriteAllAsync(
-        string name, IEnumerable<FrameworkView> frameworks, JsonStream stream)
+        string name, IEnumerable<FrameworkView> frameworks, ViewRights rights, JsonStream stream)
     {
         stream.StartList(name);
-        foreach (var framework in frameworks)
+        foreach (var framework in rights.Filter(frameworks))
         {
-            await WriteAsync(framework, stream).ConfigureAwait(false);
+            await WriteAsync(framework, rights, stream).ConfigureAwait(false);
         }
 
         stream.EndList();
     }
 
-    private static async Task WriteAsync(FrameworkView framework, JsonStream stream)
+    private static async Task WriteAsync(
+        FrameworkView framework, ViewRights rights, JsonStream stream)
     {
+        Task WriteTasksAsync(string name, IEnumerable<TaskView> tasks) =>
+            stream.WriteListAsync(name, rights.Filter(tasks, framework), TaskModel.Write);
+
+        void WriteExecutor(ExecutorView executor, ref JsonOutput json)
+        {
+            if (rights.Sees(executor, framework))
+            {
+                ExecutorModel.Write(executor, ref json);
+                return;
+            }
+
+            // Mesos has begun the object before it asks.
+            json.StartObject();
+            json.EndObject();
+        }
+
         stream.Write((ref json) =>
         {
             json.Item();
@@ -57,15 +74,12 @@ internal static class FrameworkModel
             WriteSummary(framework, ref json);
             WriteDetails(framework, ref json);
         });
-        await stream.WriteListAsync("tasks", framework.Tasks, TaskModel.Write)
+        await WriteTasksAsync("tasks", framework.Tasks).ConfigureAwait(false);
+        await WriteTasksAsync("unreachable_tasks", framework.UnreachableTasks)
             .ConfigureAwait(false);
-        await stream.WriteListAsync(
-            "unreachable_tasks", framework.UnreachableTasks, TaskModel.Write)
-            .ConfigureAwait(false);
-        await stream.WriteListAsync("completed_tasks", framework.CompletedTasks, TaskModel.Write)
-            .ConfigureAwait(false);
+        await WriteTasksAsync("completed_tasks", framework.CompletedTasks).ConfigureAwait(false);
         await stream.WriteListAsync("offers", framework.Offers, WriteOffer).ConfigureAwait(false);
-        await stream.WriteListAsync("executors", framework.Executors, ExecutorModel.Write)
+        await stream.WriteListAsync("executors", framework.Executors, WriteExecutor)
             .ConfigureAwait(false);
         stream.Write((ref json) =>
         {

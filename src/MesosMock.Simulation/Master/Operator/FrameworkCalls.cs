@@ -10,11 +10,16 @@ internal static class FrameworkCalls
     /// TEARDOWN (src/master/http.cpp, Master::Http::_teardown): removes the framework with all its
     /// tasks. Its scheduler gets no event; its stream ends.
     /// </summary>
-    public static CallReply Teardown(FrameworkId id, Simulator simulator)
+    public static CallReply Teardown(FrameworkId id, Caller caller, Simulator simulator)
     {
         if (!simulator.FrameworkTable.TryFind(id, out var framework))
         {
             return CallReply.BadRequest("No framework found with specified ID");
+        }
+
+        if (!caller.May(AclAction.TeardownFrameworks, framework.Info.Principal))
+        {
+            return Authorizer.Forbidden;
         }
 
         simulator.Frameworks.Remove(framework);
@@ -25,10 +30,12 @@ internal static class FrameworkCalls
     /// GET_WEIGHTS (src/master/weights_handler.cpp): the weights that were set; without any, the
     /// answer contains only its type.
     /// </summary>
-    public static CallReply GetWeights(Simulator simulator)
+    public static CallReply GetWeights(Caller caller, Simulator simulator)
     {
-        var weights = simulator.Roles.Weights.Select(
-            entry => new WeightInfo { Weight = entry.Value, Role = entry.Key }).ToArray();
+        var weights = simulator.Roles.Weights
+            .Where(entry => caller.Sees(AclAction.ViewRoles, entry.Key))
+            .Select(entry => new WeightInfo { Weight = entry.Value, Role = entry.Key })
+            .ToArray();
         return CallReply.Answer(new()
         {
             Type = ResponseType.GetWeights,
@@ -40,18 +47,27 @@ internal static class FrameworkCalls
     /// UPDATE_WEIGHTS (src/master/weights_handler.cpp, _updateWeights): all or none. If a framework
     /// has one of the roles, all offers are rescinded, to be shared anew.
     /// </summary>
-    public static CallReply UpdateWeights(UpdateWeightsCall call, Simulator simulator)
+    public static CallReply UpdateWeights(
+        UpdateWeightsCall call, Caller caller, Simulator simulator)
     {
         var weights = call.WeightInfos
             .Select(info => (Role: (info.Role ?? "").Trim(' ', '\t', '\r', '\n'), info.Weight))
             .ToArray();
         foreach (var (role, weight) in weights)
         {
-            if (Refuse(role, weight) is { } refusal)
+            if (Refuse(role, weight, simulator.Options) is { } refusal)
             {
                 return CallReply.BadRequest(
                     "Failed to validate update weights request JSON" + refusal);
             }
+        }
+
+        var isAllowed = weights.Length == 0
+            ? caller.May(AclAction.UpdateWeights)
+            : caller.MayAll(AclAction.UpdateWeights, weights.Select(entry => entry.Role));
+        if (!isAllowed)
+        {
+            return Authorizer.Forbidden;
         }
 
         simulator.WarnOfInfiniteCapacity("A weight");
@@ -74,11 +90,16 @@ internal static class FrameworkCalls
         return CallReply.Done;
     }
 
-    private static string? Refuse(string role, double weight)
+    private static string? Refuse(string role, double weight, ClusterOptions options)
     {
         if (RoleValidation.Validate(role) is { } problem)
         {
             return $": Invalid role '{role}': {problem}";
+        }
+
+        if (!RoleWhitelist.Contains(options, role))
+        {
+            return $": Unknown role '{role}'";
         }
 
         return weight > 0

@@ -8,34 +8,75 @@ namespace MesosMock.Simulation.Master;
 /// <summary>Operators' calls about maintenance (src/master/http.cpp).</summary>
 internal static class MaintenanceCalls
 {
-    public static CallReply GetSchedule(MaintenancePlan plan) => CallReply.Answer(new()
+    /// <summary>Without the right the answer is the same as without a schedule.</summary>
+    public static CallReply GetSchedule(Caller caller, MaintenancePlan plan) =>
+        CallReply.Answer(new()
+        {
+            Type = ResponseType.GetMaintenanceSchedule,
+            GetMaintenanceSchedule = new()
+            {
+                Schedule = caller.Sees(AclAction.GetMaintenanceSchedules) ? plan.Schedule : new(),
+            },
+        });
+
+    public static CallReply GetStatus(Caller caller, MaintenancePlan plan) =>
+        CallReply.Answer(new()
+        {
+            Type = ResponseType.GetMaintenanceStatus,
+            GetMaintenanceStatus = new()
+            {
+                Status = caller.Sees(AclAction.GetMaintenanceStatuses) ? plan.Status : new(),
+            },
+        });
+
+    public static CallReply Start(
+        Repeated<MachineId> machines, Caller caller, MaintenancePlan plan) =>
+        Refuse(machines, caller, plan, isDown: false) ?? Do(() => plan.Start(machines));
+
+    public static CallReply Stop(
+        Repeated<MachineId> machines, Caller caller, MaintenancePlan plan) =>
+        Refuse(machines, caller, plan, isDown: true) ?? Do(() => plan.Stop(machines));
+
+    /// <summary>Mesos asks for each machine, so everybody may set an empty schedule.</summary>
+    public static CallReply Update(Schedule schedule, Caller caller, MaintenancePlan plan)
     {
-        Type = ResponseType.GetMaintenanceSchedule,
-        GetMaintenanceSchedule = new() { Schedule = plan.Schedule },
-    });
-
-    public static CallReply GetStatus(MaintenancePlan plan) => CallReply.Answer(new()
-    {
-        Type = ResponseType.GetMaintenanceStatus,
-        GetMaintenanceStatus = new() { Status = plan.Status },
-    });
-
-    public static CallReply Start(Repeated<MachineId> machines, MaintenancePlan plan) => Do(
-        MaintenanceValidation.Validate(machines, plan, isDown: false), () => plan.Start(machines));
-
-    public static CallReply Stop(Repeated<MachineId> machines, MaintenancePlan plan) => Do(
-        MaintenanceValidation.Validate(machines, plan, isDown: true), () => plan.Stop(machines));
-
-    public static CallReply Update(Schedule schedule, MaintenancePlan plan) => Do(
-        MaintenanceValidation.Validate(schedule, plan.DownMachines), () => plan.Update(schedule));
-
-    private static CallReply Do(string? problem, Action change)
-    {
-        if (problem is not null)
+        if (MaintenanceValidation.Validate(schedule, plan.DownMachines) is { } problem)
         {
             return CallReply.BadRequest(problem);
         }
 
+        return schedule.Windows.IsEmpty || caller.May(AclAction.UpdateMaintenanceSchedules)
+            ? Do(() => plan.Update(schedule))
+            : Authorizer.Forbidden;
+    }
+
+    /// <summary>Each machine is checked and then authorized, one after the other.</summary>
+    private static CallReply? Refuse(
+        Repeated<MachineId> machines, Caller caller, MaintenancePlan plan, bool isDown)
+    {
+        if (MaintenanceValidation.Validate(machines) is { } malformed)
+        {
+            return CallReply.BadRequest(malformed);
+        }
+
+        foreach (var machine in machines)
+        {
+            if (MaintenanceValidation.Validate(machine, plan, isDown) is { } problem)
+            {
+                return CallReply.BadRequest(problem);
+            }
+
+            if (!caller.May(isDown ? AclAction.StopMaintenances : AclAction.StartMaintenances))
+            {
+                return Authorizer.Forbidden;
+            }
+        }
+
+        return null;
+    }
+
+    private static CallReply Do(Action change)
+    {
         change();
         return CallReply.Done;
     }

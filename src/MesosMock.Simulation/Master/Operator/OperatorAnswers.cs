@@ -92,8 +92,8 @@ public static class OperatorAnswers
         ArgumentNullException.ThrowIfNull(cluster);
         return new()
         {
-            Frameworks = [.. StateItems.Frameworks(cluster.Frameworks)],
-            CompletedFrameworks = [.. StateItems.Frameworks(cluster.CompletedFrameworks)],
+            Frameworks = [.. StateItems.Frameworks(cluster)],
+            CompletedFrameworks = [.. StateItems.CompletedFrameworks(cluster)],
         };
     }
 
@@ -110,7 +110,11 @@ public static class OperatorAnswers
         ArgumentNullException.ThrowIfNull(cluster);
         return new()
         {
-            Operations = [.. cluster.Agents.SelectMany(agent => agent.Operations).Select(Write)],
+            Operations =
+            [
+                .. cluster.Agents.SelectMany(agent => agent.Operations)
+                    .Where(cluster.Rights.Sees).Select(Write),
+            ],
         };
     }
 
@@ -122,8 +126,8 @@ public static class OperatorAnswers
     }
 
     /// <summary>
-    /// All tasks, by list. In protobuf, Mesos omits the tasks of completed frameworks
-    /// (src/master/readonly_handler.cpp, an inverted filter).
+    /// All tasks, by list. In protobuf, Mesos omits the tasks of completed frameworks, but for
+    /// those that the reader may not see (src/master/readonly_handler.cpp, an inverted filter).
     /// </summary>
     public static GetTasksResponse Tasks(ClusterView cluster, WireFormat format)
     {
@@ -142,7 +146,7 @@ public static class OperatorAnswers
     public static GetRolesResponse Roles(ClusterView cluster)
     {
         ArgumentNullException.ThrowIfNull(cluster);
-        return new() { Roles = [.. cluster.Roles.Select(RoleMessage.Of)] };
+        return new() { Roles = [.. cluster.Rights.Filter(cluster.Roles).Select(RoleMessage.Of)] };
     }
 
     /// <summary>The master itself.</summary>
@@ -238,9 +242,8 @@ public static class LargeAnswers
 
     private static AnswerPart.Message Frameworks(ClusterView cluster) => new(
         "get_frameworks",
-        AnswerPart.Items.Of("frameworks", StateItems.Frameworks(cluster.Frameworks)),
-        AnswerPart.Items.Of(
-            "completed_frameworks", StateItems.Frameworks(cluster.CompletedFrameworks)));
+        AnswerPart.Items.Of("frameworks", StateItems.Frameworks(cluster)),
+        AnswerPart.Items.Of("completed_frameworks", StateItems.CompletedFrameworks(cluster)));
 
     private static AnswerPart.Message Agents(ClusterView cluster) => new(
         "get_agents",

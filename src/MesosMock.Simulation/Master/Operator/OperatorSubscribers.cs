@@ -42,6 +42,17 @@ internal sealed class OperatorSubscribers(Simulator simulator)
 
     public void Publish(Event message) => simulator.Emit(new Effect.Publish(message));
 
+    /// <summary>Publishes an event about a task, which the ACLs may hide from some.</summary>
+    public void Publish(Event message, ClusterTask task)
+    {
+        if (simulator.Authorizer is not null)
+        {
+            ViewRights.Attribute(message, task);
+        }
+
+        Publish(message);
+    }
+
     /// <summary>Removes a stream if it is an operator's.</summary>
     public void Remove(string streamId) => _streams.Remove(streamId);
 }

@@ -9,29 +9,39 @@ internal static class QuotaCalls
     /// <summary>
     /// GET_QUOTA: every role whose quota was set, in the older form and the newer one.
     /// </summary>
-    public static CallReply Get(Simulator simulator) => CallReply.Answer(new()
+    public static CallReply Get(Caller caller, Simulator simulator)
     {
-        Type = ResponseType.GetQuota,
-        GetQuota = new()
+        var quotas = simulator.Roles.Quotas
+            .Where(entry => caller.Sees(AclAction.GetQuotas, entry.Key))
+            .ToArray();
+        return CallReply.Answer(new()
         {
-            Status = new()
+            Type = ResponseType.GetQuota,
+            GetQuota = new()
             {
-                Infos = [.. simulator.Roles.Quotas.Select(entry => entry.Value.ToInfo(entry.Key))],
-                Configs =
-                    [.. simulator.Roles.Quotas.Select(entry => entry.Value.ToConfig(entry.Key))],
+                Status = new()
+                {
+                    Infos = [.. quotas.Select(entry => entry.Value.ToInfo(entry.Key))],
+                    Configs = [.. quotas.Select(entry => entry.Value.ToConfig(entry.Key))],
+                },
             },
-        },
-    });
+        });
+    }
 
     /// <summary>
     /// REMOVE_QUOTA, the older form of UPDATE_QUOTA without values. For a role without quota, Mesos
     /// fails in a lookup before it reaches its own message for the case; the mock sends it.
     /// </summary>
-    public static CallReply Remove(string role, Simulator simulator)
+    public static CallReply Remove(string role, Caller caller, Simulator simulator)
     {
         if (!simulator.Roles.Quotas.ContainsKey(role))
         {
             return CallReply.BadRequest($"Failed to remove quota: Role '{role}' has no quota set");
+        }
+
+        if (!caller.May(AclAction.UpdateQuotas, role))
+        {
+            return Authorizer.Forbidden;
         }
 
         simulator.Roles = simulator.Roles.WithoutQuota(role);
@@ -48,7 +58,7 @@ internal static class SetQuotaHandler
 {
     private const string Prefix = "Failed to validate set quota request: ";
 
-    public static CallReply Handle(SetQuotaCall call, Simulator simulator)
+    public static CallReply Handle(SetQuotaCall call, Caller caller, Simulator simulator)
     {
         var request = call.QuotaRequest;
         if (QuotaValidation.Validate(request) is { } problem)
@@ -61,6 +71,11 @@ internal static class SetQuotaHandler
         if (Refuse(role, guarantee.Quantities, simulator) is { } refusal)
         {
             return CallReply.BadRequest(refusal);
+        }
+
+        if (!caller.May(AclAction.UpdateQuotas, role))
+        {
+            return Authorizer.Forbidden;
         }
 
         var quota = Quota.Of(guarantee.Quantities);
@@ -81,6 +96,11 @@ internal static class SetQuotaHandler
 
     private static string? Refuse(string role, ResourceQuantities guarantee, Simulator simulator)
     {
+        if (!RoleWhitelist.Contains(simulator.Options, role))
+        {
+            return $"{Prefix}Unknown role '{role}'";
+        }
+
         if (simulator.Roles.Quotas.ContainsKey(role))
         {
             return $"{Prefix}Cannot set quota for role '{role}' which already has quota";
@@ -130,10 +150,11 @@ internal static class UpdateQuotaHandler
 {
     private const string Force = " (use 'force' flag to bypass this check)";
 
-    public static CallReply Handle(UpdateQuotaCall call, Simulator simulator)
+    public static CallReply Handle(UpdateQuotaCall call, Caller caller, Simulator simulator)
     {
         var isForced = call.Force ?? false;
-        var problem = ResourceRules.First(call.QuotaConfigs, ValidateShape)
+        var problem = ResourceRules.First(
+                call.QuotaConfigs, config => ValidateShape(config, simulator.Options))
             ?? (isForced
                 ? null
                 : ResourceRules.First(
@@ -142,6 +163,11 @@ internal static class UpdateQuotaHandler
         if (problem is not null)
         {
             return CallReply.BadRequest(problem);
+        }
+
+        if (!caller.MayAll(AclAction.UpdateQuotas, call.QuotaConfigs.Select(config => config.Role)))
+        {
+            return Authorizer.Forbidden;
         }
 
         simulator.WarnOfInfiniteCapacity("Quota");
@@ -159,12 +185,22 @@ internal static class UpdateQuotaHandler
         return CallReply.Done;
     }
 
-    private static string? ValidateShape(QuotaConfig config) =>
-        config.Role.Contains('/', StringComparison.Ordinal)
-            ? $"Updating quota on nested role '{config.Role}' is not supported yet"
-            : QuotaValidation.Validate(config) is { } problem
-                ? $"Invalid QuotaConfig: {problem}"
-                : null;
+    private static string? ValidateShape(QuotaConfig config, ClusterOptions options)
+    {
+        if (!RoleWhitelist.Contains(options, config.Role))
+        {
+            return $"Invalid QuotaConfig: '{config.Role}' is not on the roles whitelist";
+        }
+
+        if (config.Role.Contains('/', StringComparison.Ordinal))
+        {
+            return $"Updating quota on nested role '{config.Role}' is not supported yet";
+        }
+
+        return QuotaValidation.Validate(config) is { } problem
+            ? $"Invalid QuotaConfig: {problem}"
+            : null;
+    }
 
     private static string? ValidateLimits(QuotaConfig config, Simulator simulator)
     {

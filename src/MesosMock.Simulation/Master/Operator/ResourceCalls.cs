@@ -9,49 +9,52 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal static class ResourceCalls
 {
-    public static CallReply Reserve(ReserveResourcesCall call, Simulator simulator) =>
+    public static CallReply Reserve(
+        ReserveResourcesCall call, Caller caller, Simulator simulator) =>
         Apply(call.AgentId, new()
         {
             Type = OfferOperationType.Reserve,
             Reserve = new() { Source = call.Source, Resources = call.Resources },
-        }, simulator);
+        }, caller, simulator);
 
-    public static CallReply Unreserve(UnreserveResourcesCall call, Simulator simulator) =>
+    public static CallReply Unreserve(
+        UnreserveResourcesCall call, Caller caller, Simulator simulator) =>
         Apply(call.AgentId, new()
         {
             Type = OfferOperationType.Unreserve,
             Unreserve = new() { Resources = call.Resources },
-        }, simulator);
+        }, caller, simulator);
 
-    public static CallReply Create(CreateVolumesCall call, Simulator simulator) =>
+    public static CallReply Create(CreateVolumesCall call, Caller caller, Simulator simulator) =>
         Apply(call.AgentId, new()
         {
             Type = OfferOperationType.Create,
             Create = new() { Volumes = call.Volumes },
-        }, simulator);
+        }, caller, simulator);
 
-    public static CallReply Destroy(DestroyVolumesCall call, Simulator simulator) =>
+    public static CallReply Destroy(DestroyVolumesCall call, Caller caller, Simulator simulator) =>
         Apply(call.AgentId, new()
         {
             Type = OfferOperationType.Destroy,
             Destroy = new() { Volumes = call.Volumes },
-        }, simulator);
+        }, caller, simulator);
 
-    public static CallReply Grow(GrowVolumeCall call, Simulator simulator) =>
+    public static CallReply Grow(GrowVolumeCall call, Caller caller, Simulator simulator) =>
         Apply(call.AgentId!.Value, new() // not null: validated
         {
             Type = OfferOperationType.GrowVolume,
             GrowVolume = new() { Volume = call.Volume, Addition = call.Addition },
-        }, simulator);
+        }, caller, simulator);
 
-    public static CallReply Shrink(ShrinkVolumeCall call, Simulator simulator) =>
+    public static CallReply Shrink(ShrinkVolumeCall call, Caller caller, Simulator simulator) =>
         Apply(call.AgentId!.Value, new() // not null: validated
         {
             Type = OfferOperationType.ShrinkVolume,
             ShrinkVolume = new() { Volume = call.Volume, Subtract = call.Subtract },
-        }, simulator);
+        }, caller, simulator);
 
-    private static CallReply Apply(AgentId agentId, OfferOperation operation, Simulator simulator)
+    private static CallReply Apply(
+        AgentId agentId, OfferOperation operation, Caller caller, Simulator simulator)
     {
         if (!simulator.AgentTable.TryFindRegistered(agentId, out var agent))
         {
@@ -66,6 +69,7 @@ internal static class ResourceCalls
         var name = EnumNames<OfferOperationType>.Name(operation.Type!.Value); // set above
         var context = new OperationValidationContext
         {
+            Principal = caller.Principal,
             Checkpointed = agent.Total.Reserved,
             Used = [.. agent.Used],
         };
@@ -76,6 +80,11 @@ internal static class ResourceCalls
                 ? ""
                 : $" on agent {agent.Description}";
             return CallReply.BadRequest($"Invalid {name} operation{place}: {invalid}");
+        }
+
+        if (caller.RefuseOperation(operation, offerRole: null) is not null)
+        {
+            return Authorizer.Forbidden;
         }
 
         Rescind(operation, agent, simulator);

@@ -11,18 +11,25 @@ namespace MesosMock.Simulation.Master;
 internal static class StateItems
 {
     public static IEnumerable<GetAgentsResponseAgent> Agents(ClusterView cluster) =>
-        cluster.Agents.Select(agent => AgentMessage.Of(agent, cluster.Options.Version));
+        cluster.Agents.Select(
+            agent => Filter(AgentMessage.Of(agent, cluster.Options.Version), cluster.Rights));
 
     /// <summary>The recovered agents, for which a new master waits.</summary>
     public static IEnumerable<AgentInfo> RecoveredAgents(ClusterView cluster) =>
-        cluster.AwaitedAgents.Select(agent => agent.Info);
+        cluster.AwaitedAgents.Select(agent => Filter(agent.Info, cluster.Rights));
 
-    public static IEnumerable<GetFrameworksResponseFramework> Frameworks(
-        IReadOnlyList<FrameworkView> frameworks) => frameworks.Select(FrameworkMessage.Of);
+    public static IEnumerable<GetFrameworksResponseFramework> Frameworks(ClusterView cluster) =>
+        cluster.Rights.Filter(cluster.Frameworks).Select(FrameworkMessage.Of);
+
+    public static IEnumerable<GetFrameworksResponseFramework> CompletedFrameworks(
+        ClusterView cluster) =>
+        cluster.Rights.Filter(cluster.CompletedFrameworks).Select(FrameworkMessage.Of);
 
     public static IEnumerable<GetExecutorsResponseExecutor> Executors(ClusterView cluster) =>
-        cluster.Frameworks.SelectMany(framework => framework.Executors).Select(executor =>
-            new GetExecutorsResponseExecutor
+        cluster.Rights.Filter(cluster.Frameworks)
+            .SelectMany(framework =>
+                framework.Executors.Where(executor => cluster.Rights.Sees(executor, framework)))
+            .Select(executor => new GetExecutorsResponseExecutor
             {
                 ExecutorInfo = executor.Info with
                 {
@@ -38,10 +45,23 @@ internal static class StateItems
         ClusterView cluster,
         WireFormat format,
         Func<FrameworkView, IEnumerable<TaskView>> select) =>
-        (format == WireFormat.Json
-            ? cluster.Frameworks.Concat(cluster.CompletedFrameworks)
-            : cluster.Frameworks)
-        .SelectMany(select).Select(task => task.Record);
+        cluster.Rights.Filter(cluster.Frameworks)
+            .Concat(cluster.CompletedFrameworks.Where(
+                framework => cluster.Rights.Sees(framework.Info) == (format == WireFormat.Json)))
+            .SelectMany(framework => cluster.Rights.Filter(select(framework), framework))
+            .Select(task => task.Record);
+
+    private static GetAgentsResponseAgent Filter(GetAgentsResponseAgent agent, ViewRights rights) =>
+        rights == ViewRights.All ? agent : agent with
+        {
+            AgentInfo = Filter(agent.AgentInfo, rights),
+            TotalResources = rights.Filter(agent.TotalResources),
+            AllocatedResources = rights.Filter(agent.AllocatedResources),
+            OfferedResources = rights.Filter(agent.OfferedResources),
+        };
+
+    private static AgentInfo Filter(AgentInfo info, ViewRights rights) =>
+        info with { Resources = rights.Filter(info.Resources) };
 }
 
 /// <summary>

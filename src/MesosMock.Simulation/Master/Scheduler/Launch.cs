@@ -22,6 +22,14 @@ internal static class LaunchOperation
     private static void Launch(
         TaskInfo task, LaunchContext context, OfferedResources grant, Simulator simulator)
     {
+        var framework = grant.Framework;
+        if (Caller.Of(framework, simulator).RefuseLaunch(task, framework) is { } unauthorized)
+        {
+            TaskErrors.Send(
+                task, TaskStatusReason.TaskUnauthorized, unauthorized, framework, simulator);
+            return;
+        }
+
         var invalid = TaskValidation.Validate(task, context);
         TaskErrors.NoteInvalid([task], invalid, simulator);
         var refusal = invalid
@@ -86,6 +94,15 @@ internal static class LaunchGroupOperation
         OfferOperationLaunchGroup launch, OfferedResources grant, Simulator simulator)
     {
         var group = Complete(launch);
+        if (Caller.Of(grant.Framework, simulator).RefuseLaunch(group.TaskGroup, grant.Framework)
+            is { } unauthorized)
+        {
+            TaskErrors.Send(
+                group.TaskGroup.Tasks, TaskStatusReason.TaskGroupUnauthorized, unauthorized, grant,
+                simulator);
+            return;
+        }
+
         var context = new LaunchContext(grant, isGroup: true);
         var invalid = TaskGroupValidation.Validate(group.TaskGroup, group.Executor, context);
         TaskErrors.NoteInvalid(group.TaskGroup.Tasks.AsSpan(), invalid, simulator);
@@ -340,6 +357,13 @@ internal static class ResourceOperation
         if (OperationValidation.Validate(operation, ContextOf(grant)) is { } invalid)
         {
             simulator.Operations.Refuse(grant.Framework, operation, invalid + OnAgent(grant.Agent));
+            return;
+        }
+
+        if (Caller.Of(grant.Framework, simulator).RefuseOperation(operation, grant.Role)
+            is { } unauthorized)
+        {
+            simulator.Operations.Refuse(grant.Framework, operation, unauthorized);
             return;
         }
 

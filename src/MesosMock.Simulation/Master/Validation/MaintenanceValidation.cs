@@ -47,30 +47,22 @@ internal static class MaintenanceValidation
         return null;
     }
 
-    /// <summary>Checks that all machines can go down, or come up if they are down.</summary>
-    public static string? Validate(Repeated<MachineId> ids, MaintenancePlan plan, bool isDown)
+    /// <summary>Checks the form of a list of machines that are to go down or to come up.</summary>
+    public static string? Validate(Repeated<MachineId> ids) =>
+        ids.IsEmpty ? "List of machines is empty" : Validate(ids, []);
+
+    /// <summary>Checks that a machine can go down, or come up if it is down.</summary>
+    public static string? Validate(MachineId id, MaintenancePlan plan, bool isDown)
     {
-        if ((ids.IsEmpty ? "List of machines is empty" : Validate(ids, [])) is { } problem)
+        if (!plan.IsKnown(id))
         {
-            return problem;
+            return $"Machine '{Print(id)}' is not part of a maintenance schedule";
         }
 
-        foreach (var id in ids)
-        {
-            if (!plan.IsKnown(id))
-            {
-                return $"Machine '{Print(id)}' is not part of a maintenance schedule";
-            }
-
-            if (plan.IsDown(id) != isDown)
-            {
-                return $"Machine '{Print(id)}' is not in " + (isDown
-                    ? "DOWN mode and cannot be brought up"
-                    : "DRAINING mode and cannot be brought down");
-            }
-        }
-
-        return null;
+        var mode = isDown
+            ? "DOWN mode and cannot be brought up"
+            : "DRAINING mode and cannot be brought down";
+        return plan.IsDown(id) == isDown ? null : $"Machine '{Print(id)}' is not in {mode}";
     }
 
     /// <summary>A machine id in JSON, as in these messages.</summary>

@@ -1,0 +1,50 @@
+using MesosMock.Simulation.Master;
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Endpoints;
+
+/// <summary>
+/// Applies the master's ACLs to what is answered outside the simulator. They do not apply to
+/// agents, which have ACLs of their own in Mesos.
+/// </summary>
+internal sealed class AccessGuard(EndpointServices services)
+{
+    private readonly Authorizer? _authorizer = Authorizer.Of(services.Options.Cluster);
+
+    public bool HasAcls => _authorizer is not null;
+
+    /// <summary>Answers 403 in a master's words.</summary>
+    public static Task ForbidAsync(HttpContext context) =>
+        PlainResponse.SendText(context, Authorizer.Forbidden.Status, Authorizer.Forbidden.Body);
+
+    /// <summary>Decides a request. A refusal is logged, since the caller is not told why.</summary>
+    public bool Allows(HttpContext context, AclAction action, string? value = null)
+    {
+        if (_authorizer is null
+            || context.Features.Get<AgentConnection>() is not null
+            || _authorizer.Refuse(Principal.Of(context), action, value) is not { } refusal)
+        {
+            return true;
+        }
+
+        services.Logger.MasterWarns(refusal);
+        return false;
+    }
+
+    /// <summary>Decides a request for a file (src/files/files.cpp, FilesProcess::authorize).
+    /// </summary>
+    public bool AllowsFile(HttpContext context, string path) =>
+        !HasAcls
+        || !services.Files.Attached.ContainsKey(VirtualFiles.MasterLog)
+        || !$"{path}/".StartsWith($"{VirtualFiles.MasterLog}/", StringComparison.Ordinal)
+        || Allows(context, AclAction.AccessMesosLogs);
+
+    public ViewRights RightsOf(HttpContext context) =>
+        _authorizer is null ? ViewRights.All : ViewRights.Of(_authorizer, Principal.Of(context));
+
+    /// <summary>Limits the snapshot in a reply to what the sender of a request may see.</summary>
+    public CallReply Filter(HttpContext context, CallReply reply) =>
+        HasAcls && reply.Content is ReplyContent.View { Cluster: var cluster }
+            ? reply with { Content = new ReplyContent.View(cluster.With(RightsOf(context))) }
+            : reply;
+}

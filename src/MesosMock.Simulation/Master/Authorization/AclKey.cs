@@ -1,0 +1,86 @@
+namespace MesosMock.Simulation.Master;
+
+/// <summary>A list of rules in a file of ACLs (include/mesos/authorizer/acls.proto).</summary>
+/// <param name="Name">The key of the list.</param>
+/// <param name="Objects">The key of what its rules are about.</param>
+/// <param name="Action">What it decides; null if no master asks.</param>
+internal sealed record AclKey(string Name, string Objects, AclAction? Action = null)
+{
+    public const string Roles = "roles";
+
+    private const string Users = "users";
+    private const string Agents = "agents";
+    private const string Machines = "machines";
+    private const string Providers = "resource_providers";
+
+    public static readonly IReadOnlyList<AclKey> All =
+    [
+        new("register_frameworks", Roles, AclAction.RegisterFrameworks),
+        new("reserve_resources", Roles, AclAction.ReserveResources),
+        new("create_volumes", Roles, AclAction.CreateVolumes),
+        new("resize_volumes", Roles, AclAction.ResizeVolumes),
+        new("create_block_disks", Roles, AclAction.CreateBlockDisks),
+        new("create_mount_disks", Roles, AclAction.CreateMountDisks),
+        new("destroy_block_disks", Roles, AclAction.DestroyBlockDisks),
+        new("destroy_mount_disks", Roles, AclAction.DestroyMountDisks),
+        new("destroy_raw_disks", Roles, AclAction.DestroyRawDisks),
+        new("get_quotas", Roles, AclAction.GetQuotas),
+        new("update_quotas", Roles, AclAction.UpdateQuotas),
+        new("update_weights", Roles, AclAction.UpdateWeights),
+        new("view_roles", Roles, AclAction.ViewRoles),
+        new("run_tasks", Users, AclAction.RunTasks),
+        new("view_frameworks", Users, AclAction.ViewFrameworks),
+        new("view_tasks", Users, AclAction.ViewTasks),
+        new("view_executors", Users, AclAction.ViewExecutors),
+        new("teardown_frameworks", "framework_principals", AclAction.TeardownFrameworks),
+        new("unreserve_resources", "reserver_principals", AclAction.UnreserveResources),
+        new("destroy_volumes", "creator_principals", AclAction.DestroyVolumes),
+        new("get_endpoints", "paths", AclAction.GetEndpoints),
+        new("mark_agents_gone", Agents, AclAction.MarkAgentsGone),
+        Whole("view_flags", "flags", AclAction.ViewFlags),
+        Whole("access_mesos_logs", "logs", AclAction.AccessMesosLogs),
+        Whole("set_log_level", "level", AclAction.SetLogLevel),
+        Whole("register_agents", Agents, AclAction.RegisterAgents),
+        Whole("drain_agents", Agents, AclAction.DrainAgents),
+        Whole("deactivate_agents", Agents, AclAction.DeactivateAgents),
+        Whole("reactivate_agents", Agents, AclAction.ReactivateAgents),
+        Whole("get_maintenance_schedules", Machines, AclAction.GetMaintenanceSchedules),
+        Whole("get_maintenance_statuses", Machines, AclAction.GetMaintenanceStatuses),
+        Whole("update_maintenance_schedules", Machines, AclAction.UpdateMaintenanceSchedules),
+        Whole("start_maintenances", Machines, AclAction.StartMaintenances),
+        Whole("stop_maintenances", Machines, AclAction.StopMaintenances),
+
+        // Only agents ask about these. A master checks their form all the same.
+        new("access_sandboxes", Users),
+        new("attach_containers_input", Users),
+        new("attach_containers_output", Users),
+        new("kill_nested_containers", Users),
+        new("launch_nested_containers_as_user", Users),
+        new("launch_nested_containers_under_parent_with_user", Users),
+        new("launch_nested_container_sessions_as_user", Users),
+        new("launch_nested_container_sessions_under_parent_with_user", Users),
+        new("remove_nested_containers", Users),
+        new("view_containers", Users),
+        new("wait_nested_containers", Users),
+        Whole("kill_standalone_containers", Users),
+        Whole("launch_standalone_containers", Users),
+        Whole("remove_standalone_containers", Users),
+        Whole("view_standalone_containers", Users),
+        Whole("wait_standalone_containers", Users),
+        Whole("mark_resource_providers_gone", Providers),
+        Whole("modify_resource_provider_configs", Providers),
+        Whole("view_resource_providers", Providers),
+        Whole("prune_images", "images"),
+    ];
+
+    /// <summary>
+    /// Whether objects may be listed; if not, a master starts only with ANY or NONE
+    /// (src/authorizer/local/authorizer.cpp, LocalAuthorizer::validate).
+    /// </summary>
+    public bool TakesValues { get; private init; } = true;
+
+    public static AclKey Of(AclAction action) => All.First(key => key.Action == action);
+
+    private static AclKey Whole(string name, string objects, AclAction? action = null) =>
+        new(name, objects, action) { TakesValues = false };
+}

@@ -1,0 +1,121 @@
+using System.Text;
+using System.Text.Json;
+
+namespace MesosMock.Simulation.Master;
+
+/// <summary>A JSON value in a file of ACLs, with the line in which it begins.</summary>
+/// <param name="Kind">Its first token.</param>
+/// <param name="Line">From 1.</param>
+/// <param name="Name">Its key; empty outside an object.</param>
+internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
+{
+    /// <summary>The content of a string.</summary>
+    public string Text { get; private init; } = "";
+
+    /// <summary>The members of an object or the items of an array.</summary>
+    public List<AclNode> Children { get; } = [];
+
+    public string KindName => Kind switch
+    {
+        JsonTokenType.StartObject => "an object",
+        JsonTokenType.StartArray => "an array",
+        JsonTokenType.String => $"\"{Text}\"",
+        JsonTokenType.Number => "a number",
+        JsonTokenType.Null => "null",
+        _ => "a boolean",
+    };
+
+    /// <summary>
+    /// The values of a repeated field. Mesos also takes one value without brackets, and skips null
+    /// (3rdparty/stout/include/stout/protobuf.hpp, Parser).
+    /// </summary>
+    public IEnumerable<AclNode> Items => Kind switch
+    {
+        JsonTokenType.StartArray => Children.SelectMany(child => child.Items),
+        JsonTokenType.Null => [],
+        _ => [this],
+    };
+
+    /// <summary>Reads a whole text.</summary>
+    /// <returns>Its value; null if it is not JSON, which is then added to the problems.</returns>
+    public static AclNode? Parse(string text, List<AclRemark> problems)
+    {
+        var bytes = Encoding.UTF8.GetBytes(text);
+        var reader = new Utf8JsonReader(bytes);
+        var top = new AclNode(JsonTokenType.StartArray, 1, "");
+        var open = new Stack<AclNode>([top]);
+        var (line, counted, name) = (1, 0, "");
+        try
+        {
+            while (reader.Read())
+            {
+                line += bytes.AsSpan(counted..(int)reader.TokenStartIndex).Count((byte)'\n');
+                counted = (int)reader.TokenStartIndex;
+                name = Take(ref reader, line, name, open);
+            }
+
+            return top.Children[0];
+        }
+        catch (JsonException error)
+        {
+            var place = (int)(error.LineNumber ?? 0);
+            problems.Add(new(
+                place + 1, "not JSON" + Describe(text, place, (int)(error.BytePositionInLine ?? 0))));
+        }
+        catch (InvalidOperationException)
+        {
+            problems.Add(new(line, "not JSON: a \\u escape is half of a character"));
+        }
+
+        return null;
+    }
+
+    /// <returns>The key of the value that comes next.</returns>
+    private static string Take(
+        ref Utf8JsonReader reader, int line, string name, Stack<AclNode> open)
+    {
+        var kind = reader.TokenType;
+        var text = kind is JsonTokenType.PropertyName or JsonTokenType.String
+            ? reader.GetString() ?? ""
+            : "";
+        if (kind == JsonTokenType.PropertyName)
+        {
+            return text;
+        }
+
+        if (kind is JsonTokenType.EndObject or JsonTokenType.EndArray)
+        {
+            open.Pop();
+            return "";
+        }
+
+        var node = new AclNode(kind, line, name) { Text = text };
+        open.Peek().Children.Add(node);
+        if (kind is JsonTokenType.StartObject or JsonTokenType.StartArray)
+        {
+            open.Push(node);
+        }
+
+        return "";
+    }
+
+    private static string Describe(string text, int line, int offset)
+    {
+        const int ShownMax = 20;
+        var bytes = Encoding.UTF8.GetBytes(text.Split('\n').ElementAtOrDefault(line) ?? "");
+        var rest = Encoding.UTF8.GetString(bytes.AsSpan(Math.Min(offset, bytes.Length))).Trim();
+        var shown = string.Concat(rest.Where(letter => !char.IsControl(letter)).Take(ShownMax));
+        return shown switch
+        {
+            "" => ": the text ends too early",
+            ['/' or '#', ..] => $" at '{shown}': Mesos takes no comments",
+            [']' or '}', ..] => $" at '{shown}': look for a comma or a bracket too many",
+            _ => $" at '{shown}'",
+        };
+    }
+}
+
+/// <summary>What is wrong or without effect in a file of ACLs.</summary>
+/// <param name="Line">From 1.</param>
+/// <param name="Text">The key and the cause.</param>
+internal sealed record AclRemark(int Line, string Text);

@@ -1,0 +1,130 @@
+namespace MesosMock.Simulation.Master;
+
+/// <summary>
+/// Decides by ACLs who may do what (src/authorizer/local/authorizer.cpp). Immutable.
+/// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed class Authorizer
+{
+    private readonly Dictionary<AclAction, List<AclRule>> _rules;
+
+    internal Authorizer(bool isPermissive, Dictionary<AclAction, List<AclRule>> rules) =>
+        (IsPermissive, _rules) = (isPermissive, rules);
+
+    /// <summary>A master's answer to an operator who is refused; it never tells why.</summary>
+    public static CallReply Forbidden => CallReply.Forbidden("403 Forbidden.");
+
+    /// <summary>Whether a request is allowed that no rule matches.</summary>
+    internal bool IsPermissive { get; }
+
+    /// <summary>Reads the ACLs of a cluster.</summary>
+    /// <param name="options">The settings of the cluster.</param>
+    /// <returns>The authorizer; null without ACLs.</returns>
+    /// <exception cref="ArgumentException">A master would not start with these ACLs.</exception>
+    public static Authorizer? Of(ClusterOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        if (options.Acls is not { } text)
+        {
+            return null;
+        }
+
+        var read = new AclReader(text);
+        return read.Authorizer ?? throw new ArgumentException(
+            $"{nameof(options.Acls)} must be JSON text that a master takes for --acls: "
+                + string.Join("; ", read.Problems.Select(one => $"line {one.Line}: {one.Text}")),
+            nameof(options));
+    }
+
+    /// <summary>Whether an action may be refused to anybody at all.</summary>
+    /// <param name="action">The action.</param>
+    public bool Restricts(AclAction action) => !IsPermissive || _rules.ContainsKey(action);
+
+    /// <summary>Decides a request: by the first rule that matches it.</summary>
+    /// <param name="principal">Who asks; null for somebody without a name.</param>
+    /// <param name="action">What for.</param>
+    /// <param name="value">The role, user, principal or path; null for any.</param>
+    public bool Allows(string? principal, AclAction action, string? value = null) =>
+        Find(principal, action, value)?.Allows ?? IsPermissive;
+
+    /// <summary>Decides a request, and explains a refusal for the log.</summary>
+    /// <param name="principal">Who asks; null for somebody without a name.</param>
+    /// <param name="action">What for.</param>
+    /// <param name="value">The role, user, principal or path; null for any.</param>
+    /// <returns>Which rule refuses it; null if it is allowed.</returns>
+    public string? Refuse(string? principal, AclAction action, string? value = null)
+    {
+        var rule = Find(principal, action, value);
+        if (rule?.Allows ?? IsPermissive)
+        {
+            return null;
+        }
+
+        var key = AclKey.Of(action);
+        var who = principal is null ? "a caller without a principal" : $"principal '{principal}'";
+        var what = value is null ? "" : $" for '{value}'";
+        var why = rule is null
+            ? "no rule matches, and permissive is false"
+            : $"the rule in line {rule.Line} matches first";
+        return $"The ACLs refuse {key.Name}{what} to {who}: {why}";
+    }
+
+    private AclRule? Find(string? principal, AclAction action, string? value)
+    {
+        if (_rules.TryGetValue(action, out var rules))
+        {
+            foreach (var rule in rules)
+            {
+                if (rule.Principals.Matches(principal) && rule.Objects.Matches(value))
+                {
+                    return rule;
+                }
+            }
+        }
+
+        return null;
+    }
+}
+
+/// <summary>One rule of an action.</summary>
+/// <param name="Principals">Whom it is about.</param>
+/// <param name="Objects">What it is about.</param>
+/// <param name="Line">Where it begins in its text.</param>
+internal sealed record AclRule(AclEntity Principals, AclEntity Objects, int Line)
+{
+    public bool Allows =>
+        Principals.Type != AclEntityType.None && Objects.Type != AclEntityType.None;
+}
+
+/// <summary>The principals or the objects of a rule.</summary>
+/// <param name="Type">Whether they are listed.</param>
+/// <param name="Values">The listed ones.</param>
+/// <param name="Prefixes">What roles begin with that are listed as <c>parent/%</c>.</param>
+internal sealed record AclEntity(AclEntityType Type, string[] Values, string[] Prefixes)
+{
+    /// <summary>ANY and NONE match everything; a list never matches a request for any.</summary>
+    public bool Matches(string? value)
+    {
+        if (Type != AclEntityType.Some || value is null)
+        {
+            return Type != AclEntityType.Some;
+        }
+
+        foreach (var prefix in Prefixes)
+        {
+            if (value.StartsWith(prefix, StringComparison.Ordinal))
+            {
+                return true;
+            }
+        }
+
+        return Array.IndexOf(Values, value) >= 0;
+    }
+}
+
+internal enum AclEntityType
+{
+    Some,
+    Any,
+    None,
+}

@@ -1,0 +1,119 @@
+using System.Buffers;
+using System.Text;
+using MesosMock.Protocol;
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Master;
+
+/// <summary>
+/// One thing that must be allowed for an operation on resources (src/master/authorization.cpp,
+/// ActionObject).
+/// </summary>
+/// <param name="Action">What is asked for.</param>
+/// <param name="Value">The role or principal; null for any.</param>
+/// <param name="Resource">The resource that has that value.</param>
+internal sealed record OperationRequest(AclAction Action, string? Value, Resource? Resource)
+{
+    /// <summary>The requests of a valid operation, in a master's order.</summary>
+    public static IEnumerable<OperationRequest> Of(OfferOperation operation) => operation switch
+    {
+        { Type: OfferOperationType.Reserve, Reserve: { Source.IsEmpty: false } move } =>
+            Move(move.Source[0], move.Resources[0]),
+        { Type: OfferOperationType.Reserve, Reserve: { } reserve } =>
+            reserve.Resources.Select(resource => ByRole(AclAction.ReserveResources, resource)),
+        { Type: OfferOperationType.Unreserve, Unreserve: { } unreserve } => unreserve.Resources
+            .Select(resource => Unreserve(ReservationsOf(resource)[^1], resource))
+            .OrderBy(request => request.Value is null),
+        { Type: OfferOperationType.Create, Create: { } create } => create.Volumes
+            .Select(volume => ByRole(AclAction.CreateVolumes, volume))
+            .DefaultIfEmpty(new(AclAction.CreateVolumes, null, null)),
+        { Type: OfferOperationType.Destroy, Destroy: { } destroy } => destroy.Volumes
+            .Select(volume => new OperationRequest(
+                AclAction.DestroyVolumes, volume.Disk?.Persistence?.Principal ?? "", volume))
+            .DefaultIfEmpty(new(AclAction.DestroyVolumes, null, null)),
+        { Type: OfferOperationType.GrowVolume, GrowVolume: { } grow } =>
+            [ByRole(AclAction.ResizeVolumes, grow.Volume)],
+        { Type: OfferOperationType.ShrinkVolume, ShrinkVolume: { } shrink } =>
+            [ByRole(AclAction.ResizeVolumes, shrink.Volume)],
+        { Type: OfferOperationType.CreateDisk, CreateDisk: { } create } =>
+            [ByRole(ActionToCreate(create.TargetType), create.Source)],
+        { Type: OfferOperationType.DestroyDisk, DestroyDisk: { } destroy } =>
+            [ByRole(ActionToDestroy(destroy.Source.Disk?.Source?.Type), destroy.Source)],
+        _ => [],
+    };
+
+    /// <summary>The request in a master's words, with the resource as a master keeps it.</summary>
+    public string Describe(string? offerRole)
+    {
+        if (Value is null || Resource is null)
+        {
+            return $"perform action {NameOf(Action)} on ANY object";
+        }
+
+        var resource = Resource with
+        {
+            Role = null,
+            Reservation = null,
+            Reservations = ReservationsOf(Resource),
+            AllocationInfo = Resource.AllocationInfo
+                ?? (offerRole is null ? null : new ResourceAllocationInfo { Role = offerRole }),
+        };
+
+        // Any id is an object with the one member "value", as this one begins.
+        var start = JsonOf(new TaskId(Value))[..^1];
+        return $"perform action {NameOf(Action)} on object {start},\"resource\":{JsonOf(resource)}}}";
+    }
+
+    /// <summary>
+    /// One step from reservation to reservation needs the rights to undo and to make all that
+    /// differ. All resources on one side have the same.
+    /// </summary>
+    private static IEnumerable<OperationRequest> Move(Resource source, Resource target)
+    {
+        var (from, to) = (ReservationsOf(source), ReservationsOf(target));
+        var common = from.Zip(to).TakeWhile(pair => pair.First == pair.Second).Count();
+        return from.Skip(common).Reverse()
+            .Select(reservation => Unreserve(reservation, source))
+            .Concat(to.Skip(common).Select(reservation =>
+                new OperationRequest(AclAction.ReserveResources, reservation.Role, target)));
+    }
+
+    private static OperationRequest Unreserve(
+        ResourceReservationInfo reservation, Resource resource) =>
+        new(AclAction.UnreserveResources, reservation.Principal, resource);
+
+    private static OperationRequest ByRole(AclAction action, Resource resource) =>
+        new(action, WireResources.Read(resource).Key.ReservationRole ?? RoleNames.Star, resource);
+
+    private static Repeated<ResourceReservationInfo> ReservationsOf(Resource resource) =>
+        WireResources.Read(resource).Key.Reservations;
+
+    private static AclAction ActionToCreate(ResourceDiskInfoSourceType? type) =>
+        type == ResourceDiskInfoSourceType.Block
+            ? AclAction.CreateBlockDisks
+            : AclAction.CreateMountDisks;
+
+    private static AclAction ActionToDestroy(ResourceDiskInfoSourceType? type) => type switch
+    {
+        ResourceDiskInfoSourceType.Block => AclAction.DestroyBlockDisks,
+        ResourceDiskInfoSourceType.Mount => AclAction.DestroyMountDisks,
+        _ => AclAction.DestroyRawDisks,
+    };
+
+    /// <summary>Mesos names volumes and disks in the singular (authorizer.proto, Action).</summary>
+    private static string NameOf(AclAction action)
+    {
+        var name = AclKey.Of(action).Name.ToUpperInvariant();
+        return action is AclAction.ReserveResources or AclAction.UnreserveResources
+            ? name
+            : name[..^1];
+    }
+
+    private static string JsonOf<T>(T message)
+        where T : IWireMessage<T>
+    {
+        var json = new ArrayBufferWriter<byte>();
+        WireCodec.Write(message, WireFormat.Json, json);
+        return Encoding.UTF8.GetString(json.WrittenSpan);
+    }
+}

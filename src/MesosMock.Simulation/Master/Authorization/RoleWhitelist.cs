@@ -1,0 +1,28 @@
+namespace MesosMock.Simulation.Master;
+
+/// <summary>The flag <c>--roles</c> (src/master/master.cpp, Master::isWhitelistedRole).</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public static class RoleWhitelist
+{
+    /// <summary>Whether a role may be used; its parents and children do not count.</summary>
+    /// <param name="options">The settings of the cluster.</param>
+    /// <param name="role">The role.</param>
+    public static bool Contains(ClusterOptions options, string role)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        return options.Roles.Count == 0 || role == RoleNames.Star || options.Roles.Contains(role);
+    }
+
+    /// <exception cref="ArgumentException">A master would not start with these roles.</exception>
+    internal static void Validate(ClusterOptions options)
+    {
+        foreach (var role in options.Roles)
+        {
+            if (RoleValidation.Validate(role) is { } problem)
+            {
+                throw new ArgumentException(
+                    $"{nameof(options.Roles)} has an invalid role: {problem}", nameof(options));
+            }
+        }
+    }
+}

@@ -1,0 +1,121 @@
+using System.Runtime.CompilerServices;
+using MesosMock.Protocol;
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Master;
+
+namespace MesosMock.Simulation.Views;
+
+/// <summary>
+/// What the ACLs let one reader see (src/common/http.hpp, ObjectApprovers). Immutable. Lists are
+/// passed on as they are for a reader from whom nothing of their kind can be hidden.
+/// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed class ViewRights
+{
+    // Events do not say whose task they are about. This is kept beside them while they live, and
+    // only if there are ACLs.
+    private static readonly ConditionalWeakTable<Event, TaskUsers> UsersOfEvents = [];
+
+    private readonly Authorizer? _authorizer;
+    private readonly string? _principal;
+
+    private ViewRights(Authorizer? authorizer, string? principal) =>
+        (_authorizer, _principal) = (authorizer, principal);
+
+    /// <summary>The rights to see everything.</summary>
+    public static ViewRights All { get; } = new(null, null);
+
+    /// <summary>Whether the master's flags are shown.</summary>
+    public bool SeesFlags => Allows(AclAction.ViewFlags, null);
+
+    /// <summary>The rights of a reader.</summary>
+    /// <param name="authorizer">The master's; null if it has none.</param>
+    /// <param name="principal">The reader; null for somebody without a name.</param>
+    public static ViewRights Of(Authorizer? authorizer, string? principal) =>
+        authorizer is null ? All : new(authorizer, principal);
+
+    /// <summary>Whether a role is shown.</summary>
+    public bool SeesRole(string role) => Allows(AclAction.ViewRoles, role);
+
+    /// <summary>Whether an executor of a framework is shown.</summary>
+    public bool Sees(ExecutorView executor, FrameworkView framework)
+    {
+        ArgumentNullException.ThrowIfNull(executor);
+        ArgumentNullException.ThrowIfNull(framework);
+        return Allows(AclAction.ViewExecutors, executor.Info.Command?.User ?? framework.Info.User);
+    }
+
+    /// <summary>The frameworks that are shown; their user counts, not their principal.</summary>
+    public IEnumerable<FrameworkView> Filter(IEnumerable<FrameworkView> frameworks) =>
+        Restricts(AclAction.ViewFrameworks) ? frameworks.Where(one => Sees(one.Info)) : frameworks;
+
+    /// <summary>The tasks of a framework that are shown.</summary>
+    public IEnumerable<TaskView> Filter(IEnumerable<TaskView> tasks, FrameworkView framework) =>
+        Restricts(AclAction.ViewTasks) ? Select(tasks, framework) : tasks;
+
+    /// <summary>The roles that are shown.</summary>
+    public IEnumerable<RoleView> Filter(IEnumerable<RoleView> roles) =>
+        Restricts(AclAction.ViewRoles) ? roles.Where(role => SeesRole(role.Name)) : roles;
+
+    /// <summary>The resources that are reserved and allocated only to roles that are shown.
+    /// </summary>
+    public Repeated<Resource> Filter(Repeated<Resource> resources) =>
+        Restricts(AclAction.ViewRoles) ? [.. resources.Where(Sees)] : resources;
+
+    /// <summary>
+    /// An event as this reader gets it (src/master/master.cpp, Subscribers::Subscriber::send).
+    /// </summary>
+    /// <returns>The same event, one with less in it, or null if it is hidden.</returns>
+    public Event? Filter(Event message)
+    {
+        ArgumentNullException.ThrowIfNull(message);
+        if (_authorizer is null)
+        {
+            return message;
+        }
+
+        if (message.AgentAdded is { Agent: var agent } && Restricts(AclAction.ViewRoles))
+        {
+            var shown = agent with { TotalResources = Filter(agent.TotalResources) };
+            return message with { AgentAdded = new() { Agent = shown } };
+        }
+
+        var isShown = message switch
+        {
+            { FrameworkAdded: { } added } => Sees(added.Framework.FrameworkInfo),
+            { FrameworkUpdated: { } updated } => Sees(updated.Framework.FrameworkInfo),
+            { FrameworkRemoved: { } removed } => Sees(removed.FrameworkInfo),
+            _ => !UsersOfEvents.TryGetValue(message, out var users)
+                || (Allows(AclAction.ViewFrameworks, users.Framework)
+                    && Allows(AclAction.ViewTasks, users.Task)),
+        };
+        return isShown ? message : null;
+    }
+
+    /// <summary>Remembers which task an event is about, for <see cref="Filter(Event)"/>.</summary>
+    internal static void Attribute(Event message, ClusterTask task) => UsersOfEvents.Add(
+        message, new(task.Framework.Info.User, task.User ?? task.Framework.Info.User));
+
+    internal bool Sees(FrameworkInfo info) => Allows(AclAction.ViewFrameworks, info.User);
+
+    /// <summary>An operation is shown if all its resources are.</summary>
+    internal bool Sees(OperationView operation) =>
+        !Restricts(AclAction.ViewRoles)
+        || OperationRequest.Of(operation.Info).All(
+            request => request.Resource is not { } resource || Sees(resource));
+
+    private bool Sees(Resource resource) =>
+        (resource.Role is null or RoleNames.Star || SeesRole(resource.Role))
+        && resource.Reservations.All(reservation => SeesRole(reservation.Role ?? ""))
+        && (resource.AllocationInfo?.Role is not { } allocated || SeesRole(allocated));
+
+    private IEnumerable<TaskView> Select(IEnumerable<TaskView> tasks, FrameworkView framework) =>
+        tasks.Where(task => Allows(AclAction.ViewTasks, task.User ?? framework.Info.User));
+
+    private bool Restricts(AclAction action) => _authorizer?.Restricts(action) ?? false;
+
+    private bool Allows(AclAction action, string? value) =>
+        _authorizer?.Allows(_principal, action, value) ?? true;
+
+    private sealed record TaskUsers(string Framework, string Task);
+}
