@@ -53,6 +53,29 @@ public sealed class OperatorStreamTests
     }
 
     [Fact]
+    [Trait("Fact", "P-044")]
+    public async Task A_framework_that_the_ACLs_hide_is_neither_in_the_state_nor_in_events()
+    {
+        const string Acls =
+            """{"view_frameworks":[{"principals":{"type":"ANY"},"users":{"type":"NONE"}}]}""";
+        await using var master = await OwnMaster.StartAsync(options => options with
+        {
+            Cluster = options.Cluster with { Acls = Acls },
+        });
+        using var earlier = await Subscriber.SubscribeAsync(master.Port);
+        using var stream = new RawConnection(master.Port);
+        await OpenAsync(stream);
+        var state = await stream.ReadChunkAsync();
+        Assert.Contains("HEARTBEAT", await stream.ReadChunkAsync(), StringComparison.Ordinal);
+
+        await earlier.CallAsync("\"type\":\"TEARDOWN\"");
+        await master.Control.ActAsync("agents add 1");
+
+        Assert.Contains("\"frameworks\":[]", state, StringComparison.Ordinal);
+        Assert.Contains("AGENT_ADDED", await stream.ReadChunkAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     [Trait("Fact", "O-130")]
     public async Task Heartbeats_go_on_at_their_interval()
     {

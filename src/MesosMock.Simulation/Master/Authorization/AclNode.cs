@@ -59,8 +59,8 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
         catch (JsonException error)
         {
             var place = (int)(error.LineNumber ?? 0);
-            problems.Add(new(
-                place + 1, "not JSON" + Describe(text, place, (int)(error.BytePositionInLine ?? 0))));
+            var offset = (int)(error.BytePositionInLine ?? 0);
+            problems.Add(new(place + 1, "not JSON" + Describe(text, place, offset)));
         }
         catch (InvalidOperationException)
         {

@@ -61,7 +61,8 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
 
         // Any id is an object with the one member "value", as this one begins.
         var start = JsonOf(new TaskId(Value))[..^1];
-        return $"perform action {NameOf(Action)} on object {start},\"resource\":{JsonOf(resource)}}}";
+        return $"perform action {NameOf(Action)} on object "
+            + $"{start},\"resource\":{JsonOf(resource)}}}";
     }
 
     /// <summary>

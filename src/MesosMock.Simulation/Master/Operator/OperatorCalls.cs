@@ -60,7 +60,8 @@ internal static class OperatorCalls
             // The answer is written from the snapshot, outside the simulator (OperatorAnswers).
             CallType.GetState or CallType.GetAgents or CallType.GetFrameworks
                 or CallType.GetExecutors or CallType.GetOperations or CallType.GetTasks
-                or CallType.GetRoles or CallType.GetMaster => With(new ReplyContent.View(new(simulator))),
+                or CallType.GetRoles or CallType.GetMaster =>
+                With(new ReplyContent.View(new(simulator))),
             CallType.ListFiles or CallType.ReadFile =>
                 CallReply.NotFound(""), // the server has them
             CallType.ReserveResources =>
@@ -84,10 +85,10 @@ internal static class OperatorCalls
                 MaintenanceCalls.GetSchedule(caller, simulator.Maintenance),
             CallType.UpdateMaintenanceSchedule => MaintenanceCalls.Update(
                 call.UpdateMaintenanceSchedule!.Schedule, caller, simulator.Maintenance),
-            CallType.StartMaintenance =>
-                MaintenanceCalls.Start(call.StartMaintenance!.Machines, caller, simulator.Maintenance),
-            CallType.StopMaintenance =>
-                MaintenanceCalls.Stop(call.StopMaintenance!.Machines, caller, simulator.Maintenance),
+            CallType.StartMaintenance => MaintenanceCalls.Start(
+                call.StartMaintenance!.Machines, caller, simulator.Maintenance),
+            CallType.StopMaintenance => MaintenanceCalls.Stop(
+                call.StopMaintenance!.Machines, caller, simulator.Maintenance),
             CallType.GetWeights => FrameworkCalls.GetWeights(caller, simulator),
             CallType.UpdateWeights =>
                 FrameworkCalls.UpdateWeights(call.UpdateWeights!, caller, simulator),
