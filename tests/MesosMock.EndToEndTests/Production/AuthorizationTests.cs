@@ -1,0 +1,45 @@
+using System.Text;
+using MesosMock.EndToEndTests.Http;
+
+namespace MesosMock.EndToEndTests.Production;
+
+/// <summary>ACLs judge operators by the name that they authenticate with.</summary>
+public sealed class AuthorizationTests
+{
+    private const string Acls = """
+        {"view_flags": [
+          {"principals": {"values": ["ops"]}, "flags": {"type": "ANY"}},
+          {"principals": {"type": "NONE"}, "flags": {"type": "ANY"}}]}
+        """;
+
+    [Theory]
+    [Trait("Fact", "P-030, P-043")]
+    [InlineData("GET", "/flags", "")]
+    [InlineData("POST", "/api/v1", """{"type":"GET_FLAGS"}""")]
+    public async Task The_principal_of_a_request_decides(string method, string path, string body)
+    {
+        await using var master = await OwnMaster.StartAsync(options => options with
+        {
+            Cluster = options.Cluster with { Acls = Acls },
+            Authentication = new()
+            {
+                AuthenticatesReadOnly = true,
+                AuthenticatesReadWrite = true,
+                Credentials = [new("ops", "secret"), new("dev", "secret")],
+            },
+        });
+
+        var allowed = await RawConnection.AskAsync(master.Port, method, path, body, As("ops"));
+        var refused = await RawConnection.AskAsync(master.Port, method, path, body, As("dev"));
+
+        Assert.Equal(200, allowed.Status);
+        Assert.Equal((403, "403 Forbidden."), (refused.Status, refused.Body));
+    }
+
+    private static string[] As(string principal) =>
+    [
+        "Content-Type: application/json",
+        "Authorization: Basic "
+            + Convert.ToBase64String(Encoding.UTF8.GetBytes($"{principal}:secret")),
+    ];
+}
