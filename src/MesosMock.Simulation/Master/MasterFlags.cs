@@ -115,6 +115,9 @@ public static class MasterFlags
         return flags;
     }
 
+    /// <summary>A duration as a flag shows it, such as <c>15secs</c>.</summary>
+    public static string Print(TimeSpan duration) => DurationFlag.Print(duration);
+
     private static string Print(int number) => number.ToString(CultureInfo.InvariantCulture);
 }
 

@@ -88,6 +88,11 @@ internal sealed class RunOptions
             Description = "Port of the first agent's own HTTP; 0 picks free ones.",
             HelpName = "PORT",
         }, "agent_port", true),
+        (new("--zk")
+        {
+            Description = "Register the masters in ZooKeeper: zk://HOST:PORT/PATH, or file://FILE.",
+            HelpName = "URL",
+        }, "master.zk", false),
         (new("--speed")
         {
             Description = "Speed of simulated time.",

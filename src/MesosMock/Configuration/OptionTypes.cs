@@ -56,6 +56,16 @@ internal static class OptionTypes
     public static OptionType<int> Integer(int least, int most) =>
         new(TextTypes.Integer(least, most), value => value is TomlInteger, value => $"{value}");
 
+    /// <summary>A duration from one bound to another.</summary>
+    public static OptionType<TimeSpan> Between(TimeSpan least, TimeSpan most)
+    {
+        var type = TextTypes.DurationFrom(least);
+        return Of(new(
+            $"{type.Allowed}, at most {DurationText.Format(most)}",
+            (string text, out TimeSpan value) => type.Read(text, out value)
+                ?? (value > most ? $"is longer than {DurationText.Format(most)}" : null)));
+    }
+
     /// <summary>A number, with or without a decimal point.</summary>
     public static OptionType<double> Number(double least, double most) => new(
         TextTypes.Number(least, most),

@@ -101,6 +101,7 @@ internal static class SettingsReader
         server = MastersReader.Read(master, server);
         server = AuthenticationReader.Read(master, server);
         server = AuthorizationReader.Read(master, server);
+        server = ZooKeeperReader.Read(master, server);
         server = TlsReader.Read(root.Section("tls"), server);
 
         // In a real cluster what is used is gone.

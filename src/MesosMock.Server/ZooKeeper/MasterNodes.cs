@@ -1,0 +1,132 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Server.ZooKeeper;
+
+/// <summary>
+/// The nodes of the masters, as one connection finds and changes them. It begins without any
+/// knowledge, so a create whose answer was lost with the last connection is found like any other.
+/// </summary>
+/// <param name="connection">An open connection.</param>
+/// <param name="path">The parent of the nodes.</param>
+/// <param name="sessionId">The session of the connection.</param>
+internal sealed partial class MasterNodes(
+    ZooKeeperConnection connection, string path, long sessionId)
+{
+    // src/master/constants.hpp, MASTER_INFO_JSON_LABEL.
+    private const string Prefix = "json.info_";
+
+    // src/master/main.cpp: the replicated log registers here, and detectors have to skip it.
+    private const string Replicas = "log_replicas";
+
+    // By name, which is by number. The data is null for the nodes of others.
+    private readonly SortedDictionary<string, string?> _nodes = new(StringComparer.Ordinal);
+
+    /// <summary>The names of the nodes of other sessions.</summary>
+    public IEnumerable<string> Foreign =>
+        _nodes.Where(node => node.Value is null).Select(node => node.Key);
+
+    /// <summary>
+    /// The data of a master's node: JSON with sorted keys (src/master/contender/zookeeper.cpp,
+    /// contend).
+    /// </summary>
+    public static string DataOf(MasterInfo master)
+    {
+        var wire = new ArrayBufferWriter<byte>();
+        WireCodec.Write(master, WireFormat.Json, wire);
+        using var document = JsonDocument.Parse(wire.WrittenMemory);
+        var sorted = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(
+            sorted, new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping }))
+        {
+            WriteSorted(json, document.RootElement);
+        }
+
+        return Encoding.UTF8.GetString(sorted.WrittenSpan);
+    }
+
+    /// <summary>Finds out which nodes there are, and creates their parent if it is missing.
+    /// </summary>
+    public async Task ReadAsync(CancellationToken cancellation)
+    {
+        var names = await connection.ListAsync(path, cancellation).ConfigureAwait(false) ?? [];
+        if (!names.Contains(Replicas))
+        {
+            await connection.CreatePathAsync($"{path}/{Replicas}", cancellation)
+                .ConfigureAwait(false);
+        }
+
+        foreach (var gone in _nodes.Keys.Except(names).ToArray())
+        {
+            _nodes.Remove(gone);
+        }
+
+        foreach (var name in names.Where(name => Member().IsMatch(name)))
+        {
+            if (!_nodes.ContainsKey(name))
+            {
+                _nodes[name] = await connection
+                    .ReadOwnAsync($"{path}/{name}", sessionId, cancellation).ConfigureAwait(false);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Gives each master one node, and the first the lowest. Until the last step of the change the
+    /// former leader's node is the lowest, so nobody else ever seems to lead.
+    /// </summary>
+    /// <param name="masters">The data of the nodes, the leader's first.</param>
+    /// <param name="cancellation">Gives up.</param>
+    public async Task WriteAsync(IReadOnlyList<string> masters, CancellationToken cancellation)
+    {
+        await AddMissingAsync(masters.Take(1), cancellation).ConfigureAwait(false);
+        var own = _nodes.Where(node => node.Value is not null).ToArray();
+        var kept = own.SkipWhile(node => masters.Count == 0 || node.Value != masters[0])
+            .Where(node => masters.Contains(node.Value))
+            .DistinctBy(node => node.Value);
+        foreach (var (name, _) in own.Except(kept).Reverse())
+        {
+            await connection.DeleteAsync($"{path}/{name}", cancellation).ConfigureAwait(false);
+            _nodes.Remove(name);
+        }
+
+        await AddMissingAsync(masters, cancellation).ConfigureAwait(false);
+    }
+
+    private static void WriteSorted(Utf8JsonWriter json, JsonElement value)
+    {
+        if (value.ValueKind != JsonValueKind.Object)
+        {
+            // The objects in the only array have one key each.
+            value.WriteTo(json);
+            return;
+        }
+
+        json.WriteStartObject();
+        foreach (var one in value.EnumerateObject().OrderBy(p => p.Name, StringComparer.Ordinal))
+        {
+            json.WritePropertyName(one.Name);
+            WriteSorted(json, one.Value);
+        }
+
+        json.WriteEndObject();
+    }
+
+    // Masters before Mesos 0.24 wrote "info_".
+    [GeneratedRegex(@"\A(json\.)?info_[0-9]{10}\z")]
+    private static partial Regex Member();
+
+    private async Task AddMissingAsync(IEnumerable<string> masters, CancellationToken cancellation)
+    {
+        foreach (var data in masters.Where(data => !_nodes.ContainsValue(data)))
+        {
+            var name = await connection.CreateMemberAsync($"{path}/{Prefix}", data, cancellation)
+                .ConfigureAwait(false);
+            _nodes[name] = data;
+        }
+    }
+}

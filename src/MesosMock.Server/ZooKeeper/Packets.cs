@@ -1,0 +1,69 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Text;
+
+namespace MesosMock.Server.ZooKeeper;
+
+/// <summary>
+/// Writes a packet of ZooKeeper's protocol: its length, then numbers in network byte order and
+/// bytes that follow their count.
+/// </summary>
+internal sealed class PacketWriter
+{
+    private readonly ArrayBufferWriter<byte> _bytes = new();
+
+    public PacketWriter Int(int value)
+    {
+        BinaryPrimitives.WriteInt32BigEndian(_bytes.GetSpan(sizeof(int)), value);
+        _bytes.Advance(sizeof(int));
+        return this;
+    }
+
+    public PacketWriter Long(long value) => Int((int)(value >> 32)).Int(unchecked((int)value));
+
+    public PacketWriter Flag(bool value)
+    {
+        _bytes.Write([value ? (byte)1 : (byte)0]);
+        return this;
+    }
+
+    public PacketWriter Bytes(ReadOnlySpan<byte> value)
+    {
+        Int(value.Length)._bytes.Write(value);
+        return this;
+    }
+
+    public PacketWriter Text(string value) => Bytes(Encoding.UTF8.GetBytes(value));
+
+    public ReadOnlyMemory<byte> Finish() =>
+        new PacketWriter().Bytes(_bytes.WrittenSpan)._bytes.WrittenMemory;
+}
+
+/// <summary>Reads a packet, and throws <see cref="IOException"/> where it ends too soon.</summary>
+internal sealed class PacketReader(ReadOnlyMemory<byte> packet)
+{
+    private ReadOnlyMemory<byte> _rest = packet;
+
+    public static IOException Malformed() => new("its answer is not one of ZooKeeper");
+
+    public int Int() => BinaryPrimitives.ReadInt32BigEndian(Take(sizeof(int)));
+
+    public long Long() => BinaryPrimitives.ReadInt64BigEndian(Take(sizeof(long)));
+
+    // A count of -1 stands for null.
+    public ReadOnlySpan<byte> Bytes() => Take(Math.Max(Int(), 0));
+
+    public string Text() => Encoding.UTF8.GetString(Bytes());
+
+    public ReadOnlySpan<byte> Take(int count)
+    {
+        if (count > _rest.Length)
+        {
+            throw Malformed();
+        }
+
+        var taken = _rest.Span[..count];
+        _rest = _rest[count..];
+        return taken;
+    }
+}

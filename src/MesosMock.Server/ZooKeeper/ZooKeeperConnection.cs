@@ -1,0 +1,275 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace MesosMock.Server.ZooKeeper;
+
+/// <summary>
+/// One connection to one server of ZooKeeper, with one call at a time. A call throws
+/// <see cref="IOException"/> or <see cref="SocketException"/> when it fails; the connection is of
+/// no use after that, but its session may go on in another one.
+/// </summary>
+/// <param name="time">Real time.</param>
+/// <param name="patience">How long the server may take to accept the session.</param>
+internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan patience) : IDisposable
+{
+    /// <summary>The longest answer; ZooKeeper's own clients have about the same limit.</summary>
+    public const int PacketBytesMax = 1 << 20;
+
+    private const int AuthenticationXid = -4;
+    private const int ReadPermission = 1;
+    private const int AllPermissions = 31;
+    private const int EphemeralAndSequential = 3;
+    private const int AnyVersion = -1;
+
+    // Four longs and three ints stand before the owner in the status of a node.
+    private const int BytesBeforeOwner = 44;
+
+    private readonly Socket _socket = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+    private TimeSpan _patience = patience;
+    private bool _isAuthenticated;
+    private int _xid;
+
+    private enum Request
+    {
+        Close = -11,
+        Create = 1,
+        Delete = 2,
+        GetData = 4,
+        GetChildren = 8,
+        Sync = 9,
+        Authenticate = 100,
+    }
+
+    private enum Outcome
+    {
+        AuthenticationFailed = -115,
+        NodeExists = -110,
+        NoChildrenForEphemerals = -108,
+        NotAuthorized = -102,
+        NoNode = -101,
+        Ok = 0,
+    }
+
+    /// <summary>Connects, and begins a session or goes on with one.</summary>
+    /// <returns>The session as the server grants it; null if it has expired.</returns>
+    public async Task<ZooKeeperSession?> OpenAsync(
+        DnsEndPoint host, ZooKeeperSession wanted, CancellationToken cancellation)
+    {
+        // The last transaction seen is given as 0: a server that has lost its data would else
+        // refuse us for ever. SyncAsync makes up for it.
+        var request = new PacketWriter().Int(0).Long(0)
+            .Int((int)Math.Min(wanted.Timeout.TotalMilliseconds, int.MaxValue))
+            .Long(wanted.Id).Bytes(wanted.Password).Flag(false);
+        var answer = await ExchangeAsync(host, request, cancellation).ConfigureAwait(false);
+        _ = answer.Int(); // The version of the protocol.
+        var timeout = TimeSpan.FromMilliseconds(answer.Int());
+        if (timeout <= TimeSpan.Zero)
+        {
+            return wanted.Id == 0 ? throw PacketReader.Malformed() : null;
+        }
+
+        // Leaves time to reach another server before the session expires.
+        _patience = timeout / 3;
+        return new(answer.Long(), answer.Bytes().ToArray(), timeout);
+    }
+
+    /// <summary>From now on others can only read the nodes that are created here.</summary>
+    public async Task AuthenticateAsync(string credentials, CancellationToken cancellation)
+    {
+        var request = new PacketWriter().Int(AuthenticationXid).Int((int)Request.Authenticate)
+            .Int(0).Text("digest").Text(credentials);
+        var (outcome, _) =
+            await CallAsync(AuthenticationXid, request, cancellation).ConfigureAwait(false);
+        Expect(outcome, "authenticate");
+        _isAuthenticated = true;
+    }
+
+    /// <summary>Makes this server catch up with the others.</summary>
+    public async Task SyncAsync(string path, CancellationToken cancellation)
+    {
+        var request = Begin(Request.Sync).Text(path);
+        var (outcome, _) = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
+        Expect(outcome, $"read {path}");
+    }
+
+    /// <returns>The names of the children; null if there is no such node.</returns>
+    public async Task<List<string>?> ListAsync(string path, CancellationToken cancellation)
+    {
+        var request = Begin(Request.GetChildren).Text(path).Flag(false);
+        var (outcome, answer) = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
+        if (outcome == Outcome.NoNode)
+        {
+            return null;
+        }
+
+        Expect(outcome, $"read {path}");
+        List<string> names = [];
+        for (var left = answer.Int(); left > 0; left--)
+        {
+            names.Add(answer.Text());
+        }
+
+        return names;
+    }
+
+    /// <returns>The data of an ephemeral node of this session; null for any other.</returns>
+    public async Task<string?> ReadOwnAsync(
+        string path, long sessionId, CancellationToken cancellation)
+    {
+        var request = Begin(Request.GetData).Text(path).Flag(false);
+        var (outcome, answer) = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
+        if (outcome is Outcome.NoNode or Outcome.NotAuthorized)
+        {
+            return null;
+        }
+
+        Expect(outcome, $"read {path}");
+        var data = answer.Text();
+        _ = answer.Take(BytesBeforeOwner);
+        return answer.Long() == sessionId ? data : null;
+    }
+
+    /// <summary>Creates an empty node that stays, and its parents, unless they exist.</summary>
+    public async Task CreatePathAsync(string path, CancellationToken cancellation)
+    {
+        var (outcome, _) = await CreateAsync(path, "", 0, cancellation).ConfigureAwait(false);
+        if (outcome == Outcome.NoNode && path.LastIndexOf('/') is > 0 and var slash)
+        {
+            await CreatePathAsync(path[..slash], cancellation).ConfigureAwait(false);
+            (outcome, _) = await CreateAsync(path, "", 0, cancellation).ConfigureAwait(false);
+        }
+
+        Expect(outcome == Outcome.NodeExists ? Outcome.Ok : outcome, $"create {path}");
+    }
+
+    /// <summary>Creates a node that ends with the session; the server appends a number.</summary>
+    /// <returns>Its name.</returns>
+    public async Task<string> CreateMemberAsync(
+        string prefix, string data, CancellationToken cancellation)
+    {
+        var (outcome, answer) = await CreateAsync(
+            prefix, data, EphemeralAndSequential, cancellation).ConfigureAwait(false);
+        Expect(outcome, $"create {prefix}*");
+        return answer.Text().Split('/')[^1];
+    }
+
+    /// <summary>Deletes a node, unless it is gone.</summary>
+    public async Task DeleteAsync(string path, CancellationToken cancellation)
+    {
+        var request = Begin(Request.Delete).Text(path).Int(AnyVersion);
+        var (outcome, _) = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
+        Expect(outcome == Outcome.NoNode ? Outcome.Ok : outcome, $"delete {path}");
+    }
+
+    /// <summary>Ends the session, which removes its nodes.</summary>
+    public async Task CloseAsync(CancellationToken cancellation)
+    {
+        var request = Begin(Request.Close);
+        _ = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
+    }
+
+    public void Dispose() => _socket.Dispose();
+
+    private static void Expect(Outcome outcome, string action)
+    {
+        var reason = outcome switch
+        {
+            Outcome.Ok => null,
+            Outcome.NotAuthorized or Outcome.AuthenticationFailed =>
+                "not allowed; check user and password in the URL",
+            Outcome.NoNode => "its parent is gone",
+            Outcome.NoChildrenForEphemerals => "its parent is ephemeral",
+            _ => $"error {(int)outcome}",
+        };
+        if (reason is not null)
+        {
+            throw new ZooKeeperRefusalException($"cannot {action}: {reason}");
+        }
+    }
+
+    private PacketWriter Begin(Request type)
+    {
+        // Negative numbers have meanings of their own.
+        _xid = (_xid % int.MaxValue) + 1;
+        return new PacketWriter().Int(_xid).Int((int)type);
+    }
+
+    // The ACLs are those of src/zookeeper/group.cpp, GroupProcess.
+    private Task<(Outcome, PacketReader)> CreateAsync(
+        string path, string data, int mode, CancellationToken cancellation)
+    {
+        var request = Begin(Request.Create).Text(path).Text(data);
+        _ = _isAuthenticated
+            ? request.Int(2).Int(ReadPermission).Text("world").Text("anyone")
+                .Int(AllPermissions).Text("auth").Text("")
+            : request.Int(1).Int(AllPermissions).Text("world").Text("anyone");
+        return CallAsync(_xid, request.Int(mode), cancellation);
+    }
+
+    // No watch is ever set, so the next packet is the answer.
+    private async Task<(Outcome, PacketReader)> CallAsync(
+        int xid, PacketWriter request, CancellationToken cancellation)
+    {
+        var answer = await ExchangeAsync(null, request, cancellation).ConfigureAwait(false);
+        if (answer.Int() != xid)
+        {
+            throw PacketReader.Malformed();
+        }
+
+        _ = answer.Long(); // The last transaction.
+        return ((Outcome)answer.Int(), answer);
+    }
+
+    /// <summary>Sends a packet and receives one; connects first if a host is given.</summary>
+    private async Task<PacketReader> ExchangeAsync(
+        DnsEndPoint? host, PacketWriter request, CancellationToken cancellation)
+    {
+        using var deadline = new CancellationTokenSource(_patience, time);
+        using var either =
+            CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellation);
+        try
+        {
+            if (host is not null)
+            {
+                await _socket.ConnectAsync(host.Host, host.Port, either.Token)
+                    .ConfigureAwait(false);
+            }
+
+            _ = await _socket.SendAsync(request.Finish(), either.Token).ConfigureAwait(false);
+            var length = (await ReceiveAsync(sizeof(int), either.Token).ConfigureAwait(false))
+                .Int();
+            return length is < 0 or > PacketBytesMax
+                ? throw PacketReader.Malformed()
+                : await ReceiveAsync(length, either.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException error) when (!cancellation.IsCancellationRequested)
+        {
+            throw new IOException("no answer in time", error);
+        }
+    }
+
+    private async Task<PacketReader> ReceiveAsync(int length, CancellationToken cancellation)
+    {
+        var bytes = new byte[length];
+        for (var filled = 0; filled < length;)
+        {
+            var count = await _socket.ReceiveAsync(bytes.AsMemory(filled), cancellation)
+                .ConfigureAwait(false);
+            filled += count > 0 ? count : throw new IOException("it closed the connection");
+        }
+
+        return new(bytes);
+    }
+}
+
+/// <summary>A session of ZooKeeper, which outlives connections.</summary>
+/// <param name="Id">Its number; 0 asks for a new one.</param>
+/// <param name="Password">What proves that it is ours.</param>
+/// <param name="Timeout">The silence after which it expires.</param>
+internal sealed record ZooKeeperSession(long Id, byte[] Password, TimeSpan Timeout)
+{
+    public static ZooKeeperSession New(TimeSpan timeout) => new(0, new byte[16], timeout);
+}
+
+/// <summary>ZooKeeper is there, but answers a call with an error.</summary>
+internal sealed class ZooKeeperRefusalException(string message) : IOException(message);

@@ -1,0 +1,203 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Threading.Channels;
+using MesosMock.Protocol.V1;
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Server.ZooKeeper;
+
+/// <summary>
+/// Keeps the masters registered in ZooKeeper, whatever happens to it (src/zookeeper/group.cpp).
+/// Differs from Mesos: all masters share one session, and ZooKeeper follows the election instead of
+/// deciding it.
+/// </summary>
+internal sealed class ZooKeeperGroup : IAsyncDisposable
+{
+    private const int NamesShownMax = 5;
+
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan ConnectTimeMax = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CloseTimeMax = TimeSpan.FromSeconds(1);
+
+    private readonly ZooKeeperUrl _url;
+    private readonly TimeSpan _sessionTimeout;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+
+    // Says that there may be something to do; a second such sign is dropped.
+    private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+
+    // The first ends waits and attempts to connect, the second also calls that are under way.
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly CancellationTokenSource _givingUp = new();
+    private readonly Task _running;
+    private volatile IReadOnlyList<MasterInfo> _masters = [];
+
+    // These belong to the running task.
+    private ZooKeeperSession _session;
+    private HashSet<string> _foreign = [];
+    private Standing _standing;
+    private int _failures;
+
+    /// <summary>Begins to connect, and returns at once.</summary>
+    /// <exception cref="ArgumentException">The options have no valid URL.</exception>
+    public ZooKeeperGroup(MasterServerOptions options, TimeProvider time, ILogger logger)
+    {
+        _url = ZooKeeperUrl.TryParse(options.ZooKeeper ?? "", out var url, out var problem)
+            ? url
+            : throw new ArgumentException($"The URL of ZooKeeper {problem}.", nameof(options));
+        (_sessionTimeout, _time, _logger) = (options.ZooKeeperSessionTimeout, time, logger);
+        _session = ZooKeeperSession.New(_sessionTimeout);
+        _running = Task.Run(RunAsync);
+    }
+
+    /// <summary>What the log said last.</summary>
+    private enum Standing
+    {
+        Starting,
+        Registered,
+        Away,
+        Refused,
+    }
+
+    /// <summary>Tells who lives now. It never waits, and the latest list wins.</summary>
+    /// <param name="masters">The leader, then the others; the list must not change later.</param>
+    public void Update(IReadOnlyList<MasterInfo> masters)
+    {
+        _masters = masters;
+        _wakeUps.Writer.TryWrite(true);
+    }
+
+    /// <summary>Ends the session, so that the nodes go at once. Takes a second at most.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        if (_stopping.IsCancellationRequested)
+        {
+            return;
+        }
+
+        _givingUp.CancelAfter(CloseTimeMax);
+        await _stopping.CancelAsync().ConfigureAwait(false);
+        _wakeUps.Writer.TryComplete();
+        await _running.ConfigureAwait(false);
+        _stopping.Dispose();
+        _givingUp.Dispose();
+    }
+
+    private async Task RunAsync()
+    {
+        var hosts = _url.Hosts;
+        for (var place = 0; !_stopping.IsCancellationRequested; place = (place + 1) % hosts.Count)
+        {
+            try
+            {
+                await ServeAsync(hosts[place]).ConfigureAwait(false);
+            }
+            catch (OperationCanceledException)
+            {
+                // The mock stops, and ZooKeeper lets the session expire.
+                return;
+            }
+            catch (Exception error) when (
+                error is IOException or SocketException or ArgumentException)
+            {
+                // The last is for an address such as 0.0.0.0. One server that fails is no news.
+                if (++_failures >= hosts.Count)
+                {
+                    _failures = 0;
+                    Complain(error);
+                    await WaitAsync(RetryInterval).ConfigureAwait(false);
+                }
+            }
+        }
+    }
+
+    /// <summary>Works with one server until the mock stops or the session has expired.</summary>
+    private async Task ServeAsync(DnsEndPoint host)
+    {
+        var share = _sessionTimeout / _url.Hosts.Count;
+        using var connection = new ZooKeeperConnection(
+            _time, new(Math.Clamp(share.Ticks, TimeSpan.TicksPerSecond, ConnectTimeMax.Ticks)));
+        var granted = await connection.OpenAsync(host, _session, _stopping.Token)
+            .ConfigureAwait(false);
+        _session = granted ?? ZooKeeperSession.New(_sessionTimeout);
+        if (granted is null)
+        {
+            _logger.ZooKeeperExpired(_url);
+            return;
+        }
+
+        var cancellation = _givingUp.Token;
+        if (_url.Credentials is { } credentials)
+        {
+            await connection.AuthenticateAsync(credentials, cancellation).ConfigureAwait(false);
+        }
+
+        await connection.SyncAsync(_url.Path, cancellation).ConfigureAwait(false);
+        var nodes = new MasterNodes(connection, _url.Path, _session.Id);
+        while (!_stopping.IsCancellationRequested)
+        {
+            // Reading keeps the session alive as a ping would, and shows what others have done.
+            await nodes.ReadAsync(cancellation).ConfigureAwait(false);
+            await nodes.WriteAsync([.. _masters.Select(MasterNodes.DataOf)], cancellation)
+                .ConfigureAwait(false);
+            Report(nodes);
+            await WaitAsync(_session.Timeout / 3).ConfigureAwait(false);
+        }
+
+        await connection.CloseAsync(cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>Waits for a new list or the end, but no longer than the given time.</summary>
+    private async Task WaitAsync(TimeSpan timeMax)
+    {
+        using var timer = _time.CreateTimer(
+            _ => _wakeUps.Writer.TryWrite(true), null, timeMax, Timeout.InfiniteTimeSpan);
+        _ = await _wakeUps.Reader.WaitToReadAsync().ConfigureAwait(false);
+        _ = _wakeUps.Reader.TryRead(out _);
+    }
+
+    private void Report(MasterNodes nodes)
+    {
+        // The server that has just worked gets a second try before anything is said.
+        _failures = -1;
+        if (_standing == Standing.Starting)
+        {
+            _logger.ZooKeeperRegistered(_url);
+        }
+        else if (_standing != Standing.Registered)
+        {
+            _logger.ZooKeeperBack(_url);
+        }
+
+        _standing = Standing.Registered;
+        string[] foreign = [.. nodes.Foreign];
+        if (!_foreign.IsSupersetOf(foreign))
+        {
+            var names = string.Join(", ", foreign.Take(NamesShownMax));
+            _logger.ZooKeeperShared(_url, foreign.Length > NamesShownMax ? $"{names}, ..." : names);
+        }
+
+        _foreign = [.. foreign];
+    }
+
+    private void Complain(Exception error)
+    {
+        var standing = error is ZooKeeperRefusalException ? Standing.Refused : Standing.Away;
+        if (standing == _standing || _stopping.IsCancellationRequested)
+        {
+            return;
+        }
+
+        _standing = standing;
+        if (standing == Standing.Refused)
+        {
+            _logger.ZooKeeperRefuses(_url, error.Message);
+        }
+        else
+        {
+            _logger.ZooKeeperAway(_url, error.Message);
+        }
+    }
+}

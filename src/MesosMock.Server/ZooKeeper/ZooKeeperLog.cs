@@ -1,0 +1,35 @@
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Server.ZooKeeper;
+
+/// <summary>What the log says about ZooKeeper. A URL prints without its password.</summary>
+internal static partial class ZooKeeperLog
+{
+    [LoggerMessage(60, LogLevel.Information, "the masters register at {Url}")]
+    public static partial void ZooKeeperRegistered(this ILogger logger, ZooKeeperUrl url);
+
+    [LoggerMessage(
+        61, LogLevel.Warning, "ZooKeeper at {Url} is away: {Reason}; the mock goes on trying")]
+    public static partial void ZooKeeperAway(this ILogger logger, ZooKeeperUrl url, string reason);
+
+    [LoggerMessage(
+        62, LogLevel.Warning, "ZooKeeper at {Url} refuses: {Reason}; the mock goes on trying")]
+    public static partial void ZooKeeperRefuses(
+        this ILogger logger, ZooKeeperUrl url, string reason);
+
+    [LoggerMessage(
+        63, LogLevel.Information, "ZooKeeper at {Url} is back, and the masters are registered")]
+    public static partial void ZooKeeperBack(this ILogger logger, ZooKeeperUrl url);
+
+    [LoggerMessage(
+        64, LogLevel.Warning, "the session at {Url} has expired; the masters register again")]
+    public static partial void ZooKeeperExpired(this ILogger logger, ZooKeeperUrl url);
+
+    [LoggerMessage(
+        65,
+        LogLevel.Warning,
+        "{Url} also has masters that are not of this mock: {Names}. Clients follow the lowest "
+            + "number. Those of a killed run go when its session expires; if they are another "
+            + "cluster's, choose another path")]
+    public static partial void ZooKeeperShared(this ILogger logger, ZooKeeperUrl url, string names);
+}

@@ -1,0 +1,116 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
+using System.Net;
+
+namespace MesosMock.Server.ZooKeeper;
+
+/// <summary>
+/// Where masters register: <c>zk://user:password@host:port,host:port/path</c>
+/// (include/mesos/zookeeper/url.hpp).
+/// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed class ZooKeeperUrl
+{
+    private const string Scheme = "zk://";
+    private const int PortDefault = 2181;
+
+    private readonly string _servers;
+
+    private ZooKeeperUrl(string? credentials, string servers, DnsEndPoint[] hosts, string path) =>
+        (Credentials, _servers, Hosts, Path) = (credentials, servers, hosts, path);
+
+    /// <summary>User and password with a colon between; null if the URL has none.</summary>
+    internal string? Credentials { get; }
+
+    internal IReadOnlyList<DnsEndPoint> Hosts { get; }
+
+    /// <summary>The parent of the masters' nodes, without a slash at the end.</summary>
+    internal string Path { get; }
+
+    /// <summary>Reads a URL.</summary>
+    /// <param name="text">Any text.</param>
+    /// <param name="url">The URL, if the text is one.</param>
+    /// <param name="problem">What is wrong. It quotes nothing, as that may be a password.</param>
+    /// <returns>Whether the text is such a URL.</returns>
+    public static bool TryParse(
+        string text,
+        [NotNullWhen(true)] out ZooKeeperUrl? url,
+        [NotNullWhen(false)] out string? problem)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        url = null;
+        text = text.Trim();
+        if (!text.StartsWith(Scheme, StringComparison.Ordinal))
+        {
+            problem = $"does not begin with {Scheme}";
+            return false;
+        }
+
+        var slash = text.IndexOf('/', Scheme.Length);
+        var authority = slash < 0 ? text[Scheme.Length..] : text[Scheme.Length..slash];
+        var path = slash < 0 ? "" : text[slash..].TrimEnd('/');
+        var at = authority.LastIndexOf('@');
+        var (credentials, servers) = (at < 0 ? null : authority[..at], authority[(at + 1)..]);
+        var hosts = Array.ConvertAll(servers.Split(','), HostOf);
+        problem = FindProblem(credentials, hosts, path);
+        if (problem is not null)
+        {
+            return false;
+        }
+
+        url = new(credentials, servers, [.. hosts.OfType<DnsEndPoint>()], path);
+        return true;
+    }
+
+    /// <summary>The URL with <c>***</c> in place of its password.</summary>
+    public override string ToString() => Credentials is null
+        ? $"{Scheme}{_servers}{Path}"
+        : $"{Scheme}{Credentials.Split(':')[0]}:***@{_servers}{Path}";
+
+    private static string? FindProblem(string? credentials, DnsEndPoint?[] hosts, string path)
+    {
+        if (path.Contains('@'))
+        {
+            return "has a / before its @; Mesos takes no / in a user or a password";
+        }
+
+        if (credentials?.Contains(':') is false)
+        {
+            return "has no user:password before its @";
+        }
+
+        if (Array.IndexOf(hosts, null) is >= 0 and var place)
+        {
+            return $"server {place + 1} is not a host with a port from 1 to 65535";
+        }
+
+        if (path.Length == 0)
+        {
+            return "has no path, such as /mesos";
+        }
+
+        return path.Any(char.IsControl) || path.Split('/').Skip(1).Any(IsNoName)
+            ? "has a path that ZooKeeper does not take"
+            : null;
+    }
+
+    private static bool IsNoName(string part) => part is "" or "." or "..";
+
+    private static DnsEndPoint? HostOf(string server)
+    {
+        var (host, port) = (server.Trim(), PortDefault);
+        var colon = host.LastIndexOf(':');
+        if (colon > host.LastIndexOf(']'))
+        {
+            var digits = host.AsSpan(colon + 1);
+            _ = int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out port);
+            host = host[..colon];
+        }
+
+        host = host.Trim('[', ']');
+        return port is > 0 and <= IPEndPoint.MaxPort
+            && Uri.CheckHostName(host) != UriHostNameType.Unknown
+                ? new(host, port)
+                : null;
+    }
+}
