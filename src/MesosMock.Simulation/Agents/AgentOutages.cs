@@ -7,8 +7,8 @@ namespace MesosMock.Simulation.Agents;
 internal sealed class AgentOutages(Simulator simulator)
 {
     // Mesos src/master/master.cpp, the message of SlaveObserver.
-    private const string NeverReregistered =
-        "agent did not reregister within 10mins after disconnecting";
+    private string NeverReregistered => "agent did not reregister within "
+        + $"{DurationFlag.Print(simulator.Options.AgentReregisterTimeout)} after disconnecting";
 
     /// <summary>The agent's process dies and is not restarted. The socket breaks at once.</summary>
     public void Kill(Agent agent, TimeSpan detection)
@@ -78,7 +78,8 @@ internal sealed class AgentOutages(Simulator simulator)
         Forget(agent);
         agent.Trouble = new(kind)
         {
-            Detection = LoseAfter(agent, MasterConstants.ReregisterTimeout, NeverReregistered),
+            Detection = LoseAfter(
+                agent, simulator.Options.AgentReregisterTimeout, NeverReregistered),
             Return = Set(back, down),
         };
         BreakSocket(agent);

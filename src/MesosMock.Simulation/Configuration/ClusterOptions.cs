@@ -199,6 +199,78 @@ public sealed record ClusterOptions
     /// <value>0 and above. Default 1000.</value>
     public int UnreachableTasksPerFrameworkMax { get; init; } = 1000;
 
+    /// <summary>The name that <c>/state</c> gives the cluster. Mesos flag <c>--cluster</c>.
+    /// </summary>
+    /// <value>Default null: none.</value>
+    public string? Name { get; init; }
+
+    /// <summary>The weights of roles in the beginning. Mesos flag <c>--weights</c>.</summary>
+    /// <value>Each above 0. Default none.</value>
+    public IReadOnlyList<KeyValuePair<string, double>> Weights { get; init; } = [];
+
+    /// <summary>
+    /// The host names of the only agents that are offered, with blanks between. Mesos flag
+    /// <c>--whitelist</c> names a file of them.
+    /// </summary>
+    /// <value>Default null: all agents are offered.</value>
+    public string? Whitelist { get; init; }
+
+    /// <summary>
+    /// The least that an offer holds, unless a framework says otherwise: sets such as
+    /// <c>cpus:1;mem:32</c> with <c>|</c> between, of which one is enough. Mesos flag
+    /// <c>--min_allocatable_resources</c>.
+    /// </summary>
+    /// <value>Empty for no limit. Default <c>cpus:0.01|mem:32</c>.</value>
+    public string MinAllocatableResources { get; init; } = MasterConstants.MinAllocatable;
+
+    /// <summary>
+    /// Resources that do not count for the share of a role or a framework. Mesos flag
+    /// <c>--fair_sharing_excluded_resource_names</c>.
+    /// </summary>
+    /// <value>Default none.</value>
+    public IReadOnlyList<string> FairSharingExcludedResourceNames { get; init; } = [];
+
+    /// <summary>
+    /// How long a master waits for an agent that is disconnected, or that a new leader has not
+    /// heard of. Mesos flag <c>--agent_reregister_timeout</c>.
+    /// </summary>
+    /// <value>10 min and above. Default 10 min.</value>
+    public TimeSpan AgentReregisterTimeout { get; init; } = MasterConstants.ReregisterTimeout;
+
+    /// <summary>
+    /// Whether a new leader holds its offers back while there is a quota and too few agents.
+    /// </summary>
+    /// <value>Default true; false in records of versions that did not.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool HasAllocatorRecovery { get; init; } = true;
+
+    /// <summary>
+    /// The fraction of the agents that a new leader waits for if there is a quota. Mesos flag
+    /// <c>--allocator_agent_recovery_factor</c>.
+    /// </summary>
+    /// <value>0 to 1. Default 0.8.</value>
+    public double AllocatorAgentRecoveryFactor { get; init; } = 0.8;
+
+    /// <summary>
+    /// How long it waits for them at most. Mesos flag <c>--allocator_recovery_timeout</c>.
+    /// </summary>
+    /// <value>0 and above. Default 10 min.</value>
+    public TimeSpan AllocatorRecoveryTimeout { get; init; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>
+    /// The largest regular expression in offer constraints, in instructions of RE2. Mesos flag
+    /// <c>--offer_constraints_re2_max_program_size</c>.
+    /// </summary>
+    /// <value>1 and above. Default 100.</value>
+    public int RegexProgramSizeMax { get; init; } = MasterConstants.RegexProgramSizeMax;
+
+    /// <summary>
+    /// Whether each framework has metrics of its own. Mesos flag
+    /// <c>--publish_per_framework_metrics</c>.
+    /// </summary>
+    /// <value>Default true.</value>
+    public bool PublishPerFrameworkMetrics { get; init; } = true;
+
     /// <summary>The same cluster, in which tasks without a rule run for a year.</summary>
     public ClusterOptions KeepingTasksRunning() => this with
     {

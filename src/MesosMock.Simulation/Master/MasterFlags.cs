@@ -14,11 +14,8 @@ public static class MasterFlags
 {
     private static readonly (string Name, string Value)[] Defaults =
     [
-        ("agent_ping_timeout", "15secs"),
-        ("agent_reregister_timeout", DurationFlag.Print(MasterConstants.ReregisterTimeout)),
+        ("agent_ping_timeout", Print(MasterConstants.PingTimeout)),
         ("allocator", "hierarchical"),
-        ("allocator_agent_recovery_factor", "0.8"),
-        ("allocator_recovery_timeout", "10mins"),
         ("authenticate_agents", "false"),
         ("authenticate_frameworks", "false"),
         ("authenticate_http_frameworks", "false"),
@@ -35,16 +32,9 @@ public static class MasterFlags
         ("log_auto_initialize", "true"),
         ("logbufsecs", "0"),
         ("logging_level", "INFO"),
-        ("max_agent_ping_timeouts", "5"),
+        ("max_agent_ping_timeouts", Print(MasterConstants.PingTimeoutsMax)),
         ("memory_profiling", "false"),
-        (
-            "min_allocatable_resources",
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"cpus:{MasterConstants.CpusMin}|mem:{MasterConstants.MemoryMin}")),
         ("offer_constraints_re2_max_mem", "4KB"),
-        ("offer_constraints_re2_max_program_size", Print(MasterConstants.RegexProgramSizeMax)),
-        ("publish_per_framework_metrics", "true"),
         ("quiet", "false"),
         ("recovery_agent_removal_limit", "100%"),
         ("registry", "in_memory"),
@@ -107,6 +97,16 @@ public static class MasterFlags
             flags.Add("roles", string.Join(',', options.Roles));
         }
 
+        if (options.Name is { } cluster)
+        {
+            flags.Add("cluster", cluster);
+        }
+
+        flags.Add("agent_reregister_timeout", Print(options.AgentReregisterTimeout));
+        flags.Add("offer_constraints_re2_max_program_size", Print(options.RegexProgramSizeMax));
+        flags.Add(
+            "publish_per_framework_metrics", options.PublishPerFrameworkMetrics ? "true" : "false");
+        AddAllocation(flags, options);
         foreach (var (name, value) in options.HostFlags)
         {
             flags[name] = value;
@@ -117,6 +117,31 @@ public static class MasterFlags
 
     /// <summary>A duration as a flag shows it, such as <c>15secs</c>.</summary>
     public static string Print(TimeSpan duration) => DurationFlag.Print(duration);
+
+    /// <summary>The weight of a role as the flag has it, such as <c>dev=2</c>.</summary>
+    internal static string Print(KeyValuePair<string, double> weight) =>
+        string.Create(CultureInfo.InvariantCulture, $"{weight.Key}={weight.Value}");
+
+    private static void AddAllocation(
+        SortedDictionary<string, string> flags, ClusterOptions options)
+    {
+        flags.Add(
+            "allocator_agent_recovery_factor",
+            options.AllocatorAgentRecoveryFactor.ToString(CultureInfo.InvariantCulture));
+        flags.Add("allocator_recovery_timeout", Print(options.AllocatorRecoveryTimeout));
+        flags.Add("min_allocatable_resources", options.MinAllocatableResources);
+        if (options.Weights.Count > 0)
+        {
+            flags.Add("weights", string.Join(',', options.Weights.Select(Print)));
+        }
+
+        // This flag is a set, which a master prints in braces.
+        if (options.FairSharingExcludedResourceNames is { Count: > 0 } excluded)
+        {
+            var names = string.Join(", ", excluded.Distinct().Order(StringComparer.Ordinal));
+            flags.Add("fair_sharing_excluded_resource_names", $"{{ {names} }}");
+        }
+    }
 
     private static string Print(int number) => number.ToString(CultureInfo.InvariantCulture);
 }
@@ -145,6 +170,11 @@ internal static class DurationFlag
     /// </summary>
     public static string Print(TimeSpan duration)
     {
+        if (duration == TimeSpan.Zero)
+        {
+            return "0ns";
+        }
+
         var place = Units.Length - 1;
         while (place > 0 && duration.Ticks < Units[place].Ticks)
         {

@@ -41,6 +41,18 @@ internal static class OptionsCopies
         CompletedFrameworksMax = codec.Number(source?.CompletedFrameworksMax),
         CompletedTasksPerFrameworkMax = codec.Number(source?.CompletedTasksPerFrameworkMax),
         UnreachableTasksPerFrameworkMax = codec.Number(source?.UnreachableTasksPerFrameworkMax),
+        Name = codec.TextOrNull(source?.Name),
+        Weights = codec.List(source?.Weights, RecordCopies.Of),
+        Whitelist = codec.TextOrNull(source?.Whitelist),
+        MinAllocatableResources = codec.Text(source?.MinAllocatableResources),
+        FairSharingExcludedResourceNames = codec.List(
+            source?.FairSharingExcludedResourceNames, (part, one) => part.Text(one, "name")),
+        AgentReregisterTimeout = codec.Number(source?.AgentReregisterTimeout),
+        HasAllocatorRecovery = codec.Flag(source?.HasAllocatorRecovery),
+        AllocatorAgentRecoveryFactor = codec.Real(source?.AllocatorAgentRecoveryFactor),
+        AllocatorRecoveryTimeout = codec.Number(source?.AllocatorRecoveryTimeout),
+        RegexProgramSizeMax = codec.Number(source?.RegexProgramSizeMax),
+        PublishPerFrameworkMetrics = codec.Flag(source?.PublishPerFrameworkMetrics),
     };
 
     public static TaskStateOptions Of(ViewCodec codec, TaskStateOptions? source) => new()

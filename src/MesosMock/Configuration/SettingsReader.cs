@@ -101,6 +101,7 @@ internal static class SettingsReader
         server = MastersReader.Read(master, server);
         server = AuthenticationReader.Read(master, server);
         server = AuthorizationReader.Read(master, server);
+        server = server with { Cluster = MasterFlagsReader.Read(master, server.Cluster) };
         server = ZooKeeperReader.Read(master, server);
         server = TlsReader.Read(root.Section("tls"), server);
 

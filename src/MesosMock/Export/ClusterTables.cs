@@ -44,6 +44,7 @@ internal static class ClusterTables
     {
         // The reader lists each key with its fallback, if there is no file.
         var report = new ConfigurationReport(null, null, []);
+        MasterFlagsReader.Read(new(report, "master", null), options);
         EmulationReader.Read(new(report, "emulation", null), options);
         return
         [

@@ -10,6 +10,8 @@ internal abstract class Allocator(Simulator simulator)
     private readonly CycleTimer _cycle = new();
     private readonly List<(RoleSubscription Subscription, FilterExpiry Expiry)> _newExpiries = [];
 
+    public OfferPolicy Policy { get; } = new(simulator);
+
     protected Simulator Simulator { get; } = simulator;
 
     protected OfferBatch Batch { get; } = new(simulator);
@@ -19,13 +21,31 @@ internal abstract class Allocator(Simulator simulator)
         ? new FiniteAllocator(simulator)
         : new InfiniteAllocator(simulator);
 
-    public void Start() =>
+    public void Start()
+    {
         Simulator.Timers.Set(_cycle, Simulator.Now + Simulator.Options.AllocationInterval);
+        SetFirstWeights();
+        if (Simulator.Options.Weights.Count > 0)
+        {
+            Simulator.WarnOfInfiniteCapacity("A weight");
+        }
+    }
 
-    public abstract void Add(Agent agent);
+    /// <summary>A new leader has read its registry (src/master/master.cpp, _recover).</summary>
+    public void OnElected()
+    {
+        SetFirstWeights();
+        Policy.AwaitAgents();
+    }
+
+    public virtual void Add(Agent agent) => Policy.OnAdded();
 
     /// <summary>Removes an agent; none of its resources may be in use.</summary>
-    public virtual void Remove(Agent agent) => ClearFilters(agent);
+    public virtual void Remove(Agent agent)
+    {
+        Policy.OnRemoved();
+        ClearFilters(agent);
+    }
 
     /// <summary>Clears the filters of all frameworks for an agent.</summary>
     public void ClearFilters(Agent agent)
@@ -229,6 +249,17 @@ internal abstract class Allocator(Simulator simulator)
     {
         subscription.Allocations++;
         Batch.Add(Simulator.Offers.Add(subscription, agent, resources));
+    }
+
+    /// <summary>Weights in the registry rank above those of the flag.</summary>
+    private void SetFirstWeights()
+    {
+        foreach (var (role, weight) in
+            Simulator.Roles.Weights.IsEmpty ? Simulator.Options.Weights : [])
+        {
+            Simulator.Roles = Simulator.Roles.With(role, weight);
+            SetWeight(role, weight);
+        }
     }
 
     /// <summary>The part that is not free once it is allocated: all but shared resources.</summary>

@@ -5,14 +5,17 @@ namespace MesosMock.Simulation.Master;
 /// (src/master/allocator/mesos/sorter/drf/sorter.cpp). Hierarchical roles form a tree; each node
 /// competes as a whole with its siblings.
 /// </summary>
-internal sealed class DrfSorter
+/// <param name="excluded">Names of resources that do not count.</param>
+internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
 {
     private readonly Totals _capacity = new();
     private readonly RoleNode _root = new("", null);
 
-    public void AddCapacity(ResourceQuantities quantities) => _capacity.Add(quantities, 1);
+    public void AddCapacity(ResourceQuantities quantities) =>
+        _capacity.Add(Counted(quantities), 1);
 
-    public void RemoveCapacity(ResourceQuantities quantities) => _capacity.Add(quantities, -1);
+    public void RemoveCapacity(ResourceQuantities quantities) =>
+        _capacity.Add(Counted(quantities), -1);
 
     public void Add(RoleSubscription subscription) =>
         NodeOf(subscription.Role).Clients.Add(new(subscription));
@@ -45,6 +48,11 @@ internal sealed class DrfSorter
 
     private static int Count(RoleNode node) =>
         node.Children.Sum(child => 1 + Count(child));
+
+    /// <summary>Nobody has a share of what is missing from the capacity.</summary>
+    private ResourceQuantities Counted(ResourceQuantities quantities) => excluded.Count == 0
+        ? quantities
+        : ResourceQuantities.Of(quantities.Items.Where(item => !excluded.Contains(item.Name)));
 
     private void Collect(RoleNode node, List<RoleSubscription> sorted)
     {

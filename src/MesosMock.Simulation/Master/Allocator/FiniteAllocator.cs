@@ -7,13 +7,14 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator)
 {
-    private readonly DrfSorter _shares = new();
+    private readonly DrfSorter _shares = new(simulator.Options.FairSharingExcludedResourceNames);
     private readonly List<Agent> _changed = [];
     private readonly HashSet<int> _changedPlaces = [];
     private long _runs;
 
     public override void Add(Agent agent)
     {
+        base.Add(agent);
         agent.Unallocated = agent.Total;
         _shares.AddCapacity(agent.Total.Quantities);
         Reconsider(agent);
@@ -143,7 +144,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
 
     private void Consider(Agent agent)
     {
-        if (!agent.IsOfferable || agent.Unallocated.IsEmpty)
+        if (!Policy.Offers(agent) || agent.Unallocated.IsEmpty)
         {
             return;
         }
@@ -169,7 +170,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
 
         var resources = Eligibility.Strip(
             subscription, FreeOf(agent).AllocatableTo(subscription.Role));
-        if (Eligibility.IsAllocatable(subscription, resources)
+        if (Policy.IsAllocatable(subscription, resources)
             && subscription.Slots.Filter(agent)?.Blocks(resources) is not true)
         {
             MakeOffer(subscription, agent, resources);

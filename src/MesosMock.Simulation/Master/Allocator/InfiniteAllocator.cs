@@ -12,6 +12,7 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
 
     public override void Add(Agent agent)
     {
+        base.Add(agent);
         agent.Unallocated = agent.Total.Limited;
         Reconsider(agent);
     }
@@ -137,7 +138,7 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
 
     private void Consider(RoleSubscription subscription, Agent agent)
     {
-        if (!agent.IsOfferable
+        if (!Policy.Offers(agent)
             || subscription.Slots.HasOffer(agent)
             || !Eligibility.MaySee(subscription, agent, Simulator.Options)
             || FaultInjector.Withholds(Simulator.Faults.Offers, subscription, agent))
@@ -147,7 +148,7 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
 
         var resources = Eligibility.Strip(
             subscription, FreeOf(agent).AllocatableTo(subscription.Role));
-        if (Eligibility.IsAllocatable(subscription, resources)
+        if (Policy.IsAllocatable(subscription, resources)
             && subscription.Slots.Filter(agent)?.Blocks(resources) is not true)
         {
             subscription.Slots.SetOffer(agent, true);

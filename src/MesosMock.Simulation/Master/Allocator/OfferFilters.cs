@@ -205,10 +205,6 @@ internal static class RefusalPeriod
 /// </summary>
 internal static class Eligibility
 {
-    // Amounts are counted in thousandths.
-    private const long CpusMin = (long)(MasterConstants.CpusMin * 1000);
-    private const long MemoryMin = (long)(MasterConstants.MemoryMin * 1000);
-
     public static bool IsOpen(RoleSubscription subscription) =>
         subscription.Framework is { IsConnected: true, IsStarved: false }
         && !subscription.IsSuppressed;
@@ -247,28 +243,5 @@ internal static class Eligibility
         }
 
         return framework.Has(Capabilities.ReservationRefinement) ? resources : resources.Unrefined;
-    }
-
-    public static bool IsAllocatable(RoleSubscription subscription, ResourceSet resources)
-    {
-        if (resources.IsEmpty)
-        {
-            return false;
-        }
-
-        if (subscription.MinAllocatable is not { } alternatives)
-        {
-            return resources.Scalar("cpus") >= CpusMin || resources.Scalar("mem") >= MemoryMin;
-        }
-
-        foreach (var quantities in alternatives)
-        {
-            if (resources.Contains(quantities))
-            {
-                return true;
-            }
-        }
-
-        return alternatives.Count == 0;
     }
 }

@@ -46,7 +46,7 @@ internal sealed class QuotaAllocation
 
     private void Visit(IReadOnlyList<Agent> agents, Action<RoleSubscription, Agent> stage)
     {
-        foreach (var agent in agents.Where(agent => agent.IsOfferable))
+        foreach (var agent in agents.Where(_simulator.Allocator.Policy.Offers))
         {
             foreach (var subscription in _shares.SmallestFirst())
             {
@@ -120,7 +120,7 @@ internal sealed class QuotaAllocation
         }
 
         var available = _simulator.Allocator.FreeOf(agent).AllocatableTo(subscription.Role);
-        return Eligibility.IsAllocatable(subscription, available)
+        return _simulator.Allocator.Policy.IsAllocatable(subscription, available)
             ? Eligibility.Strip(subscription, available)
             : ResourceSet.Empty;
     }
@@ -139,7 +139,7 @@ internal sealed class QuotaAllocation
 
     private bool TryGrant(RoleSubscription subscription, Agent agent, ResourceSet resources)
     {
-        if (!Eligibility.IsAllocatable(subscription, resources)
+        if (!_simulator.Allocator.Policy.IsAllocatable(subscription, resources)
             || subscription.Slots.Filter(agent)?.Blocks(resources) is true)
         {
             return false;

@@ -10,7 +10,9 @@ internal static class MetricsSnapshot
     public static IReadOnlyList<MetricGroup> Of(Simulator simulator)
     {
         // src/master/metrics.cpp: a framework's metrics are removed when it is forgotten.
-        var frameworks = simulator.FrameworkTable.Known.Concat(simulator.FrameworkTable.Completed);
+        var frameworks = simulator.Options.PublishPerFrameworkMetrics
+            ? simulator.FrameworkTable.Known.Concat(simulator.FrameworkTable.Completed)
+            : [];
         var all = ConstantMetrics.All
             .Concat(simulator.Metrics.Snapshot())
             .Concat(MasterGauges.Of(simulator))

@@ -31,26 +31,33 @@ internal sealed class OfferConstraintsFilter
     /// <returns>
     /// Mesos's error text without <c>Offer constraints are not valid: </c>, or null.
     /// </returns>
-    public static string? Validate(OfferConstraints? constraints) => ResourceRules.First(
-        constraints?.RoleConstraints ?? [], entry => Validate(entry.Key, entry.Value));
+    public static string? Validate(
+        OfferConstraints? constraints, int regexSizeMax = MasterConstants.RegexProgramSizeMax) =>
+        ResourceRules.First(
+            constraints?.RoleConstraints ?? [],
+            entry => Validate(entry.Key, entry.Value, regexSizeMax));
 
     public bool IsExcluded(string role, AgentInfo agent) =>
         groupsByRole.TryGetValue(role, out var groups)
         && !Array.Exists(groups, group => Array.TrueForAll(group, one => one.Matches(agent)));
 
-    private static string? Validate(string role, OfferConstraintsRoleConstraints constraints) =>
+    private static string? Validate(
+        string role, OfferConstraintsRoleConstraints constraints, int regexSizeMax) =>
         constraints.Groups.IsEmpty
             ? "'OfferConstraints::role_constraints' has an empty"
                 + $" 'RoleConstraints::groups' for role {role}"
             : ResourceRules.First(
-                constraints.Groups, group => Validate(role, group.AttributeConstraints));
+                constraints.Groups,
+                group => Validate(role, group.AttributeConstraints, regexSizeMax));
 
     // The missing blank in the first text is Mesos's.
-    private static string? Validate(string role, Repeated<AttributeConstraint> group) =>
+    private static string? Validate(
+        string role, Repeated<AttributeConstraint> group, int regexSizeMax) =>
         group.IsEmpty
             ? $"'OfferConstraints::RoleConstraints::groups' for role {role}"
                 + "contains an empty RoleConstraints::Group"
-            : ResourceRules.First(group, AttributeConstraintMatcher.Validate) is { } error
+            : ResourceRules.First(
+                group, one => AttributeConstraintMatcher.Validate(one, regexSizeMax)) is { } error
                 ? $"A role {role} has an invalid 'AttributeConstraint': {error}"
                 : null;
 }
@@ -74,11 +81,11 @@ internal sealed class AttributeConstraintMatcher
         regex = PatternOf(predicate) is { } pattern ? ConstraintRegex.Compile(pattern) : null;
     }
 
-    public static string? Validate(AttributeConstraint constraint) =>
+    public static string? Validate(AttributeConstraint constraint, int regexSizeMax) =>
         ValidateSelector(constraint.Selector)
         ?? (HasPredicate(constraint.Predicate) ? null : "Unknown predicate type")
         ?? (PatternOf(constraint.Predicate) is { } pattern
-            ? ConstraintRegex.Validate(pattern)
+            ? ConstraintRegex.Validate(pattern, regexSizeMax)
             : null);
 
     public bool Matches(AgentInfo agent)
@@ -159,16 +166,16 @@ internal sealed class AttributeConstraintMatcher
 internal static class ConstraintRegex
 {
     /// <returns>An error text in Mesos's form, or null if the pattern is valid.</returns>
-    public static string? Validate(string pattern)
+    public static string? Validate(string pattern, int sizeMax)
     {
         try
         {
             // Alone: what Compile puts around it could pair with its parentheses.
             _ = new Regex(Translate(pattern), RegexOptions.NonBacktracking);
             var size = RegexProgramSize.Estimate(pattern);
-            return size > MasterConstants.RegexProgramSizeMax
+            return size > sizeMax
                 ? $"Regex '{pattern}' is too complex: program size of {size}"
-                    + $" is larger than maximum of {MasterConstants.RegexProgramSizeMax} allowed"
+                    + $" is larger than maximum of {sizeMax} allowed"
                 : null;
         }
         catch (RegexParseException exception)

@@ -1,0 +1,122 @@
+using System.Globalization;
+
+namespace MesosMock.Simulation.Master;
+
+/// <summary>
+/// What a master's flags keep out of offers (src/master/allocator/mesos/hierarchical.cpp: recover,
+/// isWhitelisted and allocatable).
+/// </summary>
+internal sealed class OfferPolicy(Simulator simulator)
+{
+    private readonly HashSet<string>? _whitelist = simulator.Options.Whitelist?
+        .Split(' ', StringSplitOptions.RemoveEmptyEntries).ToHashSet(StringComparer.Ordinal);
+
+    private readonly ResourceQuantities[] _minimums =
+        ParseMinimums(simulator.Options.MinAllocatableResources) ?? [];
+
+    private readonly ResumeTimer _resume = new();
+
+    // Above 0 while a new leader makes no offers.
+    private int _missingAgents;
+
+    /// <summary>Reads the value of <c>--min_allocatable_resources</c>.</summary>
+    /// <returns>The sets, of which an offer must hold one; null if the text is invalid.</returns>
+    public static ResourceQuantities[]? ParseMinimums(string text)
+    {
+        List<ResourceQuantities> sets = [];
+        foreach (var set in Split(text, '|'))
+        {
+            List<ResourceQuantity> amounts = [];
+            foreach (var item in Split(set, ';'))
+            {
+                if (Split(item, ':') is not [var name, var number]
+                    || !double.TryParse(number, CultureInfo.InvariantCulture, out var amount)
+                    || amount is not (>= 0 and <= 1e15))
+                {
+                    return null;
+                }
+
+                amounts.Add(new(name, FixedPoint.FromDouble(amount)));
+            }
+
+            sets.Add(ResourceQuantities.Of(amounts));
+        }
+
+        return [.. sets];
+    }
+
+    public bool Offers(Agent agent) =>
+        agent.IsOfferable && _missingAgents == 0 && _whitelist?.Contains(agent.Hostname) != false;
+
+    /// <summary>Whether resources are enough for an offer.</summary>
+    public bool IsAllocatable(RoleSubscription subscription, ResourceSet resources)
+    {
+        if (resources.IsEmpty)
+        {
+            return false;
+        }
+
+        var alternatives = subscription.MinAllocatable ?? _minimums;
+        for (var i = 0; i < alternatives.Count; i++)
+        {
+            if (resources.Contains(alternatives[i]))
+            {
+                return true;
+            }
+        }
+
+        return alternatives.Count == 0;
+    }
+
+    /// <summary>
+    /// With a quota, a new leader waits for most agents: on a part of the cluster it would give the
+    /// roles with a quota too much.
+    /// </summary>
+    public void AwaitAgents()
+    {
+        var (options, agents) = (simulator.Options, simulator.AgentTable.All);
+        simulator.Timers.Cancel(_resume);
+        _missingAgents = 0;
+        if (!options.HasAllocatorRecovery || !simulator.Roles.HasQuota)
+        {
+            return;
+        }
+
+        var known = agents.Count(agent => agent.Status == AgentStatus.Awaited);
+        var expected = (int)(known * options.AllocatorAgentRecoveryFactor);
+        _missingAgents = Math.Max(expected - agents.Count(agent => agent.IsRegistered), 0);
+        if (_missingAgents > 0)
+        {
+            simulator.Timers.Set(_resume, simulator.Now + options.AllocatorRecoveryTimeout);
+            simulator.Emit(new Effect.Note(
+                NoteLevel.Information,
+                $"There is a quota, so offers wait until {expected} of {known} agents are back, "
+                    + $"for {DurationText.Format(options.AllocatorRecoveryTimeout)} at most"));
+        }
+    }
+
+    public void OnAdded()
+    {
+        if (_missingAgents > 0 && --_missingAgents == 0)
+        {
+            Resume();
+        }
+    }
+
+    public void OnRemoved() => _missingAgents += _missingAgents > 0 ? 1 : 0;
+
+    private static string[] Split(string text, char separator) => text.Split(
+        separator, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+
+    private void Resume()
+    {
+        _missingAgents = 0;
+        simulator.Timers.Cancel(_resume);
+        simulator.Allocator.ReconsiderAll();
+    }
+
+    private sealed class ResumeTimer : Timer
+    {
+        public override void Fire(Simulator simulator) => simulator.Allocator.Policy.Resume();
+    }
+}
