@@ -54,6 +54,8 @@ internal sealed class RunOptions
 
     private readonly StateOption _state = new();
 
+    private readonly FlagsOption _masterFlags = new();
+
     private readonly ConsoleFlags _console = new();
 
     private readonly (Option<string?> Option, string Key, bool IsNumber)[] _overrides =
@@ -109,6 +111,7 @@ internal sealed class RunOptions
     {
         command.Add(_config);
         _state.AddTo(command);
+        _masterFlags.AddTo(command);
         foreach (var (option, _, _) in _overrides)
         {
             command.Add(option);
@@ -153,7 +156,8 @@ internal sealed class RunOptions
         }
 
         var (state, mistake) = _state.Read(result);
-        var loaded = _console.Complete(Load(path, flags, state), result);
+        var loaded = _console.Complete(
+            _masterFlags.Load(result, below => Load(path, flags, state, below)), result);
         if (mistake is not null)
         {
             return loaded with { Settings = null, Problems = [.. loaded.Problems, mistake] };
@@ -199,18 +203,21 @@ internal sealed class RunOptions
         : [];
 
     private static LoadedConfiguration Load(
-        string? path, IReadOnlyList<FlagValue> flags, SavedState? state)
+        string? path,
+        IReadOnlyList<FlagValue> flags,
+        SavedState? state,
+        IReadOnlyList<FlagValue> below)
     {
         if (state is null)
         {
-            return ConfigurationLoader.Load(path, flags);
+            return ConfigurationLoader.Load(path, [.. flags, .. below]);
         }
 
         var keys = ImportedConfiguration.KeysOf(state)
             .Select(key => new FlagValue(key.Key, StateOption.Name, key.Value, IsNumber: false));
         var loaded = ConfigurationLoader.Load(
             path,
-            [.. flags, .. keys],
+            [.. flags, .. keys, .. below],
             AgentGroups.Of(state.Agents, withIds: state.Running.Count > 0));
         var notes = state.Notes.Lines.Select(line => $"{StateOption.Name}: {line}");
         return loaded with

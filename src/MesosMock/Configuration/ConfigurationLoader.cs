@@ -71,9 +71,9 @@ internal static class ConfigurationLoader
             report.Warnings);
     }
 
-    /// <summary>Reads a file of at most <see cref="FileBytesMax"/> bytes.</summary>
+    /// <summary>Reads a file up to a size.</summary>
     /// <exception cref="IOException">It is larger, or cannot be read.</exception>
-    public static byte[] ReadFile(string path)
+    public static byte[] ReadFile(string path, int bytesMax = FileBytesMax)
     {
         // Not File.ReadAllBytes, because a device or a pipe may be endless.
         using var stream = File.OpenRead(path);
@@ -82,9 +82,9 @@ internal static class ConfigurationLoader
         for (var count = stream.Read(buffer); count > 0; count = stream.Read(buffer))
         {
             content.Write(buffer, 0, count);
-            if (content.Length > FileBytesMax)
+            if (content.Length > bytesMax)
             {
-                throw new IOException($"it is larger than {FileBytesMax} bytes");
+                throw new IOException($"it is larger than {bytesMax} bytes");
             }
         }
 

@@ -71,10 +71,18 @@ internal sealed class ConfigurationReport(
         problems.Add((mistake.Offset, $"{place}: not TOML: {mistake.Message}"));
     }
 
+    /// <summary>A problem that the flag came with is the cause of any other.</summary>
     public void Problem(FlagValue flag, string message)
     {
-        problems.Add((int.MaxValue, $"{flag.Flag}: {message}"));
+        var problem = (int.MaxValue, $"{flag.Flag}: {flag.Problem ?? message}");
+        if (!problems.Contains(problem))
+        {
+            problems.Add(problem);
+        }
     }
+
+    public void Warning(FlagValue flag, string message) =>
+        warnings.Add((int.MaxValue, $"{flag.Flag}: {message}"));
 
     /// <summary>Reports a setting without effect; each message appears once.</summary>
     public void Warning(TomlSpan span, string message)

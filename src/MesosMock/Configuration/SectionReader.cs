@@ -33,8 +33,13 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
             }
         }
 
-        if (report.FindFlag(PathOf(key)) is { } flag && !(flag.IsFallback && entry is not null))
+        if (FlagOf(key) is { } flag)
         {
+            if (flag.Problem is { } problem)
+            {
+                report.Problem(flag, problem);
+            }
+
             if (type.Text.Read(flag.Value, out var converted) is { } error)
             {
                 report.Problem(flag, type.Text.Explain(error, flag.Value));
@@ -65,10 +70,7 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
 
     /// <summary>The folder that a path in a key is relative to; empty for the current one.
     /// </summary>
-    public string FolderOf(string key) =>
-        report.FindFlag(PathOf(key)) is { } flag && !(flag.IsFallback && TryGet(key, out _))
-            ? ""
-            : report.Folder;
+    public string FolderOf(string key) => FlagOf(key) is null ? report.Folder : "";
 
     /// <summary>Opens a subtable, which has no keys if it is not in the file.</summary>
     public SectionReader Section(string key)
@@ -126,6 +128,12 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     /// <summary>Reports a problem with several keys at the position of the last one.</summary>
     public void Problem(IEnumerable<string> keys, string message)
     {
+        if (keys.Select(FlagOf).OfType<FlagValue>().LastOrDefault() is { } flag)
+        {
+            report.Problem(flag, message);
+            return;
+        }
+
         var places = keys
             .Select(key => TryGet(key, out var entry) ? entry.Value.Span : default)
             .MaxBy(span => span.Start);
@@ -135,7 +143,7 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     /// <summary>Reports a problem with one key, which a flag or the file must have.</summary>
     public void Problem(string key, string message)
     {
-        if (report.FindFlag(PathOf(key)) is { } flag)
+        if (FlagOf(key) is { } flag)
         {
             report.Problem(flag, message);
             return;
@@ -148,7 +156,11 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     /// <summary>Warns about the value of a key.</summary>
     public void Warning(string key, string message)
     {
-        if (TryGet(key, out var entry))
+        if (FlagOf(key) is { } flag)
+        {
+            report.Warning(flag, message);
+        }
+        else if (TryGet(key, out var entry))
         {
             report.Warning(entry.KeySpan, $"{PathOf(key)}: {message}");
         }
@@ -195,6 +207,12 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         sections.Add(reader);
         return reader;
     }
+
+    /// <summary>The flag that decides a key; null if the file or the default does.</summary>
+    private FlagValue? FlagOf(string key) =>
+        report.FindFlag(PathOf(key)) is { } flag && !(flag.IsFallback && TryGet(key, out _))
+            ? flag
+            : null;
 
     private bool TryGet(
         string key, [System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out TomlEntry? entry)

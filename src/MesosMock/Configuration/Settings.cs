@@ -99,6 +99,9 @@ internal sealed record FlagValue(string Key, string Flag, string Text, bool IsNu
     /// <summary>Whether it only replaces the default, and not a value of the file.</summary>
     public bool IsFallback { get; init; }
 
+    /// <summary>Why it cannot be used, unless something overrides it; null if it can.</summary>
+    public string? Problem { get; init; }
+
     /// <summary>The value; a number may have any form of TOML, such as <c>0x13ba</c>.</summary>
     public string Value
     {

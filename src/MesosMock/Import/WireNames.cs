@@ -3,6 +3,9 @@ namespace MesosMock.Import;
 /// <summary>Names in a state that the wire still spells the old way.</summary>
 internal static class WireNames
 {
+    /// <summary>The word in old names of flags.</summary>
+    public const string Agent = "slave";
+
     public const string Agents = "slaves";
 
     public const string RecoveredAgents = "recovered_slaves";

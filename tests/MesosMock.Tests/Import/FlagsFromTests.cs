@@ -1,0 +1,239 @@
+using System.Text;
+using System.Text.Json;
+using MesosMock.Import;
+using MesosMock.Tests.CommandLine;
+
+namespace MesosMock.Tests.Import;
+
+/// <summary><c>--flags-from</c>: the flags of a real master.</summary>
+public sealed class FlagsFromTests
+{
+    private const string Domain =
+        """{"fault_domain": {"region": {"name": "eu"}, "zone": {"name": "eu-1"}}}""";
+
+    private const string Acls = """
+        permissive: false
+        register_frameworks {
+          principals {
+            values: "a\"b"
+            values: "j\303\274rgen"
+          }
+          roles {
+            type: ANY
+          }
+        }
+        register_frameworks {
+          principals {
+            type: NONE
+          }
+          roles {
+          }
+        }
+
+        """;
+
+    [Theory]
+    [InlineData("""{"flags": {"cluster": "My Prod", "offer_timeout": "2mins"}}""")]
+    [InlineData("""{"cluster": "My Prod", "offer_timeout": 120, "quiet": false}""")]
+    [InlineData("""{"id": "x", "flags": {"cluster": "My Prod", "offer_timeout": "2mins"}}""")]
+    [InlineData("""
+        {"type": "GET_FLAGS", "get_flags": {"flags": [
+         {"name": "cluster", "value": "My Prod"}, {"name": "offer_timeout", "value": "2mins"}]}}
+        """)]
+    [InlineData("HOME=/root\nMESOS_CLUSTER=My Prod\nLESS=--cluster=x\nMESOS_OFFER_TIMEOUT=2mins")]
+    [InlineData("\uFEFFMESOS_CLUSTER='My Prod'\r\nMESOS_OFFER_TIMEOUT=2mins # why\r\n\r\n")]
+    [InlineData("export MESOS_CLUSTER=\"My Prod\"\n#MESOS_CLUSTER=x\n MESOS_OFFER_TIMEOUT=120 ")]
+    [InlineData("Environment=\"MESOS_CLUSTER=My Prod\"\nEnvironment=MESOS_OFFER_TIMEOUT=2mins")]
+    [InlineData("HOME=/\0MESOS_CLUSTER=My Prod\0MESOS_OFFER_TIMEOUT=2mins\0")]
+    [InlineData("mesos-master\0--cluster=My Prod\0--offer_timeout=2mins\0")]
+    [InlineData("--cluster=My Prod\n# --cluster=x\n--offer_timeout=2mins\nMESOS_CLUSTER=x\n")]
+    [InlineData("/bin/mesos-master --quiet --cluster='My Prod' \\\n  --offer_timeout=2mins \\\n")]
+    [InlineData("ExecStart=/bin/mesos-master --offer_timeout=2mins \"--cluster=My Prod\"")]
+    public async Task Every_form_gives_the_same_keys(string text)
+    {
+        var cluster = (await StartAsync(text)).Cluster;
+
+        Assert.Equal(("My Prod", TimeSpan.FromMinutes(2)), (cluster.Name, cluster.OfferTimeout));
+    }
+
+    [Fact]
+    public async Task Old_names_switches_and_JSON_of_several_lines_are_understood()
+    {
+        var cluster = (await StartAsync(
+            $"MESOS_DOMAIN={Domain.Replace(" ", "\n")}\nMESOS_SLAVE_REREGISTER_TIMEOUT=1hrs\n"
+            + "MESOS_FILTER_GPU_RESOURCES=0\n--no-publish_per_framework_metrics")).Cluster;
+
+        Assert.Equal(("eu", "eu-1"), (cluster.Region, cluster.Zone));
+        Assert.Equal(TimeSpan.FromHours(1), cluster.AgentReregisterTimeout);
+        Assert.False(cluster.FilterGpuResources || cluster.PublishPerFrameworkMetrics);
+    }
+
+    [Fact]
+    public async Task The_flags_that_the_mock_shows_come_back_the_same()
+    {
+        var flags = MasterFlags.Of(new()
+        {
+            Region = "eu",
+            Zone = "eu-1",
+            Weights = [new("a", 2), new("b", 0.5)],
+            FairSharingExcludedResourceNames = ["disk", "gpus"],
+            CompletedFrameworksMax = 7,
+        });
+
+        var settings = await StartAsync(JsonSerializer.Serialize(new { flags }));
+
+        Assert.Equal(flags, MasterFlags.Of(settings.Cluster));
+    }
+
+    [Fact]
+    public async Task What_belongs_to_the_real_cluster_is_left_out_and_the_rest_is_told()
+    {
+        var answer = await InvokeAsync("""
+            --zk=zk://me:secret@127.0.0.1:1/mesos --ip=127.0.0.9 --advertise_ip=127.0.0.9
+            --advertise_port=1 --hostname=m1 --port=1 --log_dir=/var/log/mesos
+            --version=false --quiet=false --role_sorter=random --rate_limits={} --count=3
+            """);
+
+        var (server, usual) = (answer.Started!.Server, new MasterServerOptions());
+        Assert.Null(server.ZooKeeper);
+        Assert.Equal((usual.Address, usual.Port), (server.Address, server.Port));
+        Assert.Equal(MasterFlags.Of(usual.Cluster), MasterFlags.Of(server.Cluster));
+        Assert.Equal(
+            "--flags-from: left out, as they belong to the real cluster: zk, ip, advertise_ip, "
+                + "advertise_port, hostname, port, log_dir\n"
+                + "--flags-from: no effect here: role_sorter, rate_limits, count, "
+                + "2 at Mesos's default\n",
+            answer.Error);
+    }
+
+    [Fact]
+    public async Task The_configuration_file_ranks_above_them_and_explain_names_their_line()
+    {
+        using var flags = new TemporaryFile("--cluster=real\n--offer_timeout=1mins");
+        using var file = new TemporaryFile("[master]\ncluster = 'mine'");
+
+        var answer = await CommandLineHarness.InvokeAsync(
+            ["config", "explain", file.Path, "--flags-from", flags.Path]);
+
+        Assert.Contains("cluster = \"mine\"", answer.Output);
+        Assert.Matches($"offer_timeout = \"1m\" +# {flags.Path}:2: offer_timeout", answer.Output);
+    }
+
+    [Fact]
+    public async Task A_missing_file_is_one_problem_until_the_configuration_names_another()
+    {
+        const string Flags = "MESOS_AUTHENTICATE_HTTP=true\nMESOS_CREDENTIALS=file:///no/such";
+        using var credentials = new TemporaryFile("me secret");
+        using var file = new TemporaryFile($"[master]\ncredentials = '{credentials.Path}'");
+
+        var refused = await InvokeAsync(Flags);
+        var settings = await StartAsync(Flags, "-c", file.Path);
+
+        Assert.Equal(ExitCodes.Usage, refused.Code);
+        Assert.Equal(
+            "FILE:2: credentials: /no/such is not on this computer; copy it to that path, or set "
+                + "credentials in [master] of a configuration file (-c FILE)\n",
+            refused.Error);
+        Assert.True(settings.Server.Authentication.AuthenticatesReadWrite);
+    }
+
+    [Fact]
+    public async Task A_value_may_stand_in_a_file()
+    {
+        using var domain = new TemporaryFile(Domain);
+        using var name = new TemporaryFile("prod\n");
+
+        var settings = await StartAsync($"--domain={domain.Path} --cluster=file://{name.Path}");
+
+        Assert.Equal(("eu", "prod"), (settings.Cluster.Region, settings.Cluster.Name));
+    }
+
+    [Fact]
+    public async Task A_quorum_of_two_gives_three_masters() =>
+        Assert.Equal(2, (await StartAsync("--quorum=2")).Cluster.FollowerPorts.Count);
+
+    [Fact]
+    public async Task TLS_is_taken_over_with_own_certificates_for_those_that_are_missing()
+    {
+        var answer = await InvokeAsync(
+            "LIBPROCESS_SSL_ENABLED=1\nLIBPROCESS_SSL_REQUIRE_CERT=1\n"
+            + "LIBPROCESS_SSL_CERT_FILE=/no/cert\nLIBPROCESS_SSL_KEY_FILE=/no/key\n"
+            + "LIBPROCESS_SSL_VERIFY_DEPTH=2\nSSL_CA_FILE=/no/ca");
+
+        Assert.Equal(
+            "--flags-from: not on this computer: /no/cert, /no/key. The mock makes its own "
+                + "certificates instead, unless [tls] of a configuration file (-c FILE) has "
+                + "cert_file, key_file\n"
+                + "--flags-from: no effect here: LIBPROCESS_SSL_VERIFY_DEPTH\n",
+            answer.Error);
+        Assert.True(answer.Started!.Server.Tls.IsEnabled);
+        Assert.Contains(
+            answer.Started.Rows, row => row is { Key: "require_client_cert", Value: "true" });
+    }
+
+    [Fact]
+    public async Task ACLs_as_a_master_prints_them_become_JSON()
+    {
+        var settings = await StartAsync(JsonSerializer.Serialize(new { acls = Acls }));
+
+        Assert.Equal(
+            """
+            {"permissive":false,"register_frameworks":[
+            {"principals":{"values":["a\u0022b","j\u00FCrgen"]},"roles":{"type":"ANY"}},
+            {"principals":{"type":"NONE"},"roles":{}}]}
+            """.ReplaceLineEndings(""),
+            settings.Cluster.Acls);
+    }
+
+    [Theory]
+    [InlineData("a {")]
+    [InlineData("a { } }")]
+    [InlineData("a { b { c { } } }")]
+    [InlineData("a: 1 ?")]
+    public void Damaged_ACLs_give_no_JSON(string text) => Assert.Null(AclsText.ToJson(text));
+
+    [Theory]
+    [InlineData("", "it has no flags of a master")]
+    [InlineData("<html>401 secret</html>", "it has no flags of a master")]
+    [InlineData("""{"id": "x", "hostname": "m1"}""", "it has no flags of a master")]
+    [InlineData("{\n\"zk\": secret", "line 2 is not JSON")]
+    [InlineData("""{"flags": [1]}""", "its flags are not names with values")]
+    [InlineData("\nMESOS_ZK='secret", "line 2 has a quote without an end")]
+    [InlineData("--master=zk://a/b --port=5051", "these are the flags of an agent")]
+    [InlineData("\n--offer_timeout=soon", "FILE:2: offer_timeout: \"soon\" is not a duration")]
+    [InlineData("--domain={}", "FILE:1: domain: is not JSON with")]
+    [InlineData("--quorum=0", "FILE:1: quorum: 0 is below 1")]
+    public async Task A_mistake_is_one_line_without_secrets(string text, string words)
+    {
+        var answer = await InvokeAsync(text);
+
+        Assert.Equal(ExitCodes.Usage, answer.Code);
+        Assert.Contains(words, Assert.Single(answer.Error.TrimEnd().Split('\n')));
+        Assert.DoesNotContain("secret", answer.Error);
+    }
+
+    [Fact]
+    public async Task A_file_in_UTF_16_is_read()
+    {
+        using var file = new TemporaryFile(null);
+        await File.WriteAllTextAsync(file.Path, "MESOS_CLUSTER=prod\r\n", Encoding.Unicode);
+
+        var answer = await CommandLineHarness.InvokeAsync(["--flags-from", file.Path]);
+
+        Assert.Equal("prod", answer.Started?.Cluster.Name);
+    }
+
+    private static async Task<CommandLineAnswer> InvokeAsync(string text, params string[] more)
+    {
+        using var file = new TemporaryFile(text);
+        var answer = await CommandLineHarness.InvokeAsync(["--flags-from", file.Path, .. more]);
+        return answer with { Error = answer.Error.Replace(file.Path, "FILE") };
+    }
+
+    private static async Task<Settings> StartAsync(string text, params string[] more)
+    {
+        var answer = await InvokeAsync(text, more);
+        Assert.True(answer.Started is not null, answer.Error);
+        return answer.Started;
+    }
+}
