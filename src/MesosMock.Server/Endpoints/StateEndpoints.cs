@@ -90,6 +90,7 @@ internal sealed class StateEndpoint(MasterServerOptions options)
             return;
         }
 
+        Json.Member("cluster"u8, view.Options.Name, ref json);
         if (options.LogFile is { } log)
         {
             Json.Member("external_log_file"u8, log, ref json);
@@ -121,8 +122,11 @@ internal static class StateSummaryEndpoint
         ClusterView view, RequestQuery query, JsonStream stream)
     {
         var (byAgent, byFramework) = Count(view);
-        stream.Write(
-            (ref json) => Json.Member("hostname"u8, view.Master.Info.Hostname, ref json));
+        stream.Write((ref json) =>
+        {
+            Json.Member("hostname"u8, view.Master.Info.Hostname, ref json);
+            Json.Member("cluster"u8, view.Options.Name, ref json);
+        });
         await stream.WriteListAsync(
             WireNames.Agents,
             view.Agents,

@@ -210,7 +210,8 @@ internal static class RecordedParts
     /// </summary>
     private static readonly Dictionary<Type, object> Defaults = new object[]
     {
-        new ClusterOptions(), new AgentGroupOptions(), new TaskStateOptions(),
+        new ClusterOptions { HasAllocatorRecovery = false },
+        new AgentGroupOptions(), new TaskStateOptions(),
         new AgentEmulationOptions(), new ResourceEmulationOptions(),
         new FaultOptions { Fault = "" }, new TaskRuleOptions { Match = "" },
         new ExecutorRuleOptions { Match = "" }, LiveOptions.Of(new()),

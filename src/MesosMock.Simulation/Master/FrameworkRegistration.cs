@@ -85,7 +85,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         }
 
         var bad = SubscriptionRules.RefuseRoles(
-            info, call.SuppressedRoles, call.OfferConstraints);
+            simulator, info, call.SuppressedRoles, call.OfferConstraints);
         if (bad is not null)
         {
             return CallReply.BadRequest($"'UpdateFramework' call is not valid: {bad}");

@@ -134,7 +134,8 @@ internal sealed class LeaderElection(Simulator simulator)
         Group.Elect();
         Show();
         Note("leads");
-        simulator.Timers.Set(_giveUp, simulator.Now + MasterConstants.ReregisterTimeout);
+        simulator.Timers.Set(_giveUp, simulator.Now + simulator.Options.AgentReregisterTimeout);
+        simulator.Allocator.OnElected();
         var waiting = _waiting.ToArray();
         _waiting.Clear();
         foreach (var agent in waiting.Where(agent => agent.Trouble is null))

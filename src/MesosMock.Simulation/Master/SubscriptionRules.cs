@@ -21,7 +21,7 @@ internal static class SubscriptionRules
         FrameworkInfo info,
         Repeated<string> suppressed,
         OfferConstraints? constraints) =>
-        RefuseInfo(simulator, info) ?? RefuseRoles(info, suppressed, constraints);
+        RefuseInfo(simulator, info) ?? RefuseRoles(simulator, info, suppressed, constraints);
 
     public static string? RefuseInfo(Simulator simulator, FrameworkInfo info)
     {
@@ -37,7 +37,10 @@ internal static class SubscriptionRules
     }
 
     public static string? RefuseRoles(
-        FrameworkInfo info, Repeated<string> suppressed, OfferConstraints? constraints)
+        Simulator simulator,
+        FrameworkInfo info,
+        Repeated<string> suppressed,
+        OfferConstraints? constraints)
     {
         var roles = FrameworkInfoValidation.RolesOf(info);
         var foreign = FrameworkInfoValidation.ValidateSuppressedRoles(roles, suppressed)
@@ -49,7 +52,8 @@ internal static class SubscriptionRules
             return foreign;
         }
 
-        return OfferConstraintsFilter.Validate(constraints) is { } malformed
+        var regexSizeMax = simulator.Options.RegexProgramSizeMax;
+        return OfferConstraintsFilter.Validate(constraints, regexSizeMax) is { } malformed
             ? $"Offer constraints are not valid: {malformed}"
             : null;
     }

@@ -85,7 +85,7 @@ internal sealed class AgentAction(ActionInfo info)
         {
             Refuse = (agent, _) => agent.IsReachable ? null : TellState(agent),
             Forecast = (agents, context) =>
-                AgentParameters.DownOf(context) < MasterConstants.ReregisterTimeout
+                AgentParameters.DownOf(context) < context.Simulator.Options.AgentReregisterTimeout
                     ? $"restarts {Names(agents)}: {AgentForecast.OfRestart(agents)}"
                     : null,
             Describe = (agents, context) => "restarting, back in "
@@ -108,7 +108,7 @@ internal sealed class AgentAction(ActionInfo info)
         {
             Refuse = (agent, _) => RefuseAbsent(agent),
             Forecast = (agents, context) => AgentParameters.DownOf(context) is var down
-                && down < MasterConstants.ReregisterTimeout
+                && down < context.Simulator.Options.AgentReregisterTimeout
                 && agents.All(agent => agent.IsRegistered)
                     ? $"brings {Names(agents)} back under a new id: " + AgentForecast.OfBreak(
                         agents, static _ => TaskState.Lost, TaskFates.After(down))

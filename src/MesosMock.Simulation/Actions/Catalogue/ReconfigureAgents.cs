@@ -78,7 +78,7 @@ internal static class ReconfigureAgents
         }
 
         var keepsIds = recoveries[0].KeepsId;
-        if (down >= MasterConstants.ReregisterTimeout
+        if (down >= context.Simulator.Options.AgentReregisterTimeout
             || recoveries.Any(one => one.Refusal is not null || one.KeepsId != keepsIds))
         {
             return null;
