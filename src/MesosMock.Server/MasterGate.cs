@@ -20,7 +20,7 @@ internal sealed class MasterGate(EndpointServices services)
     /// <returns>The answer; null if the endpoint gives it.</returns>
     public Task? Answer(ServedEndpoint endpoint, HttpContext context)
     {
-        var self = services.Loop.Masters.All[services.Master - 1];
+        var self = services.OwnStatus;
         var faults = services.Loop.Masters.Faults;
         var path = endpoint.Row.Path;
         if (self.State == MasterState.Down && !IsOfMock(path))

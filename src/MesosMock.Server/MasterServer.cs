@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using MesosMock.Server.ZooKeeper;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server;
@@ -18,6 +19,7 @@ public sealed class MasterServer : IAsyncDisposable
     private readonly EndpointServices _services;
     private readonly CommandLog? _log;
     private readonly CancellationTokenSource _stopping;
+    private readonly ZooKeeperGroup? _zooKeeper;
     private bool _isDisposed;
 
     private MasterServer(
@@ -33,6 +35,12 @@ public sealed class MasterServer : IAsyncDisposable
         _log = log;
         _stopping = stopping;
         Console = new ClusterConsole(services.Loop);
+        if (services.Options.ZooKeeper is not null)
+        {
+            _zooKeeper = new(services.Options, services.Streams.Time, services.Logger);
+        }
+
+        services.Loop.Masters.Subscribe(OnMastersChanged);
     }
 
     /// <summary>The address and the port that the first master listens on.</summary>
@@ -49,6 +57,9 @@ public sealed class MasterServer : IAsyncDisposable
     /// The certificate of the authority that the mock made, as PEM; null if it made none.
     /// </summary>
     public string? Authority => _web.Authority;
+
+    /// <summary>A certificate that it accepts from clients; null if it asks for none.</summary>
+    public PemCertificate? ClientCertificate => _web.ClientCertificate;
 
     /// <summary>Where the control API listens if it has its own listener; else null.</summary>
     public IPEndPoint? ControlEndPoint { get; private set; }
@@ -173,6 +184,12 @@ public sealed class MasterServer : IAsyncDisposable
             Findings = ((ReplyContent.View)reply.Content!).Cluster.Lint; // The reply to View.
         }
 
+        // First, so that frameworks whose streams end do not find the same leader there.
+        if (_zooKeeper is not null)
+        {
+            await _zooKeeper.DisposeAsync().ConfigureAwait(false);
+        }
+
         _services.Hub.Stop();
         await _stopping.CancelAsync().ConfigureAwait(false);
         await _web.StopAsync().ConfigureAwait(false);
@@ -206,6 +223,7 @@ public sealed class MasterServer : IAsyncDisposable
         return AgentPorts.Complete(addressed, endPoints[0].Address) with
         {
             Speed = options.Speed,
+            HasTls = options.Tls.IsEnabled,
             HasFile = options.SaveRatios is not null,
             HostFlags = [.. options.Cluster.HostFlags, .. options.Authentication.Flags()],
         };
@@ -262,6 +280,18 @@ public sealed class MasterServer : IAsyncDisposable
             Logger = logger,
         };
         return (services, log);
+    }
+
+    private void OnMastersChanged(IReadOnlyList<MasterStatus> masters, HttpFaults faults)
+    {
+        _web.SetCertificateFlaw(faults.Certificates.LastOrDefault());
+        _zooKeeper?.Update(
+        [
+            .. from master in masters
+               where master.Place is not null
+               orderby master.Place
+               select master.Info,
+        ]);
     }
 
     private async Task StartControlAsync()

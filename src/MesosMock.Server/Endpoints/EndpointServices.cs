@@ -41,6 +41,9 @@ internal sealed record EndpointServices
     /// <summary>The number of the master whose endpoints these are, from 1.</summary>
     public int Master { get; private init; } = 1;
 
+    /// <summary>What that master does now.</summary>
+    public MasterStatus OwnStatus => Loop.Masters.All[Master - 1];
+
     /// <summary>The Mesos version that the master reports.</summary>
     public string Version => Options.Cluster.Version;
 

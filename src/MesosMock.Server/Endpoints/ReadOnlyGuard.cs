@@ -23,8 +23,16 @@ internal static class ReadOnlyGuard
     {
         var isRead = call.Type is { } type
             && (type == CallType.Subscribe || ReadEndpoints.OfCall(type) is not null);
-        return services.Options.IsControlReadOnly && !isRead
-            ? CallReply.Forbidden(Refusal)
+        if (services.Options.IsControlReadOnly && !isRead)
+        {
+            return CallReply.Forbidden(Refusal);
+        }
+
+        // What a deposed master changes is lost with it.
+        var isLost = services.OwnStatus.State == MasterState.Deposed
+            && !isRead && call.Type != CallType.SetLoggingLevel;
+        return isLost
+            ? CallReply.Done
             : await services.Loop.PostAsync(new Command.Operator(call, principal))
                 .ConfigureAwait(false);
     }

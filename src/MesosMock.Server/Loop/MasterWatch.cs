@@ -5,24 +5,39 @@ namespace MesosMock.Server.Loop;
 /// </summary>
 internal sealed class MasterWatch(Cluster cluster)
 {
+    private readonly Lock _gate = new();
     private volatile MasterView _master = cluster.Master;
     private volatile HttpFaults _faults = cluster.HttpFaults;
-
-    /// <summary>Raised within a turn of the loop, so handlers must be quick.</summary>
-    public event Action? Changed;
+    private Action<IReadOnlyList<MasterStatus>, HttpFaults>? _changed;
 
     public IReadOnlyList<MasterStatus> All => _master.All;
 
     public HttpFaults Faults => _faults;
 
+    /// <summary>Tells one listener how it is now, and then each change.</summary>
+    /// <param name="changed">Called within a turn of the loop, so it must be quick.</param>
+    public void Subscribe(Action<IReadOnlyList<MasterStatus>, HttpFaults> changed)
+    {
+        lock (_gate)
+        {
+            _changed = changed;
+            changed(All, Faults);
+        }
+    }
+
     /// <summary>Looks at the cluster. Called before the effects of a turn leave the loop.</summary>
     public void Update()
     {
-        if (!ReferenceEquals(_master, cluster.Master)
-            || !ReferenceEquals(_faults, cluster.HttpFaults))
+        if (ReferenceEquals(_master, cluster.Master)
+            && ReferenceEquals(_faults, cluster.HttpFaults))
+        {
+            return;
+        }
+
+        lock (_gate)
         {
             (_master, _faults) = (cluster.Master, cluster.HttpFaults);
-            Changed?.Invoke();
+            _changed?.Invoke(All, Faults);
         }
     }
 }

@@ -56,6 +56,11 @@ public sealed record ClusterOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public IReadOnlyList<KeyValuePair<string, string>> HostFlags { get; init; } = [];
 
+    /// <summary>Whether the host speaks TLS; it fills that in.</summary>
+    /// <value>Default false.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool HasTls { get; init; }
+
     /// <summary>Who may do what, as JSON text. Mesos flag <c>--acls</c>.</summary>
     /// <value>Default null: everybody may do everything.</value>
     public string? Acls { get; init; }

@@ -87,6 +87,12 @@ public static class MasterFlags
         }
 
         flags.Add("root_submissions", options.AllowRootSubmissions ? "true" : "false");
+        if (options.FollowerPorts.Count > 0)
+        {
+            flags["registry"] = "replicated_log";
+            flags.Add("quorum", Print(((options.FollowerPorts.Count + 1) / 2) + 1));
+        }
+
         if (options.Acls is { } acls)
         {
             flags.Add("acls", acls);

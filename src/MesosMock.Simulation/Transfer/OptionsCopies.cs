@@ -14,6 +14,7 @@ internal static class OptionsCopies
         FollowerPorts = codec.List(
             source?.FollowerPorts, (part, one) => part.Number<int>(one, "port")),
         HostFlags = codec.List(source?.HostFlags, RecordCopies.Of),
+        HasTls = codec.Flag(source?.HasTls),
         Acls = codec.TextOrNull(source?.Acls),
         Roles = codec.List(source?.Roles, (part, one) => part.Text(one, "role")),
         AllowRootSubmissions = codec.Flag(source?.AllowRootSubmissions),

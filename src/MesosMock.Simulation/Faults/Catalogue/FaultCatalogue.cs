@@ -62,6 +62,7 @@ public static class FaultCatalogue
             Of<MasterSplitBrain>(),
             Of<MasterFollowerLost>(),
             Of<AuthExpire>(),
+            Of<TlsExpire>(),
             Of<ReadSlow>(),
             Of<ReadCut>(),
             Of<ReadStale>(),

@@ -17,6 +17,9 @@ public sealed record HttpFaults
 
     /// <summary>Credentials that are refused.</summary>
     public ImmutableList<ExpiredCredential> Credentials { get; init; } = [];
+
+    /// <summary>What is wrong with the certificate that new connections get.</summary>
+    public ImmutableList<CertificateFlaw> Certificates { get; init; } = [];
 }
 
 /// <summary>A redirect that no master should give.</summary>

@@ -15,6 +15,7 @@ internal sealed class SubRefused : AttemptRule
 
     private static readonly (string Words, string Remedy)[] Remedies =
     [
+        ("Not authorized", "Use a principal and roles that the ACLs allow."),
         ("not MULTI_ROLE", "Add the capability MULTI_ROLE, or use role in place of roles."),
         ("is MULTI_ROLE", "Use roles in place of role."),
         ("set of roles", "Name only roles that are in the FrameworkInfo."),
