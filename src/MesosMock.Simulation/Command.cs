@@ -13,6 +13,11 @@ public abstract record Command
     {
     }
 
+    /// <summary>Whether it has no influence on a run, and so is in no journal and no record.
+    /// </summary>
+    public bool OnlyReads() =>
+        this is Read or View or ViewAgent or ViewMaster or Check or Foretell or Observe;
+
     /// <summary>
     /// A framework opened a stream with a valid SUBSCRIBE; the 200 is already sent.
     /// </summary>

@@ -14,6 +14,7 @@ namespace MesosMock.Server.Endpoints;
 internal readonly struct AdvertisedAddresses(ClusterOptions options)
 {
     private const int HttpPort = 80;
+    private const int HttpsPort = 443;
 
     private static readonly ClusterOptions Defaults = new();
 
@@ -29,8 +30,9 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
 
         // Without a port a client means that of HTTP, unless it is here and has set Host itself.
         var isOutside = !IPAddress.IsLoopback(context.Connection.RemoteIpAddress ?? IPAddress.None);
+        var usual = options.HasTls ? HttpsPort : HttpPort;
         var port = used.Port is > 0 and <= ushort.MaxValue ? used.Port.Value
-            : isOutside ? HttpPort
+            : isOutside ? usual
             : options.Port;
         var host = used.Host.Trim('[', ']');
 

@@ -92,7 +92,7 @@ internal sealed class CommandLog : IDisposable
     {
         lock (_gate)
         {
-            if (IsKept(command) && !_isClosed)
+            if (!command.OnlyReads() && !_isClosed)
             {
                 _digest.Add(reply);
             }
@@ -104,7 +104,7 @@ internal sealed class CommandLog : IDisposable
     {
         lock (_gate)
         {
-            if (IsKept(command) && !_isClosed)
+            if (!command.OnlyReads() && !_isClosed)
             {
                 BeginLine(now);
                 _json.WriteString(RecordJson.Command, command.GetType().Name);
@@ -149,11 +149,6 @@ internal sealed class CommandLog : IDisposable
             _file.Dispose();
         }
     }
-
-    // Commands that only read do not influence a run.
-    private static bool IsKept(Command command) =>
-        command is not (Command.Read or Command.View or Command.ViewAgent or Command.Check
-            or Command.ViewMaster or Command.Foretell or Command.Observe);
 
     private static string ReasonOf(string path, Exception error) => error switch
     {

@@ -23,7 +23,7 @@ public static class Replay
         using var digest = new RunDigest();
         var (options, start) = reader.ReadHeader();
         var journal = new LastEntries();
-        var cluster = new Cluster(options, start, journal);
+        var cluster = Create(options, start, journal);
         var commands = 0L;
         RecordedLine? last = null;
         ReplayDifference? difference = null;
@@ -67,6 +67,19 @@ public static class Replay
             IsOfOtherVersion = reader.IsOfOtherVersion,
             Difference = difference,
         };
+    }
+
+    private static Cluster Create(ClusterOptions options, Instant start, IJournal journal)
+    {
+        try
+        {
+            return new(options, start, journal);
+        }
+        catch (ArgumentException error)
+        {
+            // The ACLs or the roles of the header were changed by hand.
+            throw new RecordException(1, error.Message.ReplaceLineEndings(" "));
+        }
     }
 
     private static void See(Cluster cluster, RunDigest digest)

@@ -25,6 +25,13 @@ internal static class CommandEntries
         Command.Ask ask => new() { Kind = JournalKind.Operator, Type = $"read {ask.Endpoint}" },
         Command.Scheduler scheduler => OfCall(
             scheduler.Call, NameOf(scheduler.Call.FrameworkId, simulator)),
+        Command.AtDeposed { Call: var call, Master: var master } => new()
+        {
+            Kind = JournalKind.Stream,
+            Type = $"{EnumNames<CallType>.Name(call.Type ?? CallType.Unknown)} without effect",
+            Framework = call.Subscribe?.FrameworkInfo.Name ?? NameOf(call.FrameworkId, simulator),
+            Detail = $"at the deposed master {master}",
+        },
         Command.StreamClosed closed => new()
         {
             Kind = JournalKind.Stream,

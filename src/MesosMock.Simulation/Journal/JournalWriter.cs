@@ -35,9 +35,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
     {
         _fired = null;
         Cause = (command as Command.Report)?.Cause ?? 0;
-        if (journal is not null
-            && command is not (Command.Act or Command.View or Command.ViewAgent or Command.Check
-                or Command.Foretell or Command.Read or Command.Observe))
+        if (journal is not null && command is not Command.Act && !command.OnlyReads())
         {
             Cause = Add(CommandEntries.Of(command, simulator));
         }

@@ -16,6 +16,12 @@ internal abstract class AcknowledgementRule : FrameworkRule
 
     public override void OnTick(SeenStream stream)
     {
+        if (Simulator.Masters.RefusesCalls)
+        {
+            // It may have tried, and now waits for the status to come again.
+            _owed.Clear();
+        }
+
         foreach (var (id, owed) in _owed)
         {
             var waited = Framework.Since(owed.At);
@@ -41,7 +47,8 @@ internal abstract class AcknowledgementRule : FrameworkRule
     /// <summary>A status was sent; a copy that is sent again changes nothing.</summary>
     protected void Owe(string id, Bytes uuid, string state, long entry)
     {
-        if (!_owed.TryGetValue(id, out var owed) || owed.Uuid != uuid)
+        if ((!_owed.TryGetValue(id, out var owed) || owed.Uuid != uuid)
+            && !Simulator.Masters.RefusesCalls)
         {
             _owed[id] = new(uuid, state, Now, entry, IsWarned: false);
         }

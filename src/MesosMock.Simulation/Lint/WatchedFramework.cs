@@ -156,6 +156,13 @@ internal sealed class WatchedFramework
             RestartLimits();
         }
 
+        if (Simulator.Masters.RefusesCalls)
+        {
+            // It may pause before it tries again, or subscribe anew.
+            RestartLimits(SeenRequest.Unanswered.Limit);
+            stream.WasDisturbed = true;
+        }
+
         Array.ForEach(_rules, rule => rule.OnTick(stream));
     }
 }

@@ -24,6 +24,7 @@ internal sealed class DeposedMaster
             if (framework.StreamId is { } stream && !simulator.Phantoms.Contains(stream))
             {
                 _streams.Add(stream);
+                simulator.Linter?.OnEnded(stream, simulator.Journal.Last, isByClient: false);
                 simulator.Frameworks.OnStreamClosed(stream);
             }
         }
@@ -40,14 +41,9 @@ internal sealed class DeposedMaster
             return CallReply.Accepted;
         }
 
-        if (streamId is null || !_streams.Contains(streamId))
-        {
-            return CallReply.Forbidden("Framework is not subscribed");
-        }
-
-        var type = EnumNames<CallType>.Name(call.Type ?? CallType.Unknown);
-        _simulator.Note($"The deposed master {_info.Id} takes {type}, and nothing follows");
-        return CallReply.Accepted;
+        return streamId is not null && _streams.Contains(streamId)
+            ? CallReply.Accepted
+            : CallReply.Forbidden("Framework is not subscribed");
     }
 
     public void OnStreamClosed(string streamId) => _streams.Remove(streamId);

@@ -27,6 +27,12 @@ internal sealed class LeaderElection(Simulator simulator)
     /// <summary>What faults do to the HTTP of all masters.</summary>
     public HttpFaults HttpFaults { get; set; } = HttpFaults.None;
 
+    /// <summary>Whether a fault makes the host refuse calls, which the cluster never sees.
+    /// </summary>
+    public bool RefusesCalls => Group.OutagesOfElection > 0
+        || HttpFaults is { Credentials: not [] } or { Certificates: not [] }
+            or { Redirects: [.., { Location: BadLocation.Loop }] };
+
     /// <summary>How many masters led before this one.</summary>
     public int Term { get; private set; }
 

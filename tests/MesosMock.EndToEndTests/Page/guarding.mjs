@@ -42,6 +42,17 @@ test("it asks for the token, and keeps it in the tab alone", async t => {
   assert.deepEqual(await page.context().storageState(), { cookies: [], origins: [] });
 });
 
+test("it takes a credential of the master in the same field", async t => {
+  const credentials = '{"credentials":[{"principal":"al","secret":"größe 1"}]}';
+  const mock = await startMock(t, `[master]\ncredentials = '${credentials}'`);
+  const page = await open(t, mock.url);
+
+  await page.getByLabel("Token").fill("al:größe 1");
+  await page.getByLabel("Token").press("Enter");
+
+  await sees(page, "#link", "Live");
+});
+
 test("it shows the server's words when the host name is refused", async t => {
   const mock = await startMock(t);
   const proxy = await listen(t, createServer((asked, answer) => {

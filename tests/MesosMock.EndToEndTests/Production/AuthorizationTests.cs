@@ -1,5 +1,4 @@
 using System.Text;
-using MesosMock.EndToEndTests.Http;
 
 namespace MesosMock.EndToEndTests.Production;
 

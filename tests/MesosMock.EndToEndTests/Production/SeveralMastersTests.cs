@@ -78,6 +78,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     [Fact]
     [Trait("Fact", "P-049")]
     [Trait("Fact", "P-050")]
+    [Trait("Fact", "P-051")]
     [Trait("Fact", "S-034")]
     [Trait("Fact", "O-024")]
     [Trait("Fact", "E-022")]
@@ -156,7 +157,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     [Theory]
     [InlineData("master.no-leader", $"{NoLeader} | {NoLeader} | {NoLeader}")]
     [InlineData("master.bad-redirect", "307 to 2 | 307 to 3 | 307 to 1")]
-    [InlineData("master.follower-lost for=30s master=3", $"200 | 307 to 1 | {NoLeader}")]
+    [InlineData("master.follower-lost lasts=30s master=3", $"200 | 307 to 1 | {NoLeader}")]
     public async Task A_fault_of_the_masters_lasts_for_its_time(string fault, string expected)
     {
         await ActAsync($"fault add {fault}");
@@ -214,6 +215,43 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task What_an_operator_changes_at_a_deposed_master_is_lost()
+    {
+        await ActAsync("fault add master.split-brain");
+
+        var answer = await RawConnection.AskAsync(
+            Ports[0], "PUT", "/weights", """[{"role":"web","weight":2}]""");
+
+        Assert.Equal(200, answer.Status);
+        Assert.Equal(0, (await ReadAsync(1, "/weights")).GetArrayLength());
+    }
+
+    [Fact]
+    public async Task A_run_with_principals_and_a_split_brain_is_replayed()
+    {
+        using var record = new TemporaryFile();
+        await _mock.DisposeAsync();
+        await StartAsync(AuthenticationTests.Everywhere, record.Path);
+        var (alice, bob) = (
+            AuthenticationTests.Basic("alice:red"), AuthenticationTests.Basic("bob:blue"));
+        using var framework = await Subscriber.SubscribeAsync(
+            Ports[0], new RawConnection(Ports[0]), header: alice);
+        var stranger = await framework.CallAsync(Revive, Subscriber.Json, bob);
+        await RawConnection.AskAsync(Ports[1], "GET", "/metrics/snapshot", "", bob);
+        await ActAsync("fault add master.split-brain");
+        await framework.CallAsync(Revive, Subscriber.Json, framework.StreamIdHeader, alice);
+        await ActAsync("time step 30s", "master failover", "time step 10s");
+        await _mock.DisposeAsync();
+
+        await using var file = File.OpenRead(record.Path);
+        var replay = Replay.Run(file);
+
+        Assert.Equal(400, stranger.Status);
+        Assert.Null(replay.Difference);
+        Assert.DoesNotContain("blue", await File.ReadAllTextAsync(record.Path));
+    }
+
+    [Fact]
     public async Task Expired_credentials_get_401_while_the_stream_and_the_control_API_stay()
     {
         await _mock.DisposeAsync();
@@ -247,11 +285,12 @@ public sealed class SeveralMastersTests : IAsyncLifetime
                 master => $"{master.GetProperty("state")} {master.GetProperty("leader")}"));
     }
 
-    private async Task StartAsync(AuthenticationOptions authentication)
+    private async Task StartAsync(AuthenticationOptions authentication, string? record = null)
     {
         _mock = await OwnMaster.StartAsync(options => options with
         {
             Authentication = authentication,
+            RecordFile = record,
             Cluster = options.Cluster with { FollowerPorts = [0, 0] },
         });
         await ActAsync("time pause");

@@ -3,23 +3,28 @@ namespace MesosMock.Fuzz.Worlds;
 /// <summary>A few rules of any faults, at any time, some of which heal.</summary>
 internal static class RandomFaults
 {
-    public static IReadOnlyList<FaultOptions> Make(Random random)
+    public static IReadOnlyList<FaultOptions> Make(int seed, Random random)
     {
+        // The faults of masters are few, and break most when they meet.
+        FaultDefinition[] catalogue =
+        [
+            .. FaultCatalogue.All.Where(
+                fault => seed % 12 != 0 || fault.Target == FaultTargetKind.Master),
+        ];
         var rules = new List<FaultOptions>();
         for (var count = random.Next(1, 6); count > 0; count--)
         {
-            rules.Add(One(random));
+            rules.Add(One(catalogue, random));
         }
 
         return rules;
     }
 
-    private static FaultOptions One(Random random)
+    private static FaultOptions One(FaultDefinition[] catalogue, Random random)
     {
-        var catalogue = FaultCatalogue.All;
         var fault = new FaultOptions
         {
-            Fault = catalogue[random.Next(catalogue.Count)].Id,
+            Fault = catalogue[random.Next(catalogue.Length)].Id,
             Mode = random.Next(3) switch { 0 => "all", 1 => "50%", _ => "one" },
             Probability = random.NextDouble(),
             Every = random.Next(2) == 0

@@ -9,6 +9,7 @@ internal static class RandomOptions
     public static ClusterOptions Make(int seed, Random random, bool isQuiet) => new()
     {
         Seed = (ulong)seed,
+        FollowerPorts = seed % 2 == 0 ? [5060, 5070] : [],
         Capacity = random.Next(2) == 0 ? CapacityMode.Finite : CapacityMode.Infinite,
         RequireAcknowledgement = isQuiet || random.Next(4) > 0,
         OfferTimeout = random.Next(3) == 0 ? TimeSpan.FromSeconds(random.Next(1, 30)) : null,
@@ -20,7 +21,7 @@ internal static class RandomOptions
         TaskState = isQuiet ? new() : States(random),
         Agent = isQuiet || random.Next(2) == 0 ? new() : AgentsThatFail(random),
         Resources = isQuiet || random.Next(2) == 0 ? new() : ResourcesThatVanish(random),
-        Faults = HasFaults(seed) && !isQuiet ? RandomFaults.Make(random) : [],
+        Faults = HasFaults(seed) && !isQuiet ? RandomFaults.Make(seed, random) : [],
         ExecutorRules = isQuiet || random.Next(2) == 0 ? [] : [ExecutorsThatEnd(random)],
     };
 

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using MesosMock.Import;
 using MesosMock.Tests.CommandLine;
 
 namespace MesosMock.Tests.Import;

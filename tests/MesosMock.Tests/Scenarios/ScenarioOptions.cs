@@ -40,6 +40,10 @@ internal static class ScenarioOptions
             {
                 Capacity = Enum.Parse<CapacityMode>(value, ignoreCase: true),
             },
+            "masters" => options with
+            {
+                FollowerPorts = [.. Enumerable.Range(options.Port + 1, (int)Number(value) - 1)],
+            },
             "acls" => options with { Acls = value },
             "roles" => options with { Roles = value.Split(',') },
             "root_submissions" => options with { AllowRootSubmissions = bool.Parse(value) },

@@ -13,6 +13,8 @@ public sealed class MasterFailoverTests
     [Fact]
     [Trait("Fact", "O-053")]
     [Trait("Fact", "O-144")]
+    [Trait("Fact", "P-061")]
+    [Trait("Fact", "P-065")]
     public void Agents_are_listed_apart_until_they_bring_their_tasks()
     {
         _story.Launch().Advance(TaskStory.UntilStarting);

@@ -2,8 +2,6 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class AuthExpire : MasterFault
 {
-    private static readonly TypedParameter<DurationDistribution?> For = ForParameter("30s");
-
     private static readonly TypedParameter<string> Principal = Parameter.Text(
         "principal", "*", "Whose credentials expire: a name with * and ?.");
 
@@ -22,13 +20,11 @@ internal sealed class AuthExpire : MasterFault
             + "call for done that got a 401.",
         Heals = "The old credentials count again.",
         Evidence = ["src/master/http.cpp", "d2iq-archive/marathon#3806"],
-        Parameters = [For, Principal, Secret],
+        Parameters = [Lasts, Principal, Secret],
         FindLack = options => options.HostFlags.Any(IsAuthentication)
             ? null
             : "it needs [master] authenticate_http_frameworks = true, or another realm",
     };
-
-    protected override TypedParameter<DurationDistribution?> Lasts => For;
 
     protected override Action Begin(in FaultSubject target)
     {

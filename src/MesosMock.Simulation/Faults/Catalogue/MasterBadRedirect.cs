@@ -2,8 +2,6 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class MasterBadRedirect : MasterFault
 {
-    private static readonly TypedParameter<DurationDistribution?> For = ForParameter("30s");
-
     private static readonly TypedParameter<BadLocation> Location = Parameter.Choice(
         "location", BadLocation.Loop, "What is wrong with the header Location.");
 
@@ -22,10 +20,8 @@ internal sealed class MasterBadRedirect : MasterFault
         Must = "Follow only a few redirects in a row, then pause and try another master.",
         Heals = "Followers redirect to the leader.",
         Evidence = ["prometheus-junkyard/mesos_exporter#12", "opentable/nagios-mesos#3"],
-        Parameters = [For, Location, Status],
+        Parameters = [Lasts, Location, Status],
     };
-
-    protected override TypedParameter<DurationDistribution?> Lasts => For;
 
     protected override Action Begin(in FaultSubject target)
     {

@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class MasterFollowerLost : MasterFault
 {
-    private static readonly TypedParameter<DurationDistribution?> For = ForParameter("never");
+    private static readonly TypedParameter<DurationDistribution?> Forever = LastsOf("never");
 
     private static readonly TypedParameter<int> Number = Parameter.Integer(
         "master", 0, 0, ClusterOptions.MastersMax, "Which follower; 0 for the lowest number.");
@@ -21,7 +21,7 @@ internal sealed class MasterFollowerLost : MasterFault
         Must = "Know all masters, and try another one after a 503 or a redirect to a dead one.",
         Heals = "The follower knows the leader again.",
         Evidence = ["src/master/http.cpp", "src/zookeeper/detector.cpp"],
-        Parameters = [For, Number, Knows],
+        Parameters = [Lasts, Number, Knows],
         FindLack = NeedsFollowers,
     };
 
@@ -31,7 +31,7 @@ internal sealed class MasterFollowerLost : MasterFault
         OldLeader,
     }
 
-    protected override TypedParameter<DurationDistribution?> Lasts => For;
+    protected override TypedParameter<DurationDistribution?> Lasts => Forever;
 
     protected override bool CanBegin => Follower is not null;
 

@@ -2,8 +2,6 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class MasterNoLeader : MasterFault
 {
-    private static readonly TypedParameter<DurationDistribution?> For = ForParameter("30s");
-
     public override FaultDefinition Definition => new()
     {
         Id = "master.no-leader",
@@ -15,10 +13,8 @@ internal sealed class MasterNoLeader : MasterFault
         Must = "Try again with backoff, at all masters. Take no call for done that got a 503.",
         Heals = "The masters know their leader again.",
         Evidence = ["src/master/http.cpp", "mesos/mesos-go#277"],
-        Parameters = [For],
+        Parameters = [Lasts],
     };
-
-    protected override TypedParameter<DurationDistribution?> Lasts => For;
 
     protected override Action Begin(in FaultSubject target)
     {

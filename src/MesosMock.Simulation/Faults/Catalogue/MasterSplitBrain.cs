@@ -2,8 +2,6 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class MasterSplitBrain : MasterFault
 {
-    private static readonly TypedParameter<DurationDistribution?> For = ForParameter("30s");
-
     public override FaultDefinition Definition => new()
     {
         Id = "master.split-brain",
@@ -17,11 +15,9 @@ internal sealed class MasterSplitBrain : MasterFault
             + "Then ask the other masters, subscribe again and reconcile.",
         Heals = "The old leader ends its streams, and starts again as a follower.",
         Evidence = ["src/master/http.cpp", "src/tests/fault_tolerance_tests.cpp"],
-        Parameters = [For],
+        Parameters = [Lasts],
         FindLack = NeedsFollowers,
     };
-
-    protected override TypedParameter<DurationDistribution?> Lasts => For;
 
     protected override bool CanBegin => !Simulator.Masters.IsRecovering && Group.Candidates.Any();
 

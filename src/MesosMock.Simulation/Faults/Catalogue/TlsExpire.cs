@@ -2,8 +2,6 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class TlsExpire : MasterFault
 {
-    private static readonly TypedParameter<DurationDistribution?> For = ForParameter("30s");
-
     private static readonly TypedParameter<CertificateFlaw> Flaw = Parameter.Choice(
         "flaw", CertificateFlaw.Expired, "What is wrong with the certificate.");
 
@@ -18,11 +16,9 @@ internal sealed class TlsExpire : MasterFault
         Must = "Refuse the connection, tell its operator why, and try again with backoff.",
         Heals = "New connections get the sound certificate.",
         Evidence = ["docs/ssl.md"],
-        Parameters = [For, Flaw],
+        Parameters = [Lasts, Flaw],
         FindLack = options => options.HasTls ? null : "it needs [tls] enabled = true",
     };
-
-    protected override TypedParameter<DurationDistribution?> Lasts => For;
 
     protected override Action Begin(in FaultSubject target)
     {

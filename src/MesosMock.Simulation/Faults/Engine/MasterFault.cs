@@ -3,10 +3,12 @@ namespace MesosMock.Simulation.Faults;
 /// <summary>A fault of the masters that lasts for a while each time it fires.</summary>
 internal abstract class MasterFault : Fault, IActiveFault
 {
+    private static readonly TypedParameter<DurationDistribution?> HalfAMinute = LastsOf("30s");
+
     private Action? _undo;
 
     /// <summary>How long it lasts.</summary>
-    protected abstract TypedParameter<DurationDistribution?> Lasts { get; }
+    protected virtual TypedParameter<DurationDistribution?> Lasts => HalfAMinute;
 
     protected MasterGroup Group => Simulator.Masters.Group;
 
@@ -27,11 +29,16 @@ internal abstract class MasterFault : Fault, IActiveFault
     {
         _undo = Begin(target);
         Simulator.Masters.Show();
-        After(DrawOrNever(Lasts, target), End);
+
+        // Who only says how long the rule lives means the fault.
+        var lastsAsRule = Rule.Options is { For: not null, Every: null }
+            && !Rule.Options.Parameters.Any(given => given.Key == Lasts.Name);
+        After(lastsAsRule ? null : DrawOrNever(Lasts, target), End);
     }
 
-    protected static TypedParameter<DurationDistribution?> ForParameter(string standard) =>
-        Parameter.DurationOrNever("for", standard, "How long it lasts.");
+    protected static TypedParameter<DurationDistribution?> LastsOf(string standard) =>
+        Parameter.DurationOrNever(
+            "lasts", standard, "How long each time. With for and without every, for counts.");
 
     protected static string? NeedsFollowers(ClusterOptions options) =>
         options.FollowerPorts.Count > 0 ? null : "it needs several masters: [master] count = 3";

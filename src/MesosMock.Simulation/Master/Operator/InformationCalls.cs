@@ -13,7 +13,7 @@ internal static class InformationCalls
         {
             Flags =
             [
-                .. MasterFlags.Of(simulator.Options).Select(
+                .. MasterFlags.Of(OfLeader(simulator)).Select(
                     flag => new Protocol.V1.Flag { Name = flag.Key, Value = flag.Value }),
             ],
         },
@@ -48,4 +48,7 @@ internal static class InformationCalls
         Type = ResponseType.GetVersion,
         GetVersion = new() { VersionInfo = MasterBuild.Of(simulator.Options.Version) },
     });
+
+    private static ClusterOptions OfLeader(Simulator simulator) =>
+        simulator.Options with { Port = (int)simulator.Master.Info.Port };
 }
