@@ -34,6 +34,12 @@ internal sealed partial class HandshakeLog(
         var text = error.GetBaseException().Message;
         bool Has(string words) => text.Contains(words, StringComparison.OrdinalIgnoreCase);
 
+        // .NET asks for the certificate only if it can read the client's hello.
+        if (error is NotSupportedException or IndexOutOfRangeException)
+        {
+            return new("its first message is not valid TLS", "let it use https://");
+        }
+
         if (Has("unsupported protocol") || Has("protocol version") || Has("version too low"))
         {
             return new(

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Security;
 using System.Security.Authentication;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
@@ -193,9 +192,9 @@ internal sealed class TlsServer
                     .ConfigureAwait(false)
                 : null;
         }
-        catch (Exception error) when (
-            error is AuthenticationException or IOException or CryptographicException)
+        catch (Exception error) when (error is not OperationCanceledException)
         {
+            // Of any type: for a malformed hello .NET throws even IndexOutOfRangeException.
             return refusal ?? _log.Explain(error);
         }
     }
