@@ -34,7 +34,15 @@ internal sealed class FlagsOption
         }
 
         var problem = _flags is null ? Read(path) : null;
-        var loaded = load(_flags?.Keys ?? []);
+        var keys = _flags?.Keys ?? [];
+        var loaded = load(keys);
+
+        // A list of ports says how many masters there are, and the file ranks above the quorum.
+        if (loaded.Rows.Any(row => row is { Path: "master.ports", Value: not "[]" }))
+        {
+            loaded = load([.. keys.Where(key => key.Key != ImportedFlags.CountKey)]);
+        }
+
         var notes = _flags?.Notes.Select(note => $"{Name}: {note}") ?? [];
         return problem is null
             ? loaded with { Warnings = [.. loaded.Warnings, .. notes] }

@@ -10,6 +10,9 @@ namespace MesosMock.Import;
 /// </summary>
 internal sealed class ImportedFlags
 {
+    /// <summary>The key that the quorum gives.</summary>
+    public const string CountKey = "master.count";
+
     private const string Scheme = "file://";
     private const string TlsPrefix = "LIBPROCESS_SSL_";
 
@@ -214,7 +217,7 @@ internal sealed class ImportedFlags
         var type = TextTypes.Integer(1, QuorumMax);
         var error = type.Read(text, out var quorum);
         problem ??= error is null ? null : type.Explain(error, text);
-        Set(flag, "master.count", $"{(2 * quorum) - 1}", problem);
+        Set(flag, CountKey, $"{(2 * quorum) - 1}", problem);
     }
 
     private void AddTls(SavedFlag[] flags)

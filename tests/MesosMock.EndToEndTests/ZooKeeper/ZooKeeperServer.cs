@@ -54,7 +54,7 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
             def detect(_):
                 masters = [n for n in nodes(path) if n["Name"].startswith("json.info_")]
                 leaders[path] = masters[:1]
-            if path not in leaders:
+            if path not in leaders and zk.exists(path):
                 zk.ChildrenWatch(path, detect)
             return leaders.get(path, [])
 

@@ -55,6 +55,30 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
+    [Trait("Fact", "P-056")]
+    public async Task A_stock_watcher_finds_the_new_leader_after_a_failover()
+    {
+        using var file = new TemporaryFile("[master]\ncount = 3");
+        await using var mock = await MockProcess.StartAsync(
+            "-c", file.Path, "--zk", $"zk://127.0.0.1:{server.Port}{_path}");
+        var first = await UntilLeaderAsync(port => port == mock.Port);
+
+        await mock.Control.ActAsync("master failover --gap 0s --down 0s");
+
+        var second = await UntilLeaderAsync(port => port != mock.Port);
+        using var http = new HttpClient(new HttpClientHandler { AllowAutoRedirect = false });
+        var state = await http.GetStringAsync($"http://127.0.0.1:{second["port"]}/state");
+        Assert.Equal((string?)second["id"], (string?)JsonNode.Parse(state)?["id"]);
+        await Patience.UntilAsync(async () =>
+            (await MastersAsync()).Split(' ') is { Length: 3 } ids
+            && !ids.Contains($"{first["id"]}")
+                ? null
+                : "the old leader under a new id");
+        await mock.StopAsync("TERM");
+        Assert.Equal("", await MastersAsync());
+    }
+
+    [FactWithZooKeeper]
     public async Task After_no_step_of_a_change_a_third_master_leads()
     {
         await using var relay = new Relay(server.Port);
@@ -237,6 +261,18 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
 
     private Task UntilAsync(string ids) => Patience.UntilAsync(async () =>
         await MastersAsync() is var found && found == ids ? null : $"'{ids}', not '{found}'");
+
+    /// <summary>Waits until Kazoo's watch has found a leader at such a port.</summary>
+    private async Task<JsonNode> UntilLeaderAsync(Func<int?, bool> isWanted)
+    {
+        JsonNode? leader = null;
+        await Patience.UntilAsync(async () =>
+            await server.AskAsync("leader", _path) is [var node]
+            && isWanted((int?)(leader = JsonNode.Parse(node.Data))?["port"])
+                ? null
+                : $"another leader than {leader}");
+        return leader!; // It has a port.
+    }
 
     private Task UntilLoggedAsync(string text, int times = 1) =>
         Patience.UntilAsync(() => Task.FromResult(_log.Count(text) < times ? text : null));

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using MesosMock.Tests.CommandLine;
 
 namespace MesosMock.Tests.Import;
 
@@ -147,9 +146,18 @@ public sealed class FlagsFromTests
         Assert.Equal(("eu", "prod"), (settings.Cluster.Region, settings.Cluster.Name));
     }
 
-    [Fact]
-    public async Task A_quorum_of_two_gives_three_masters() =>
-        Assert.Equal(2, (await StartAsync("--quorum=2")).Cluster.FollowerPorts.Count);
+    [Theory]
+    [InlineData("", 2)]
+    [InlineData("[master]\nports = [5050, 5060]", 1)]
+    public async Task A_quorum_of_two_gives_three_masters_unless_the_file_has_ports(
+        string configuration, int followers)
+    {
+        using var file = new TemporaryFile(configuration);
+
+        var settings = await StartAsync("--quorum=2", "-c", file.Path);
+
+        Assert.Equal(followers, settings.Cluster.FollowerPorts.Count);
+    }
 
     [Fact]
     public async Task TLS_is_taken_over_with_own_certificates_for_those_that_are_missing()
