@@ -111,10 +111,10 @@ public sealed partial class ExampleFileTests
         return ConfigurationLoader.Read("example", Encoding.UTF8.GetBytes(text), []);
     }
 
-    [GeneratedRegex(@"^#(\[\[|[a-z_]+ = )", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^#(\[\[|[a-z_0-9]+ = )", RegexOptions.Multiline)]
     private static partial Regex CommentedLine();
 
-    [GeneratedRegex(@"^#?[a-z_]+ = ")]
+    [GeneratedRegex(@"^#?[a-z_0-9]+ = ")]
     private static partial Regex KeyLine();
 
     [GeneratedRegex(@"^#\[\[", RegexOptions.Multiline)]
