@@ -58,7 +58,8 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     [Trait("Fact", "P-056")]
     public async Task A_stock_watcher_finds_the_new_leader_after_a_failover()
     {
-        using var file = new TemporaryFile("[master]\ncount = 3");
+        // A line of the log could come before the one that tells the port.
+        using var file = new TemporaryFile("[master]\ncount = 3\n[log]\nlevel = 'error'");
         await using var mock = await MockProcess.StartAsync(
             "-c", file.Path, "--zk", $"zk://127.0.0.1:{server.Port}{_path}");
         var first = await UntilLeaderAsync(port => port == mock.Port);
