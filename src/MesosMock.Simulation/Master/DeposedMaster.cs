@@ -63,7 +63,7 @@ internal sealed class DeposedMaster
     private void Subscribe(string streamId, FrameworkInfo info)
     {
         _streams.Add(streamId);
-        _simulator.Note($"Framework '{info.Name}' subscribes at the deposed master {_info.Id}");
+        _simulator.Note($"Framework '{info.Name}' subscribes at the deposed master");
         _simulator.Emit(new Effect.Send(streamId, new()
         {
             Type = EventType.Subscribed,

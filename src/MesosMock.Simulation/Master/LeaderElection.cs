@@ -63,7 +63,7 @@ internal sealed class LeaderElection(Simulator simulator)
     {
         // It is the winner of an election under way that fails.
         Group.Elect();
-        Note("fails");
+        Group.Leader.Note(Group.Leader.Deposed is null ? "fails" : "is deposed, and goes on");
         Term++;
         IsRecovering = true;
         simulator.Timers.Cancel(_giveUp);
@@ -139,7 +139,7 @@ internal sealed class LeaderElection(Simulator simulator)
         IsRecovering = false;
         Group.Elect();
         Show();
-        Note("leads");
+        Group.Leader.Note("leads");
         simulator.Timers.Set(_giveUp, simulator.Now + simulator.Options.AgentReregisterTimeout);
         simulator.Allocator.OnElected();
         var waiting = _waiting.ToArray();
@@ -149,12 +149,6 @@ internal sealed class LeaderElection(Simulator simulator)
             simulator.Agents.Return(agent);
         }
     }
-
-    private void Note(string words) => simulator.Emit(
-        new Effect.Note(NoteLevel.Information, $"Master {Group.Leader} {words}")
-        {
-            IsOfMaster = true,
-        });
 
     /// <summary>Ended tasks and frameworks that run on no agent are not in the registry.</summary>
     private void ForgetRecords()

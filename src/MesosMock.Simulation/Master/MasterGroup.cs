@@ -62,7 +62,7 @@ internal sealed class MasterGroup
         if (_failed is not null)
         {
             (_failed, _electedAt) = (null, _simulator.Now);
-            _simulator.Note($"Master {Leader} is elected");
+            Leader.Note("is elected");
         }
     }
 
@@ -84,7 +84,7 @@ internal sealed class MasterGroup
         _line.Add(master);
         if (_all.Length > 1)
         {
-            _simulator.Note($"Master {master} starts again");
+            master.Note("starts again");
         }
     }
 
@@ -155,9 +155,15 @@ internal sealed class MasterProcess
         (Info, StartedAt, IsDown, Deposed) = (Describe(), _simulator.Now, false, null);
     }
 
-    public override string ToString() => _simulator.Options.FollowerPorts.Count == 0
-        ? Info.Id
-        : $"{Number} ({Info.Id}, port {_port})";
+    /// <summary>Logs what happens to it.</summary>
+    public void Note(string words)
+    {
+        var name = _simulator.Options.FollowerPorts.Count == 0
+            ? Info.Id
+            : $"{Number} (port {_port})";
+        _simulator.Emit(
+            new Effect.Note(NoteLevel.Information, $"Master {name} {words}") { IsOfMaster = true });
+    }
 
     private MasterInfo Describe() => MasterInfos.Of(
         _simulator.Options,

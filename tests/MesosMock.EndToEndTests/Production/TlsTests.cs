@@ -125,8 +125,31 @@ public sealed class TlsTests
         broken.Send("\u0016\u0003\u0001\u0000\u0008nonsense");
         await broken.ReadToEndAsync();
 
+        await master.WarnsAsync("TLS with a client");
         Assert.StartsWith("TLS with a client at 127.0.0.1", Assert.Single(master.Warnings));
         Assert.Equal(200, await TlsMaster.AskAsync(master.Port, master.Client()));
+    }
+
+    [Fact]
+    public async Task A_certificate_runs_out_by_a_fault_that_an_open_connection_can_heal()
+    {
+        await using var master = await TlsMaster.StartAsync();
+        using var open = await master.ConnectAsync();
+
+        await ActAsync("fault add tls.expire lasts=never");
+        var refusal = await Assert.ThrowsAsync<AuthenticationException>(
+            () => TlsMaster.AskAsync(master.Port, master.Client()));
+        await ActAsync("fault heal 1");
+
+        Assert.Contains("NotTimeValid", refusal.Message);
+        Assert.Equal(200, await TlsMaster.AskAsync(master.Port, master.Client()));
+
+        async Task ActAsync(string line)
+        {
+            open.Send(
+                "POST", "/mesosmock/v1/actions", $$"""{"action":"{{line}}"}""", Subscriber.Json);
+            Assert.Equal(200, (await open.ReadResponseAsync()).Status);
+        }
     }
 
     [Theory]
