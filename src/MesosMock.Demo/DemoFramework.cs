@@ -10,7 +10,9 @@ namespace MesosMock.Demo;
 /// <remarks>
 /// Read it in this order: <see cref="Subscription"/> subscribes and stays subscribed,
 /// <see cref="OfferMatcher"/> accepts and declines offers, and <see cref="TaskTracker"/>
-/// acknowledges updates, reconciles, and replaces lost tasks.
+/// acknowledges updates, reconciles, and replaces lost tasks. For a cluster in production:
+/// <see cref="MasterFinder"/> finds the leader, <see cref="LeaderWatch"/> notices a deposed one,
+/// and <see cref="ClientAccess"/> has TLS and credentials.
 /// </remarks>
 public sealed class DemoFramework
 {
@@ -24,35 +26,30 @@ public sealed class DemoFramework
     /// <summary>Creates the framework.</summary>
     /// <param name="options">Its settings.</param>
     /// <param name="log">Gets a line for each step, with the reason; null for no log.</param>
-    /// <param name="handler">Sends its requests; null for the default handler.</param>
+    /// <param name="handler">Sends its requests; null for the default handler. It must do the
+    /// TLS of <see cref="DemoOptions.Access"/> by itself, and should follow no redirect.</param>
+    /// <exception cref="ArgumentException">The credential cannot be read.</exception>
     public DemoFramework(
         DemoOptions options, Action<string>? log = null, HttpMessageHandler? handler = null)
     {
         ArgumentNullException.ThrowIfNull(options);
-        (_options, _log, _handler) = (options, log ?? (_ => { }), handler);
+        (_log, _handler) = (log ?? (_ => { }), handler);
+        _options = options with
+        {
+            Principal = options.Principal ?? AccessFiles.ReadCredential(options.Access)?.Principal,
+        };
         _loop = new(TimeProvider.System, options.Pace);
         var workload = new Workload(options);
         _tasks = new(workload, options, _log);
         _offers = new(workload, _tasks, options);
     }
 
-    /// <summary>
-    /// A master on this computer is reached without the proxy that the environment may name: that
-    /// would look for it on another one.
-    /// </summary>
-    private static SocketsHttpHandler HandlerFor(Uri master) =>
-        new() { UseProxy = !master.IsLoopback };
-
     /// <summary>Runs until it is cancelled.</summary>
     /// <param name="cancellationToken">Stops the framework. Its tasks keep running.</param>
     /// <returns>A task that completes when the framework is stopped.</returns>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        using var http = new HttpClient(_handler ?? HandlerFor(_options.Master), _handler is null)
-        {
-            // Streams stay open; calls have a timeout of their own.
-            Timeout = Timeout.InfiniteTimeSpan,
-        };
+        using var http = CreateClient();
         using var subscription = new Subscription(_options, http, _loop, OnEvent, _log);
         try
         {
@@ -69,6 +66,15 @@ public sealed class DemoFramework
     /// <param name="service">Name of the service; unknown names are ignored.</param>
     public void Restart(string service) =>
         _loop.Post(() => _tasks.Restart(service, _loop.Now));
+
+    // Streams stay open; calls have a timeout of their own.
+    private HttpClient CreateClient() => _handler is null
+        ? _options.Access.CreateClient(_options.Master, one => one.AllowAutoRedirect = false)
+        : new(_handler, disposeHandler: false)
+        {
+            Timeout = Timeout.InfiniteTimeSpan,
+            DefaultRequestHeaders = { Authorization = _options.Access.ReadAuthorization() },
+        };
 
     /// <summary>Handles an event. Calls go into the outbox, so this never blocks.</summary>
     private void OnEvent(string type, JsonElement message, Outbox outbox)

@@ -13,6 +13,24 @@ public sealed record DemoOptions
     /// <summary>Where the master listens.</summary>
     public required Uri Master { get; init; }
 
+    /// <summary>Where further masters of the cluster listen. Any of them may lead.</summary>
+    /// <value>Default none.</value>
+    public IReadOnlyList<Uri> OtherMasters { get; init; } = [];
+
+    /// <summary>
+    /// Replaces the host in redirects, for masters on one computer whose own name leads elsewhere.
+    /// </summary>
+    /// <value>Default null: the host stays.</value>
+    public string? RedirectHost { get; init; }
+
+    /// <summary>Whom the framework trusts, and how it proves who it is.</summary>
+    /// <value>Default: the system's authorities, and no credential.</value>
+    public ClientAccess Access { get; init; } = new();
+
+    /// <summary>The principal in its FrameworkInfo, by which ACLs judge it.</summary>
+    /// <value>Default null: that of the credential, or none.</value>
+    public string? Principal { get; init; }
+
     /// <summary>Name of the framework.</summary>
     /// <value>Default <see cref="NameDefault"/>.</value>
     public string Name { get; init; } = NameDefault;

@@ -18,6 +18,7 @@ internal sealed class Subscription : IDisposable
 
     private readonly DemoOptions _options;
     private readonly MasterClient _master;
+    private readonly LeaderWatch _leader;
     private readonly EventLoop _loop;
     private readonly Action<string, JsonElement, Outbox> _received;
     private readonly Action<string> _log;
@@ -47,6 +48,7 @@ internal sealed class Subscription : IDisposable
     {
         (_options, _loop, _received, _log) = (options, loop, received, log);
         _master = new(http, options);
+        _leader = new(_master, loop, options.Pace);
     }
 
     /// <summary>Sends calls to the master; null while the framework is not subscribed.</summary>
@@ -62,6 +64,13 @@ internal sealed class Subscription : IDisposable
         else if (_loop.Now >= _nextAttempt && !_isAsking)
         {
             _ = _isTakenOver ? AskForOthersAsync() : SubscribeAsync();
+        }
+
+        if (Outbox is { } outbox && _leader.FindSuccessor(outbox) is { } successor)
+        {
+            _master.Masters.Prefer(successor);
+            Disconnect($"{_master.Masters.Leader.Authority} sends only heartbeats, and the other "
+                + $"masters say that {successor.Authority} leads");
         }
 
         if (Outbox is not null && _loop.Now > _subscribedAt + StableTime)
@@ -105,6 +114,11 @@ internal sealed class Subscription : IDisposable
     private void OnEvent(JsonElement message, Connection connection)
     {
         var type = message.Text("type") ?? "";
+        if (type != "HEARTBEAT")
+        {
+            _leader.OnEvent();
+        }
+
         if (type == "SUBSCRIBED")
         {
             OnSubscribed(message.At("subscribed"), connection);
@@ -142,7 +156,8 @@ internal sealed class Subscription : IDisposable
             _loop.Post,
             () => _loop.Now,
             (result, type) => OnCallFailed(result, type, connection));
-        _log($"subscribed as {frameworkId}");
+        _log($"subscribed as {frameworkId}"
+            + (_options.OtherMasters.Count > 0 ? $" at {_master.Masters.Leader.Authority}" : ""));
     }
 
     /// <summary>The master closes the stream after an ERROR event.</summary>

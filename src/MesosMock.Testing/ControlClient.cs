@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using MesosMock.Demo;
 
 namespace MesosMock.Testing;
 
@@ -17,6 +18,7 @@ public sealed class ControlClient : IDisposable
 
     private readonly HttpClient _http;
     private readonly Uri _root;
+    private readonly ClientAccess _access;
 
     /// <summary>Creates a client.</summary>
     /// <param name="url">
@@ -34,34 +36,35 @@ public sealed class ControlClient : IDisposable
     /// The token; null for the environment variable <c>MESOSMOCK_TOKEN</c>, or nothing.
     /// </param>
     public ControlClient(Uri url, string? token)
-        : this(url, HandlerFor(url))
+        : this(url, new ClientAccess { Token = token }.WithEnvironment(), handler: null)
     {
-        token ??= Environment.GetEnvironmentVariable("MESOSMOCK_TOKEN");
-        if (!string.IsNullOrEmpty(token))
-        {
-            _http.DefaultRequestHeaders.Authorization = new("Bearer", token);
-        }
     }
 
     /// <summary>Creates a client with the given handler.</summary>
     internal ControlClient(Uri url, HttpMessageHandler handler)
+        : this(url, new(), handler)
+    {
+    }
+
+    private ControlClient(Uri url, ClientAccess access, HttpMessageHandler? handler)
     {
         ArgumentNullException.ThrowIfNull(url);
-        _root = new(url, "/mesosmock/v1/");
+        ArgumentNullException.ThrowIfNull(access);
+        (_root, _access) = (new(url, "/mesosmock/v1/"), access);
 
         // A wait has a timeout of its own.
-        _http = new(handler) { Timeout = Timeout.InfiniteTimeSpan };
+        _http = handler is null
+            ? access.CreateClient(url)
+            : new(handler) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
-    /// <summary>
-    /// This computer is reached without the proxy that the environment may name: that would look
-    /// for the mock on another one.
-    /// </summary>
-    private static SocketsHttpHandler HandlerFor(Uri url)
-    {
-        ArgumentNullException.ThrowIfNull(url);
-        return new() { UseProxy = !url.IsLoopback };
-    }
+    /// <summary>Makes a client for a mock with TLS, credentials or a token.</summary>
+    /// <param name="url">Where the mock listens.</param>
+    /// <param name="access">How to get in there. No environment variable is read.</param>
+    /// <returns>The client.</returns>
+    /// <exception cref="ArgumentException">A file cannot be read or is invalid.</exception>
+    public static ControlClient Create(Uri url, ClientAccess access) =>
+        new(url, access, handler: null);
 
     /// <summary>Runs an action, given as a line of the action language.</summary>
     /// <param name="line">For example <c>agents kill agent(S2)</c>.</param>
@@ -210,7 +213,7 @@ public sealed class ControlClient : IDisposable
             cancellationToken).ConfigureAwait(false);
         if (response.StatusCode != HttpStatusCode.OK)
         {
-            throw RefusalOf(response.StatusCode, await response.Content
+            throw RefusalOf(response, await response.Content
                 .ReadAsStringAsync(cancellationToken).ConfigureAwait(false));
         }
 
@@ -296,11 +299,17 @@ public sealed class ControlClient : IDisposable
             .ConfigureAwait(false);
         return response.StatusCode == HttpStatusCode.OK || response.StatusCode == alsoGood
             ? text
-            : throw RefusalOf(response.StatusCode, text);
+            : throw RefusalOf(response, text);
     }
 
-    private ControlException RefusalOf(HttpStatusCode status, string text)
+    private ControlException RefusalOf(HttpResponseMessage response, string text)
     {
+        var status = response.StatusCode;
+        if (status == HttpStatusCode.Unauthorized)
+        {
+            return new((int)status, _access.ExplainUnauthorized(response), []);
+        }
+
         try
         {
             if (JsonSerializer.Deserialize<Refusal>(text, Json) is { Error: { } error } refusal)

@@ -111,7 +111,7 @@ internal sealed class RemoteActions(HttpClient http, RemoteAddress address)
         catch (Exception error) when (error is HttpRequestException or JsonException or IOException
             || (error is OperationCanceledException && !cancellation.IsCancellationRequested))
         {
-            return (HttpStatusCode.ServiceUnavailable, default, $"{address.Text} does not answer");
+            return (HttpStatusCode.ServiceUnavailable, default, address.Explain(error));
         }
     }
 

@@ -11,4 +11,11 @@ internal sealed class RemoteAddress(Uri url)
     public Uri Version { get; } = new(url, "/version");
 
     public Uri Of(string path) => new(_control, path);
+
+    /// <summary>Says why a request failed. Only trouble with TLS has a cause worth telling.
+    /// </summary>
+    public string Explain(Exception error) =>
+        error is HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError }
+            ? error.Message
+            : $"{Text} does not answer";
 }

@@ -33,11 +33,14 @@ internal sealed class RemoteCluster : IClusterConsole, IAsyncDisposable
     /// <summary>Creates a cluster; <see cref="Start"/> opens the connection.</summary>
     /// <param name="url">Address of the mock or of its control API.</param>
     /// <param name="time">Real time.</param>
-    /// <param name="token">What its control API asks for; null for nothing.</param>
-    public RemoteCluster(Uri url, TimeProvider time, string? token = null)
+    /// <param name="createClient">Makes a client that the mock lets in, and changes its handler.
+    /// </param>
+    public RemoteCluster(
+        Uri url, TimeProvider time, Func<Uri, Action<SocketsHttpHandler>, HttpClient> createClient)
     {
-        _snapshots = ControlHttp.Create(url, token, Timeout.InfiniteTimeSpan, 1);
-        _calls = ControlHttp.Create(url, token, ActionPatience, 4);
+        _snapshots = createClient(url, handler => KeepOpen(handler, connectionsMax: 1));
+        _calls = createClient(url, handler => KeepOpen(handler, connectionsMax: 4));
+        _calls.Timeout = ActionPatience;
         _address = new(url);
         _time = time;
         _actions = new(_calls, _address);
@@ -87,6 +90,12 @@ internal sealed class RemoteCluster : IClusterConsole, IAsyncDisposable
         _snapshots.Dispose();
         _calls.Dispose();
         _stop.Dispose();
+    }
+
+    private static void KeepOpen(SocketsHttpHandler handler, int connectionsMax)
+    {
+        handler.MaxConnectionsPerServer = connectionsMax;
+        handler.PooledConnectionIdleTimeout = Timeout.InfiniteTimeSpan;
     }
 
     private static void Answer<T>(Action<T> take, T answer) =>
@@ -148,7 +157,7 @@ internal sealed class RemoteCluster : IClusterConsole, IAsyncDisposable
             or KeyNotFoundException or OperationCanceledException)
         {
             // The mock has stopped, or is too slow to work with.
-            return $"{_address.Text} does not answer";
+            return _address.Explain(error);
         }
     }
 

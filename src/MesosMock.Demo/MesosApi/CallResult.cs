@@ -13,13 +13,15 @@ internal enum CallOutcome
     /// <summary>202: the master accepted the call. Events show its effect.</summary>
     Accepted,
 
-    /// <summary>The master does not accept our stream ID: subscribe again.</summary>
+    /// <summary>The master does not accept our stream ID, or does not lead: subscribe again.
+    /// </summary>
     NotSubscribed,
 
     /// <summary>The call is invalid; a retry does not help.</summary>
     Refused,
 
-    /// <summary>A server is busy; a retry may succeed.</summary>
+    /// <summary>A server is busy, or refuses our credential for now; a retry may succeed.
+    /// </summary>
     Busy,
 
     /// <summary>It is unknown whether the master handled the call.</summary>

@@ -20,6 +20,11 @@ internal static class Calls
                 Capability("MULTI_ROLE"),
                 Capability("TASK_KILLING_STATE")),
         };
+        if (options.Principal is not null)
+        {
+            info["principal"] = options.Principal;
+        }
+
         if (frameworkId is not null)
         {
             info["id"] = Value(frameworkId);

@@ -38,9 +38,7 @@ internal sealed class Connection(MasterClient client, TimeProvider time) : IDisp
             {
                 var text = await response.Content.ReadAsStringAsync(_stop.Token)
                     .ConfigureAwait(false);
-                return (
-                    $"{(int)response.StatusCode} {MasterClient.FirstLineOf(text)}",
-                    MasterClient.RetryAfterOf(response));
+                return (client.Describe(response, text), MasterClient.RetryAfterOf(response));
             }
 
             StreamId = MasterClient.StreamIdOf(response);

@@ -10,21 +10,18 @@ namespace MesosMock.Demo.MesosApi;
 internal sealed class MasterClient(HttpClient http, DemoOptions options)
 {
     private const string StreamHeader = "Mesos-Stream-Id";
+    private const string SchedulerPath = "/api/v1/scheduler";
+    private const string OperatorPath = "/api/v1";
 
-    private readonly Uri _scheduler = new(options.Master, "/api/v1/scheduler");
-    private readonly Uri _operator = new(options.Master, "/api/v1");
+    public MasterFinder Masters { get; } = new(options);
 
-    /// <summary>Opens an event stream without reading its body.</summary>
+    /// <summary>Opens an event stream at the leader, without reading its body.</summary>
     /// <exception cref="HttpRequestException">No master answers.</exception>
-    public async Task<HttpResponseMessage> SubscribeAsync(
-        string? frameworkId, CancellationToken cancellationToken)
-    {
-        using var request = RequestFor(
-            _scheduler, WithId(Calls.Subscribe(options, frameworkId), frameworkId));
-        return await http.SendAsync(
-            request, HttpCompletionOption.ResponseHeadersRead, cancellationToken)
-            .ConfigureAwait(false);
-    }
+    public Task<HttpResponseMessage> SubscribeAsync(
+        string? frameworkId, CancellationToken cancellationToken) => SendToLeaderAsync(
+        SchedulerPath,
+        WithId(Calls.Subscribe(options, frameworkId), frameworkId),
+        cancellationToken);
 
     /// <returns>The ID of a stream, required in every other call.</returns>
     public static string? StreamIdOf(HttpResponseMessage response) =>
@@ -36,7 +33,8 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
     public async Task<CallResult> CallAsync(
         JsonObject call, string frameworkId, string? streamId, CancellationToken stop)
     {
-        using var request = RequestFor(_scheduler, WithId(call, frameworkId));
+        using var request = RequestFor(
+            new(Masters.Leader, SchedulerPath), WithId(call, frameworkId));
         request.Headers.Add(StreamHeader, streamId);
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(stop);
         patience.CancelAfter(options.CallTimeout);
@@ -49,7 +47,7 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
                 : await response.Content.ReadAsStringAsync(patience.Token).ConfigureAwait(false);
             return new(
                 OutcomeOf(response.StatusCode, text),
-                $"{(int)response.StatusCode} {FirstLineOf(text)}".TrimEnd(),
+                Describe(response, text),
                 RetryAfterOf(response));
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
@@ -70,11 +68,11 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
     /// <returns>Whether one is connected; null if unknown.</returns>
     public async Task<bool?> IsConnectedAsync(string frameworkId)
     {
-        using var request = RequestFor(_operator, new() { ["type"] = "GET_FRAMEWORKS" });
         using var patience = new CancellationTokenSource(options.CallTimeout);
         try
         {
-            using var response = await http.SendAsync(request, patience.Token)
+            using var response = await SendToLeaderAsync(
+                OperatorPath, new() { ["type"] = "GET_FRAMEWORKS" }, patience.Token)
                 .ConfigureAwait(false);
             var body = await response.Content.ReadAsByteArrayAsync(patience.Token)
                 .ConfigureAwait(false);
@@ -91,20 +89,66 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
         }
     }
 
+    /// <summary>Asks all masters who leads.</summary>
+    /// <returns>The leader that most others name, if ours names another one; else null.</returns>
+    public async Task<Uri?> FindRivalAsync()
+    {
+        // Not compared with our own address of the leader: masters may know it by another name.
+        var leader = Masters.Leader;
+        var own = AskWhoLeadsAsync(leader);
+        var others = await Task.WhenAll(
+            Masters.Known.Where(master => master != leader).Select(AskWhoLeadsAsync))
+            .ConfigureAwait(false);
+        var named = others.OfType<Uri>().GroupBy(master => master).MaxBy(Enumerable.Count)?.Key;
+        return named == await own.ConfigureAwait(false) || named == leader ? null : named;
+    }
+
+    /// <summary>An answer in one line for the log.</summary>
+    public string Describe(HttpResponseMessage response, string text) =>
+        response.StatusCode == HttpStatusCode.Unauthorized
+            ? options.Access.ExplainUnauthorized(response)
+            : $"{(int)response.StatusCode} {text.Split('\n', 2)[0].Trim()}".TrimEnd();
+
     /// <summary>The delay from the <c>Retry-After</c> header.</summary>
     public static TimeSpan? RetryAfterOf(HttpResponseMessage response) =>
         response.Headers.RetryAfter?.Delta;
 
-    public static string FirstLineOf(string text) => text.Split('\n', 2)[0].Trim();
+    private Task<HttpResponseMessage> SendToLeaderAsync(
+        string path, JsonObject call, CancellationToken cancellationToken) =>
+        Masters.SendToLeaderAsync(async master =>
+        {
+            using var request = RequestFor(new(master, path), call);
+            return await http.SendAsync(
+                request, HttpCompletionOption.ResponseHeadersRead, cancellationToken)
+                .ConfigureAwait(false);
+        });
+
+    /// <returns>The leader as a master knows it; null if it does not tell.</returns>
+    private async Task<Uri?> AskWhoLeadsAsync(Uri master)
+    {
+        using var patience = new CancellationTokenSource(options.CallTimeout);
+        try
+        {
+            using var response = await http.GetAsync(new Uri(master, "/redirect"), patience.Token)
+                .ConfigureAwait(false);
+            return Masters.TargetOf(response);
+        }
+        catch (Exception error) when (error is HttpRequestException or OperationCanceledException
+            or ObjectDisposedException)
+        {
+            // It is dead, or the framework has stopped. The others are asked, too.
+            return null;
+        }
+    }
 
     // docs/scheduler-http-api.md: 403 until subscribed, 400 for the id of an older stream.
     private static CallOutcome OutcomeOf(HttpStatusCode status, string text) => (int)status switch
     {
         202 => CallOutcome.Accepted,
-        403 => CallOutcome.NotSubscribed,
+        307 or 403 => CallOutcome.NotSubscribed,
         400 when text.Contains("stream ID", StringComparison.OrdinalIgnoreCase) =>
             CallOutcome.NotSubscribed,
-        429 or 502 or 503 => CallOutcome.Busy,
+        401 or 429 or 502 or 503 => CallOutcome.Busy,
         >= 500 => CallOutcome.Unknown,
         _ => CallOutcome.Refused,
     };

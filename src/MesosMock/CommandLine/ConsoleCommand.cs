@@ -30,12 +30,6 @@ internal sealed class ConsoleCommand
         HelpName = "THEME",
     };
 
-    private readonly Option<string?> _token = new("--token")
-    {
-        Description = MockAddress.TokenHelp,
-        HelpName = "TOKEN",
-    };
-
     private readonly ConsoleFlags _flags = new();
 
     public static Command Create(CommandContext context)
@@ -47,9 +41,12 @@ internal sealed class ConsoleCommand
             options._address,
             options._url,
             options._port,
-            options._token,
-            options._theme,
         };
+        foreach (var option in AccessFlags.CreateOptions().Append(options._theme))
+        {
+            command.Add(option);
+        }
+
         options._flags.AddTo(command);
         command.SetAction((result, token) => options.RunAsync(result, context, token));
         return command;
@@ -64,11 +61,11 @@ internal sealed class ConsoleCommand
                 : []),
             result);
         var text = UrlOf(result, out var problem);
-        var address = MockAddress.Read(text);
-        var token = result.GetValue(_token) ?? MockAddress.Token;
+        var access = AccessFlags.Read(result);
+        var address = MockAddress.Read(text, access);
         problem ??= address is null
             ? $"invalid URL \"{text}\"; use http://HOST:PORT"
-            : MockAddress.FindTokenProblem(token);
+            : MockAddress.FindTokenProblem(access.Token);
         if (problem is not null || loaded.Settings is not { } settings || address is null)
         {
             string[] own = problem is null ? [] : [$"{CommandLineProgram.Name}: {problem}"];
@@ -79,7 +76,7 @@ internal sealed class ConsoleCommand
         return await RemoteConsole.RunAsync(
             settings.Console,
             address,
-            token,
+            access,
             context.Error,
             cancellationToken);
     }

@@ -1,3 +1,5 @@
+using System.CommandLine;
+
 namespace MesosMock.CommandLine;
 
 /// <summary>
@@ -6,23 +8,18 @@ namespace MesosMock.CommandLine;
 /// </summary>
 internal sealed class CtlArguments
 {
-    /// <summary>The options of <c>ctl</c>, with their descriptions.</summary>
-    public static readonly IReadOnlyList<KeyValuePair<string, string>> Options =
-    [
-        new("--url", MockAddress.UrlHelp),
-        new("--port", MockAddress.PortHelp),
-        new("--token", MockAddress.TokenHelp),
-        new("--file", "Run the lines of a file, one after the other; - is standard input."),
-        new("--json", "Print the response as JSON."),
-    ];
-
     private readonly List<string> _words;
+    private readonly Dictionary<string, string> _access = [];
     private string _url = MockAddress.Default;
 
     public CtlArguments(IReadOnlyList<string> arguments)
     {
-        _words = Split(arguments, name => name is "--url" or "--port" or "--token", Read);
+        _words = Split(
+            arguments, name => name is "--url" or "--port" || AccessFlags.HasValue(name), Read);
         IsJson = _words.RemoveAll(word => word == "--json") > 0;
+        Access = AccessFlags.Read(
+            _access.GetValueOrDefault,
+            _words.RemoveAll(word => word == AccessFlags.AllowExpired) > 0);
 
         // Only in front: behind other words --file belongs to the line, as in "record start".
         if (_words is [var first, ..] && first.Split('=')[0] is "--file" or "-f")
@@ -46,13 +43,24 @@ internal sealed class CtlArguments
     public string? File { get; private set; }
 
     /// <summary>Address of the mock master or of its control API.</summary>
-    public Uri? Address => MockAddress.Read(_url);
+    public Uri? Address => MockAddress.Read(_url, Access);
 
-    /// <summary>The API's token; null for none.</summary>
-    public string? Token { get; private set; } = MockAddress.Token;
+    /// <summary>How to get in there. Its files are not read yet.</summary>
+    public ClientAccess Access { get; }
 
     /// <summary>The error; null if there is none.</summary>
     public string? Problem { get; private set; }
+
+    /// <summary>The options of <c>ctl</c>, for its help.</summary>
+    public static IEnumerable<Option> CreateOptions() =>
+    [
+        TextOptions.Create("--url", "url", MockAddress.UrlHelp),
+        TextOptions.Create("--port", "port", MockAddress.PortHelp),
+        .. AccessFlags.CreateOptions(),
+        TextOptions.Create(
+            "--file", "FILE", "Run the lines of a file, one after the other; - is standard input."),
+        new Option<bool>("--json") { Description = "Print the response as JSON." },
+    ];
 
     /// <summary>
     /// Takes options with their values, as in <c>--limit 10</c> or <c>--limit=10</c>, out of words.
@@ -98,9 +106,9 @@ internal sealed class CtlArguments
             return;
         }
 
-        if (option == "--token")
+        if (AccessFlags.HasValue(option))
         {
-            Token = value;
+            _access[option] = value;
             return;
         }
 
@@ -112,10 +120,10 @@ internal sealed class CtlArguments
     {
         [.., "--help" or "-h"] => null,
         [var word, ..] when File is not null => $"\"{word}\" is not expected beside --file",
-        [['-', ..] option, ..] => $"unknown option {option} of ctl"
-            + NearestName.Suggest(option, Options.Select(one => one.Key)),
+        [['-', ..] option, ..] => $"unknown option {option.Split('=')[0]} of ctl"
+            + NearestName.Suggest(option.Split('=')[0], CreateOptions().Select(one => one.Name)),
         _ => Address is null
             ? $"invalid URL \"{_url}\"; use http://HOST:PORT"
-            : MockAddress.FindTokenProblem(Token),
+            : MockAddress.FindTokenProblem(Access.Token),
     };
 }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 
@@ -26,11 +27,9 @@ internal static class CtlCommand
         {
             new Argument<string[]>("LINE") { Description = "An action or a query." },
         };
-        foreach (var (name, help) in CtlArguments.Options)
+        foreach (var option in CtlArguments.CreateOptions())
         {
-            command.Add(name == "--json"
-                ? new Option<bool>(name) { Description = help }
-                : new Option<string>(name) { Description = help });
+            command.Add(option);
         }
 
         command.SetAction((_, token) => RunAsync([], context, token));
@@ -69,7 +68,18 @@ internal static class CtlCommand
             return Usage(NoLine, context);
         }
 
-        using var client = new CtlClient(address, read.Token);
+        return await SendAsync(read, address, context, cancellationToken);
+    }
+
+    private static async Task<int> SendAsync(
+        CtlArguments read, Uri address, CommandContext context, CancellationToken cancellationToken)
+    {
+        using var client = CtlClient.Create(address, read.Access, context.Error);
+        if (client is null)
+        {
+            return ExitCodes.Usage;
+        }
+
         var printer = new CtlPrinter(context, read.IsJson);
         try
         {
@@ -109,14 +119,27 @@ internal static class CtlCommand
 }
 
 /// <summary>Client for the control API.</summary>
-/// <param name="address">Address of the mock master or of its control API.</param>
-/// <param name="token">The API's token; null for none.</param>
-internal sealed class CtlClient(Uri address, string? token) : IDisposable
+internal sealed class CtlClient : IDisposable
 {
-    // A wait has a timeout of its own.
-    private readonly HttpClient _http =
-        ControlHttp.Create(address, token, Timeout.InfiniteTimeSpan);
-    private readonly Uri _root = new RemoteAddress(address).Of("");
+    private readonly ClientAccess _access;
+    private readonly HttpClient _http;
+    private readonly Uri _root;
+
+    private CtlClient(Uri address, ClientAccess access) => (_access, _http, _root) =
+        (access, access.CreateClient(address), new RemoteAddress(address).Of(""));
+
+    /// <summary>Creates a client.</summary>
+    /// <param name="address">Address of the mock master or of its control API.</param>
+    /// <param name="access">How to get in there.</param>
+    /// <param name="errors">Gets a line for each mistake in that.</param>
+    /// <returns>Null after a mistake.</returns>
+    public static CtlClient? Create(Uri address, ClientAccess access, TextWriter errors)
+    {
+        var problems = access.FindProblems();
+        ConfigCommands.WriteLines(
+            errors, [.. problems.Select(problem => $"{CommandLineProgram.Name}: {problem}")]);
+        return problems.Count == 0 ? new(address, access) : null;
+    }
 
     /// <summary>Posts a body, or gets an answer without one.</summary>
     public async Task<CtlAnswer> SendAsync(CtlRequest asked, CancellationToken cancellationToken)
@@ -132,7 +155,12 @@ internal sealed class CtlClient(Uri address, string? token) : IDisposable
 
         using var response = await _http.SendAsync(request, cancellationToken);
         var text = await response.Content.ReadAsStringAsync(cancellationToken);
-        return new((int)response.StatusCode, text);
+        return new((int)response.StatusCode, text)
+        {
+            Denial = response.StatusCode == HttpStatusCode.Unauthorized
+                ? _access.ExplainUnauthorized(response)
+                : null,
+        };
     }
 
     public void Dispose() => _http.Dispose();
@@ -141,6 +169,9 @@ internal sealed class CtlClient(Uri address, string? token) : IDisposable
 internal sealed record CtlAnswer(int Status, string Text)
 {
     public bool IsGood => Status == 200;
+
+    /// <summary>For a 401, what to do about it; else null.</summary>
+    public string? Denial { get; init; }
 }
 
 /// <summary>A query to a mock master.</summary>

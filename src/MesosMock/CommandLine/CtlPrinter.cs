@@ -93,6 +93,12 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
             return CodeOf(answer);
         }
 
+        if (answer.Denial is { } denial)
+        {
+            Context.Error.WriteLine($"{Place}: {denial}");
+            return CodeOf(answer);
+        }
+
         try
         {
             using var document = JsonDocument.Parse(answer.Text);

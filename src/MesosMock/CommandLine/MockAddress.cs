@@ -10,24 +10,14 @@ internal static class MockAddress
 
     public const string PortHelp = "Port of a mock master on this machine.";
 
-    /// <summary>What <c>--token</c> is for.</summary>
-    public const string TokenHelp =
-        "What the control API asks for, if [control] token is set. Default $MESOSMOCK_TOKEN.";
-
     private const string UrlVariable = "MESOSMOCK_URL";
-    private const string TokenVariable = "MESOSMOCK_TOKEN";
 
     /// <summary>The token if nothing else says one; null for none.</summary>
-    public static string? Token =>
-        Environment.GetEnvironmentVariable(TokenVariable)?.Trim() is { Length: > 0 } set
-            ? set
-            : null;
+    public static string? Token => new ClientAccess().WithEnvironment().Token;
 
     /// <summary>The error in a token; null if a header takes it.</summary>
     public static string? FindTokenProblem(string? token) =>
-        token?.All(letter => letter is > ' ' and <= '~') == false
-            ? "the token has a character that no header takes; use visible ASCII without spaces"
-            : null;
+        new ClientAccess { Token = token }.FindProblems() is [var problem] ? problem : null;
 
     /// <summary>Address without an option.</summary>
     public static string Default =>
@@ -36,7 +26,7 @@ internal static class MockAddress
             : OfPort("5050");
 
     /// <summary>Address for a port on this machine.</summary>
-    public static string OfPort(string port) => $"http://127.0.0.1:{port}";
+    public static string OfPort(string port) => $"127.0.0.1:{port}";
 
     /// <summary>Error message for an invalid port; null if the port is valid.</summary>
     public static string? FindProblem(string port) =>
@@ -46,8 +36,8 @@ internal static class MockAddress
             : $"--port: \"{port}\" is not a port; use 1 to 65535";
 
     /// <summary>Parses a URL with or without a scheme; null if it is invalid.</summary>
-    public static Uri? Read(string url) => Uri.TryCreate(
-            url.Contains("://", StringComparison.Ordinal) ? url : $"http://{url}",
+    public static Uri? Read(string url, ClientAccess access) => Uri.TryCreate(
+            url.Contains("://", StringComparison.Ordinal) ? url : $"{SchemeOf(access)}://{url}",
             UriKind.Absolute,
             out var address)
         && address.Scheme is "http" or "https"
@@ -56,7 +46,12 @@ internal static class MockAddress
 
     /// <summary>Error message for a mock that does not answer.</summary>
     public static string Describe(Uri address, HttpRequestException error) =>
-        $"{CommandLineProgram.Name}: cannot reach {address.OriginalString}: "
-        + $"{error.InnerException?.Message ?? error.Message}; "
-        + $"{CommandLineProgram.Name} starts a mock; --url selects another address";
+        error is AccessException
+            ? $"{CommandLineProgram.Name}: {error.Message}"
+            : $"{CommandLineProgram.Name}: cannot reach {address.OriginalString}: "
+                + $"{error.InnerException?.Message ?? error.Message}; "
+                + $"{CommandLineProgram.Name} starts a mock; --url selects another address";
+
+    private static string SchemeOf(ClientAccess access) =>
+        access is { CaFile: null, CertFile: null } ? Uri.UriSchemeHttp : Uri.UriSchemeHttps;
 }

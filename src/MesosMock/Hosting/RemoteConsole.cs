@@ -7,17 +7,19 @@ namespace MesosMock.Hosting;
 /// closes.</summary>
 internal static class RemoteConsole
 {
+    private static readonly CtlRequest SeedRequest = new("state?only=seed", null);
+
     /// <summary>Runs the console until the user quits.</summary>
     /// <param name="settings">Settings of the console.</param>
     /// <param name="address">Address of the mock.</param>
-    /// <param name="token">The token of its control API; null for none.</param>
+    /// <param name="access">How to get in there.</param>
     /// <param name="errors">Gets one line if no console can be opened.</param>
     /// <param name="cancellationToken">Cancelled by SIGINT and SIGTERM.</param>
     /// <returns>The exit code.</returns>
     public static async Task<int> RunAsync(
         ConsoleSettings settings,
         Uri address,
-        string? token,
+        ClientAccess access,
         TextWriter errors,
         CancellationToken cancellationToken)
     {
@@ -28,19 +30,31 @@ internal static class RemoteConsole
             return ExitCodes.Usage;
         }
 
+        using var client = CtlClient.Create(address, access, errors);
+        if (client is null)
+        {
+            return ExitCodes.Usage;
+        }
+
         try
         {
-            // Report a wrong address here, before the console opens.
-            using var client = new CtlClient(address, token);
+            // Report a wrong address or credential here, before the console opens.
+            var answer = await client.SendAsync(SeedRequest, cancellationToken);
+            if (answer.Denial is { } denial)
+            {
+                errors.WriteLine($"{CommandLineProgram.Name}: {denial}");
+                return ExitCodes.Refused;
+            }
+
             var facts = new ConsoleFacts
             {
-                Seed = await ReadSeedAsync(client, cancellationToken),
+                Seed = SeedOf(answer),
                 IsReadOnly = settings.IsReadOnly,
                 IsRemote = true,
                 Themes = ThemeFiles.Names,
             };
             if (await OpenAsync(
-                settings, facts, client, (address, token), cancellationToken)
+                settings, facts, client, (address, access), cancellationToken)
                 is not { } fault)
             {
                 return ExitCodes.Good;
@@ -64,9 +78,8 @@ internal static class RemoteConsole
     }
 
     /// <summary>Reads the seed of the mock; 0 if the response has none.</summary>
-    private static async Task<ulong> ReadSeedAsync(CtlClient client, CancellationToken cancellation)
+    private static ulong SeedOf(CtlAnswer answer)
     {
-        var answer = await client.SendAsync(new("state?only=seed", null), cancellation);
         try
         {
             return answer.IsGood ? (ulong?)JsonNode.Parse(answer.Text)?["seed"] ?? 0 : 0;
@@ -84,12 +97,12 @@ internal static class RemoteConsole
         ConsoleSettings settings,
         ConsoleFacts facts,
         CtlClient client,
-        (Uri Address, string? Token) mock,
+        (Uri Address, ClientAccess Access) mock,
         CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         await using var cluster = new RemoteCluster(
-            mock.Address, TimeProvider.System, mock.Token);
+            mock.Address, TimeProvider.System, mock.Access.CreateClient);
         using var console = ConsoleSession.Open(settings, facts);
         using var signals = OperatingSystem.IsLinux()
             ? new ConsoleSignals(console, stop.Cancel)
@@ -108,7 +121,7 @@ internal static class RemoteConsole
     {
         try
         {
-            console.BeginRun(await ReadSeedAsync(client, cancellation));
+            console.BeginRun(SeedOf(await client.SendAsync(SeedRequest, cancellation)));
         }
         catch (Exception error) when (error is HttpRequestException or OperationCanceledException)
         {

@@ -137,7 +137,10 @@ public sealed class RemoteClusterTests
 
         private Looker(int port)
         {
-            Cluster = new(new($"http://127.0.0.1:{port}"), TimeProvider.System);
+            Cluster = new(
+                new($"http://127.0.0.1:{port}"),
+                TimeProvider.System,
+                new ClientAccess().CreateClient);
             Cluster.ProblemChanged += _problems.Enqueue;
         }
 

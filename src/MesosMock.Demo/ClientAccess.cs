@@ -1,0 +1,153 @@
+using System.Net.Http.Headers;
+using System.Text;
+
+namespace MesosMock.Demo;
+
+/// <summary>
+/// What a client needs to reach a protected master: whom it trusts, and how it proves who it is.
+/// </summary>
+public sealed record ClientAccess
+{
+    /// <summary>A bearer token. It is sent instead of <see cref="Credential"/>.</summary>
+    /// <value>Visible ASCII. Default null: none.</value>
+    public string? Token { get; init; }
+
+    /// <summary>The credential for HTTP Basic.</summary>
+    /// <value>
+    /// <c>principal:secret</c>, or a file in one of Mesos's forms, of which the first credential
+    /// counts. Default null: none.
+    /// </value>
+    public string? Credential { get; init; }
+
+    /// <summary>
+    /// The authorities to trust. The file is read for each connection, so it may change. If it has
+    /// the server's own certificate, exactly that one is trusted, under any name.
+    /// </summary>
+    /// <value>A PEM file. Default null: those of the system.</value>
+    public string? CaFile { get; init; }
+
+    /// <summary>The client's certificate, for a master that asks for one.</summary>
+    /// <value>A PEM file, which may hold a chain. Default null: none.</value>
+    public string? CertFile { get; init; }
+
+    /// <summary>The key of <see cref="CertFile"/>.</summary>
+    /// <value>A PEM file. Default null: it is in that file.</value>
+    public string? KeyFile { get; init; }
+
+    /// <summary>Whether an expired certificate is accepted. All else is still checked.</summary>
+    /// <value>Default false.</value>
+    public bool AllowExpired { get; init; }
+
+    /// <summary>How messages call one of these properties, for example by its flag.</summary>
+    /// <value>Default: by its own name.</value>
+    public Func<string, string> NameOf { get; init; } = name => name;
+
+    /// <summary>Fills in what is missing from <c>MESOSMOCK_TOKEN</c>, <c>MESOSMOCK_CREDENTIAL</c>,
+    /// <c>MESOSMOCK_CA_FILE</c>, <c>MESOSMOCK_CERT_FILE</c> and <c>MESOSMOCK_KEY_FILE</c>.
+    /// </summary>
+    /// <returns>The completed copy.</returns>
+    public ClientAccess WithEnvironment()
+    {
+        // A variable must not displace what is given, or be paired with it.
+        var hasIdentity = Token is not null || Credential is not null;
+        return this with
+        {
+            Token = hasIdentity ? Token : Variable("TOKEN"),
+            Credential = hasIdentity ? Credential : Variable("CREDENTIAL"),
+            CaFile = CaFile ?? Variable("CA_FILE"),
+            CertFile = CertFile ?? Variable("CERT_FILE"),
+            KeyFile = KeyFile ?? (CertFile is null ? Variable("KEY_FILE") : null),
+        };
+
+        static string? Variable(string name) =>
+            Environment.GetEnvironmentVariable($"MESOSMOCK_{name}")?.Trim() is [_, ..] value
+                ? value
+                : null;
+    }
+
+    /// <summary>Reads all files.</summary>
+    /// <returns>The mistakes, one line each.</returns>
+    public IReadOnlyList<string> FindProblems()
+    {
+        List<string> problems = [];
+        Check(() => ReadAuthorization());
+        Check(() => AccessFiles.ReadAuthorities(this));
+        Check(() => AccessFiles.ReadCertificate(this));
+        return problems;
+
+        void Check(Action read)
+        {
+            try
+            {
+                read();
+            }
+            catch (ArgumentException error)
+            {
+                problems.Add(error.Message);
+            }
+        }
+    }
+
+    /// <summary>Makes a client without a timeout that sends token or credential with each request.
+    /// </summary>
+    /// <param name="url">Where the master listens. This computer is reached without the proxy that
+    /// the environment may name: that would look for the master on another one.</param>
+    /// <param name="configure">Changes the handler; null for no change.</param>
+    /// <returns>The client. It throws <see cref="AccessException"/> where TLS fails.</returns>
+    /// <exception cref="ArgumentException">There is one of <see cref="FindProblems"/>.</exception>
+    public HttpClient CreateClient(Uri url, Action<SocketsHttpHandler>? configure = null)
+    {
+        ArgumentNullException.ThrowIfNull(url);
+        var authorization = ReadAuthorization();
+        var sockets = new SocketsHttpHandler { UseProxy = !url.IsLoopback };
+        configure?.Invoke(sockets);
+        return new(new AccessHandler(this, sockets))
+        {
+            Timeout = Timeout.InfiniteTimeSpan,
+            DefaultRequestHeaders = { Authorization = authorization },
+        };
+    }
+
+    /// <summary>Says why a server answered 401, and what to do.</summary>
+    /// <param name="response">The answer.</param>
+    /// <returns>One line without any secret.</returns>
+    public string ExplainUnauthorized(HttpResponseMessage response)
+    {
+        ArgumentNullException.ThrowIfNull(response);
+        var server = response.RequestMessage?.RequestUri?.GetLeftPart(UriPartial.Authority);
+        var challenges = response.Headers.WwwAuthenticate.ToString();
+        var (takesBasic, takesToken) = (
+            challenges.Contains("Basic", StringComparison.Ordinal),
+            challenges.Contains("Bearer", StringComparison.Ordinal));
+        var (credential, token) = (NameOf(nameof(Credential)), NameOf(nameof(Token)));
+        return (Token, Credential) switch
+        {
+            ([_, ..], _) when takesToken => $"{server} refuses the token (401); check {token}",
+            (null or "", not null) when takesBasic => $"{server} refuses the credential (401): it "
+                + $"is wrong or has expired; check {credential}",
+            _ when takesBasic => $"{server} needs a credential (401); give principal:secret or a "
+                + $"file with {credential}" + (takesToken ? $", or the token with {token}" : ""),
+            _ => $"{server} needs its token (401); give it with {token}",
+        };
+    }
+
+    /// <summary>Leaves out the secrets, which a record would print.</summary>
+    /// <returns>The name of the type.</returns>
+    public override string ToString() => nameof(ClientAccess);
+
+    /// <summary>The header for each request; null for none.</summary>
+    internal AuthenticationHeaderValue? ReadAuthorization()
+    {
+        if (Token is [_, ..])
+        {
+            return Token.All(letter => letter is > ' ' and <= '~')
+                ? new("Bearer", Token)
+                : throw new ArgumentException("the token has a character that no header takes; "
+                    + "use visible ASCII without spaces");
+        }
+
+        return AccessFiles.ReadCredential(this) is var (principal, secret)
+            ? new("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes($"{principal}:{secret}")))
+            : null;
+    }
+}

@@ -1,0 +1,65 @@
+namespace MesosMock.Demo;
+
+/// <summary>
+/// Notices a master that has lost the lead and does not know it (split brain). It still sends
+/// heartbeats and accepts calls, so only the other masters can tell. But the one that disagrees may
+/// be the deposed one, so ours is left only if it does not answer a RECONCILE either.
+/// </summary>
+/// <param name="client">Asks the masters.</param>
+/// <param name="loop">Runs everything in order.</param>
+/// <param name="pace">Speed of the loop's clock.</param>
+internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pace)
+{
+    private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(5);
+
+    // In real time: a fast clock does not make the network faster.
+    private static readonly TimeSpan QuietTimeMin = TimeSpan.FromSeconds(0.5);
+
+    private readonly TimeSpan _patience =
+        QuietTime > QuietTimeMin * pace ? QuietTime : QuietTimeMin * pace;
+
+    private TimeSpan _quietSince;
+    private Uri? _rival;
+    private bool _isAsking;
+
+    /// <summary>An event other than a heartbeat came: the master works.</summary>
+    public void OnEvent() => (_quietSince, _rival) = (loop.Now, null);
+
+    /// <summary>Asks the other masters when ours has been quiet for a while.</summary>
+    /// <returns>The master that leads instead of ours; null if ours seems to lead.</returns>
+    public Uri? FindSuccessor(Outbox outbox)
+    {
+        if (client.Masters.Known.Count == 1 || _isAsking || loop.Now < _quietSince + _patience)
+        {
+            return null;
+        }
+
+        if (_rival is null)
+        {
+            _ = AskAsync(outbox);
+        }
+
+        return _rival;
+    }
+
+    private async Task AskAsync(Outbox outbox)
+    {
+        _isAsking = true;
+        var quietSince = _quietSince;
+        var rival = await client.FindRivalAsync().ConfigureAwait(false);
+        loop.Post(() =>
+        {
+            _isAsking = false;
+            if (quietSince != _quietSince)
+            {
+                return;
+            }
+
+            (_quietSince, _rival) = (loop.Now, rival);
+            if (rival is not null)
+            {
+                outbox.Send(Calls.Reconcile([]));
+            }
+        });
+    }
+}

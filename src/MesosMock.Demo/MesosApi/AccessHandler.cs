@@ -1,0 +1,145 @@
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+
+namespace MesosMock.Demo.MesosApi;
+
+/// <summary>Checks the certificates of servers, and says in plain words why TLS failed.</summary>
+internal sealed class AccessHandler : DelegatingHandler
+{
+    private readonly ClientAccess _access;
+    private X509Certificate2Collection? _authorities;
+
+    public AccessHandler(ClientAccess access, SocketsHttpHandler sockets)
+        : base(sockets)
+    {
+        _access = access;
+        _authorities = AccessFiles.ReadAuthorities(access);
+        sockets.SslOptions = new()
+        {
+            ClientCertificateContext = AccessFiles.ReadCertificate(access),
+            RemoteCertificateValidationCallback = Validate,
+
+            // A resumed session would hide that the server's certificate has changed.
+            AllowTlsResume = false,
+        };
+        if (_authorities is not null)
+        {
+            sockets.SslOptions.CertificateChainPolicy = new()
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+                DisableCertificateDownloads = true,
+            };
+        }
+    }
+
+    protected override async Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
+        }
+        catch (HttpRequestException error) when (request.RequestUri is { } url
+            && Explain(error, url.Scheme == Uri.UriSchemeHttps) is { } reason)
+        {
+            throw new AccessException($"{url.GetLeftPart(UriPartial.Authority)} {reason}", error);
+        }
+    }
+
+    /// <returns>Null if TLS is surely not the cause.</returns>
+    private string? Explain(HttpRequestException error, bool isHttps)
+    {
+        var cause = error.GetBaseException();
+        var isClosed = error.HttpRequestError == HttpRequestError.ResponseEnded
+            || cause is SocketException
+            {
+                SocketErrorCode: SocketError.ConnectionReset or SocketError.Shutdown,
+            };
+        var certificate = _access.NameOf(nameof(ClientAccess.CertFile));
+        var advice = _access.CertFile is null
+            ? $"if it asks for a client certificate, give one with {certificate}"
+            : $"check that it trusts the certificate of {certificate}";
+        return cause switch
+        {
+            CertificateException => cause.Message,
+
+            // .NET could not read the answer as TLS. An alert of the server has an inner cause.
+            AuthenticationException => "does not speak TLS; use http://",
+            _ when error.HttpRequestError == HttpRequestError.SecureConnectionError =>
+                $"broke off the TLS handshake; if it does not speak TLS, use http://; {advice}",
+            _ when isClosed => "closed the connection without an answer; "
+                + (isHttps ? advice : "if it speaks TLS, use https://"),
+            _ => null,
+        };
+    }
+
+    // It throws, since false would not say why.
+    private bool Validate(
+        object sender, X509Certificate? shown, X509Chain? chain, SslPolicyErrors errors)
+    {
+        if (shown is not X509Certificate2 certificate || chain is null)
+        {
+            return false;
+        }
+
+        var isPinned = false;
+        if (ReadAuthorities() is { } authorities)
+        {
+            isPinned = authorities.Any(
+                one => one.RawDataMemory.Span.SequenceEqual(certificate.RawDataMemory.Span));
+            chain.ChainPolicy.CustomTrustStore.AddRange(authorities);
+            errors = chain.Build(certificate)
+                ? errors & ~SslPolicyErrors.RemoteCertificateChainErrors
+                : errors | SslPolicyErrors.RemoteCertificateChainErrors;
+        }
+
+        var problem = FindProblem(certificate, chain, errors, isPinned);
+        return problem is null ? true : throw new CertificateException(problem);
+    }
+
+    private string? FindProblem(
+        X509Certificate2 certificate, X509Chain chain, SslPolicyErrors errors, bool isPinned)
+    {
+        var flaws = chain.ChainStatus.Aggregate(
+            X509ChainStatusFlags.NoError, (all, one) => all | one.Status);
+        var caFile = _access.NameOf(nameof(ClientAccess.CaFile));
+        if (!isPinned && errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors)
+            && flaws != X509ChainStatusFlags.NotTimeValid)
+        {
+            return _access.CaFile is null
+                ? $"has a certificate that is not trusted; give its authority's file with {caFile}"
+                : $"has a certificate that {_access.CaFile} does not vouch for; give the file of "
+                    + $"its present authority with {caFile}";
+        }
+
+        if (!isPinned && errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch))
+        {
+            return "has a certificate for another name; use a name or an address that is in it";
+        }
+
+        return flaws.HasFlag(X509ChainStatusFlags.NotTimeValid) && !_access.AllowExpired
+            ? "has a certificate that has expired or is not valid yet (its end: "
+                + $"{certificate.NotAfter.ToUniversalTime():u}); "
+                + $"{_access.NameOf(nameof(ClientAccess.AllowExpired))} accepts it all the same"
+            : null;
+    }
+
+    private X509Certificate2Collection? ReadAuthorities()
+    {
+        try
+        {
+            _authorities = AccessFiles.ReadAuthorities(_access);
+        }
+        catch (ArgumentException)
+        {
+            // The file is being replaced. What it had before still counts.
+        }
+
+        return _authorities;
+    }
+
+    private sealed class CertificateException(string message) : AuthenticationException(message);
+}

@@ -1,0 +1,128 @@
+using System.Net;
+
+namespace MesosMock.Demo.MesosApi;
+
+/// <summary>
+/// Finds the leading master. It follows redirects by itself: their Location has no scheme, and an
+/// HTTP library would drop the credentials on the way.
+/// </summary>
+internal sealed class MasterFinder(DemoOptions options)
+{
+    /// <summary>The most redirects in a row.</summary>
+    public const int RedirectsMax = 5;
+
+    private Uri _leader = RootOf(options.Master);
+    private Uri? _named;
+    private int _searches;
+
+    /// <summary>The masters of the settings.</summary>
+    public IReadOnlyList<Uri> Known { get; } =
+        [.. options.OtherMasters.Prepend(options.Master).Select(RootOf).Distinct()];
+
+    /// <summary>The master that last answered as the leader.</summary>
+    public Uri Leader => Volatile.Read(ref _leader);
+
+    /// <summary>Lets the next search begin with a master that is said to lead.</summary>
+    public void Prefer(Uri master) => Volatile.Write(ref _named, master);
+
+    /// <summary>Sends a request to one master after the other, to each at most once.</summary>
+    /// <param name="send">Sends it to a master.</param>
+    /// <returns>The first answer that is neither a redirect nor 503; else the last 503.</returns>
+    /// <exception cref="HttpRequestException">There is none; the message has all reasons.
+    /// </exception>
+    public async Task<HttpResponseMessage> SendToLeaderAsync(
+        Func<Uri, Task<HttpResponseMessage>> send)
+    {
+        // Each search begins elsewhere, so that a master that hangs does not stop all of them.
+        var first = (int)((uint)(Interlocked.Increment(ref _searches) - 1) % Known.Count);
+        Uri?[] order =
+            [Interlocked.Exchange(ref _named, null), .. Known.Skip(first), .. Known.Take(first)];
+        HashSet<Uri> asked = [];
+        List<string> reasons = [];
+        HttpResponseMessage? busy = null;
+        foreach (var master in order.OfType<Uri>().Where(master => !asked.Contains(master)))
+        {
+            if (await FollowAsync(master, send, asked, reasons).ConfigureAwait(false)
+                is not { } response)
+            {
+                continue;
+            }
+
+            busy?.Dispose();
+            if (response.StatusCode != HttpStatusCode.ServiceUnavailable)
+            {
+                return response;
+            }
+
+            busy = response;
+        }
+
+        return busy ?? throw new HttpRequestException(string.Join(" | ", reasons));
+    }
+
+    /// <summary>The master that a redirect names; null if it names none.</summary>
+    public Uri? TargetOf(HttpResponseMessage response)
+    {
+        if (response.StatusCode != HttpStatusCode.TemporaryRedirect
+            || !response.Headers.NonValidated.TryGetValues("Location", out var values))
+        {
+            return null;
+        }
+
+        // Mesos says //host:port/path. Our own scheme stays in any case, so that no redirect can
+        // send the credentials over a plain connection.
+        var location = values.ToString();
+        return location.Split("//", 2) is ["" or "http:" or "https:", var rest]
+            && Uri.TryCreate($"{options.Master.Scheme}://{rest}", UriKind.Absolute, out var url)
+                ? RootOf(new UriBuilder(url) { Host = options.RedirectHost ?? url.Host }.Uri)
+                : null;
+    }
+
+    private static Uri RootOf(Uri url) => new(url, "/");
+
+    /// <returns>The answer at the end of the redirects; null if there is none.</returns>
+    private async Task<HttpResponseMessage?> FollowAsync(
+        Uri master,
+        Func<Uri, Task<HttpResponseMessage>> send,
+        HashSet<Uri> asked,
+        List<string> reasons)
+    {
+        List<Uri> way = [];
+        while (asked.Add(master))
+        {
+            way.Add(master);
+            HttpResponseMessage response;
+            try
+            {
+                response = await send(master).ConfigureAwait(false);
+            }
+            catch (HttpRequestException error)
+            {
+                // This master is dead or not trusted. Another one may lead.
+                reasons.Add(error.Message);
+                return null;
+            }
+
+            if (response.StatusCode != HttpStatusCode.TemporaryRedirect)
+            {
+                Volatile.Write(ref _leader, master);
+                return response;
+            }
+
+            var target = TargetOf(response);
+            response.Dispose();
+            if (target is null || way.Contains(target) || way.Count > RedirectsMax)
+            {
+                var path = string.Join(" -> ", way.Select(one => one.Authority));
+                reasons.Add(target is null
+                    ? $"{path} redirects to no valid address"
+                    : $"the redirects do not end: {path} -> {target.Authority}");
+                return null;
+            }
+
+            master = target;
+        }
+
+        return null;
+    }
+}
