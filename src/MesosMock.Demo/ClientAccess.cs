@@ -34,9 +34,12 @@ public sealed record ClientAccess
     /// <value>A PEM file. Default null: it is in that file.</value>
     public string? KeyFile { get; init; }
 
-    /// <summary>Whether an expired certificate is accepted. All else is still checked.</summary>
+    /// <summary>
+    /// Whether any certificate is accepted, so that anybody on the way could read the credential.
+    /// It is for ending a fault of the mock's certificate, and no variable switches it on.
+    /// </summary>
     /// <value>Default false.</value>
-    public bool AllowExpired { get; init; }
+    public bool Insecure { get; init; }
 
     /// <summary>How messages call one of these properties, for example by its flag.</summary>
     /// <value>Default: by its own name.</value>
@@ -115,18 +118,16 @@ public sealed record ClientAccess
     {
         ArgumentNullException.ThrowIfNull(response);
         var server = response.RequestMessage?.RequestUri?.GetLeftPart(UriPartial.Authority);
-        var challenges = response.Headers.WwwAuthenticate.ToString();
-        var (takesBasic, takesToken) = (
-            challenges.Contains("Basic", StringComparison.Ordinal),
-            challenges.Contains("Bearer", StringComparison.Ordinal));
+        var takesBasic = response.Headers.WwwAuthenticate.Any(one => one.Scheme == "Basic");
         var (credential, token) = (NameOf(nameof(Credential)), NameOf(nameof(Token)));
         return (Token, Credential) switch
         {
-            ([_, ..], _) when takesToken => $"{server} refuses the token (401); check {token}",
-            (null or "", not null) when takesBasic => $"{server} refuses the credential (401): it "
+            ([_, ..], _) => $"{server} refuses the token (401); check {token}"
+                + (takesBasic ? $", or give a credential with {credential} instead" : ""),
+            (_, not null) when takesBasic => $"{server} refuses the credential (401): it "
                 + $"is wrong or has expired; check {credential}",
             _ when takesBasic => $"{server} needs a credential (401); give principal:secret or a "
-                + $"file with {credential}" + (takesToken ? $", or the token with {token}" : ""),
+                + $"file with {credential}",
             _ => $"{server} needs its token (401); give it with {token}",
         };
     }

@@ -30,6 +30,7 @@ public sealed class MockCluster : IAsyncDisposable
         Uri url, MasterServer? server, ControlClient control, Expectations expectations)
     {
         Url = url;
+        MasterUrls = [url];
         _server = server;
         Control = control;
         _expectations = expectations;
@@ -42,6 +43,22 @@ public sealed class MockCluster : IAsyncDisposable
 
     /// <summary>Address of the master, such as <c>http://127.0.0.1:34567</c>.</summary>
     public Uri Url { get; }
+
+    /// <summary>Addresses of all masters, beginning with <see cref="Url"/>. For a mock in another
+    /// process it has only that one.</summary>
+    public IReadOnlyList<Uri> MasterUrls { get; private init; }
+
+    /// <summary>
+    /// The PEM file of the authority that clients must trust; null without TLS. That of a cluster in
+    /// this process is removed at its end.
+    /// </summary>
+    public string? CaFile => Access.CaFile;
+
+    /// <summary>
+    /// What a client needs: the authority, a client certificate, and the credential of the principal
+    /// <c>demo</c> or else the first one. <see cref="ClientAccess.CreateClient"/> makes a client.
+    /// </summary>
+    public ClientAccess Access { get; private init; } = new();
 
     /// <summary>URL of the scheduler API.</summary>
     public Uri SchedulerUrl => new(Url, "/api/v1/scheduler");
@@ -69,41 +86,36 @@ public sealed class MockCluster : IAsyncDisposable
 
     private double Speed { get; init; } = 1;
 
+    private ClientSetup? Setup { get; init; }
+
     /// <summary>Starts a cluster in this process, on a free port of 127.0.0.1.</summary>
     /// <param name="options">Settings of the cluster; null for the defaults.</param>
     /// <param name="cancellationToken">Cancels the start.</param>
     /// <returns>The cluster. It accepts connections, and its agents are registered.</returns>
     /// <exception cref="ArgumentException">Resources or attributes of an agent, the selector of a
-    /// task rule, or <c>MESOSMOCK_SEED</c> are invalid.</exception>
+    /// task rule, the number of masters, a credential or <c>MESOSMOCK_SEED</c> are invalid.
+    /// </exception>
     public static async Task<MockCluster> StartAsync(
         MockClusterOptions? options = null, CancellationToken cancellationToken = default)
     {
         options ??= new();
         cancellationToken.ThrowIfCancellationRequested();
         var test = TestRun.FindName();
-        var cluster = ClusterOf(options);
+        var settings = ServerOf(options);
         var server = await MasterServer.StartAsync(
-            new()
-            {
-                Address = IPAddress.Loopback,
-                Port = 0,
-                Speed = options.Speed,
-                Cluster = cluster,
-            },
-            options.Loggers ?? NullLoggerFactory.Instance,
-            TimeProvider.System).ConfigureAwait(false);
-        var url = new Uri($"http://{server.EndPoint}");
-        var control = new ControlClient(url);
-        return new(url, server, control, new(control, url)
+            settings, options.Loggers ?? NullLoggerFactory.Instance, TimeProvider.System)
+            .ConfigureAwait(false);
+        var setup = new ClientSetup(settings, server);
+        try
         {
-            Patience = options.Patience,
-            JournalFolder = options.JournalFolder,
-            Broken = server.Fault,
-            Test = test,
-        })
+            return Over(server, setup, options, test);
+        }
+        catch
         {
-            Speed = options.Speed,
-        };
+            setup.Dispose();
+            await server.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
     }
 
     /// <summary>
@@ -111,7 +123,8 @@ public sealed class MockCluster : IAsyncDisposable
     /// ignore what happened there before.
     /// </summary>
     /// <param name="url">Address of its control API, usually the address of the master.</param>
-    /// <param name="options">Timeout and folder for journals; other options are ignored.</param>
+    /// <param name="options">Timeout, folder for journals, token and access; others are ignored.
+    /// </param>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>The cluster. Disposing it does not stop the mock.</returns>
     /// <exception cref="HttpRequestException">No server answers.</exception>
@@ -121,7 +134,9 @@ public sealed class MockCluster : IAsyncDisposable
     {
         options ??= new();
         var test = TestRun.FindName();
-        var control = new ControlClient(url, options.Token);
+        var access = (options.Access with { Token = options.Token ?? options.Access.Token })
+            .WithEnvironment();
+        var control = ControlClient.Create(url, access);
         try
         {
             // This holds at once, and returns the number of the newest journal entry.
@@ -133,7 +148,10 @@ public sealed class MockCluster : IAsyncDisposable
                 JournalFolder = options.JournalFolder,
                 Start = now.Sequence ?? 0,
                 Test = test,
-            });
+            })
+            {
+                Access = access,
+            };
         }
         catch
         {
@@ -150,6 +168,9 @@ public sealed class MockCluster : IAsyncDisposable
     public RunningFramework StartDemoFramework() => Keep(new(new DemoOptions
     {
         Master = Url,
+        OtherMasters = [.. MasterUrls.Skip(1)],
+        RedirectHost = Url.Host,
+        Access = Access,
         Services = ["web-1", "web-2", "web-3"],
         BatchSlots = 0,
         Pace = Speed,
@@ -159,7 +180,8 @@ public sealed class MockCluster : IAsyncDisposable
     /// <param name="program">A name on the search path, or a path.</param>
     /// <param name="arguments">
     /// <c>{url}</c> in them stands for the master's URL, such as <c>http://127.0.0.1:34567</c>. The
-    /// environment variable <c>MESOSMOCK_URL</c> has it, too.
+    /// environment variable <c>MESOSMOCK_URL</c> has it, too. Likewise there are <c>{masters}</c>
+    /// (all URLs, with commas between), <c>{ca_file}</c>, <c>{cert_file}</c> and <c>{key_file}</c>.
     /// </param>
     /// <returns>The framework. It is killed when the cluster ends.</returns>
     /// <exception cref="Win32Exception">The program cannot be started.</exception>
@@ -176,28 +198,34 @@ public sealed class MockCluster : IAsyncDisposable
     /// <summary>Starts a framework's program with a folder and an environment of its own.</summary>
     /// <param name="start">
     /// How to start it. <c>{url}</c> in arguments and in the environment stands for the master's
-    /// URL. It is changed, so use it for one cluster only.
+    /// URL, and so on as for the other form. It is changed, so use it for one cluster only.
     /// </param>
     /// <returns>The framework. It is killed when the cluster ends.</returns>
     /// <exception cref="Win32Exception">The program cannot be started.</exception>
     public RunningFramework StartFramework(ProcessStartInfo start)
     {
         ArgumentNullException.ThrowIfNull(start);
-        var url = Url.GetLeftPart(UriPartial.Authority);
-        string Fill(string text) => text.Replace("{url}", url, StringComparison.Ordinal);
-
-        start.Arguments = Fill(start.Arguments);
+        var told = new FrameworkSettings(
+            [.. MasterUrls.Select(url => url.GetLeftPart(UriPartial.Authority))],
+            Access.CaFile,
+            Access.CertFile,
+            Access.KeyFile);
+        start.Arguments = told.Fill(start.Arguments);
         for (var i = 0; i < start.ArgumentList.Count; i++)
         {
-            start.ArgumentList[i] = Fill(start.ArgumentList[i]);
+            start.ArgumentList[i] = told.Fill(start.ArgumentList[i]);
         }
 
         foreach (var (name, value) in start.Environment.ToArray())
         {
-            start.Environment[name] = value is null ? null : Fill(value);
+            start.Environment[name] = value is null ? null : told.Fill(value);
         }
 
-        start.Environment["MESOSMOCK_URL"] = url;
+        foreach (var (name, value) in told.Variables)
+        {
+            start.Environment[name] = value;
+        }
+
         return Keep(new(start));
     }
 
@@ -397,6 +425,7 @@ public sealed class MockCluster : IAsyncDisposable
         finally
         {
             Control.Dispose();
+            Setup?.Dispose();
             if (_server is not null)
             {
                 await _server.DisposeAsync().ConfigureAwait(false);
@@ -404,11 +433,78 @@ public sealed class MockCluster : IAsyncDisposable
         }
     }
 
+    private static MockCluster Over(
+        MasterServer server, ClientSetup setup, MockClusterOptions options, string? test)
+    {
+        var url = new Uri(setup.Masters[0]);
+        var access = new ClientAccess
+        {
+            Credential = setup.CredentialOf(DemoOptions.NameDefault),
+            CaFile = setup.CaFile,
+            CertFile = setup.CertFile,
+        };
+
+        // A test must be able to end a fault of the certificate. Nobody else can answer at this
+        // port, since this process holds it.
+        var control = ControlClient.Create(url, access with { Insecure = true });
+        return new(url, server, control, new(control, url)
+        {
+            Patience = options.Patience,
+            JournalFolder = options.JournalFolder,
+            Broken = server.Fault,
+            Test = test,
+        })
+        {
+            Speed = options.Speed,
+            Setup = setup,
+            Access = access,
+            MasterUrls = [.. setup.Masters.Select(master => new Uri(master))],
+        };
+    }
+
+    private static MasterServerOptions ServerOf(MockClusterOptions options)
+    {
+        if (options.Credentials.Any(one => one.Key is "" || $"{one.Key}{one.Value}".Contains(':')))
+        {
+            throw new ArgumentException(
+                "Credentials: a principal must not be empty, and a master takes no colon in a "
+                    + "principal or a secret");
+        }
+
+        var isOn = options.Credentials.Count > 0;
+        return new()
+        {
+            Address = IPAddress.Loopback,
+            Port = 0,
+            Speed = options.Speed,
+            Cluster = ClusterOf(options),
+            Tls = new()
+            {
+                IsEnabled = options.Tls || options.RequireClientCertificate,
+                RequiresClientCertificate = options.RequireClientCertificate,
+            },
+            Authentication = new()
+            {
+                AuthenticatesFrameworks = isOn,
+                AuthenticatesReadWrite = isOn,
+                AuthenticatesReadOnly = isOn,
+                Credentials = [.. options.Credentials],
+            },
+        };
+    }
+
     private static ClusterOptions ClusterOf(MockClusterOptions options)
     {
+        if (options.Masters is < 1 or > ClusterOptions.MastersMax)
+        {
+            throw new ArgumentException(
+                $"Masters must be 1 to {ClusterOptions.MastersMax}, not {options.Masters}");
+        }
+
         var cluster = new ClusterOptions
         {
             Seed = options.Seed,
+            FollowerPorts = [.. Enumerable.Repeat(0, options.Masters - 1)],
             Agents = [new() { Count = options.Agents }],
         };
         cluster = options.Configure?.Invoke(cluster) ?? cluster;

@@ -1,3 +1,5 @@
+using System.Collections.ObjectModel;
+using MesosMock.Demo;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Testing;
@@ -16,6 +18,26 @@ public sealed record MockClusterOptions
     /// <value>1 to 1000000. Default 2.</value>
     public int Agents { get; init; } = 2;
 
+    /// <summary>Number of masters. The first one leads in the beginning.</summary>
+    /// <value>1 to 9. Default 1.</value>
+    public int Masters { get; init; } = 1;
+
+    /// <summary>
+    /// Principals with their secrets. With any, schedulers, operators and readers must send one by
+    /// HTTP Basic.
+    /// </summary>
+    /// <value>Neither may have a colon, as in Mesos. Default none.</value>
+    public IReadOnlyDictionary<string, string> Credentials { get; init; } =
+        ReadOnlyDictionary<string, string>.Empty;
+
+    /// <summary>Whether the masters speak TLS; see <see cref="MockCluster.CaFile"/>.</summary>
+    /// <value>Default false.</value>
+    public bool Tls { get; init; }
+
+    /// <summary>Whether clients must show a certificate. It implies <see cref="Tls"/>.</summary>
+    /// <value>Default false.</value>
+    public bool RequireClientCertificate { get; init; }
+
     /// <summary>Simulated seconds per real second.</summary>
     /// <value>Above 0. Default 1.</value>
     public double Speed { get; init; } = 1;
@@ -27,7 +49,7 @@ public sealed record MockClusterOptions
     /// <value>Default false: a task finishes after 5 s.</value>
     public bool KeepTasksRunning { get; init; }
 
-    /// <summary>Changes other settings: delays, ratios, groups of agents.</summary>
+    /// <summary>Changes other settings: delays, ratios, groups of agents, ACLs.</summary>
     /// <value>Gets the defaults with seed and agents set. Default null: no change.</value>
     public Func<ClusterOptions, ClusterOptions>? Configure { get; init; }
 
@@ -42,6 +64,10 @@ public sealed record MockClusterOptions
     /// <summary>What the control API of a mock elsewhere asks for.</summary>
     /// <value>Default null: the environment variable <c>MESOSMOCK_TOKEN</c>, or nothing.</value>
     public string? Token { get; init; }
+
+    /// <summary>How to get into a mock elsewhere: authority, credential and so on.</summary>
+    /// <value>What it lacks comes from variables such as <c>MESOSMOCK_CA_FILE</c>.</value>
+    public ClientAccess Access { get; init; } = new();
 
     /// <summary>Logger factory for the mock.</summary>
     /// <value>Default null: no logs.</value>

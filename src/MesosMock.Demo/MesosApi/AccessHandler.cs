@@ -97,7 +97,9 @@ internal sealed class AccessHandler : DelegatingHandler
         }
 
         var problem = FindProblem(certificate, chain, errors, isPinned);
-        return problem is null ? true : throw new CertificateException(problem);
+        return problem is null || _access.Insecure
+            ? true
+            : throw new CertificateException(problem + DescribeWayOut());
     }
 
     private string? FindProblem(
@@ -109,10 +111,9 @@ internal sealed class AccessHandler : DelegatingHandler
         if (!isPinned && errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors)
             && flaws != X509ChainStatusFlags.NotTimeValid)
         {
-            return _access.CaFile is null
-                ? $"has a certificate that is not trusted; give its authority's file with {caFile}"
-                : $"has a certificate that {_access.CaFile} does not vouch for; give the file of "
-                    + $"its present authority with {caFile}";
+            return "has a certificate of an authority that is not "
+                + (_access.CaFile is null ? "trusted" : $"in {_access.CaFile}")
+                + $"; give that authority's file with {caFile}";
         }
 
         if (!isPinned && errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch))
@@ -120,12 +121,21 @@ internal sealed class AccessHandler : DelegatingHandler
             return "has a certificate for another name; use a name or an address that is in it";
         }
 
-        return flaws.HasFlag(X509ChainStatusFlags.NotTimeValid) && !_access.AllowExpired
-            ? "has a certificate that has expired or is not valid yet (its end: "
-                + $"{certificate.NotAfter.ToUniversalTime():u}); "
-                + $"{_access.NameOf(nameof(ClientAccess.AllowExpired))} accepts it all the same"
-            : null;
+        if (!flaws.HasFlag(X509ChainStatusFlags.NotTimeValid))
+        {
+            return null;
+        }
+
+        return certificate.NotBefore > DateTime.Now
+            ? "has a certificate that is not valid yet"
+            : "has a certificate that has expired";
     }
+
+    // Only a client that has an authority can have met a fault; others lack that authority.
+    private string DescribeWayOut() => _access.CaFile is null
+        ? ""
+        : $"; if a fault causes this, {_access.NameOf(nameof(ClientAccess.Insecure))} skips the "
+            + "check, so that you can end it";
 
     private X509Certificate2Collection? ReadAuthorities()
     {

@@ -7,7 +7,7 @@ internal static class AccessFlags
 {
     /// <summary>The only one without a value, and without a variable: it is never on unseen.
     /// </summary>
-    public const string AllowExpired = "--allow-expired";
+    public const string Insecure = "--insecure";
 
     private static readonly Flag[] WithValues =
     [
@@ -41,21 +41,21 @@ internal static class AccessFlags
     [
         .. WithValues.Select(flag => TextOptions.Create(
             flag.Name, flag.Value, $"{flag.Help} Default ${flag.Variable}.")),
-        new Option<bool>(AllowExpired)
+        new Option<bool>(Insecure)
         {
-            Description = "Accept an expired certificate, for example to end the fault tls.expire. "
-                + "Authority and name are still checked.",
+            Description = "Accept any certificate, to end a fault such as tls.expire. Others on "
+                + "the network could then read the credential.",
         },
     ];
 
     /// <summary>Reads the options of <see cref="CreateOptions"/>, and the variables.</summary>
     public static ClientAccess Read(ParseResult result) =>
-        Read(result.GetValue<string?>, result.GetValue<bool>(AllowExpired));
+        Read(result.GetValue<string?>, result.GetValue<bool>(Insecure));
 
     /// <summary>Reads the flags, and the variables for those that are missing.</summary>
     /// <param name="valueOf">The value of a flag; null without it.</param>
-    /// <param name="allowsExpired">Whether <see cref="AllowExpired"/> is given.</param>
-    public static ClientAccess Read(Func<string, string?> valueOf, bool allowsExpired)
+    /// <param name="isInsecure">Whether <see cref="Insecure"/> is given.</param>
+    public static ClientAccess Read(Func<string, string?> valueOf, bool isInsecure)
     {
         return new ClientAccess
         {
@@ -64,9 +64,9 @@ internal static class AccessFlags
             CaFile = valueOf(FlagOf(nameof(ClientAccess.CaFile)).Name),
             CertFile = valueOf(FlagOf(nameof(ClientAccess.CertFile)).Name),
             KeyFile = valueOf(FlagOf(nameof(ClientAccess.KeyFile)).Name),
-            AllowExpired = allowsExpired,
-            NameOf = property => property == nameof(ClientAccess.AllowExpired)
-                ? AllowExpired
+            Insecure = isInsecure,
+            NameOf = property => property == nameof(ClientAccess.Insecure)
+                ? Insecure
                 : SourceOf(FlagOf(property)),
         }.WithEnvironment();
 

@@ -106,13 +106,8 @@ internal static class CommandLineProgram
                 RunAsync(() => options.Load(result), settings => settings, context, token));
         }
 
-        var demo = new Command(
-            "demo", "Run the mock master with a demo framework, to try out faults.");
-        options.AddTo(demo);
-        demo.SetAction((result, token) =>
-            RunAsync(() => options.Load(result), DemoCluster.Prepare, context, token));
         root.Add(run);
-        root.Add(demo);
+        root.Add(CreateDemo(context, options));
         root.Add(ConfigCommands.Create(context, options));
         root.Add(ReplayCommand.Create(context));
         root.Add(ScenarioCommand.Create(context, framework));
@@ -124,6 +119,26 @@ internal static class CommandLineProgram
         root.Add(CompletionCommand.Create(context));
         HelpWithExamples.AddTo(root);
         return root;
+    }
+
+    private static Command CreateDemo(CommandContext context, RunOptions options)
+    {
+        var production = new Option<bool>("--production")
+        {
+            Description = "With three masters, TLS, credentials and ACLs, as in production.",
+        };
+        var demo = new Command(
+            "demo", "Run the mock master with a demo framework, to try out faults.")
+        {
+            production,
+        };
+        options.AddTo(demo);
+        demo.SetAction((result, token) => RunAsync(
+            () => options.Load(result),
+            DemoCluster.Prepare,
+            result.GetValue(production) ? context with { Run = ProductionDemo.RunAsync } : context,
+            token));
+        return demo;
     }
 
     private static Task<int> RunAsync(

@@ -19,7 +19,7 @@ internal sealed class CtlArguments
         IsJson = _words.RemoveAll(word => word == "--json") > 0;
         Access = AccessFlags.Read(
             _access.GetValueOrDefault,
-            _words.RemoveAll(word => word == AccessFlags.AllowExpired) > 0);
+            _words.RemoveAll(word => word == AccessFlags.Insecure) > 0);
 
         // Only in front: behind other words --file belongs to the line, as in "record start".
         if (_words is [var first, ..] && first.Split('=')[0] is "--file" or "-f")

@@ -24,6 +24,7 @@ internal sealed class Examination(Func<string, string?> variable)
                 $"{RuntimeInformation.OSDescription} ({RuntimeInformation.OSArchitecture})"),
             .. ExamineConfiguration(loaded, file),
             .. loaded.Settings is { } settings ? ExaminePorts(settings.Server) : [],
+            .. ExamineAccess(),
             ExamineFiles(),
             .. new TerminalExamination(variable).Examine(),
         ];
@@ -42,11 +43,18 @@ internal sealed class Examination(Func<string, string?> variable)
     private static Finding[] ExaminePorts(MasterServerOptions server)
     {
         var main = ExaminePort("port", server.Address, server.Port, "--port");
+        var followers = server.Cluster.FollowerPorts
+            .Select(port => ExaminePort("master port", server.Address, port, "[master] ports"));
         var ip = server.ControlAddress ?? server.Address;
         return server.IsControlEnabled && server.ControlPort is { } own && own != server.Port
-            ? [main, ExaminePort("control port", ip, own, "[control] port")]
-            : [main];
+            ? [main, .. followers, ExaminePort("control port", ip, own, "[control] port")]
+            : [main, .. followers];
     }
+
+    /// <summary>The variables of ctl and console. A mistake there does not prevent a run.</summary>
+    private static IEnumerable<Finding> ExamineAccess() =>
+        AccessFlags.Read(_ => null, isInsecure: false).FindProblems()
+            .Select(problem => Finding.Warn("ctl, console", problem));
 
     private static Finding ExaminePort(string subject, IPAddress ip, int port, string key)
     {

@@ -17,6 +17,9 @@ internal static class HelpPages
     private const string Scenarios = "mesosmock help scenarios";
     private const string Configuration = "mesosmock help configuration";
 
+    private const string Places = "starts the framework; {url}, {address}, {port}, {masters} and "
+        + "{ca_file} are filled in";
+
     private static readonly Dictionary<string, HelpPage> ByCommand = new(StringComparer.Ordinal)
     {
         [CommandLineProgram.Name] = new(
@@ -37,12 +40,14 @@ internal static class HelpPages
                 ("mesosmock run --ip 0.0.0.0 --hostname mock", "in a container named mock"),
                 ("mesosmock run --from-state state.json", "with the agents of a real cluster"),
                 ("mesosmock run --from-state state.json --with-tasks", "and with its tasks"),
+                ("mesosmock run --flags-from flags.json", "with the flags of a real master"),
             ]),
         ["demo"] = new(
             "mesosmock help console",
             [
                 ("mesosmock demo", "press 3, then x p: partitions an agent, and its tasks move"),
                 ("mesosmock demo --headless --port 0", "without a console, on any port"),
+                ("mesosmock demo --production", "three masters, TLS, credentials and ACLs"),
             ]),
         ["doctor"] = new(
             CommandLine,
@@ -88,8 +93,7 @@ internal static class HelpPages
         ["scenario run"] = new(
             Scenarios,
             [
-                ("mesosmock scenario run rack.toml -- ./scheduler {url}",
-                    "starts the framework; {url}, {address} and {port} are filled in"),
+                ("mesosmock scenario run rack.toml -- ./scheduler {url}", Places),
                 ("mesosmock scenario run rack.toml --set outage=2m",
                     "waits for a framework that you start"),
                 ("mesosmock scenario run *.toml --junit report.xml -- ./scheduler {url}", "in CI"),
@@ -99,8 +103,7 @@ internal static class HelpPages
         ["grade"] = new(
             "mesosmock help grade",
             [
-                ("mesosmock grade --profile quick -- ./scheduler {url}",
-                    "starts the framework; {url}, {address} and {port} are filled in"),
+                ("mesosmock grade --profile quick -- ./scheduler {url}", Places),
                 ("mesosmock grade --wait --port 5050", "waits for a framework that you start"),
                 ("mesosmock grade --only 'agent-*' --html report.html -- ./scheduler {url}",
                     "some checks, with a picture of each"),
@@ -111,6 +114,8 @@ internal static class HelpPages
             [
                 ("mesosmock console --url http://host:5050", "for a mock in a container"),
                 ("mesosmock console --port 5051 --read-only", "without actions"),
+                ("mesosmock console --ca-file mesosmock-ca.pem --credential credentials.json",
+                    "for a mock with TLS and credentials"),
             ]),
         ["help"] = new(
             CommandLine,
@@ -136,6 +141,8 @@ internal static class HelpPages
                 ("mesosmock ctl wait 'count(task(state=RUNNING)) == 6'", "wait"),
                 ("mesosmock ctl --file chaos.txt", "a line after the other, until one fails"),
                 ("mesosmock ctl --url http://host:5050 undo", "on another host"),
+                ("mesosmock ctl --ca-file mesosmock-ca.pem --credential credentials.json undo",
+                    "with TLS and credentials"),
             ]),
     };
 

@@ -10,7 +10,12 @@ internal static class RunCommand
     private const int LastLinePatience = 300;
 
     /// <summary>Runs the mock master until it is stopped; a <see cref="Runner"/>.</summary>
-    public static async Task<int> RunAsync(Settings settings, CancellationToken cancellationToken)
+    public static Task<int> RunAsync(Settings settings, CancellationToken cancellationToken) =>
+        RunAsync(settings, production: null, cancellationToken);
+
+    /// <summary>The same with what <c>demo --production</c> adds, unless that is null.</summary>
+    public static async Task<int> RunAsync(
+        Settings settings, ProductionDemo? production, CancellationToken cancellationToken)
     {
         await using var output = StandardStream.Error(LastLinePatience);
         if (MockAddress.FindTokenProblem(MockAddress.Token) is { } problem)
@@ -21,7 +26,8 @@ internal static class RunCommand
 
         try
         {
-            var (exitCode, lastLine) = await RunAsync(settings, output, cancellationToken);
+            var (exitCode, lastLine) =
+                await RunAsync(settings, production, output, cancellationToken);
             output.WriteLine(lastLine);
             return exitCode;
         }
@@ -52,7 +58,10 @@ internal static class RunCommand
 
     /// <returns>The exit code, and the last line to print after the terminal is restored.</returns>
     private static async Task<(int ExitCode, string LastLine)> RunAsync(
-        Settings settings, TextWriter output, CancellationToken cancellationToken)
+        Settings settings,
+        ProductionDemo? production,
+        TextWriter output,
+        CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
 
@@ -75,15 +84,22 @@ internal static class RunCommand
             SaveRatios = ratios is null ? null : ratios.Save,
             LogFile = settings.Log.File,
         };
+        options = production?.Complete(options) ?? options;
         await using var server = await MasterServer.StartAsync(options, loggers, time);
-        using var announcement = new Announcement(settings, server);
-        using var demo = new DemoRun(settings, server, new(announcement.Url), loggers);
+        using var setup = new ClientSetup(options, server);
+        using var announcement =
+            new Announcement(settings with { Server = options }, server, setup, production);
+        using var demo = new DemoRun(settings, server, setup, loggers);
         using var watcher = Watch(settings, ratios, demo, level, loggers, console is null);
         announcement.TellScripts();
         if (console is null)
         {
             output.Write(notes.ToString());
             ConfigCommands.WriteLines(output, [.. announcement.Lines()]);
+        }
+        else
+        {
+            announcement.LogAccess(loggers.CreateLogger("MesosMock"));
         }
 
         if (server.IsControlOpen)

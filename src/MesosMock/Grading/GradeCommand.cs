@@ -44,6 +44,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
     };
 
     private int _port;
+    private IReadOnlyList<int>? _followerPorts;
 
     /// <param name="context">Input and output.</param>
     /// <param name="framework">The words after <c>--</c>; null without it.</param>
@@ -156,8 +157,10 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         var time = TimeProvider.System;
         var start = time.GetTimestamp();
         using var logs = new FrameworkLogs(line.GetValue(_output) ?? OutputDefault, context.Error);
+        using var folder = new PrivateFolder();
         var run = new RunPlan(framework, _options.WorkOf(line))
         {
+            Folder = folder,
             PatienceByHand = PatienceByHand,
             WorkTimeMax = WorkTimeMax,
             OnOutput = logs.Write,
@@ -177,7 +180,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         };
     }
 
-    /// <summary>Each mock has the port of the first one, as far as that is possible.</summary>
+    /// <summary>Each mock has the ports of the first one, as far as that is possible.</summary>
     private async Task<IScenarioRunner> StartAsync(
         MasterServerOptions options, RunPlan run, TimeProvider time)
     {
@@ -185,7 +188,12 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         try
         {
             _port = _port == 0 ? options.Port : _port;
-            runner = await ScenarioRunner.StartAsync(options with { Port = _port }, run, time);
+            var cluster = options.Cluster with
+            {
+                FollowerPorts = _followerPorts ?? options.Cluster.FollowerPorts,
+            };
+            runner = await ScenarioRunner.StartAsync(
+                options with { Port = _port, Cluster = cluster }, run, time);
         }
         catch (SocketException) when (options.Port == 0 && _port != 0)
         {
@@ -194,6 +202,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         }
 
         _port = runner.EndPoint.Port;
+        _followerPorts = [.. runner.FollowerPorts];
         return runner;
     }
 

@@ -1,28 +1,48 @@
-using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
+using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
 
 /// <summary>Tells people and scripts where the mock listens.</summary>
-internal sealed class Announcement(Settings settings, MasterServer server) : IDisposable
+internal sealed class Announcement(
+    Settings settings, MasterServer server, ClientSetup setup, ProductionDemo? production)
+    : IDisposable
 {
     private string? _written;
 
-    /// <summary>The master's URL for programs on this computer.</summary>
-    public string Url { get; } = UrlOf(server.EndPoint);
+    /// <summary>The first master's URL for programs on this computer.</summary>
+    public string Url => setup.Masters[0];
+
+    // With a certificate of the user, clients have their own authority.
+    private string? CaFile => server.Authority is null ? null : setup.CaFile;
+
+    private string? CertFile => settings.Server.Tls.ClientFile is null ? null : setup.CertFile;
 
     /// <summary>The first lines of a headless run.</summary>
     public IEnumerable<string> Lines()
     {
-        yield return $"listening on http://{server.EndPoint}";
+        yield return $"listening on {server.Scheme}://{server.EndPoint}";
         yield return $"seed {settings.Cluster.Seed}";
         if (server.ControlEndPoint is { } control)
         {
-            yield return $"control API on http://{control}";
+            yield return $"control API on {server.Scheme}://{control}";
         }
 
         yield return $"frameworks subscribe at {Url}/api/v1/scheduler; a browser shows {Url}/";
+        foreach (var line in AccessLines())
+        {
+            yield return line;
+        }
+    }
+
+    /// <summary>Logs what the header of the console has no room for.</summary>
+    public void LogAccess(ILogger logger)
+    {
+        foreach (var line in AccessLines())
+        {
+            logger.Announce(line);
+        }
     }
 
     /// <summary>Writes what <c>--port-file</c> and <c>--json</c> ask for.</summary>
@@ -57,12 +77,27 @@ internal sealed class Announcement(Settings settings, MasterServer server) : IDi
         }
     }
 
-    /// <summary>Nobody can connect to the address that means all addresses.</summary>
-    private static string UrlOf(IPEndPoint endPoint)
+    private IEnumerable<string> AccessLines()
     {
-        var isAny = endPoint.Address.Equals(IPAddress.Any)
-            || endPoint.Address.Equals(IPAddress.IPv6Any);
-        return $"http://{(isAny ? new(IPAddress.Loopback, endPoint.Port) : endPoint)}";
+        if (setup.Masters.Count > 1)
+        {
+            yield return $"{setup.Masters.Count} masters: {string.Join(", ", setup.Masters)}";
+        }
+
+        if (CaFile is { } authority)
+        {
+            yield return $"clients trust the authority in {authority} (ctl --ca-file)";
+        }
+
+        if (CertFile is { } certificate)
+        {
+            yield return $"clients show the certificate in {certificate} (ctl --cert-file)";
+        }
+
+        foreach (var line in production?.Lines(setup) ?? [])
+        {
+            yield return line;
+        }
     }
 
     private void WritePortFile(string path)
@@ -82,15 +117,35 @@ internal sealed class Announcement(Settings settings, MasterServer server) : IDi
         }
     }
 
-    private JsonObject ToJson() => new()
+    private JsonObject ToJson()
     {
-        ["url"] = Url,
-        ["port"] = server.EndPoint.Port,
-        ["control_url"] = settings.Server.IsControlEnabled
-            ? new RemoteAddress(new(UrlOf(server.ControlEndPoint ?? server.EndPoint)))
-                .Of("").AbsoluteUri.TrimEnd('/')
-            : null,
-        ["seed"] = settings.Cluster.Seed,
-        ["pid"] = Environment.ProcessId,
-    };
+        var control = ClientSetup.UrlOf(server, server.ControlEndPoint ?? server.EndPoint);
+        var json = new JsonObject
+        {
+            ["url"] = Url,
+            ["port"] = server.EndPoint.Port,
+            ["control_url"] = settings.Server.IsControlEnabled
+                ? new RemoteAddress(new(control)).Of("").AbsoluteUri.TrimEnd('/')
+                : null,
+            ["seed"] = settings.Cluster.Seed,
+            ["pid"] = Environment.ProcessId,
+        };
+        if (setup.Masters.Count > 1)
+        {
+            json["masters"] = new JsonArray([.. setup.Masters.Select(url => (JsonNode)url)]);
+        }
+
+        (string Key, string? Path)[] files =
+        [
+            ("ca_file", CaFile),
+            ("cert_file", CertFile),
+            ("credential_file", production?.WriteCredential(setup)),
+        ];
+        foreach (var (key, path) in files.Where(file => file.Path is not null))
+        {
+            json[key] = path;
+        }
+
+        return json;
+    }
 }

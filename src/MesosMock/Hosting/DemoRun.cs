@@ -4,10 +4,11 @@ namespace MesosMock.Hosting;
 
 /// <summary>
 /// Runs the demo framework beside the server: from the start in a demo, or from a key of the
-/// console on. The framework only knows the server's address.
+/// console on. The framework only knows what any client is told.
 /// </summary>
 internal sealed class DemoRun(
-    Settings settings, MasterServer server, Uri url, ILoggerFactory loggers) : IDisposable
+    Settings settings, MasterServer server, ClientSetup setup, ILoggerFactory loggers)
+    : IDisposable
 {
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _lock = new();
@@ -52,8 +53,7 @@ internal sealed class DemoRun(
         try
         {
             await AddRulesAsync().ConfigureAwait(false);
-            var options = new DemoOptions { Master = url, Pace = settings.Server.Speed };
-            await new DemoFramework(options, log.Note).RunAsync(cancellationToken)
+            await new DemoFramework(CreateOptions(), log.Note).RunAsync(cancellationToken)
                 .ConfigureAwait(false);
         }
         catch (Exception error) when (error is not OperationCanceledException)
@@ -61,6 +61,29 @@ internal sealed class DemoRun(
             // An error in the demo framework must not stop the mock, but it is logged.
             log.Broke(error);
         }
+    }
+
+    private DemoOptions CreateOptions()
+    {
+        var first = new Uri(setup.Masters[0]);
+        var token = setup.SchedulerTokenOf(DemoOptions.NameDefault);
+        return new()
+        {
+            Master = first,
+            OtherMasters = [.. setup.Masters.Skip(1).Select(url => new Uri(url))],
+
+            // The configured host name may be that of a real cluster.
+            RedirectHost = first.Host,
+            Principal = token is null ? null : DemoOptions.NameDefault,
+            Access = new()
+            {
+                Token = token,
+                Credential = setup.CredentialOf(DemoOptions.NameDefault),
+                CaFile = setup.CaFile,
+                CertFile = setup.CertFile,
+            },
+            Pace = settings.Server.Speed,
+        };
     }
 
     private Task AddRulesAsync()

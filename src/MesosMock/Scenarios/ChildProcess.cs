@@ -42,11 +42,14 @@ internal sealed class ChildProcess : IAsyncDisposable
 
     /// <summary>Starts a program. One that cannot be started seems to exit at once.</summary>
     /// <param name="words">The program and its arguments.</param>
-    /// <param name="url">The value of MESOSMOCK_URL.</param>
+    /// <param name="told">What it finds in its environment.</param>
     /// <param name="time">Real time.</param>
     /// <param name="onOutput">Gets what it writes, piece by piece; null for nobody.</param>
     public ChildProcess(
-        IReadOnlyList<string> words, string url, TimeProvider time, Action<string>? onOutput = null)
+        IReadOnlyList<string> words,
+        FrameworkSettings told,
+        TimeProvider time,
+        Action<string>? onOutput = null)
     {
         (_time, _onOutput) = (time, onOutput);
         words = NewSession is null ? words : [NewSession, "--", .. words];
@@ -56,8 +59,12 @@ internal sealed class ChildProcess : IAsyncDisposable
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-            Environment = { ["MESOSMOCK_URL"] = url },
         };
+        foreach (var (name, value) in told.Variables)
+        {
+            start.Environment[name] = value;
+        }
+
         try
         {
             _process = Process.Start(start)!; // a program that cannot be started throws

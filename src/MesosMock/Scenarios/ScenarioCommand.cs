@@ -79,8 +79,10 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             return ExitCodes.Usage;
         }
 
+        using var folder = new PrivateFolder();
         var plan = new RunPlan(framework, line.GetValue(_work))
         {
+            Folder = folder,
             OnStep = step => Print(context.Output, TextReport.Progress(step)),
             OnListening = url => Print(
                 context.Output,

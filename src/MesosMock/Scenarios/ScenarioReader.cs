@@ -17,7 +17,7 @@ internal static class ScenarioReader
     public static IReadOnlyList<string> IgnoredKeys { get; } =
     [
         "ip", "port", "hostname", "agent_port", "log.file", "journal.file", "control.ip",
-        "control.port", "control.hosts",
+        "control.port", "control.hosts", "master.ports", "master.zk", "tls.authority_file",
     ];
 
     /// <summary>Reads a file.</summary>
@@ -98,11 +98,14 @@ internal static class ScenarioReader
         ControlPort = null,
         ControlHosts = [],
         JournalFile = null,
+        ZooKeeper = null,
+        Tls = server.Tls with { AuthorityFile = null },
         Cluster = server.Cluster.KeepingTasksRunning() with
         {
             Ip = $"{IPAddress.Loopback}",
             Hostname = new ClusterOptions().Hostname,
             AgentPort = null,
+            FollowerPorts = [.. server.Cluster.FollowerPorts.Select(_ => 0)],
         },
     };
 

@@ -25,6 +25,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     private static readonly TimeSpan SubscribeTime = TimeSpan.FromSeconds(60);
 
     private readonly MasterServer _server;
+    private readonly ClientSetup _setup;
     private readonly RunPlan _plan;
     private readonly TimeProvider _time;
     private readonly Subject _subject;
@@ -41,8 +42,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     private volatile bool _isInterrupted;
     private TimeSpan _restUntil;
 
-    private ScenarioRunner(MasterServer server, RunPlan plan, TimeProvider time)
+    private ScenarioRunner(MasterServer server, ClientSetup setup, RunPlan plan, TimeProvider time)
     {
+        _setup = setup;
         (_server, _plan, _time, _start) = (server, plan, time, time.GetTimestamp());
         _subject = new(this, server.Journal);
         server.Watch(AfterTurn);
@@ -56,7 +58,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
 
     public IPEndPoint EndPoint => _server.EndPoint;
 
-    private string Url => $"http://{EndPoint}";
+    public IEnumerable<int> FollowerPorts => _server.EndPoints.Skip(1).Select(one => one.Port);
+
+    private FrameworkSettings Told => _setup.ForFrameworks();
 
     /// <summary>Starts a mock. The first scenario starts the framework.</summary>
     /// <param name="options">The mock.</param>
@@ -65,9 +69,16 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     public static async Task<ScenarioRunner> StartAsync(
         MasterServerOptions options, RunPlan plan, TimeProvider time)
     {
-        options = options with { ControlToken = options.ControlToken ?? MockAddress.Token };
-        return new(
-            await MasterServer.StartAsync(options, NullLoggerFactory.Instance, time), plan, time);
+        options = options with
+        {
+            ControlToken = options.ControlToken ?? MockAddress.Token,
+            Tls = options.Tls with
+            {
+                AuthorityFile = options.Tls.IsEnabled ? plan.Folder?.PathOf("ca.pem") : null,
+            },
+        };
+        var server = await MasterServer.StartAsync(options, NullLoggerFactory.Instance, time);
+        return new(server, new(options, server), plan, time);
     }
 
     public async Task<ScenarioResult> PlayAsync(
@@ -105,11 +116,12 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         await Task.WhenAll(_workers.Keys.Where(TryTake).Append(_framework).OfType<ChildProcess>()
             .Select(child => child.DisposeAsync().AsTask()));
         await _server.DisposeAsync();
+        _setup.Dispose();
     }
 
     public void Invite() => _errands.Enqueue(() =>
     {
-        _plan.OnListening(Url);
+        _plan.OnListening(DescribeAddress());
         StartFramework();
     });
 
@@ -166,7 +178,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     {
         if (_plan.Command is { } words)
         {
-            _framework = new([.. words.Select(Fill)], Url, _time, _plan.OnOutput);
+            _framework = new([.. words.Select(Fill)], Told, _time, _plan.OnOutput);
             IsStarted = true;
         }
     }
@@ -203,7 +215,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         }
 
         string[] shell = OperatingSystem.IsWindows() ? ["cmd.exe", "/c"] : ["/bin/sh", "-c"];
-        var worker = new ChildProcess([.. shell, Fill(line)], Url, _time);
+        var worker = new ChildProcess([.. shell, Fill(line)], Told, _time);
         _workers[worker] = true;
         await worker.WaitAsync().WaitAsync(_plan.WorkTimeMax, _time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -228,9 +240,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     /// <summary>Who takes a worker ends it.</summary>
     private bool TryTake(ChildProcess worker) => _workers.TryRemove(worker, out _);
 
-    /// <summary>Other braces stay as they are, since a command may have JSON.</summary>
-    private string Fill(string word) => word
-        .Replace("{url}", Url, StringComparison.Ordinal)
+    private string DescribeAddress() => string.Join(", ", _setup.Masters)
+        + (_setup.CaFile is { } authority ? $" with the authority in {authority}" : "")
+        + (_setup.CertFile is { } client ? $" and a client's certificate in {client}" : "");
+
+    private string Fill(string word) => Told.Fill(word)
         .Replace("{address}", $"{EndPoint}", StringComparison.Ordinal)
         .Replace("{port}", $"{EndPoint.Port}", StringComparison.Ordinal);
 }
@@ -247,7 +261,13 @@ internal sealed record RunPlan(IReadOnlyList<string>? Command, string? Work)
     /// <summary>How long the command of <c>--work</c> may run.</summary>
     public TimeSpan WorkTimeMax { get; init; } = Timeout.InfiniteTimeSpan;
 
-    /// <summary>Gets the mock's URL when it is ready for the framework.</summary>
+    /// <summary>
+    /// Keeps one authority for all mocks of the run, since a framework that is started by hand is
+    /// told only once; null for a new one each time.
+    /// </summary>
+    public PrivateFolder? Folder { get; init; }
+
+    /// <summary>Gets the mock's URLs when it is ready for the framework.</summary>
     public Action<string> OnListening { get; init; } = _ => { };
 
     /// <summary>Gets what the framework writes, piece by piece; null for nobody.</summary>

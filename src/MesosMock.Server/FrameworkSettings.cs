@@ -1,0 +1,32 @@
+namespace MesosMock.Server;
+
+/// <summary>What a framework's process is told, in its command and in its environment.</summary>
+/// <param name="Masters">The URLs of all masters, without a slash at the end.</param>
+/// <param name="CaFile">The file of the authority to trust; null for none.</param>
+/// <param name="CertFile">The file of a client certificate; null for none.</param>
+/// <param name="KeyFile">The file of its key; null if it is in that file.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record FrameworkSettings(
+    IReadOnlyList<string> Masters, string? CaFile, string? CertFile, string? KeyFile = null)
+{
+    /// <summary>The variables such as <c>MESOSMOCK_CA_FILE</c> that have a value.</summary>
+    public IEnumerable<KeyValuePair<string, string>> Variables =>
+        from one in Values
+        where one.Value is not null
+        select KeyValuePair.Create($"MESOSMOCK_{one.Name.ToUpperInvariant()}", one.Value);
+
+    private (string Name, string? Value)[] Values =>
+    [
+        ("url", Masters[0]),
+        ("masters", string.Join(',', Masters)),
+        ("ca_file", CaFile),
+        ("cert_file", CertFile),
+        ("key_file", KeyFile ?? CertFile),
+    ];
+
+    /// <summary>
+    /// Fills in places such as <c>{ca_file}</c>. Other braces stay, since a command may have JSON.
+    /// </summary>
+    public string Fill(string text) => Values.Aggregate(
+        text, (rest, one) => rest.Replace($"{{{one.Name}}}", one.Value, StringComparison.Ordinal));
+}

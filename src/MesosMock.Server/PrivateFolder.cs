@@ -1,0 +1,55 @@
+namespace MesosMock.Server;
+
+/// <summary>
+/// A temporary folder that only this user can read. It is made when it is first needed.
+/// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed class PrivateFolder : IDisposable
+{
+    private readonly Lazy<DirectoryInfo> _folder = new(Create);
+
+    /// <summary>The full path of a file in it.</summary>
+    /// <exception cref="IOException">The folder cannot be made.</exception>
+    public string PathOf(string name) => Path.Combine(_folder.Value.FullName, name);
+
+    /// <summary>Writes a file.</summary>
+    /// <returns>Its full path.</returns>
+    /// <exception cref="IOException">It cannot be written.</exception>
+    public string Write(string name, string text)
+    {
+        var path = PathOf(name);
+        File.WriteAllText(path, text);
+        return path;
+    }
+
+    /// <summary>Removes it with its files.</summary>
+    public void Dispose()
+    {
+        try
+        {
+            if (_folder.IsValueCreated)
+            {
+                _folder.Value.Delete(recursive: true);
+            }
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // It is gone already, or the system will clear it away.
+        }
+    }
+
+    private static DirectoryInfo Create()
+    {
+        try
+        {
+            return Directory.CreateTempSubdirectory("mesosmock-");
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw new IOException(
+                $"no folder for certificates can be made in {Path.GetTempPath()}; "
+                    + "name another place with TMPDIR",
+                error);
+        }
+    }
+}

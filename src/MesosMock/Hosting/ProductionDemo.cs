@@ -1,0 +1,100 @@
+using System.Security.Cryptography;
+
+namespace MesosMock.Hosting;
+
+/// <summary>
+/// What <c>demo --production</c> adds to a run: three masters, TLS, credentials and ACLs. What the
+/// configuration has of these stays. Its files are temporary.
+/// </summary>
+internal sealed class ProductionDemo : IDisposable
+{
+    private const string Operator = "operator";
+    private const int SecretLength = 32;
+
+    private const string Acls = """
+        {
+          "register_frameworks": [
+            {"principals": {"values": ["demo"]}, "roles": {"values": ["*"]}},
+            {"principals": {"type": "NONE"}, "roles": {"values": ["finance"]}}
+          ],
+          "run_tasks": [
+            {"principals": {"values": ["demo"]}, "users": {"values": ["demo"]}},
+            {"principals": {"type": "NONE"}, "users": {"values": ["root"]}}
+          ]
+        }
+        """;
+
+    private readonly PrivateFolder _folder = new();
+    private string? _credentialFile;
+    private bool _hasOwnAcls;
+
+    /// <summary>Runs the mock until it is stopped; a <see cref="Runner"/>.</summary>
+    public static async Task<int> RunAsync(Settings settings, CancellationToken cancellationToken)
+    {
+        using var production = new ProductionDemo();
+        return await RunCommand.RunAsync(settings, production, cancellationToken);
+    }
+
+    /// <summary>Adds what the options lack.</summary>
+    /// <exception cref="IOException">There is no place for temporary files.</exception>
+    public MasterServerOptions Complete(MasterServerOptions server)
+    {
+        var (cluster, rules) = (server.Cluster, server.Authentication);
+        _hasOwnAcls = cluster.Acls is null;
+        return server with
+        {
+            Cluster = cluster with
+            {
+                FollowerPorts = cluster.FollowerPorts is [] ? [0, 0] : cluster.FollowerPorts,
+                Acls = cluster.Acls ?? Acls,
+            },
+            Tls = server.Tls.IsEnabled
+                ? server.Tls
+                : new() { IsEnabled = true, AuthorityFile = _folder.PathOf("ca.pem") },
+            Authentication = rules with
+            {
+                AuthenticatesFrameworks = true,
+                AuthenticatesReadWrite = true,
+                AuthenticatesReadOnly = true,
+                Credentials = rules.Credentials is []
+                    ? [CreateCredential(DemoOptions.NameDefault), CreateCredential(Operator)]
+                    : rules.Credentials,
+            },
+        };
+    }
+
+    /// <summary>Writes the operator's credential, unless that is done.</summary>
+    /// <returns>The path of the file.</returns>
+    public string WriteCredential(ClientSetup setup) =>
+        _credentialFile ??= _folder.Write(Operator, $"{setup.CredentialOf(Operator)}\n");
+
+    /// <summary>Tells how to get in. The secret is in a file, since these lines may be logged.
+    /// </summary>
+    public IEnumerable<string> Lines(ClientSetup setup)
+    {
+        var file = WriteCredential(setup);
+        var (url, authority) = (setup.Masters[0], Quote($"{setup.CaFile}"));
+        var (ctlCertificate, curlCertificate) = setup.CertFile is { } path
+            ? ($" MESOSMOCK_CERT_FILE={Quote(path)}", $" --cert {Quote(path)}")
+            : ("", "");
+        yield return $"for ctl, console and a browser, principal:secret is in {file}";
+        yield return "to try it in another terminal:";
+        yield return $"  export MESOSMOCK_URL={url} MESOSMOCK_CA_FILE={authority} "
+            + $"MESOSMOCK_CREDENTIAL={Quote(file)}{ctlCertificate}";
+        yield return $"  {CommandLineProgram.Name} ctl master failover";
+        yield return $"  curl --cacert {authority}{curlCertificate} -u \"$(cat {Quote(file)})\" "
+            + $"--location-trusted {url}/state-summary";
+        if (_hasOwnAcls)
+        {
+            yield return "the ACLs forbid frameworks the role finance, and tasks the user root";
+        }
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private static string Quote(string word) => TerminalLines.Join([word]);
+
+    // Not from the seed, which is no secret.
+    private static KeyValuePair<string, string> CreateCredential(string principal) =>
+        new(principal, RandomNumberGenerator.GetHexString(SecretLength, lowercase: true));
+}

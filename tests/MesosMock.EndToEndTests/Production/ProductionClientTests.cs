@@ -1,0 +1,155 @@
+using System.Diagnostics;
+using System.Text.Json;
+using MesosMock.EndToEndTests.Executable;
+using MesosMock.Testing;
+
+namespace MesosMock.EndToEndTests.Production;
+
+/// <summary>Our own clients against masters with TLS and credentials.</summary>
+public sealed class ProductionClientTests
+{
+    private const string Credential = "demo:hush";
+
+    private static readonly MockClusterOptions Protected = new()
+    {
+        Masters = 3,
+        Tls = true,
+        Credentials = new Dictionary<string, string> { ["ann"] = "x", ["demo"] = "hush" },
+        KeepTasksRunning = true,
+        Speed = 20,
+        Patience = TimeSpan.FromSeconds(60),
+    };
+
+    [Fact]
+    public async Task The_demo_framework_finds_the_new_leader_and_keeps_its_tasks()
+    {
+        await using var cluster =
+            await MockCluster.StartAsync(Protected with { RequireClientCertificate = true });
+        var demo = cluster.StartDemoFramework();
+        await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
+
+        await cluster.FailOverMasterAsync();
+
+        await SaysAsync(demo, $"at {cluster.MasterUrls[1].Authority}");
+        await cluster.Tasks("web-?.1").ExpectAsync(TaskState.Running, count: 3);
+    }
+
+    [Fact]
+    public async Task Ctl_says_what_is_missing_until_it_gets_in()
+    {
+        await using var cluster =
+            await MockCluster.StartAsync(Protected with { RequireClientCertificate = true });
+        var address = $"--url {cluster.Url.Authority}";
+        var trusting = $"{address} --ca-file {cluster.CaFile}";
+        var known = $"{trusting} --cert-file {cluster.Access.CertFile}";
+
+        await CtlAsync(address, 3, "if it speaks TLS, use https://");
+        await CtlAsync($"--url {cluster.Url}", 3, "give that authority's file with --ca-file");
+        await CtlAsync($"{address} --ca-file no/such", 2, "--ca-file: no/such cannot be read");
+        await CtlAsync(trusting, 3, "give one with --cert-file");
+        await CtlAsync(known, 1, "needs a credential (401)");
+        await CtlAsync($"{known} --credential demo:wrong", 1, "refuses the credential (401)");
+        await CtlAsync($"{known} --credential {Credential}", 0, "");
+    }
+
+    [Fact]
+    public async Task Https_to_a_plain_port_is_told_apart()
+    {
+        await using var cluster = await MockCluster.StartAsync();
+
+        var error = await Assert.ThrowsAsync<AccessException>(
+            () => MockCluster.ConnectAsync(new($"https://{cluster.Url.Authority}")));
+
+        Assert.Contains("does not speak TLS", error.Message);
+    }
+
+    [Fact]
+    public async Task A_test_connects_with_the_access_of_a_cluster()
+    {
+        await using var cluster = await MockCluster.StartAsync(Protected);
+
+        await using var remote =
+            await MockCluster.ConnectAsync(cluster.MasterUrls[2], new() { Access = cluster.Access });
+
+        Assert.Equal(2, (await remote.GetStateAsync()).Agents.Count);
+    }
+
+    [Fact]
+    public async Task A_framework_is_told_all_masters_and_the_authority()
+    {
+        await using var cluster = await MockCluster.StartAsync(Protected);
+
+        var framework = cluster.StartFramework("sh", "-c", "echo {masters} $MESOSMOCK_CA_FILE");
+
+        var masters = cluster.MasterUrls.Select(url => $"https://{url.Authority}");
+        await SaysAsync(framework, $"{string.Join(',', masters)} {cluster.CaFile}");
+    }
+
+    [Fact]
+    public async Task A_scenario_tells_its_programs_how_to_reach_its_mock()
+    {
+        using var credentials = new TemporaryFile("ann x\n");
+        using var scenario = new TemporaryFile($$"""
+            timeout = "60s"
+            [cluster]
+            tls.enabled = true
+            master = { count = 2, credentials = "{{Path.GetFileName(credentials.Path)}}" }
+            [[step]]
+            wait = "count(agent(*)) == 9"
+            """);
+
+        var (code, output, errors) = await MockProcess.RunAsync(
+            "scenario", "run", scenario.Path, "--", "sh", "-c",
+            $"{MockProgram.Path} ctl --credential ann:x agents add 7; exec cat");
+
+        Assert.True(code == 0, output + errors);
+    }
+
+    [Fact]
+    public async Task The_production_demo_runs_as_it_says_and_leaves_no_file()
+    {
+        var folder = Directory.CreateTempSubdirectory();
+        using var mock = Process.Start(new ProcessStartInfo(
+            MockProgram.Path, "demo --production --json --port 0 --speed 20 --log-level error")
+        {
+            WorkingDirectory = folder.FullName,
+            Environment = { ["TMPDIR"] = folder.FullName, ["DOTNET_EnableDiagnostics"] = "0" },
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        })!; // else it throws
+        try
+        {
+            var told = JsonElement.Parse(await mock.StandardOutput.ReadLineAsync() ?? "");
+            var access = new ClientAccess
+            {
+                CaFile = told.GetProperty("ca_file").GetString(),
+                Credential = told.GetProperty("credential_file").GetString(),
+            };
+            await using var cluster = await MockCluster.ConnectAsync(
+                new($"{told.GetProperty("masters")[2]}"), Protected with { Access = access });
+            await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
+        }
+        finally
+        {
+            await Programs.RunAsync(new("kill", $"{mock.Id}"));
+            await mock.WaitForExitAsync();
+        }
+
+        Assert.Empty(folder.EnumerateFileSystemInfos());
+        folder.Delete();
+    }
+
+    private static Task SaysAsync(RunningFramework framework, string text) => Patience.UntilAsync(
+        () => Task.FromResult(string.Join('\n', framework.Output) is var all && all.Contains(text)
+            ? null
+            : $"\"{text}\" is not in: {all}"));
+
+    private static async Task CtlAsync(string flags, int code, string text, string line = "faults")
+    {
+        var (exitCode, _, errors) = await MockProcess.RunAsync($"ctl {flags} {line}".Split(' '));
+
+        Assert.True(exitCode == code, $"{flags}: {exitCode} {errors}");
+        Assert.Contains(text, errors);
+        Assert.DoesNotContain('\n', errors.TrimEnd());
+    }
+}
