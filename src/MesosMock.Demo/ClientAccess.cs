@@ -15,7 +15,7 @@ public sealed record ClientAccess
     /// <summary>The credential for HTTP Basic.</summary>
     /// <value>
     /// <c>principal:secret</c>, or a file in one of Mesos's forms, of which the first credential
-    /// counts. Default null: none.
+    /// counts. The file is read again after a 401. Default null: none.
     /// </value>
     public string? Credential { get; init; }
 
@@ -101,14 +101,9 @@ public sealed record ClientAccess
     public HttpClient CreateClient(Uri url, Action<SocketsHttpHandler>? configure = null)
     {
         ArgumentNullException.ThrowIfNull(url);
-        var authorization = ReadAuthorization();
         var sockets = new SocketsHttpHandler { UseProxy = !url.IsLoopback };
         configure?.Invoke(sockets);
-        return new(new AccessHandler(this, sockets))
-        {
-            Timeout = Timeout.InfiniteTimeSpan,
-            DefaultRequestHeaders = { Authorization = authorization },
-        };
+        return new(new AccessHandler(this, sockets)) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
     /// <summary>Says why a server answered 401, and what to do.</summary>

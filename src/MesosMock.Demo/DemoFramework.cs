@@ -70,10 +70,9 @@ public sealed class DemoFramework
     // Streams stay open; calls have a timeout of their own.
     private HttpClient CreateClient() => _handler is null
         ? _options.Access.CreateClient(_options.Master, one => one.AllowAutoRedirect = false)
-        : new(_handler, disposeHandler: false)
+        : new(new AccessHandler(_options.Access, _handler), disposeHandler: false)
         {
             Timeout = Timeout.InfiniteTimeSpan,
-            DefaultRequestHeaders = { Authorization = _options.Access.ReadAuthorization() },
         };
 
     /// <summary>Handles an event. Calls go into the outbox, so this never blocks.</summary>

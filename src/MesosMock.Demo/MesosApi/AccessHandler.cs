@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Http.Headers;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
@@ -5,16 +7,25 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace MesosMock.Demo.MesosApi;
 
-/// <summary>Checks the certificates of servers, and says in plain words why TLS failed.</summary>
+/// <summary>
+/// Sends the credential with each request, checks the certificates of servers, and says in plain
+/// words why TLS failed.
+/// </summary>
 internal sealed class AccessHandler : DelegatingHandler
 {
     private readonly ClientAccess _access;
-    private X509Certificate2Collection? _authorities;
+    private volatile AuthenticationHeaderValue? _authorization;
+    private volatile X509Certificate2Collection? _authorities;
+    private volatile bool _wasAnswered;
 
+    /// <summary>Creates one above a handler that does TLS by itself.</summary>
+    public AccessHandler(ClientAccess access, HttpMessageHandler inner)
+        : base(inner) => (_access, _authorization) = (access, access.ReadAuthorization());
+
+    /// <summary>Creates one that sets up TLS, too.</summary>
     public AccessHandler(ClientAccess access, SocketsHttpHandler sockets)
-        : base(sockets)
+        : this(access, (HttpMessageHandler)sockets)
     {
-        _access = access;
         _authorities = AccessFiles.ReadAuthorities(access);
         sockets.SslOptions = new()
         {
@@ -38,9 +49,18 @@ internal sealed class AccessHandler : DelegatingHandler
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken)
     {
+        request.Headers.Authorization ??= _authorization;
         try
         {
-            return await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
+            var response = await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
+            _wasAnswered = true;
+            if (response.StatusCode == HttpStatusCode.Unauthorized)
+            {
+                // The secret may have been changed.
+                _authorization = ReadAgain(_access.ReadAuthorization, _authorization);
+            }
+
+            return response;
         }
         catch (HttpRequestException error) when (request.RequestUri is { } url
             && Explain(error, url.Scheme == Uri.UriSchemeHttps) is { } reason)
@@ -66,6 +86,9 @@ internal sealed class AccessHandler : DelegatingHandler
         {
             CertificateException => cause.Message,
 
+            // Scheme and client certificate were right before, so the server has gone.
+            _ when _wasAnswered => null,
+
             // .NET could not read the answer as TLS. An alert of the server has an inner cause.
             AuthenticationException => "does not speak TLS; use http://",
             _ when error.HttpRequestError == HttpRequestError.SecureConnectionError =>
@@ -86,7 +109,8 @@ internal sealed class AccessHandler : DelegatingHandler
         }
 
         var isPinned = false;
-        if (ReadAuthorities() is { } authorities)
+        _authorities = ReadAgain(() => AccessFiles.ReadAuthorities(_access), _authorities);
+        if (_authorities is { } authorities)
         {
             isPinned = authorities.Any(
                 one => one.RawDataMemory.Span.SequenceEqual(certificate.RawDataMemory.Span));
@@ -137,18 +161,17 @@ internal sealed class AccessHandler : DelegatingHandler
         : $"; if a fault causes this, {_access.NameOf(nameof(ClientAccess.Insecure))} skips the "
             + "check, so that you can end it";
 
-    private X509Certificate2Collection? ReadAuthorities()
+    private static T ReadAgain<T>(Func<T> read, T before)
     {
         try
         {
-            _authorities = AccessFiles.ReadAuthorities(_access);
+            return read();
         }
         catch (ArgumentException)
         {
             // The file is being replaced. What it had before still counts.
+            return before;
         }
-
-        return _authorities;
     }
 
     private sealed class CertificateException(string message) : AuthenticationException(message);

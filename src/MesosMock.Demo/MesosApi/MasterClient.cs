@@ -145,7 +145,7 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
     private static CallOutcome OutcomeOf(HttpStatusCode status, string text) => (int)status switch
     {
         202 => CallOutcome.Accepted,
-        307 or 403 => CallOutcome.NotSubscribed,
+        (>= 301 and <= 308) or 403 => CallOutcome.NotSubscribed,
         400 when text.Contains("stream ID", StringComparison.OrdinalIgnoreCase) =>
             CallOutcome.NotSubscribed,
         401 or 429 or 502 or 503 => CallOutcome.Busy,

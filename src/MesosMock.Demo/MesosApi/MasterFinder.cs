@@ -63,7 +63,7 @@ internal sealed class MasterFinder(DemoOptions options)
     /// <summary>The master that a redirect names; null if it names none.</summary>
     public Uri? TargetOf(HttpResponseMessage response)
     {
-        if (response.StatusCode != HttpStatusCode.TemporaryRedirect
+        if (!IsRedirect(response)
             || !response.Headers.NonValidated.TryGetValues("Location", out var values))
         {
             return null;
@@ -77,6 +77,10 @@ internal sealed class MasterFinder(DemoOptions options)
                 ? RootOf(new UriBuilder(url) { Host = options.RedirectHost ?? url.Host }.Uri)
                 : null;
     }
+
+    // Mesos says 307. A proxy in front of it may say something else, and the call stays a POST.
+    private static bool IsRedirect(HttpResponseMessage response) =>
+        (int)response.StatusCode is >= 301 and <= 308;
 
     private static Uri RootOf(Uri url) => new(url, "/");
 
@@ -103,7 +107,7 @@ internal sealed class MasterFinder(DemoOptions options)
                 return null;
             }
 
-            if (response.StatusCode != HttpStatusCode.TemporaryRedirect)
+            if (!IsRedirect(response))
             {
                 Volatile.Write(ref _leader, master);
                 return response;

@@ -10,6 +10,9 @@ public sealed class ProductionClientTests
 {
     private const string Credential = "demo:hush";
 
+    private const string Subscribe =
+        """{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"curl"}}}""";
+
     private static readonly MockClusterOptions Protected = new()
     {
         Masters = 3,
@@ -32,6 +35,61 @@ public sealed class ProductionClientTests
 
         await SaysAsync(demo, $"at {cluster.MasterUrls[1].Authority}");
         await cluster.Tasks("web-?.1").ExpectAsync(TaskState.Running, count: 3);
+    }
+
+    [Fact]
+    public async Task The_demo_framework_leaves_a_deposed_master()
+    {
+        await using var cluster = await MockCluster.StartAsync(Protected);
+        var demo = cluster.StartDemoFramework();
+        await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
+
+        await cluster.ActAsync("fault add master.split-brain for=never");
+
+        await SaysAsync(demo, $"the other masters say that {cluster.MasterUrls[1].Authority}");
+        await SaysAsync(demo, $"at {cluster.MasterUrls[1].Authority}");
+    }
+
+    [Theory]
+    [InlineData("auth.expire", "refuses the credential (401)")]
+    [InlineData("tls.expire", "has a certificate that has expired")]
+    [InlineData("master.bad-redirect", "the redirects do not end")]
+    [InlineData("master.no-leader", "503 No leader elected")]
+    public async Task The_demo_framework_tells_of_a_fault_and_recovers(string fault, string line)
+    {
+        await using var cluster = await MockCluster.StartAsync(Protected);
+        await cluster.ActAsync($"fault add {fault} for=never");
+        await SaysAsync(cluster.StartDemoFramework(), line);
+
+        await cluster.PanicAsync();
+
+        await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
+    }
+
+    [Fact]
+    public async Task A_client_reads_its_credential_again_after_a_401()
+    {
+        await using var cluster = await MockCluster.StartAsync(Protected);
+        using var file = new TemporaryFile("demo old");
+        using var http = (cluster.Access with { Credential = file.Path }).CreateClient(cluster.Url);
+        await File.WriteAllTextAsync(file.Path, "demo hush");
+
+        using var first = await http.GetAsync(new Uri(cluster.Url, "/flags"));
+        using var second = await http.GetAsync(new Uri(cluster.Url, "/flags"));
+
+        Assert.Equal((401, 200), ((int)first.StatusCode, (int)second.StatusCode));
+    }
+
+    [Fact]
+    public async Task Ctl_ends_a_fault_of_the_certificate_only_when_told_not_to_check()
+    {
+        await using var cluster = await MockCluster.StartAsync(Protected);
+        var flags = $"--url {cluster.Url} --ca-file {cluster.CaFile} --credential {Credential}";
+        await cluster.ActAsync("fault add tls.expire for=never");
+
+        await CtlAsync(flags, 3, "has expired; if a fault causes this, --insecure", "panic");
+        await CtlAsync($"{flags} --insecure", 0, "", "panic");
+        await CtlAsync(flags, 0, "");
     }
 
     [Fact]
@@ -100,7 +158,9 @@ public sealed class ProductionClientTests
 
         var (code, output, errors) = await MockProcess.RunAsync(
             "scenario", "run", scenario.Path, "--", "sh", "-c",
-            $"{MockProgram.Path} ctl --credential ann:x agents add 7; exec cat");
+            $"{MockProgram.Path} ctl --credential ann:x agents add 7; exec curl -sN "
+                + "--cacert {ca_file} -u ann:x -H 'Content-Type: application/json' "
+                + $"-d '{Subscribe}' {{url}}/api/v1/scheduler");
 
         Assert.True(code == 0, output + errors);
     }
