@@ -275,6 +275,21 @@ public sealed class MockCluster : IAsyncDisposable
             new() { { "gap", gap }, { "agents-back", agentsBack } },
             cancellationToken);
 
+    /// <summary>Lets one of several masters take over from the leader.</summary>
+    /// <param name="to">The number of a follower, from 1.</param>
+    /// <param name="gap">Time until it answers; null for 5 s.</param>
+    /// <param name="down">Time until the old leader is back as a follower; null for 10 s.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> FailOverToMasterAsync(
+        int to,
+        TimeSpan? gap = null,
+        TimeSpan? down = null,
+        CancellationToken cancellationToken = default) =>
+        Control.ActAsync(
+            "master failover",
+            new() { { "to", to }, { "gap", gap }, { "down", down } },
+            cancellationToken);
+
     /// <summary>Runs an action, given as a line of the action language (docs/CONTROL.md).</summary>
     /// <param name="line">For example <c>agents kill agent(S2) --detect 1s</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>

@@ -187,8 +187,8 @@ internal sealed record CtlQuestion(
     public static IReadOnlyList<CtlQuestion> All { get; } =
     [
         new("actions", "All actions with their parameters.", []),
-        new("state", "Seed, clock, ratios, agents, frameworks, tasks, offers, faults, waits and "
-            + "held messages.",
+        new("state", "Seed, clock, ratios, agents, frameworks, tasks, offers, faults, waits, "
+            + "held messages and masters.",
             [
                 new("only", "parts of it, separated by commas"),
                 new("limit", "maximum number of rows in each part"),

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json;
-using MesosMock.EndToEndTests.Executable;
 using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Production;

@@ -1,5 +1,4 @@
 using System.Text;
-using MesosMock.Demo;
 
 namespace MesosMock.Tests.Demo;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using MesosMock.Demo;
 using MesosMock.Demo.MesosApi;
 
 namespace MesosMock.Tests.Demo;
