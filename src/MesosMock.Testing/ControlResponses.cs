@@ -160,6 +160,32 @@ public sealed record MockState
 
     /// <summary>The events and calls that a fault holds, oldest first.</summary>
     public IReadOnlyList<MockMessage> Messages { get; init; } = [];
+
+    /// <summary>The masters, by their numbers.</summary>
+    public IReadOnlyList<MockMaster> Masters { get; init; } = [];
+}
+
+/// <summary>One of the masters.</summary>
+public sealed record MockMaster
+{
+    /// <summary>Its number, from 1.</summary>
+    public int Number { get; init; }
+
+    /// <summary>Its ID; another one after each restart.</summary>
+    public string Id { get; init; } = "";
+
+    /// <summary>The host name that it tells others.</summary>
+    public string Hostname { get; init; } = "";
+
+    /// <summary>Its port.</summary>
+    public int Port { get; init; }
+
+    /// <summary><c>leading</c>, <c>recovering</c>, <c>following</c>, <c>down</c> or
+    /// <c>deposed</c>.</summary>
+    public string State { get; init; } = "";
+
+    /// <summary>The number of the master that it takes for the leader; null for none.</summary>
+    public int? Leader { get; init; }
 }
 
 /// <summary>An agent, as reported by the control API.</summary>
