@@ -7,6 +7,8 @@ internal sealed class RemoteAddress(Uri url)
 
     public string Text { get; } = url.GetLeftPart(UriPartial.Authority);
 
+    public bool IsHttps { get; } = url.Scheme == Uri.UriSchemeHttps;
+
     /// <summary>Every Mesos master has this endpoint; a mock identifies itself here.</summary>
     public Uri Version { get; } = new(url, "/version");
 

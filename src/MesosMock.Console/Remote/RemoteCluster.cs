@@ -140,6 +140,12 @@ internal sealed class RemoteCluster : IClusterConsole, IAsyncDisposable
     {
         try
         {
+            // With this connection open, the user can still end a fault of the certificate.
+            if (_address.IsHttps)
+            {
+                Check([], _ => { });
+            }
+
             while (true)
             {
                 var snapshot = await feed.NextAsync(_stop.Token).ConfigureAwait(false);
