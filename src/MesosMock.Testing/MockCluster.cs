@@ -49,13 +49,13 @@ public sealed class MockCluster : IAsyncDisposable
     public IReadOnlyList<Uri> MasterUrls { get; private init; }
 
     /// <summary>
-    /// The PEM file of the authority that clients must trust; null without TLS. That of a cluster in
-    /// this process is removed at its end.
+    /// The PEM file of the authority that clients must trust; null without TLS. That of a cluster
+    /// in this process is removed at its end.
     /// </summary>
     public string? CaFile => Access.CaFile;
 
     /// <summary>
-    /// What a client needs: the authority, a client certificate, and the credential of the principal
+    /// What a client needs: the authority, a client certificate, and the credential of
     /// <c>demo</c> or else the first one. <see cref="ClientAccess.CreateClient"/> makes a client.
     /// </summary>
     public ClientAccess Access { get; private init; } = new();

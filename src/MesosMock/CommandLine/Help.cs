@@ -47,7 +47,8 @@ internal static class HelpPages
             [
                 ("mesosmock demo", "press 3, then x p: partitions an agent, and its tasks move"),
                 ("mesosmock demo --headless --port 0", "without a console, on any port"),
-                ("mesosmock demo --production", "three masters, TLS, credentials and ACLs"),
+                ("mesosmock demo --production",
+                    "three masters, TLS, credentials and ACLs; :log tells how to get in"),
             ]),
         ["doctor"] = new(
             CommandLine,
