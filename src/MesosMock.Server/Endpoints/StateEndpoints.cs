@@ -90,7 +90,11 @@ internal sealed class StateEndpoint(MasterServerOptions options)
             return;
         }
 
-        Json.Member("cluster"u8, view.Options.Name, ref json);
+        if (view.Options.Name is { } name)
+        {
+            Json.Member("cluster"u8, name, ref json);
+        }
+
         if (options.LogFile is { } log)
         {
             Json.Member("external_log_file"u8, log, ref json);
@@ -125,7 +129,10 @@ internal static class StateSummaryEndpoint
         stream.Write((ref json) =>
         {
             Json.Member("hostname"u8, view.Master.Info.Hostname, ref json);
-            Json.Member("cluster"u8, view.Options.Name, ref json);
+            if (view.Options.Name is { } name)
+            {
+                Json.Member("cluster"u8, name, ref json);
+            }
         });
         await stream.WriteListAsync(
             WireNames.Agents,

@@ -210,8 +210,7 @@ internal static class RecordedParts
     /// </summary>
     private static readonly Dictionary<Type, object> Defaults = new object[]
     {
-        new ClusterOptions { HasAllocatorRecovery = false },
-        new AgentGroupOptions(), new TaskStateOptions(),
+        new ClusterOptions(), new AgentGroupOptions(), new TaskStateOptions(),
         new AgentEmulationOptions(), new ResourceEmulationOptions(),
         new FaultOptions { Fault = "" }, new TaskRuleOptions { Match = "" },
         new ExecutorRuleOptions { Match = "" }, LiveOptions.Of(new()),

@@ -243,13 +243,6 @@ public sealed record ClusterOptions
     public TimeSpan AgentReregisterTimeout { get; init; } = MasterConstants.ReregisterTimeout;
 
     /// <summary>
-    /// Whether a new leader holds its offers back while there is a quota and too few agents.
-    /// </summary>
-    /// <value>Default true; false in records of versions that did not.</value>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool HasAllocatorRecovery { get; init; } = true;
-
-    /// <summary>
     /// The fraction of the agents that a new leader waits for if there is a quota. Mesos flag
     /// <c>--allocator_agent_recovery_factor</c>.
     /// </summary>

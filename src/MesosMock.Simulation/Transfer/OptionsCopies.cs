@@ -49,7 +49,6 @@ internal static class OptionsCopies
         FairSharingExcludedResourceNames = codec.List(
             source?.FairSharingExcludedResourceNames, (part, one) => part.Text(one, "name")),
         AgentReregisterTimeout = codec.Number(source?.AgentReregisterTimeout),
-        HasAllocatorRecovery = codec.Flag(source?.HasAllocatorRecovery),
         AllocatorAgentRecoveryFactor = codec.Real(source?.AllocatorAgentRecoveryFactor),
         AllocatorRecoveryTimeout = codec.Number(source?.AllocatorRecoveryTimeout),
         RegexProgramSizeMax = codec.Number(source?.RegexProgramSizeMax),

@@ -77,7 +77,7 @@ internal sealed class OfferPolicy(Simulator simulator)
         var (options, agents) = (simulator.Options, simulator.AgentTable.All);
         simulator.Timers.Cancel(_resume);
         _missingAgents = 0;
-        if (!options.HasAllocatorRecovery || !simulator.Roles.HasQuota)
+        if (!simulator.Roles.HasQuota)
         {
             return;
         }
