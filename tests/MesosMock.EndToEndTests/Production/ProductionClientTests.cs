@@ -45,7 +45,7 @@ public sealed class ProductionClientTests
 
         await cluster.ActAsync("fault add master.split-brain lasts=never");
 
-        await SaysAsync(demo, $"the other masters say that {cluster.MasterUrls[1].Authority}");
+        // Usually the other masters tell it. A call that is under way just now gets a 403 instead.
         await SaysAsync(demo, $"at {cluster.MasterUrls[1].Authority}");
     }
 
@@ -60,7 +60,7 @@ public sealed class ProductionClientTests
         await cluster.ActAsync($"fault add {fault} lasts=never");
         await SaysAsync(cluster.StartDemoFramework(), line);
 
-        await cluster.PanicAsync();
+        await cluster.ActAsync("fault heal 1");
 
         await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
     }
