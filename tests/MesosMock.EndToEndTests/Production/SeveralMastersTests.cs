@@ -155,8 +155,8 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("master.no-leader", $"{NoLeader} | {NoLeader} | {NoLeader}")]
-    [InlineData("master.bad-redirect", "307 to 2 | 307 to 3 | 307 to 1")]
+    [InlineData("master.no-leader --for 30s", $"{NoLeader} | {NoLeader} | {NoLeader}")]
+    [InlineData("master.bad-redirect --for 30s", "307 to 2 | 307 to 3 | 307 to 1")]
     [InlineData("master.follower-lost lasts=30s master=3", $"200 | 307 to 1 | {NoLeader}")]
     public async Task A_fault_of_the_masters_lasts_for_its_time(string fault, string expected)
     {
@@ -197,7 +197,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     public async Task A_deposed_master_takes_calls_and_subscriptions_until_it_notices()
     {
         using var old = await Subscriber.SubscribeAsync(Ports[0], Subscriber.IdleInfo);
-        await ActAsync("fault add master.split-brain");
+        await ActAsync("fault add master.split-brain --for 30s");
 
         var during = await AskAllAsync();
         var call = await old.CallAsync("\"type\":\"TEARDOWN\"");
@@ -217,7 +217,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     [Fact]
     public async Task What_an_operator_changes_at_a_deposed_master_is_lost()
     {
-        await ActAsync("fault add master.split-brain");
+        await ActAsync("fault add master.split-brain --for 30s");
 
         var answer = await RawConnection.AskAsync(
             Ports[0], "PUT", "/weights", """[{"role":"web","weight":2}]""");
@@ -238,7 +238,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
             Ports[0], new RawConnection(Ports[0]), header: alice);
         var stranger = await framework.CallAsync(Revive, Subscriber.Json, bob);
         await RawConnection.AskAsync(Ports[1], "GET", "/metrics/snapshot", "", bob);
-        await ActAsync("fault add master.split-brain");
+        await ActAsync("fault add master.split-brain --for 30s");
         await framework.CallAsync(Revive, Subscriber.Json, framework.StreamIdHeader, alice);
         await ActAsync("time step 30s", "master failover", "time step 10s");
         await _mock.DisposeAsync();

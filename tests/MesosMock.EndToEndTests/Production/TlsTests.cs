@@ -136,7 +136,7 @@ public sealed class TlsTests
         await using var master = await TlsMaster.StartAsync();
         using var open = await master.ConnectAsync();
 
-        await ActAsync("fault add tls.expire lasts=never");
+        await ActAsync("fault add tls.expire");
         var refusal = await Assert.ThrowsAsync<AuthenticationException>(
             () => TlsMaster.AskAsync(master.Port, master.Client()));
         await ActAsync("fault heal 1");

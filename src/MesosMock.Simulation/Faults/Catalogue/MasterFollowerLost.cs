@@ -2,8 +2,6 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class MasterFollowerLost : MasterFault
 {
-    private static readonly TypedParameter<DurationDistribution?> Forever = LastsOf("never");
-
     private static readonly TypedParameter<int> Number = Parameter.Integer(
         "master", 0, 0, ClusterOptions.MastersMax, "Which follower; 0 for the lowest number.");
 
@@ -30,8 +28,6 @@ internal sealed class MasterFollowerLost : MasterFault
         Nobody,
         OldLeader,
     }
-
-    protected override TypedParameter<DurationDistribution?> Lasts => Forever;
 
     protected override bool CanBegin => Follower is not null;
 

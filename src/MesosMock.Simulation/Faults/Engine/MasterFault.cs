@@ -1,14 +1,13 @@
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>A fault of the masters that lasts for a while each time it fires.</summary>
+/// <summary>A fault of the masters that lasts until its rule heals, or for a while.</summary>
 internal abstract class MasterFault : Fault, IActiveFault
 {
-    private static readonly TypedParameter<DurationDistribution?> HalfAMinute = LastsOf("30s");
+    protected static readonly TypedParameter<DurationDistribution?> Lasts =
+        Parameter.DurationOrNever(
+            "lasts", "never", "When it ends each time that it fires; for a rule with every.");
 
     private Action? _undo;
-
-    /// <summary>How long it lasts.</summary>
-    protected virtual TypedParameter<DurationDistribution?> Lasts => HalfAMinute;
 
     protected MasterGroup Group => Simulator.Masters.Group;
 
@@ -29,16 +28,8 @@ internal abstract class MasterFault : Fault, IActiveFault
     {
         _undo = Begin(target);
         Simulator.Masters.Show();
-
-        // Who only says how long the rule lives means the fault.
-        var lastsAsRule = Rule.Options is { For: not null, Every: null }
-            && !Rule.Options.Parameters.Any(given => given.Key == Lasts.Name);
-        After(lastsAsRule ? null : DrawOrNever(Lasts, target), End);
+        After(DrawOrNever(Lasts, target), End);
     }
-
-    protected static TypedParameter<DurationDistribution?> LastsOf(string standard) =>
-        Parameter.DurationOrNever(
-            "lasts", standard, "How long each time. With for and without every, for counts.");
 
     protected static string? NeedsFollowers(ClusterOptions options) =>
         options.FollowerPorts.Count > 0 ? null : "it needs several masters: [master] count = 3";
