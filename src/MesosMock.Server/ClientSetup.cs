@@ -51,8 +51,9 @@ public sealed class ClientSetup(MasterServerOptions options, MasterServer server
     /// there are none.
     /// </summary>
     public string? CredentialOf(string principal) => options.Authentication.Credentials
-        .OrderByDescending(one => one.Key == principal)
-        .Select(one => $"{one.Key}:{one.Value}")
+        .GroupBy(one => one.Key)
+        .OrderByDescending(same => same.Key == principal)
+        .Select(same => $"{same.Key}:{same.Last().Value}")
         .FirstOrDefault();
 
     /// <summary>A token for a scheduler; null unless schedulers get in with nothing else.</summary>

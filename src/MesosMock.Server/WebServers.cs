@@ -16,7 +16,7 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
         : null;
 
     /// <summary>The scheme of their URLs.</summary>
-    public string Scheme => services.Options.Tls.IsEnabled ? "https" : "http";
+    public string Scheme => services.Options.Tls.Scheme;
 
     /// <summary>
     /// The certificate of the authority that issues theirs, as PEM; null without TLS, and with a

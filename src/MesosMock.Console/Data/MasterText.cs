@@ -29,7 +29,7 @@ internal static class MasterText
             { State: MasterState.Leading } => (Tone.Running, "leads"),
             { State: MasterState.Recovering } => (Tone.Changing, "recovers"),
             { State: MasterState.Down } => (Tone.Failed, "is down"),
-            { State: MasterState.Deposed } => (Tone.Failed, "believes to lead"),
+            { State: MasterState.Deposed } => (Tone.Failed, "thinks it leads"),
             { Leader: { } leader } => (Tone.Text, $"follows {leader}"),
             _ => (Tone.Unreachable, "knows no leader"),
         };

@@ -95,7 +95,8 @@ internal static class AccessFiles
     {
         if (!text.StartsWith('{'))
         {
-            var line = text.Split('\r', '\n')[0];
+            var line = text.Split(['\r', '\n'], StringSplitOptions.TrimEntries)
+                .FirstOrDefault(one => one is [not '#', ..], "");
             var words = line.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
             return (words.Length == 1 ? words[0].Split(':', 2) : words) is [var name, var secret]
                 ? (name, secret)

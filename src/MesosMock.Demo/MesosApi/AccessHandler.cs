@@ -52,7 +52,17 @@ internal sealed class AccessHandler : DelegatingHandler
         request.Headers.Authorization ??= _authorization;
         try
         {
+            var (asked, authorization) = (request.RequestUri, request.Headers.Authorization);
             var response = await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
+            if (response.StatusCode == HttpStatusCode.Unauthorized
+                && IsOtherMaster(asked, request.RequestUri))
+            {
+                // .NET has followed a redirect to the leader, and has dropped the header.
+                response.Dispose();
+                request.Headers.Authorization = authorization;
+                response = await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
+            }
+
             _wasAnswered = true;
             if (response.StatusCode == HttpStatusCode.Unauthorized)
             {
@@ -68,6 +78,12 @@ internal sealed class AccessHandler : DelegatingHandler
             throw new AccessException($"{url.GetLeftPart(UriPartial.Authority)} {reason}", error);
         }
     }
+
+    /// <summary>Only the same computer is told the secret again, in the same scheme.</summary>
+    private static bool IsOtherMaster(Uri? asked, Uri? reached) =>
+        asked is not null && reached is not null
+        && asked.Port != reached.Port && asked.Scheme == reached.Scheme
+        && (asked.Host == reached.Host || (asked.IsLoopback && reached.IsLoopback));
 
     /// <returns>Null if TLS is surely not the cause.</returns>
     private string? Explain(HttpRequestException error, bool isHttps)

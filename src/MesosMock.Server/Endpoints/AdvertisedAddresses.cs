@@ -30,10 +30,12 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
 
         // Without a port a client means that of HTTP, unless it is here and has set Host itself.
         var isOutside = !IPAddress.IsLoopback(context.Connection.RemoteIpAddress ?? IPAddress.None);
-        var usual = options.HasTls ? HttpsPort : HttpPort;
-        var port = used.Port is > 0 and <= ushort.MaxValue ? used.Port.Value
-            : isOutside ? usual
-            : options.Port;
+        var port = used.Port switch
+        {
+            > 0 and <= ushort.MaxValue and var given => given,
+            _ when isOutside => options.HasTls ? HttpsPort : HttpPort,
+            _ => options.Port,
+        };
         var host = used.Host.Trim('[', ']');
 
         // A host name that the user has set is told as a master tells it, except to a client that

@@ -51,7 +51,7 @@ internal sealed record EndpointServices
 
     public VirtualFiles Files => field ??= VirtualFiles.Of(Options);
 
-    /// <summary>Whether a request has reached a master that only believes to lead.</summary>
+    /// <summary>Whether a request has reached a master that only thinks it leads.</summary>
     public bool IsAtDeposed(HttpContext context) => Options.Cluster.FollowerPorts.Count > 0
         && context.Features.Get<MasterStatus>()?.State == MasterState.Deposed;
 

@@ -58,7 +58,9 @@ internal sealed class ReadGuard(EndpointServices services)
             case ReplyContent.CutShort cut:
                 await CutResponse.SendAsync(context, cut, answer, time).ConfigureAwait(false);
                 return;
-            case ReplyContent.Older older:
+
+            // A master that does not lead keeps its own view.
+            case ReplyContent.Older older when context.Features.Get<MasterStatus>() is null:
                 context.Features.Set(older);
                 break;
         }

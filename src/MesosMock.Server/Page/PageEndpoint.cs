@@ -54,7 +54,7 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
     }
 
     private string Url(HostString host) =>
-        WebUtility.HtmlEncode($"{(_options.Tls.IsEnabled ? "https" : "http")}://{host.Value}");
+        WebUtility.HtmlEncode($"{_options.Tls.Scheme}://{host.Value}");
 
     /// <summary>Names the mock's other listener for a client that has reached this one.</summary>
     private HostString Beside(HostString own, IPAddress address, int port)

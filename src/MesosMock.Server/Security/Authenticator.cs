@@ -30,12 +30,14 @@ internal sealed class Authenticator
         }
     }
 
-    /// <summary>Whether anybody can authenticate.</summary>
-    public bool HasSecrets => _secrets.Count > 0 || !_options.JwtSecretKey.IsEmpty;
+    public bool HasCredentials => _secrets.Count > 0;
+
+    /// <summary>Whether anybody can authenticate, with a credential or a signed token.</summary>
+    public bool HasSecrets => HasCredentials || !_options.JwtSecretKey.IsEmpty;
 
     /// <summary>Whether a request has any valid credential or token, expired or not.</summary>
     public bool Knows(HttpContext context) => HeaderOf(context) is { } header
-        && (CheckBasic(header, []).Why is null || CheckJwt(header, []).Why is null);
+        && (CheckBasic(header, []).Principal ?? CheckJwt(header, []).Principal) is not null;
 
     /// <summary>Sets the <see cref="Principal"/> of a request, or refuses it.</summary>
     /// <param name="context">The request.</param>

@@ -11,18 +11,24 @@ namespace MesosMock.Server.Security;
 /// <param name="authenticator">Knows the master's credentials.</param>
 internal sealed class ControlAccess(string? token, Authenticator authenticator)
 {
+    private const string HowToSendToken = "ctl --token, or MESOSMOCK_TOKEN; "
+        + "other clients send the header Authorization: Bearer TOKEN";
+
     private readonly byte[]? _header =
         token is null ? null : Encoding.UTF8.GetBytes($"Bearer {token}");
 
     public bool IsRequired => _header is not null || authenticator.HasSecrets;
 
     /// <summary>What a refused client should send.</summary>
-    public string Advice => authenticator.HasSecrets
-        ? "this control API needs a credential of [master] credentials"
+    public string Advice => authenticator switch
+    {
+        { HasCredentials: true } => "this control API needs a credential of [master] credentials"
             + (_header is null ? "" : ", or its token")
-            + ": ctl --credential, or MESOSMOCK_CREDENTIAL; other clients use HTTP Basic"
-        : "this control API needs its token: ctl --token, or MESOSMOCK_TOKEN; "
-            + "other clients send the header Authorization: Bearer TOKEN";
+            + ": ctl --credential, or MESOSMOCK_CREDENTIAL; other clients use HTTP Basic",
+        _ when _header is null => "this control API needs a token that [master] jwt_secret_key "
+            + $"has signed: {HowToSendToken}",
+        _ => $"this control API needs its token: {HowToSendToken}",
+    };
 
     public bool IsGrantedTo(HttpContext context) =>
         HasToken(context) || (authenticator.HasSecrets && authenticator.Knows(context));
@@ -30,7 +36,7 @@ internal sealed class ControlAccess(string? token, Authenticator authenticator)
     /// <summary>The header <c>WWW-Authenticate</c> for a refused client.</summary>
     public string ChallengeFor(HttpContext context)
     {
-        if (!authenticator.HasSecrets)
+        if (!authenticator.HasCredentials)
         {
             return "Bearer";
         }

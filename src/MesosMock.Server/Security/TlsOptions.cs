@@ -10,6 +10,9 @@ public sealed record TlsOptions
     /// <value>Default false.</value>
     public bool IsEnabled { get; init; }
 
+    /// <summary>The scheme of the mock's URLs.</summary>
+    internal string Scheme => IsEnabled ? Uri.UriSchemeHttps : Uri.UriSchemeHttp;
+
     /// <summary>
     /// File that the certificate of the mock's authority is written to. Its key is kept beside it,
     /// so that the next start has the same authority.

@@ -16,7 +16,7 @@ internal abstract class AcknowledgementRule : FrameworkRule
 
     public override void OnTick(SeenStream stream)
     {
-        if (Simulator.Masters.RefusesCalls)
+        if (Simulator.Masters.RefusesCallsOf(Framework.Record))
         {
             // It may have tried, and now waits for the status to come again.
             _owed.Clear();
@@ -48,7 +48,7 @@ internal abstract class AcknowledgementRule : FrameworkRule
     protected void Owe(string id, Bytes uuid, string state, long entry)
     {
         if ((!_owed.TryGetValue(id, out var owed) || owed.Uuid != uuid)
-            && !Simulator.Masters.RefusesCalls)
+            && !Simulator.Masters.RefusesCallsOf(Framework.Record))
         {
             _owed[id] = new(uuid, state, Now, entry, IsWarned: false);
         }

@@ -156,7 +156,7 @@ internal sealed class WatchedFramework
             RestartLimits();
         }
 
-        if (Simulator.Masters.RefusesCalls)
+        if (Simulator.Masters.RefusesCallsOf(Record))
         {
             // It may pause before it tries again, or subscribe anew.
             RestartLimits(SeenRequest.Unanswered.Limit);

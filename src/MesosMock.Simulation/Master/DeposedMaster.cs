@@ -35,9 +35,9 @@ internal sealed class DeposedMaster
 
     public CallReply Handle(Call call, string? streamId)
     {
-        if (streamId is not null && call.Subscribe is { } subscribe)
+        if (streamId is not null && call is { Type: CallType.Subscribe, Subscribe: { } subscribe })
         {
-            Subscribe(streamId, subscribe.FrameworkInfo);
+            Subscribe(streamId, subscribe);
             return CallReply.Accepted;
         }
 
@@ -60,8 +60,18 @@ internal sealed class DeposedMaster
         _streams.Clear();
     }
 
-    private void Subscribe(string streamId, FrameworkInfo info)
+    private void Subscribe(string streamId, SubscribeCall call)
     {
+        var info = call.FrameworkInfo;
+        var refusal =
+            SubscriptionRules.Refuse(_simulator, info, call.SuppressedRoles, call.OfferConstraints)
+            ?? Caller.Of(info.Principal, _simulator).RefuseRegistration(info);
+        if (refusal is not null)
+        {
+            _simulator.Frameworks.Refuse(streamId, info, refusal);
+            return;
+        }
+
         _streams.Add(streamId);
         _simulator.Note($"Framework '{info.Name}' subscribes at the deposed master");
         _simulator.Emit(new Effect.Send(streamId, new()

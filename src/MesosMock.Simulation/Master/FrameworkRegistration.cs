@@ -260,7 +260,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         simulator.Watchers?.Publish(OperatorEvents.FrameworkRemoved(framework));
     }
 
-    private void Refuse(string streamId, FrameworkInfo info, string message)
+    public void Refuse(string streamId, FrameworkInfo info, string message)
     {
         simulator.Warn($"Refusing subscription of framework '{info.Name}': {message}");
         simulator.SendTo(streamId, Error(message));

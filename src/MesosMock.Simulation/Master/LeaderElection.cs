@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1.Scheduler;
+
 namespace MesosMock.Simulation.Master;
 
 /// <summary>
@@ -26,12 +28,6 @@ internal sealed class LeaderElection(Simulator simulator)
 
     /// <summary>What faults do to the HTTP of all masters.</summary>
     public HttpFaults HttpFaults { get; set; } = HttpFaults.None;
-
-    /// <summary>Whether a fault makes the host refuse calls, which the cluster never sees.
-    /// </summary>
-    public bool RefusesCalls => Group.OutagesOfElection > 0
-        || HttpFaults is { Credentials: not [] } or { Certificates: not [] }
-            or { Redirects: [.., { Location: BadLocation.Loop }] };
 
     /// <summary>How many masters led before this one.</summary>
     public int Term { get; private set; }
@@ -85,6 +81,15 @@ internal sealed class LeaderElection(Simulator simulator)
         Show();
     }
 
+    /// <summary>
+    /// Whether a fault makes the host refuse a framework's calls, which the cluster never sees.
+    /// </summary>
+    public bool RefusesCallsOf(Framework framework) => Group.OutagesOfElection > 0
+        || HttpFaults is { Certificates: not [] }
+            or { Redirects: [.., { Location: BadLocation.Loop }] }
+        || (HttpFaults.Credentials is not [] && framework.Info.Principal is { } principal
+            && ExpiredCredential.Find(HttpFaults.Credentials, principal) is not null);
+
     /// <summary>Lets readers of the cluster see the masters as they are now.</summary>
     public void Show() => simulator.Master = Group.View(IsRecovering);
 
@@ -97,7 +102,7 @@ internal sealed class LeaderElection(Simulator simulator)
         }
 
         // It has ended while the call travelled.
-        if (command is { Call.Subscribe: not null, StreamId: { } stream })
+        if (command is { Call.Type: CallType.Subscribe, StreamId: { } stream })
         {
             simulator.EndStream(stream);
         }

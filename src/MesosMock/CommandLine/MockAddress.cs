@@ -53,5 +53,7 @@ internal static class MockAddress
                 + $"{CommandLineProgram.Name} starts a mock; --url selects another address";
 
     private static string SchemeOf(ClientAccess access) =>
-        access is { CaFile: null, CertFile: null } ? Uri.UriSchemeHttp : Uri.UriSchemeHttps;
+        access is { CaFile: null, CertFile: null, Insecure: false }
+            ? Uri.UriSchemeHttp
+            : Uri.UriSchemeHttps;
 }

@@ -21,7 +21,7 @@ internal static class AuthenticationReader
     private static readonly OptionType<string?> CredentialsText = OptionTypes.OptionalText(
         "a path, JSON text, or \"\" for none") with
     {
-        Format = value => TomlText.Quote(CredentialsFile.IsJson(value ?? "") ? "***" : value ?? ""),
+        Format = value => TomlText.Quote(NamedFile.IsJson(value ?? "") ? "***" : value ?? ""),
     };
 
     public static MasterServerOptions Read(SectionReader section, MasterServerOptions server)
@@ -83,8 +83,8 @@ internal static class AuthenticationReader
     private static AuthenticationOptions ReadCredentials(
         SectionReader section, string value, AuthenticationOptions options)
     {
-        var isText = CredentialsFile.IsJson(value);
-        var file = isText ? null : NamedFile.Read(section, CredentialsKey, value);
+        var isText = NamedFile.IsJson(value);
+        var file = isText ? null : NamedFile.Read(section, CredentialsKey, value, isOfSecret: true);
         if (file is null && !isText)
         {
             return options;
@@ -102,7 +102,7 @@ internal static class AuthenticationReader
     /// </summary>
     private static byte[] ReadKey(SectionReader section, string path)
     {
-        var file = NamedFile.Read(section, JwtKey, path);
+        var file = NamedFile.Read(section, JwtKey, path, isOfSecret: true);
         var key = file?.Text.TrimEnd('\r', '\n') ?? "";
         if (file is not null && key.Length == 0)
         {

@@ -28,15 +28,13 @@ internal static class AuthorizationReader
         };
     }
 
-    private static bool IsJson(string value) => value.AsSpan().TrimStart() is ['{' or '[', ..];
-
     private static string? CheckPath(string value) =>
-        IsJson(value) ? null : OptionTypes.File.Text.Check(value);
+        NamedFile.IsJson(value) ? null : OptionTypes.File.Text.Check(value);
 
     /// <returns>The JSON text; null after a problem.</returns>
     private static string? ReadAcls(SectionReader section, string value)
     {
-        if (IsJson(value))
+        if (NamedFile.IsJson(value))
         {
             return Check(section, value, "line ");
         }

@@ -12,7 +12,7 @@ internal sealed class CredentialsFile
 
     public CredentialsFile(string text)
     {
-        if (IsJson(text))
+        if (NamedFile.IsJson(text))
         {
             ReadJson(text);
         }
@@ -33,8 +33,6 @@ internal sealed class CredentialsFile
     public List<string> Problems { get; } = [];
 
     public List<string> Warnings { get; } = [];
-
-    public static bool IsJson(string text) => text.AsSpan().TrimStart() is ['{' or '[', ..];
 
     private void ReadLines(string text)
     {

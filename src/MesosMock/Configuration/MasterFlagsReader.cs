@@ -67,7 +67,7 @@ internal static class MasterFlagsReader
         ];
         foreach (var (role, _) in weights)
         {
-            if (cluster.Roles.Count > 0 && role != "*" && !cluster.Roles.Contains(role))
+            if (!RoleWhitelist.Contains(cluster, role))
             {
                 section.Problem(
                     WeightsKey,

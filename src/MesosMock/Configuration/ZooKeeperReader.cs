@@ -41,7 +41,8 @@ internal static class ZooKeeperReader
         };
     }
 
-    private static bool IsFile(string text) => text.StartsWith("file://", StringComparison.Ordinal);
+    private static bool IsFile(string text) =>
+        text.StartsWith(NamedFile.Scheme, StringComparison.Ordinal);
 
     private static string? FindProblem(string text) =>
         ZooKeeperUrl.TryParse(text, out _, out var problem) ? null : problem;

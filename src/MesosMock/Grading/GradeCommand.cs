@@ -195,7 +195,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             runner = await ScenarioRunner.StartAsync(
                 options with { Port = _port, Cluster = cluster }, run, time);
         }
-        catch (SocketException) when (options.Port == 0 && _port != 0)
+        catch (Exception error) when (
+            error.GetBaseException() is SocketException && options.Port == 0 && _port != 0)
         {
             // Another program has taken it meanwhile. The framework is told the new one.
             runner = await ScenarioRunner.StartAsync(options, run, time);

@@ -13,7 +13,7 @@ internal sealed class ImportedFlags
     /// <summary>The key that the quorum gives.</summary>
     public const string CountKey = "master.count";
 
-    private const string Scheme = "file://";
+    private const string Scheme = NamedFile.Scheme;
     private const string TlsPrefix = "LIBPROCESS_SSL_";
 
     // With these the mock would take the place of a real master, or write where that one writes.

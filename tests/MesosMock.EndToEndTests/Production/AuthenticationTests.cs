@@ -195,8 +195,10 @@ public sealed class AuthenticationTests
         await using var master = await StartAsync(WithTokens);
 
         var answer = await GetAsync(master, "/state", $"Authorization: {Token(claims)}");
+        var control = await GetAsync(
+            master, "/mesosmock/v1/state", $"Authorization: {Token(claims)}");
 
-        Assert.Equal(status, answer.Status);
+        Assert.Equal((status, status == 200), (answer.Status, control.Status == 200));
         Assert.Equal(status == 403, answer.Body.Contains("contains claims, but no value string"));
     }
 

@@ -43,7 +43,7 @@ public sealed class ProductionClientTests
         var demo = cluster.StartDemoFramework();
         await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
 
-        await cluster.ActAsync("fault add master.split-brain lasts=never");
+        await cluster.ActAsync("fault add master.split-brain");
 
         // Usually the other masters tell it. A call that is under way just now gets a 403 instead.
         await SaysAsync(demo, $"at {cluster.MasterUrls[1].Authority}");
@@ -57,7 +57,7 @@ public sealed class ProductionClientTests
     public async Task The_demo_framework_tells_of_a_fault_and_recovers(string fault, string line)
     {
         await using var cluster = await MockCluster.StartAsync(Protected);
-        await cluster.ActAsync($"fault add {fault} lasts=never");
+        await cluster.ActAsync($"fault add {fault}");
         await SaysAsync(cluster.StartDemoFramework(), line);
 
         await cluster.ActAsync("fault heal 1");
@@ -84,7 +84,7 @@ public sealed class ProductionClientTests
     {
         await using var cluster = await MockCluster.StartAsync(Protected);
         var flags = $"--url {cluster.Url} --ca-file {cluster.CaFile} --credential {Credential}";
-        await cluster.ActAsync("fault add tls.expire lasts=never");
+        await cluster.ActAsync("fault add tls.expire");
 
         await CtlAsync(flags, 3, "has expired; if a fault causes this, --insecure", "panic");
         await CtlAsync($"{flags} --insecure", 0, "", "panic");

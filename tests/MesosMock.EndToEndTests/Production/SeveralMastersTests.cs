@@ -1,3 +1,4 @@
+using System.Net.Http.Headers;
 using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Production;
@@ -212,6 +213,70 @@ public sealed class SeveralMastersTests : IAsyncLifetime
         Assert.Equal(0, fresh.GetProperty("frameworks").GetArrayLength());
         Assert.Equal(2, fresh.GetProperty("slaves").GetArrayLength());
         Assert.Equal("307 to 2 | 200 | 307 to 2", await AskAllAsync());
+    }
+
+    [Fact]
+    public async Task A_deposed_master_does_not_touch_the_streams_of_the_new_leader()
+    {
+        await ActAsync("fault add master.split-brain");
+        using var framework = await Subscriber.SubscribeAsync(Ports[1], Subscriber.IdleInfo);
+
+        var answer = await RawConnection.AskAsync(
+            Ports[0],
+            "POST",
+            Subscriber.Path,
+            $$$"""
+            {"framework_id":{"value":"x"},{{{Revive}}},
+            "subscribe":{"framework_info":{{{Subscriber.Info}}}}}
+            """,
+            Subscriber.Json,
+            framework.StreamIdHeader);
+
+        Assert.Equal((403, "Framework is not subscribed"), (answer.Status, answer.Body));
+    }
+
+    [Fact]
+    public async Task A_deposed_master_refuses_the_frameworks_that_a_leader_refuses()
+    {
+        await ActAsync("fault add master.split-brain");
+        using var stream = new RawConnection(Ports[0]);
+
+        stream.Send(
+            "POST",
+            Subscriber.Path,
+            """
+            {"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"n","role":"-"}}}
+            """,
+            Subscriber.Json);
+
+        var first = await (await Subscriber.OpenAsync(Ports[0], stream)).ReadEventAsync();
+        Assert.Equal("ERROR", first.GetProperty("type").GetString());
+    }
+
+    [Fact]
+    public async Task Stale_reads_do_not_make_a_follower_claim_to_lead()
+    {
+        await ActAsync("fault add read.stale", "time step 1m");
+
+        var metrics = await ReadAsync(1, "/metrics/snapshot");
+
+        Assert.Equal(0, metrics.GetProperty("master/elected").GetDouble());
+    }
+
+    [Fact]
+    public async Task A_client_with_a_credential_gets_in_through_a_follower()
+    {
+        await _mock.DisposeAsync();
+        await StartAsync(AuthenticationTests.Everywhere);
+        var url = new Uri($"http://127.0.0.1:{Ports[1]}/api/v1");
+        using var http = new MesosMock.Demo.ClientAccess { Credential = "bob:blue" }
+            .CreateClient(url);
+        using var call =
+            new StringContent(GetVersion, new MediaTypeHeaderValue("application/json"));
+
+        using var answer = await http.PostAsync(url, call);
+
+        Assert.Equal(200, (int)answer.StatusCode);
     }
 
     [Fact]

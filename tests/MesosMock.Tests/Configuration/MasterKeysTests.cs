@@ -70,6 +70,12 @@ public sealed class MasterKeysTests : IDisposable
         Assert.DoesNotContain(" red", problem);
     }
 
+    [Theory]
+    [InlineData("credentials = 'al sesame'")]
+    [InlineData("jwt_secret_key = 'sesame'")]
+    public void A_secret_in_place_of_its_file_is_not_repeated(string line) =>
+        Assert.DoesNotContain("sesame", Assert.Single(Load(line).Problems));
+
     [Fact]
     public void Credentials_in_the_configuration_itself_are_not_listed()
     {

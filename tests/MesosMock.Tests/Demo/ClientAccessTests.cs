@@ -14,6 +14,7 @@ public sealed class ClientAccessTests : IDisposable
     [InlineData("""{"credentials":[{"principal":"ann","secret":"x"},{}]}""", "utf-8")]
     [InlineData("\r\nann  x\r\nbob y\r\n\r\n", "utf-16")]
     [InlineData("ann:x\n", "utf-8")]
+    [InlineData("# operators\n\nann x\n", "utf-8")]
     public void A_file_gives_its_first_credential(string text, string encoding)
     {
         File.WriteAllText(_file, text, Encoding.GetEncoding(encoding));

@@ -9,8 +9,9 @@ internal sealed class MasterSplitBrain : MasterFault
         Title = "Two masters claim to lead",
         Target = FaultTargetKind.Master,
         Does = "Another master is elected, and the agents go over to it. The old one does not "
-            + "notice: its streams stay open with heartbeats, it takes subscriptions, answers "
-            + "calls with 202 and shows the cluster as it was. Nothing that it accepts happens.",
+            + "notice: frameworks' streams stay open with heartbeats, it takes subscriptions, "
+            + "answers calls with 202 and shows the cluster as it was. Nothing that it accepts "
+            + "happens.",
         Must = "Notice that launches and reconciliation get no answer, or watch ZooKeeper. "
             + "Then ask the other masters, subscribe again and reconcile.",
         Heals = "The old leader ends its streams, and starts again as a follower.",

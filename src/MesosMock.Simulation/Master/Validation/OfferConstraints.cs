@@ -52,14 +52,20 @@ internal sealed class OfferConstraintsFilter
 
     // The missing blank in the first text is Mesos's.
     private static string? Validate(
-        string role, Repeated<AttributeConstraint> group, int regexSizeMax) =>
-        group.IsEmpty
-            ? $"'OfferConstraints::RoleConstraints::groups' for role {role}"
-                + "contains an empty RoleConstraints::Group"
-            : ResourceRules.First(
-                group, one => AttributeConstraintMatcher.Validate(one, regexSizeMax)) is { } error
-                ? $"A role {role} has an invalid 'AttributeConstraint': {error}"
-                : null;
+        string role, Repeated<AttributeConstraint> group, int regexSizeMax)
+    {
+        if (group.IsEmpty)
+        {
+            return $"'OfferConstraints::RoleConstraints::groups' for role {role}"
+                + "contains an empty RoleConstraints::Group";
+        }
+
+        var error = ResourceRules.First(
+            group, one => AttributeConstraintMatcher.Validate(one, regexSizeMax));
+        return error is null
+            ? null
+            : $"A role {role} has an invalid 'AttributeConstraint': {error}";
+    }
 }
 
 /// <summary>
