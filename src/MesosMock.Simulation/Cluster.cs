@@ -186,8 +186,8 @@ public sealed class Cluster
 
     private CallReply Pass(Command.Scheduler command)
     {
-        var (streamId, call, principal) = command;
-        var reply = SchedulerCalls.Handle(call, streamId, _simulator, principal);
+        var (streamId, call) = command;
+        var reply = SchedulerCalls.Handle(call, streamId, _simulator, command.Principal);
         if (!reply.IsSuccess)
         {
             _simulator.Journal.Refuse(call, reply);

@@ -51,16 +51,21 @@ public abstract record Command
     /// <summary>A scheduler made any other call.</summary>
     /// <param name="StreamId">The request's `Mesos-Stream-Id` header; null if missing.</param>
     /// <param name="Call">The call; validated except against the cluster's state.</param>
-    /// <param name="Principal">Who was authenticated; null if nobody was.</param>
-    public sealed record Scheduler(string? StreamId, Call Call, string? Principal = null) : Command;
+    public sealed record Scheduler(string? StreamId, Call Call) : Command
+    {
+        /// <summary>Who was authenticated; null if nobody was.</summary>
+        public string? Principal { get; init; }
+    }
 
     /// <summary>
     /// An operator made a call. The simulator validates it, so that code that turns other requests
     /// into calls need not know the rules.
     /// </summary>
-    /// <param name="Call">The call.</param>
-    /// <param name="Principal">Who was authenticated; null if nobody was.</param>
-    public sealed record Operator(Protocol.V1.Master.Call Call, string? Principal = null) : Command;
+    public sealed record Operator(Protocol.V1.Master.Call Call) : Command
+    {
+        /// <summary>Who was authenticated; null if nobody was.</summary>
+        public string? Principal { get; init; }
+    }
 
     /// <summary>A scheduler made a call to a master that leads no more, and does not know it.
     /// </summary>

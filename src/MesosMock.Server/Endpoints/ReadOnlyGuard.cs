@@ -33,7 +33,7 @@ internal static class ReadOnlyGuard
             && !isRead && call.Type != CallType.SetLoggingLevel;
         return isLost
             ? CallReply.Done
-            : await services.Loop.PostAsync(new Command.Operator(call, principal))
+            : await services.Loop.PostAsync(new Command.Operator(call) { Principal = principal })
                 .ConfigureAwait(false);
     }
 }

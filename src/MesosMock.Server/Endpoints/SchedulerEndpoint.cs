@@ -95,7 +95,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
 
         Command command = services.IsAtDeposed(context)
             ? new Command.AtDeposed(services.Master, streamId, call)
-            : new Command.Scheduler(streamId, call, principal);
+            : new Command.Scheduler(streamId, call) { Principal = principal };
         var reply = await services.Loop.PostAsync(command).ConfigureAwait(false);
         if (services.Logger.IsEnabled(LogLevel.Debug))
         {

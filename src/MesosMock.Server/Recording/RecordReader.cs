@@ -136,16 +136,19 @@ internal sealed class RecordReader : IDisposable
             nameof(Command.Subscribe) =>
                 new Command.Subscribe(Text(line, RecordJson.StreamId), CallOf<Call>(line)),
             nameof(Command.Scheduler) => new Command.Scheduler(
-                line.GetProperty(RecordJson.StreamId).GetString(),
-                CallOf<Call>(line),
-                PrincipalOf(line)),
+                line.GetProperty(RecordJson.StreamId).GetString(), CallOf<Call>(line))
+            {
+                Principal = PrincipalOf(line),
+            },
             nameof(Command.AtDeposed) => new Command.AtDeposed(
                 line.GetProperty(RecordJson.Master).GetInt32(),
                 line.GetProperty(RecordJson.StreamId).GetString(),
                 CallOf<Call>(line)),
             nameof(Command.Knock) => new Command.Knock(CallOf<Call>(line)),
-            nameof(Command.Operator) =>
-                new Command.Operator(CallOf<Protocol.V1.Master.Call>(line), PrincipalOf(line)),
+            nameof(Command.Operator) => new Command.Operator(CallOf<Protocol.V1.Master.Call>(line))
+            {
+                Principal = PrincipalOf(line),
+            },
             nameof(Command.Inherit) => new Command.Inherit(
                 CallOf<Protocol.V1.Master.GetStateResponse>(line)),
             nameof(Command.StreamClosed) =>

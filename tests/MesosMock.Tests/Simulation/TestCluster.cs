@@ -137,7 +137,7 @@ internal sealed class TestCluster
     public CallReply Operate(string json, string? principal = null)
     {
         var call = Read<MesosMock.Protocol.V1.Master.Call>(json);
-        var reply = Apply(new Command.Operator(call, principal));
+        var reply = Apply(new Command.Operator(call) { Principal = principal });
         return reply.Content is ReplyContent.View { Cluster: var view }
             ? reply with
             {
