@@ -1,5 +1,7 @@
 using System.Net.Http.Headers;
+using System.Net.Security;
 using System.Text;
+using static System.Net.Security.TlsCipherSuite;
 
 namespace MesosMock.Demo;
 
@@ -8,6 +10,18 @@ namespace MesosMock.Demo;
 /// </summary>
 public sealed record ClientAccess
 {
+    // The best first. By default a master has only the last two, which .NET does not offer.
+    private static readonly TlsCipherSuite[] Ciphers =
+    [
+        TLS_AES_256_GCM_SHA384, TLS_CHACHA20_POLY1305_SHA256, TLS_AES_128_GCM_SHA256,
+        TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384, TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,
+        TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384, TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,
+        TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256, TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256,
+        TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA384, TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256,
+        TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA384, TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA256,
+        TLS_RSA_WITH_AES_256_CBC_SHA, TLS_RSA_WITH_AES_128_CBC_SHA,
+    ];
+
     /// <summary>A bearer token. It is sent instead of <see cref="Credential"/>.</summary>
     /// <value>Visible ASCII. Default null: none.</value>
     public string? Token { get; init; }
@@ -103,7 +117,13 @@ public sealed record ClientAccess
         ArgumentNullException.ThrowIfNull(url);
         var sockets = new SocketsHttpHandler { UseProxy = !url.IsLoopback };
         configure?.Invoke(sockets);
-        return new(new AccessHandler(this, sockets)) { Timeout = Timeout.InfiniteTimeSpan };
+        var handler = new AccessHandler(this, sockets);
+        if (url.Scheme == Uri.UriSchemeHttps && !OperatingSystem.IsWindows())
+        {
+            sockets.SslOptions.CipherSuitesPolicy = new(Ciphers);
+        }
+
+        return new(handler) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
     /// <summary>Says why a server answered 401, and what to do.</summary>

@@ -7,6 +7,9 @@ namespace MesosMock.Server;
 /// </summary>
 internal static partial class ServerLog
 {
+    public const int AuthenticationFailedId = 40;
+    public const int HandshakeFailedId = 41;
+
     [LoggerMessage(1, LogLevel.Information, "{Text}")]
     public static partial void MasterNotes(this ILogger logger, string text);
 
@@ -88,7 +91,8 @@ internal static partial class ServerLog
     public static partial void LintRepeats(
         this ILogger logger, LogLevel level, string rule, long count, string message);
 
-    [LoggerMessage(40, LogLevel.Warning, "realm {Realm} answers {Status}: {Why}")]
+    [LoggerMessage(
+        AuthenticationFailedId, LogLevel.Warning, "realm {Realm} answers {Status}: {Why}")]
     public static partial void AuthenticationFailed(
         this ILogger logger, string realm, int status, string why);
 

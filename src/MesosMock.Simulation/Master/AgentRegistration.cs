@@ -89,7 +89,7 @@ internal sealed class AgentRegistration(Simulator simulator)
     /// <summary>If anything is reserved, Mesos asks about every role, even <c>*</c>.</summary>
     private bool IsAuthorized(Agent agent)
     {
-        var caller = Caller.Of(principal: null, simulator);
+        var caller = Caller.Of(simulator.Authorizer?.AgentPrincipal, simulator);
         var roles = agent.Total.Items.ToArray()
             .Select(item => item.Key.ReservationRole ?? RoleNames.Star);
         return caller.May(AclAction.RegisterAgents)

@@ -64,7 +64,7 @@ internal sealed class ConsoleCommand
         var access = AccessFlags.Read(result);
         var address = MockAddress.Read(text, access);
         problem ??= address is null
-            ? $"invalid URL \"{text}\"; use http://HOST:PORT"
+            ? MockAddress.DescribeInvalid(text)
             : MockAddress.FindTokenProblem(access.Token);
         if (problem is not null || loaded.Settings is not { } settings || address is null)
         {

@@ -123,7 +123,7 @@ internal sealed class CtlArguments
         [['-', ..] option, ..] => $"unknown option {option.Split('=')[0]} of ctl"
             + NearestName.Suggest(option.Split('=')[0], CreateOptions().Select(one => one.Name)),
         _ => Address is null
-            ? $"invalid URL \"{_url}\"; use http://HOST:PORT"
+            ? MockAddress.DescribeInvalid(_url)
             : MockAddress.FindTokenProblem(Access.Token),
     };
 }

@@ -1,9 +1,10 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace MesosMock.CommandLine;
 
 /// <summary>Address of a running mock master, the same for all commands.</summary>
-internal static class MockAddress
+internal static partial class MockAddress
 {
     public const string UrlHelp = "Address of the mock master. Default $MESOSMOCK_URL, "
         + "else http://127.0.0.1:5050.";
@@ -41,8 +42,12 @@ internal static class MockAddress
             UriKind.Absolute,
             out var address)
         && address.Scheme is "http" or "https"
-        ? address
+        ? new(WithoutUser(address.OriginalString))
         : null;
+
+    /// <summary>Error message for a text that <see cref="Read"/> refuses.</summary>
+    public static string DescribeInvalid(string url) =>
+        $"invalid URL \"{WithoutUser(url)}\"; use http://HOST:PORT";
 
     /// <summary>Error message for a mock that does not answer.</summary>
     public static string Describe(Uri address, HttpRequestException error) =>
@@ -51,6 +56,12 @@ internal static class MockAddress
             : $"{CommandLineProgram.Name}: cannot reach {address.OriginalString}: "
                 + $"{error.InnerException?.Message ?? error.Message}; "
                 + $"{CommandLineProgram.Name} starts a mock; --url selects another address";
+
+    /// <summary>Messages repeat the URL, so it must not have a password.</summary>
+    private static string WithoutUser(string url) => UserInfo().Replace(url, "");
+
+    [GeneratedRegex("(?<=^|://)[^/]*@")]
+    private static partial Regex UserInfo();
 
     private static string SchemeOf(ClientAccess access) =>
         access is { CaFile: null, CertFile: null, Insecure: false }

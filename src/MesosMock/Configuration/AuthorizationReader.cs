@@ -57,12 +57,13 @@ internal static class AuthorizationReader
             section.Warning(Acls, $"{place}{warning.Line}: {warning.Text}");
         }
 
-        if (read.Authorizer?.Allows(null, AclAction.RegisterAgents) == false)
+        if (read.Authorizer is { AgentPrincipal: null } rules
+            && !rules.Allows(null, AclAction.RegisterAgents))
         {
             section.Warning(
                 Acls,
-                "no agent may register, so there will be no offers. The mock's agents have no "
-                + "principal; put this rule first in register_agents: "
+                "no agent may register, so there will be no offers; put this rule first in "
+                + "register_agents: "
                 + """{"principals": {"type": "ANY"}, "agents": {"type": "ANY"}}""");
         }
 

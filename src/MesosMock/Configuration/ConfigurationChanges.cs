@@ -40,9 +40,9 @@ internal sealed class ConfigurationChanges
         IReadOnlyList<ConfigurationRow> after,
         IReadOnlyList<ConfigurationRow> running)
     {
-        var was = before.ToDictionary(row => row.Path, row => row.Value);
-        var now = after.ToDictionary(row => row.Path, row => row.Value);
-        var runs = running.ToDictionary(row => row.Path, row => row.Value);
+        var was = before.ToDictionary(row => row.Path, row => (row.Value, row.SecretHash));
+        var now = after.ToDictionary(row => row.Path, row => (row.Value, row.SecretHash));
+        var runs = running.ToDictionary(row => row.Path, row => (row.Value, row.SecretHash));
         List<string> live = [];
         List<string> restart = [];
         foreach (var path in was.Keys.Union(now.Keys))
@@ -51,7 +51,7 @@ internal sealed class ConfigurationChanges
             if (old != young)
             {
                 (IsLive(path) || runs.GetValueOrDefault(path) == young ? live : restart).Add(
-                    $"{path}: {old ?? "(not set)"} -> {young ?? "(not set)"}");
+                    $"{path}: {old.Value ?? "(not set)"} -> {young.Value ?? "(not set)"}");
             }
         }
 

@@ -169,6 +169,9 @@ internal sealed record ConfigurationRow(string Section, string Key, string Value
     /// <summary>The <see cref="Source"/> of a default value.</summary>
     public const string DefaultSource = "default";
 
+    /// <summary>Tells apart values that are all shown as stars; 0 for others.</summary>
+    public int SecretHash { get; init; }
+
     /// <summary>Section and key.</summary>
     public string Path => Section.Length == 0 ? Key : $"{Section}.{Key}";
 }

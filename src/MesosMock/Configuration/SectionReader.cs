@@ -50,7 +50,13 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
             }
         }
 
-        report.Add(new(section, key, type.Format(value), source));
+        var shown = type.Format(value);
+        report.Add(new(section, key, shown, source)
+        {
+            SecretHash = shown.Contains("***", StringComparison.Ordinal)
+                ? StringComparer.Ordinal.GetHashCode($"{value}")
+                : 0,
+        });
         return value;
     }
 

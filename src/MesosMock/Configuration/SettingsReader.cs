@@ -238,6 +238,16 @@ internal static class SettingsReader
                 AgentPortKey,
                 $"is for at most {most} agents, and there are {count}; allowed: \"off\"");
         }
+
+        if (cluster is { AgentPort: > 0 and var start }
+            && cluster.Agents.All(group => group is { Ip: null, Port: null })
+            && cluster.FollowerPorts.FirstOrDefault(port => port >= start && port < start + count)
+                is > 0 and var taken)
+        {
+            root.Problem(
+                AgentPortKey,
+                $"an agent and a master would both have port {taken}; move it, or [master] ports");
+        }
     }
 
     private static MasterServerOptions ReadControl(

@@ -20,7 +20,7 @@ internal static partial class ConfigurationLog
             + "cluster; set [control] token, or [control] ip = \"127.0.0.1\"")]
     public static partial void ControlIsOpen(this ILogger logger);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Line}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Line:l}")]
     public static partial void Announce(this ILogger logger, string line);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]

@@ -81,6 +81,13 @@ internal sealed class DemoRun(
                 Credential = setup.CredentialOf(DemoOptions.NameDefault),
                 CaFile = setup.CaFile,
                 CertFile = setup.CertFile,
+                NameOf = property => property switch
+                {
+                    nameof(ClientAccess.Insecure) => $"ctl {AccessFlags.Insecure}",
+                    nameof(ClientAccess.Credential) or nameof(ClientAccess.Token) =>
+                        "[master] and the faults",
+                    _ => "[tls]",
+                },
             },
             Pace = settings.Server.Speed,
         };

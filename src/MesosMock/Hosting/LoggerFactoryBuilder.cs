@@ -41,6 +41,7 @@ internal static class LoggerFactoryBuilder
                 formatProvider: CultureInfo.InvariantCulture,
                 standardErrorFromLevel: LogEventLevel.Verbose))
             .MinimumLevel.ControlledBy(level)
+            .Filter.ByExcluding(IsOfAbort)
             .Enrich.With<SafeProperties>()
             .CreateLogger();
         if (settings.File is not { } path)
@@ -52,6 +53,7 @@ internal static class LoggerFactoryBuilder
         var watch = new LogFileWatch(screen, path);
         var both = new LoggerConfiguration()
             .MinimumLevel.ControlledBy(level)
+            .Filter.ByExcluding(IsOfAbort)
             .Enrich.With<SafeProperties>()
             .WriteTo.Logger(screen)
             .WriteTo.Fallible(
@@ -67,6 +69,10 @@ internal static class LoggerFactoryBuilder
             .CreateLogger();
         return new(both, watch);
     }
+
+    /// <summary>The web server tells of each connection that a fault resets on purpose.</summary>
+    private static bool IsOfAbort(LogEvent entry) => entry.MessageTemplate.Text
+        .EndsWith("the application aborted the connection.", StringComparison.Ordinal);
 
     /// <summary>The file sink opens its file late and hides errors, so check here.</summary>
     private static void CheckIsWritable(string path)

@@ -177,7 +177,10 @@ internal sealed class ImportedFlags
         }
         else
         {
-            _withoutEffect.Add(name);
+            var nearest = usual is null
+                ? NearestName.Find(name, _defaults.Keys.Concat(WithoutDefault))
+                : null;
+            _withoutEffect.Add(nearest is null ? name : $"{name} (did you mean {nearest}?)");
         }
     }
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
 using MesosMock.Simulation;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.Scenarios;
 
@@ -60,6 +59,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
 
     public IEnumerable<int> FollowerPorts => _server.EndPoints.Skip(1).Select(one => one.Port);
 
+    private RefusalLog? Refusals { get; init; }
+
     private FrameworkSettings Told => _setup.ForFrameworks();
 
     /// <summary>Starts a mock. The first scenario starts the framework.</summary>
@@ -77,8 +78,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
                 AuthorityFile = options.Tls.IsEnabled ? plan.Folder?.PathOf("ca.pem") : null,
             },
         };
-        var server = await MasterServer.StartAsync(options, NullLoggerFactory.Instance, time);
-        return new(server, new(options, server), plan, time);
+        var refusals = new RefusalLog();
+        var server = await MasterServer.StartAsync(options, refusals, time);
+        return new(server, new(options, server), plan, time) { Refusals = refusals };
     }
 
     public async Task<ScenarioResult> PlayAsync(
@@ -105,6 +107,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         if (_framework is { ExitCode: not null } ended && !_subject.IsDetached)
         {
             await ended.WaitAsync();
+        }
+
+        if (result.IsDeserted && Refusals?.Last is { } refusal)
+        {
+            result = result with { Trouble = $"{result.Trouble}; {refusal}" };
         }
 
         return result with { Output = _framework?.LastLines ?? [] };

@@ -131,6 +131,50 @@ public sealed class TlsTests
     }
 
     [Fact]
+    public async Task Our_own_clients_take_the_old_ciphers_of_a_master()
+    {
+        await using var master = await TlsMaster.StartAsync(new() { Ciphers = TlsCiphers.OfMesos });
+        using var authority = new TemporaryFile(master.Server.Authority!);
+
+        var (exitCode, _, errors) = await MockProcess.RunAsync(
+            "ctl", "--port", $"{master.Port}", "--ca-file", authority.Path, "fault", "list");
+
+        Assert.Equal((0, ""), (exitCode, errors));
+    }
+
+    [Theory]
+    [InlineData("zk://ann:sesame@127.0.0.1:{0}/mesos")]
+    [InlineData("http://ann:sesame@127.0.0.1:{0}")]
+    public async Task A_password_in_a_URL_is_not_repeated(string url)
+    {
+        await using var master = await TlsMaster.StartAsync();
+
+        var (_, _, errors) = await MockProcess.RunAsync(
+            "ctl", "--url", url.Replace("{0}", $"{master.Port}"), "state");
+
+        Assert.Contains($"://127.0.0.1:{master.Port}", errors);
+        Assert.DoesNotContain("sesame", errors);
+    }
+
+    [Fact]
+    public async Task A_scenario_says_why_its_framework_did_not_get_in()
+    {
+        using var scenario = new TemporaryFile("""
+            [cluster.tls]
+            enabled = true
+            [[step]]
+            do = "master failover"
+            """);
+
+        var (exitCode, output, _) = await MockProcess.RunAsync(
+            "scenario", "run", scenario.Path, "--", MockProgram.Path, "ctl", "--url",
+            "http://{address}", "state");
+
+        Assert.Equal(3, exitCode);
+        Assert.Contains("it does not speak TLS", output);
+    }
+
+    [Fact]
     public async Task A_certificate_runs_out_by_a_fault_that_an_open_connection_can_heal()
     {
         await using var master = await TlsMaster.StartAsync();

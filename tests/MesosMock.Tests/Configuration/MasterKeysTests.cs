@@ -87,6 +87,22 @@ public sealed class MasterKeysTests : IDisposable
     }
 
     [Fact]
+    public void A_changed_secret_is_told_as_a_change_without_being_shown()
+    {
+        var before = Load($"credentials = '{Json}'").Rows;
+        var after = Load($"credentials = '{Json.Replace("\"red", "\"blue")}'").Rows;
+
+        var changes = ConfigurationChanges.Between(before, after, before);
+
+        Assert.Equal(["master.credentials: \"***\" -> \"***\""], changes.Restart);
+    }
+
+    [Fact]
+    public void An_agent_cannot_have_the_port_of_a_follower() => Assert.Contains(
+        "an agent and a master would both have port 5051",
+        Assert.Single(Load("count = 3", new FlagValue("agent_port", "-x", "5051", true)).Problems));
+
+    [Fact]
     public void A_secret_that_can_never_be_sent_is_warned_of_also_from_a_flag()
     {
         File.WriteAllText(PathOf("secrets"), "al a:b");

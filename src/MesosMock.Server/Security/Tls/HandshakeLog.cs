@@ -86,7 +86,10 @@ internal sealed partial class HandshakeLog(
             ? new(cause, remedy)
             : new("it refuses the certificate", "it is right: a fault has put a flaw into it");
 
-    [LoggerMessage(41, LogLevel.Warning, "TLS with a client at {Peer} failed: {Cause}; {Remedy}")]
+    [LoggerMessage(
+        ServerLog.HandshakeFailedId,
+        LogLevel.Warning,
+        "TLS with a client at {Peer} failed: {Cause}; {Remedy}")]
     private static partial void ConnectionFailed(
         ILogger logger, IPAddress peer, string cause, string remedy);
 }

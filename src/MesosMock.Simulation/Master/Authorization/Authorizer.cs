@@ -14,6 +14,14 @@ public sealed class Authorizer
     /// <summary>A master's answer to an operator who is refused; it never tells why.</summary>
     public static CallReply Forbidden => CallReply.Forbidden("403 Forbidden.");
 
+    /// <summary>
+    /// The principal of the mock's agents: the first that <c>register_agents</c> names and lets in,
+    /// so that the file of a real cluster works. Null if there is none.
+    /// </summary>
+    public string? AgentPrincipal => _rules.GetValueOrDefault(AclAction.RegisterAgents)?
+        .SelectMany(rule => rule.Principals.Values)
+        .FirstOrDefault(principal => Allows(principal, AclAction.RegisterAgents));
+
     /// <summary>Whether a request is allowed that no rule matches.</summary>
     internal bool IsPermissive { get; }
 

@@ -1,0 +1,48 @@
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Server;
+
+/// <summary>
+/// For a run without a log: keeps only why a client was last refused before the cluster saw it.
+/// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed class RefusalLog : ILoggerFactory, ILogger
+{
+    private volatile string? _last;
+
+    /// <summary>The line about credentials or TLS; null if nobody was refused.</summary>
+    public string? Last => _last;
+
+    /// <inheritdoc/>
+    public ILogger CreateLogger(string categoryName) => this;
+
+    /// <inheritdoc/>
+    public void AddProvider(ILoggerProvider provider) => throw new NotSupportedException();
+
+    /// <inheritdoc/>
+    public bool IsEnabled(LogLevel logLevel) => logLevel == LogLevel.Warning;
+
+    /// <inheritdoc/>
+    public IDisposable? BeginScope<TState>(TState state)
+        where TState : notnull => null;
+
+    /// <inheritdoc/>
+    public void Log<TState>(
+        LogLevel logLevel,
+        EventId eventId,
+        TState state,
+        Exception? exception,
+        Func<TState, Exception?, string> formatter)
+    {
+        ArgumentNullException.ThrowIfNull(formatter);
+        if (eventId.Id is ServerLog.AuthenticationFailedId or ServerLog.HandshakeFailedId)
+        {
+            _last = formatter(state, exception);
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+    }
+}
