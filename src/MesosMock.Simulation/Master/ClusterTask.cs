@@ -23,7 +23,9 @@ internal sealed class ClusterTask
 
     public required string Role { get; init; }
 
-    public required ResourceSet Resources { get; init; }
+    public required ResourcesView ResourcesView { get; init; }
+
+    public ResourceSet Resources => ResourcesView.Set;
 
     public required Instant LaunchedAt { get; init; }
 
@@ -105,8 +107,6 @@ internal sealed class ClusterTask
 
     /// <summary>The user that its command names; null if none.</summary>
     public string? User => Info.Command?.User ?? Executor?.Info.Command?.User;
-
-    public ResourcesView ResourcesView => field ??= new(Resources);
 
     /// <summary>Its snapshot; the same object until the record changes.</summary>
     public TaskView View => _view ??= new(this);

@@ -17,6 +17,8 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
 
     public Capabilities Capabilities { get; private set; } = CapabilitiesReader.Of(info);
 
+    public LastLaunch LastLaunch { get; } = new();
+
     /// <summary>The stream of its events; null while it is disconnected.</summary>
     public string? StreamId
     {

@@ -97,7 +97,7 @@ internal sealed class Inheritance(Simulator simulator)
                 Framework = framework,
                 Agent = agent,
                 Role = role,
-                Resources = resources,
+                ResourcesView = new(resources),
                 Executor = executor,
                 LaunchedAt = simulator.Now,
                 Subject = DeterministicRandom.Subject(framework.Info.Name, record.TaskId.Value),

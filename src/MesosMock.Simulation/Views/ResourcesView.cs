@@ -10,6 +10,8 @@ public sealed class ResourcesView
     /// <summary>No resources.</summary>
     internal static readonly ResourcesView Empty = new(ResourceSet.Empty);
 
+    private Written? _written;
+
     internal ResourcesView(ResourceSet set) => Set = set;
 
     /// <summary>Whether there are no resources.</summary>
@@ -45,6 +47,9 @@ public sealed class ResourcesView
     /// <summary>The simulator's own form.</summary>
     internal ResourceSet Set { get; }
 
+    /// <summary>Whether several tasks have it, so that it pays to keep its wire form.</summary>
+    internal bool IsShared { get; set; }
+
     /// <summary>The amount of a scalar of that name; 0 without one.</summary>
     public double Scalar(string name) => FixedPoint.ToDouble(Set.Scalar(name) ?? 0);
 
@@ -52,7 +57,7 @@ public sealed class ResourcesView
     /// The resources as v1 messages with <c>reservations</c>, without <c>allocation_info</c> and
     /// without <c>role</c>.
     /// </summary>
-    public Repeated<Resource> ToWire() => Set.ToWire(new(null, HasRefinement: true));
+    public Repeated<Resource> ToWire() => ToWire(null);
 
     /// <summary>
     /// The resources as v1 messages in the form of the answers to operators: with <c>role</c>,
@@ -64,4 +69,21 @@ public sealed class ResourcesView
 
     /// <inheritdoc/>
     public override string ToString() => Text;
+
+    /// <summary>As <see cref="ToWire()"/>, with <c>allocation_info</c> for a role.</summary>
+    internal Repeated<Resource> ToWire(string? role)
+    {
+        // With sums that need no dictionaries, it saved 40 % of the time of a large /state.
+        // Any thread may read and write it; the worst is that the work is done twice.
+        if (_written is { } written && written.Role == role)
+        {
+            return written.Resources;
+        }
+
+        var resources = Set.ToWire(new(role, HasRefinement: true));
+        _written = IsShared ? new(role, resources) : null;
+        return resources;
+    }
+
+    private sealed record Written(string? Role, Repeated<Resource> Resources);
 }

@@ -166,7 +166,7 @@ internal static class TaskMessage
         ExecutorId = task.ExecutorId,
         AgentId = task.AgentId,
         State = task.State,
-        Resources = task.Resources.Set.ToWire(new(task.Role, HasRefinement: true)),
+        Resources = task.Resources.ToWire(task.Role),
         Statuses = task.Statuses,
         StatusUpdateState = task.StatusUpdateState,
         StatusUpdateUuid = task.StatusUpdateUuid,
@@ -176,8 +176,9 @@ internal static class TaskMessage
         HealthCheck = task.Info.HealthCheck,
         KillPolicy = task.Info.KillPolicy,
         User = task.User,
-        Limits = [.. task.Info.Limits.AsSpan().ToArray().Select(
-            limit => new TaskRecordLimitsEntry(limit.Key, limit.Value))],
+        Limits = task.Info.Limits.IsEmpty
+            ? []
+            : [.. task.Info.Limits.Select(one => new TaskRecordLimitsEntry(one.Key, one.Value))],
     };
 }
 

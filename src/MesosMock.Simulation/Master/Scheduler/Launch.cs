@@ -226,18 +226,22 @@ internal static class TaskLauncher
 
     /// <summary>Creates the record of a task without adding it to any list.</summary>
     public static ClusterTask RecordOf(
-        TaskInfo info, Executor? executor, OfferedResources grant, Instant now) => new()
+        TaskInfo info, Executor? executor, OfferedResources grant, Instant now)
+    {
+        (info, var resources) = grant.Framework.LastLaunch.Take(info, grant.Agent);
+        return new()
         {
             Info = info,
             Framework = grant.Framework,
             Agent = grant.Agent,
             Role = grant.Role,
-            Resources = ResourceSet.FromWire(info.Resources),
+            ResourcesView = resources,
             Executor = executor,
             LaunchedAt = now,
             Subject = DeterministicRandom.Subject(grant.Framework.Info.Name, info.TaskId.Value),
             Life = 0,
         };
+    }
 
     /// <summary>Finds the executor of a task, or starts it on the agent.</summary>
     public static Executor ExecutorFor(

@@ -1,0 +1,34 @@
+namespace MesosMock.Tests.Simulation;
+
+/// <summary>Tasks share what is equal, and nothing else.</summary>
+public sealed class LastLaunchTests
+{
+    [Fact]
+    public void Tasks_in_a_row_share_equal_resources_and_keep_different_ones()
+    {
+        var cluster = new TestCluster(TestCluster.Options(agents: 3));
+        var framework = cluster.Subscribe(TestCluster.InfoOf("demo"));
+        var offers = framework.Offers.ToArray();
+
+        framework.Launch(offers[0], "a", "cpus:1;mem:64");
+        framework.Launch(offers[1], "b", "cpus:1;mem:64");
+        framework.Launch(offers[2], "c", "cpus:2;mem:64");
+
+        var tasks = framework.Record.Tasks.Select(task => task.View).ToArray();
+        Assert.Same(tasks[0].Resources, tasks[1].Resources);
+        Assert.Equal([1, 1, 2], tasks.Select(task => task.Record.Resources[0].Scalar?.Value));
+        Assert.Equal(offers.Select(one => one.AgentId), tasks.Select(task => task.Info.AgentId));
+    }
+
+    [Fact]
+    public void Shared_resources_are_written_for_the_role_that_is_asked_for()
+    {
+        var resources = ResourceSet.FromWire(TestFramework.ResourcesOf("cpus:1"));
+        var view = new ResourcesView(resources) { IsShared = true };
+        string?[] roles = ["web", "web", "batch", null];
+
+        var written = roles.Select(role => view.ToWire(role)[0].AllocationInfo?.Role);
+
+        Assert.Equal(roles, written);
+    }
+}
