@@ -62,6 +62,12 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         {
             Forget(task);
         }
+        else
+        {
+            // A task may run for long without news. Timer and queue take 200 of its 2,000 bytes.
+            task.Updates.Clear();
+            task.Updates.Resend = null;
+        }
     }
 
     /// <summary>
