@@ -8,14 +8,13 @@ namespace MesosMock.Server.Endpoints;
 /// </summary>
 internal sealed class ResourceSums
 {
-    // cpus, gpus, mem and disk have fields of their own, since they are always shown.
-    private readonly SortedDictionary<string, long> _others = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, List<ValueRange>> _ranges =
-        new(StringComparer.Ordinal);
+    // cpus, gpus, mem and disk have fields of their own, since they are always shown. Most tasks
+    // have nothing else, so the dictionaries are made only when they are needed.
+    private SortedDictionary<string, long>? _others;
+    private SortedDictionary<string, List<ValueRange>>? _ranges;
 
     // In the order in which they come.
-    private readonly SortedDictionary<string, OrderedDictionary<string, bool>> _sets =
-        new(StringComparer.Ordinal);
+    private SortedDictionary<string, OrderedDictionary<string, bool>>? _sets;
 
     private long _cpus;
     private long _gpus;
@@ -51,19 +50,19 @@ internal sealed class ResourceSums
         Json.Member("gpus"u8, _gpus / 1000.0, ref json);
         Json.Member("mem"u8, _mem / 1000.0, ref json);
         Json.Member("disk"u8, _disk / 1000.0, ref json);
-        foreach (var (name, thousandths) in _others)
+        foreach (var (name, thousandths) in OrNone(_others))
         {
             json.Key(name);
             json.Number(thousandths / 1000.0);
         }
 
-        foreach (var (name, ranges) in _ranges)
+        foreach (var (name, ranges) in OrNone(_ranges))
         {
             json.Key(name);
             json.String(Json.TextOf(Merge(ranges)));
         }
 
-        foreach (var (name, items) in _sets)
+        foreach (var (name, items) in OrNone(_sets))
         {
             json.Key(name);
             json.String(Json.TextOf(items.Keys));
@@ -107,10 +106,10 @@ internal sealed class ResourceSums
                 Add(name, Thousandths(resource));
                 break;
             case ValueKind.Ranges when RangesOf(resource) is { Count: > 0 } ranges:
-                Json.EntryOf(_ranges, name).AddRange(ranges);
+                Json.EntryOf(_ranges ??= new(StringComparer.Ordinal), name).AddRange(ranges);
                 break;
             case ValueKind.Set when resource.Set is { Item.Count: > 0 } set:
-                var names = Json.EntryOf(_sets, name);
+                var names = Json.EntryOf(_sets ??= new(StringComparer.Ordinal), name);
                 foreach (var item in set.Item)
                 {
                     names.TryAdd(item, true);
@@ -129,10 +128,14 @@ internal sealed class ResourceSums
             case "mem": _mem += thousandths; break;
             case "disk": _disk += thousandths; break;
             default:
+                _others ??= new(StringComparer.Ordinal);
                 _others[name] = _others.GetValueOrDefault(name) + thousandths;
                 break;
         }
     }
+
+    private static IEnumerable<KeyValuePair<string, T>> OrNone<T>(
+        IEnumerable<KeyValuePair<string, T>>? sums) => sums ?? [];
 
     private static long Thousandths(Resource resource) =>
         (long)Math.Round((resource.Scalar?.Value ?? 0) * 1000);
