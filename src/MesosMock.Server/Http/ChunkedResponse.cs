@@ -163,8 +163,8 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
 }
 
 /// <summary>
-/// Gives calls priority over one long response. While calls come in, the response pauses after each
-/// piece. Otherwise writing and reading hundreds of megabytes would keep the processors busy, and a
+/// Gives calls priority over one long response. While calls come in, the response pauses now and
+/// then. Otherwise writing and reading hundreds of megabytes would keep the processors busy, and a
 /// thread that wakes up would wait milliseconds behind one that never rests. Each piece is made in
 /// a thread of the pool, whichever thread sent the one before.
 /// </summary>
@@ -172,11 +172,22 @@ internal sealed class ResponseThrottle(Func<long> countCalls, TimeProvider time)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(1);
 
-    private long _calls = countCalls();
+    // With a pause after each piece, GET_STATE of 100,000 tasks took 2.7 s beside launches; with
+    // one after this time it took 1.0 s.
+    private static readonly TimeSpan WorkMax = TimeSpan.FromMilliseconds(8);
 
-    /// <summary>Pauses if there were calls since the last piece.</summary>
+    private long _calls = countCalls();
+    private long _restedAt = time.GetTimestamp();
+
+    /// <summary>Pauses if it has worked for a while, and there were calls meanwhile.</summary>
     public async Task RestAsync(CancellationToken cancellation)
     {
+        if (time.GetElapsedTime(_restedAt) < WorkMax)
+        {
+            await LeaveSocketThreadAsync().ConfigureAwait(false);
+            return;
+        }
+
         var before = _calls;
         _calls = countCalls();
         if (_calls == before)
@@ -186,6 +197,16 @@ internal sealed class ResponseThrottle(Func<long> countCalls, TimeProvider time)
         else
         {
             await Task.Delay(Pause, time, cancellation).ConfigureAwait(false);
+        }
+
+        _restedAt = time.GetTimestamp();
+    }
+
+    private static async Task LeaveSocketThreadAsync()
+    {
+        if (!Thread.CurrentThread.IsThreadPoolThread)
+        {
+            await Task.Yield();
         }
     }
 }
