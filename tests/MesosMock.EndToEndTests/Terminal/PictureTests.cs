@@ -49,10 +49,11 @@ public sealed class PictureTests
         XDocument.Parse(picture).Descendants().Where(one => one.Name.LocalName == "g")
             .Select(scene => scene.Elements().Last().Value);
 
+    /// <summary>Ends before the client's timeout, so that a failure says what is missing.</summary>
     private static async Task WaitAsync(ControlClient control, string expression)
     {
         var (status, body) = await control.PostAsync(
-            "wait", $$"""{"expr":"{{expression}}","after":0,"timeout":"2m"}""");
+            "wait", $$"""{"expr":"{{expression}}","after":0,"timeout":"90s"}""");
         Assert.True(status == 200, $"{expression}: {body}");
     }
 
@@ -79,7 +80,9 @@ public sealed class PictureTests
         await ShootAsync(screen, "kills S0 for good", "3 x: what can happen to an agent");
         await screen.PressAsync("p");
         await ShootAsync(screen, @"▸ S0 .*unreachable", "p: its network is cut");
-        await WaitAsync(control, "count(task(id=db.2,state=RUNNING)) == 1");
+
+        // Not always db.2: the framework may use the lost agent's offer just before its RESCIND.
+        await WaitAsync(control, "count(task(db,state=RUNNING)) == 1");
         await screen.PressAsync("u", "8");
         await WaitAsync(control, "event(UPDATE, task=db.1, state=KILLED)");
         await ShootAsync(
