@@ -28,16 +28,20 @@ internal sealed class Arguments
     }
 
     /// <summary>The published mock to load: <c>--server</c>.</summary>
-    public string Server
+    public string Server => Program("--server");
+
+    /// <summary>The full path of a published mock.</summary>
+    public string Program(string name)
     {
-        get
+        var path = Text(name, "");
+        if (path.Length == 0)
         {
-            var path = Text("--server", "");
-            return path.Length == 0
-                ? throw new UsageException("--server needs the path of a published mesosmock")
-                : File.Exists(path) ? Path.GetFullPath(path)
-                : throw new UsageException($"there is no file {path}");
+            throw new UsageException($"{name} needs the path of a published mesosmock");
         }
+
+        return File.Exists(path)
+            ? Path.GetFullPath(path)
+            : throw new UsageException($"there is no file {path}");
     }
 
     public string Text(string name, string otherwise) => _values.GetValueOrDefault(name, otherwise);
@@ -49,6 +53,13 @@ internal sealed class Arguments
         "no" => false,
         var text => throw new UsageException($"{name} needs yes or no, not {text}"),
     };
+
+    public T Choice<T>(string name, T otherwise)
+        where T : struct, Enum =>
+        Enum.TryParse<T>(Text(name, $"{otherwise}"), ignoreCase: true, out var choice)
+            ? choice
+            : throw new UsageException(
+                $"{name} needs one of {string.Join(", ", Enum.GetNames<T>()).ToLowerInvariant()}");
 
     /// <summary>A number above 0.</summary>
     public double Number(string name, double otherwise) =>

@@ -14,7 +14,8 @@ internal static class CommandTable
         ["growth"] = GrowthCommand.RunAsync,
         ["soak"] = SoakCommand.RunAsync,
         ["console"] = ConsoleCommand.RunAsync,
-        ["lint"] = LintCommand.RunAsync,
+        ["lint"] = PairCommands.RunLintAsync,
+        ["compare"] = PairCommands.RunCompareAsync,
         ["keys"] = KeysCommand.RunAsync,
         ["scale"] = ScaleCommand.RunAsync,
         ["yardstick"] = ServeAsync,
@@ -53,10 +54,10 @@ internal static class CommandTable
     private static async Task<int> ServeAsync(
         IReadOnlyList<string> words, CancellationToken ending)
     {
-        var arguments = new Arguments(words, "--agents", "--period", "--paced");
+        var arguments = new Arguments(words, "--agents", "--period", "--work");
         await YardstickServer.RunAsync(
             arguments.Count("--agents", 10),
-            arguments.Flag("--paced"),
+            arguments.Choice("--work", YardstickWork.Equal),
             TimeSpan.FromMilliseconds(arguments.Number("--period", 100)),
             ending);
         return 0;

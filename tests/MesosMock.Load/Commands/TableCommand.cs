@@ -1,56 +1,61 @@
 using MesosMock.Load.Clients;
 using MesosMock.Load.Rows;
 using MesosMock.Load.Targets;
+using MesosMock.Load.Yardstick;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Loads a published mock and the yardstick by turns and prints both.</summary>
+/// <summary>Loads a published mock and both yardsticks by turns, and prints them.</summary>
 internal static class TableCommand
 {
-    private static readonly string[] Heads =
-    [
-        "load", "unit", "mock per s (range)", "yardstick per s (range)", "ratio",
-        "CPU us per unit", "first update ms p50, p99",
-        "last update ms p50, p99", "peak MB",
-        "client's share of a CPU",
-    ];
-
     public static async Task<int> RunAsync(IReadOnlyList<string> words, CancellationToken ending)
     {
         var arguments = new Arguments(
-            words, "--server", "--rows", "--runs", "--seconds", "--warm-up", "--paced");
+            words, "--server", "--rows", "--runs", "--seconds", "--warm-up");
+        var errors = new ErrorList();
+        _ = await MeasureAsync(arguments, errors, ending);
+        return errors.Print();
+    }
+
+    /// <returns>The table of rates, and that of times.</returns>
+    public static async Task<(MarkdownTable Rates, MarkdownTable Times)> MeasureAsync(
+        Arguments arguments, ErrorList errors, CancellationToken ending)
+    {
         var server = arguments.Server;
         var rows = Choose(arguments.Text("--rows", ""));
-        var runs = arguments.Count("--runs", 5);
-        var isPaced = arguments.Flag("--paced");
-        var length = arguments.Length(warmUp: 2, measured: 3);
-
-        var table = new MarkdownTable(Heads);
-        var errors = new ErrorList();
+        var count = arguments.Count("--runs", 5);
+        var length = arguments.Length(warmUp: 2, measured: 2);
+        var rates = new MarkdownTable(
+            "load", "unit", "mock per s (range)", "equal per s (range)", "mock / equal",
+            "mock / plain", "CPU us: mock, equal, plain");
+        var measured = new List<RowRuns>();
         foreach (var row in rows)
         {
-            var mock = new List<LoadFigures>();
-            var yardstick = new List<LoadFigures>();
-            for (var run = 0; run < runs; run++)
+            var runs = new RowRuns(row);
+            for (var run = 0; run < count; run++)
             {
-                await using (var target = await TargetProcess.StartMockAsync(server, row.Target))
-                {
-                    mock.Add(await Measurement.RunAsync(row.Load, target, length, ending));
-                }
-
-                await using (var target = await TargetProcess.StartYardstickAsync(
-                    row.Target, isPaced))
-                {
-                    yardstick.Add(await Measurement.RunAsync(row.Load, target, length, ending));
-                }
+                await runs.AddAsync(server, length, ending);
             }
 
-            table.Add(CellsOf(row, mock, yardstick));
-            errors.Add(row.Name, mock);
-            errors.Add(row.Name + ", yardstick", yardstick);
+            rates.Add(RatesOf(runs));
+            errors.Add(row.Name, runs.Mock);
+            errors.Add(row.Name + ", yardstick", [.. runs.Equal, .. runs.Plain]);
+            measured.Add(runs);
         }
 
-        return errors.Print();
+        var times = new MarkdownTable(
+            "load", "mock, first", "equal, first", "mock, last", "equal, last");
+        foreach (var runs in measured.Where(runs => runs.Row.Unit == LoadUnit.Task))
+        {
+            times.Add(
+                runs.Row.Name,
+                Pair(runs.Mock, times => times.First),
+                Pair(runs.Equal, times => times.First),
+                Pair(runs.Mock, times => times.Last),
+                Pair(runs.Equal, times => times.Last));
+        }
+
+        return (rates, times);
     }
 
     /// <summary>The rows with these names, which have commas between; all for none.</summary>
@@ -65,31 +70,22 @@ internal static class TableCommand
             : LoadRows.All.Where(row => wanted.Length == 0 || wanted.Contains(row.Name));
     }
 
-    private static string[] CellsOf(
-        LoadRow row, List<LoadFigures> mock, List<LoadFigures> yardstick)
+    private static string[] RatesOf(RowRuns runs)
     {
-        var ours = Spread.Of(mock, run => run.PerSecond(row.Unit));
-        var theirs = Spread.Of(yardstick, run => run.PerSecond(row.Unit));
+        var unit = runs.Row.Unit;
+        List<LoadFigures>[] all = [runs.Mock, runs.Equal, runs.Plain];
+        var rates = all.Select(one => Spread.Of(one, run => run.PerSecond(unit))).ToArray();
         return
         [
-            row.Name,
-            row.Unit.ToString().ToLowerInvariant(),
-            ours.ToString(),
-            theirs.ToString(),
-            $"{ours.Median / theirs.Median:0.00}",
-            Both(run => run.CpuMicroseconds(row.Unit), "0.0"),
-            Times(times => times.First),
-            Times(times => times.Last),
-            Both(run => run.Server.PeakBytes / 1e6, "0"),
-            Both(run => run.ClientShare, "0.00"),
+            runs.Row.Name,
+            unit.ToString().ToLowerInvariant(),
+            rates[0].ToString(),
+            rates[1].ToString(),
+            $"{rates[0].Median / rates[1].Median:0.00}",
+            $"{rates[0].Median / rates[2].Median:0.00}",
+            string.Join(
+                ", ", all.Select(one => Median(one, run => run.CpuMicroseconds(unit), "0.0"))),
         ];
-
-        string Both(Func<LoadFigures, double> figure, string format) =>
-            $"{Median(mock, figure, format)} / {Median(yardstick, figure, format)}";
-
-        string Times(Func<LaunchTimes, Latencies> which) => row.Unit == LoadUnit.Task
-            ? $"{Pair(mock, which)} / {Pair(yardstick, which)}"
-            : "";
     }
 
     private static string Pair(List<LoadFigures> runs, Func<LaunchTimes, Latencies> which) =>
@@ -99,4 +95,34 @@ internal static class TableCommand
     private static string Median(
         List<LoadFigures> runs, Func<LoadFigures, double> figure, string format) =>
         Spread.Of(runs, figure).Median.ToString(format);
+
+    /// <summary>The runs of one row, for each of the three servers.</summary>
+    private sealed class RowRuns(LoadRow row)
+    {
+        public LoadRow Row => row;
+
+        public List<LoadFigures> Mock { get; } = [];
+
+        public List<LoadFigures> Equal { get; } = [];
+
+        public List<LoadFigures> Plain { get; } = [];
+
+        public async Task AddAsync(string server, RunLength length, CancellationToken ending)
+        {
+            var target = row.Target;
+            var equal = target.RequiresAcknowledgement
+                ? YardstickWork.Equal
+                : YardstickWork.Relaxed;
+            Mock.Add(await RunAsync(TargetProcess.StartMockAsync(server, target)));
+            Equal.Add(await RunAsync(TargetProcess.StartYardstickAsync(target, equal)));
+            Plain.Add(
+                await RunAsync(TargetProcess.StartYardstickAsync(target, YardstickWork.Plain)));
+
+            async Task<LoadFigures> RunAsync(Task<TargetProcess> start)
+            {
+                await using var process = await start;
+                return await Measurement.RunAsync(row.Load, process, length, ending);
+            }
+        }
+    }
 }

@@ -48,5 +48,5 @@ internal readonly record struct Spread(double Median, double Least, double Most)
     }
 
     /// <summary>Median and, in brackets, the range.</summary>
-    public override string ToString() => $"{Median:0} ({Least:0}-{Most:0})";
+    public override string ToString() => $"{Median:N0} ({Least:N0}-{Most:N0})";
 }

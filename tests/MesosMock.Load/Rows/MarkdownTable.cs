@@ -1,16 +1,22 @@
 namespace MesosMock.Load.Rows;
 
-/// <summary>Prints a table row by row, as rows come.</summary>
+/// <summary>Prints a table row by row, as rows come, and keeps them.</summary>
 internal sealed class MarkdownTable
 {
-    private readonly TextWriter _output = Console.Out;
+    private readonly List<string> _lines = [];
 
     public MarkdownTable(params string[] heads)
     {
-        _output.WriteLine();
+        Console.WriteLine();
         Add(heads);
         Add([.. heads.Select(_ => "---")]);
     }
 
-    public void Add(params string[] cells) => _output.WriteLine($"| {string.Join(" | ", cells)} |");
+    public IReadOnlyList<string> Lines => _lines;
+
+    public void Add(params string[] cells)
+    {
+        _lines.Add($"| {string.Join(" | ", cells)} |");
+        Console.WriteLine(_lines[^1]);
+    }
 }

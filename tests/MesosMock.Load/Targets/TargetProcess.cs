@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
+using MesosMock.Load.Yardstick;
 
 namespace MesosMock.Load.Targets;
 
@@ -45,8 +46,9 @@ internal sealed class TargetProcess : ITarget
 
     /// <summary>Starts the yardstick on a free port.</summary>
     /// <param name="options">How it is set up.</param>
-    /// <param name="isPaced">Whether its updates wait for acknowledgements.</param>
-    public static Task<TargetProcess> StartYardstickAsync(TargetOptions options, bool isPaced)
+    /// <param name="work">What it sends, and when.</param>
+    public static Task<TargetProcess> StartYardstickAsync(
+        TargetOptions options, YardstickWork work)
     {
         var start = new ProcessStartInfo(
             Environment.ProcessPath!, // set on every platform that has processes
@@ -54,11 +56,15 @@ internal sealed class TargetProcess : ITarget
                 "yardstick",
                 "--agents", Text(options.Agents),
                 "--period", Text(options.AllocationInterval.TotalMilliseconds),
-                "--paced", isPaced ? "yes" : "no",
+                "--work", $"{work}",
             ]);
         // Kestrel at its best: with the collector of this program it would be slower.
         start.Environment["DOTNET_gcServer"] = "1";
         start.Environment["DOTNET_gcConcurrent"] = "1";
+
+        // All its code is optimised at the first call, so no compiler runs while it is measured.
+        start.Environment["DOTNET_TieredCompilation"] = "0";
+        start.Environment["DOTNET_ReadyToRun"] = "0";
         return StartAsync(start, null);
     }
 

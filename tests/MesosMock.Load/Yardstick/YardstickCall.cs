@@ -97,7 +97,8 @@ internal sealed class YardstickCall
         : Field.None;
 
     private static int NumberAtEnd(ReadOnlySpan<byte> id) =>
-        Utf8Parser.TryParse(id[(id.LastIndexOf((byte)'-') + 1)..], out int number, out _)
+        Utf8Parser.TryParse(
+            id[(id.LastIndexOfAnyExceptInRange((byte)'0', (byte)'9') + 1)..], out int number, out _)
             ? number
             : -1;
 

@@ -4,64 +4,84 @@ using System.Text.Json;
 
 namespace MesosMock.Load.Yardstick;
 
-/// <summary>Writes events with a Utf8JsonWriter that is used again and again.</summary>
+/// <summary>How much of a master's work the yardstick does.</summary>
+internal enum YardstickWork
+{
+    /// <summary>The events of the mock; an update waits for the last acknowledgement.</summary>
+    Equal,
+
+    /// <summary>The events of the mock; a task's updates leave at once.</summary>
+    Relaxed,
+
+    /// <summary>Three short updates at once, and short offers.</summary>
+    Plain,
+}
+
+/// <summary>
+/// Writes events with a Utf8JsonWriter that is used again and again. The bytes of an event are
+/// valid until the next one.
+/// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "Lives as long as its thread.")]
-internal sealed class YardstickEvents
+internal abstract class YardstickEvents
 {
     [ThreadStatic]
-    private static YardstickEvents? kept;
+    private static YardstickEvents? plain;
+
+    [ThreadStatic]
+    private static YardstickEvents? equal;
 
     private readonly ArrayBufferWriter<byte> _buffer = new();
-    private readonly Utf8JsonWriter _json;
 
-    private YardstickEvents() =>
-        _json = new(_buffer, new JsonWriterOptions { SkipValidation = true });
-
-    /// <summary>The thread's own.</summary>
-    public static YardstickEvents OfThread => kept ??= new();
+    protected YardstickEvents() =>
+        Json = new(_buffer, new JsonWriterOptions { SkipValidation = true });
 
     /// <summary>The states that every task goes through.</summary>
-    public static IReadOnlyList<byte[]> States { get; } =
-        ["TASK_STAGING"u8.ToArray(), "TASK_STARTING"u8.ToArray(), "TASK_FINISHED"u8.ToArray()];
+    public abstract byte[][] States { get; }
+
+    /// <summary>The first of them that is acknowledged, and that operators are told.</summary>
+    public abstract int FirstOfAgent { get; }
 
     // What tells in an acknowledgement which state was acknowledged.
-    private static IReadOnlyList<byte[]> Uuids { get; } =
+    protected static byte[][] Uuids { get; } =
     [
         "AAAAAAAAAAAAAAAAAAAAAA=="u8.ToArray(),
         "BAAAAAAAAAAAAAAAAAAAAA=="u8.ToArray(),
         "CAAAAAAAAAAAAAAAAAAAAA=="u8.ToArray(),
+        "DAAAAAAAAAAAAAAAAAAAAA=="u8.ToArray(),
     ];
+
+    protected Utf8JsonWriter Json { get; }
+
+    /// <summary>The thread's own.</summary>
+    public static YardstickEvents OfThread(YardstickWork work) => work == YardstickWork.Plain
+        ? plain ??= new PlainEvents()
+        : equal ??= new EqualEvents();
 
     /// <summary>Which of the states an update with this uuid told.</summary>
     public static int StateOf(ReadOnlySpan<byte> uuid) => uuid[0] - 'A';
 
-    /// <summary>SUBSCRIBED for a framework; the bytes are valid until the next event.</summary>
-    public ReadOnlySpan<byte> Subscribed(string frameworkId)
+    /// <summary>The id of a framework; it ends with its number.</summary>
+    public abstract string FrameworkId(int number);
+
+    public ReadOnlySpan<byte> Subscribed(ReadOnlySpan<byte> frameworkId)
     {
         Begin("SUBSCRIBED"u8, "subscribed"u8);
         WriteId("framework_id"u8, frameworkId);
         return Finish();
     }
 
-    public ReadOnlySpan<byte> Offers(string frameworkId, IEnumerable<int> agents)
+    public ReadOnlySpan<byte> Offers(ReadOnlySpan<byte> frameworkId, List<int> agents)
     {
         Begin("OFFERS"u8, "offers"u8);
-        _json.WriteStartArray("offers"u8);
+        Json.WriteStartArray("offers"u8);
         foreach (var agent in agents)
         {
-            _json.WriteStartObject();
-            WriteId("id"u8, $"yardstick-O-{agent}");
-            WriteId("framework_id"u8, frameworkId);
-            WriteId("agent_id"u8, $"yardstick-S{agent}");
-            _json.WriteString("hostname"u8, "yardstick"u8);
-            _json.WriteStartArray("resources"u8);
-            WriteScalar("cpus"u8, 64);
-            WriteScalar("mem"u8, 65536);
-            _json.WriteEndArray();
-            _json.WriteEndObject();
+            Json.WriteStartObject();
+            WriteOffer(frameworkId, agent);
+            Json.WriteEndObject();
         }
 
-        _json.WriteEndArray();
+        Json.WriteEndArray();
         return Finish();
     }
 
@@ -69,93 +89,96 @@ internal sealed class YardstickEvents
         ReadOnlySpan<byte> taskId, ReadOnlySpan<byte> agentId, int state)
     {
         Begin("UPDATE"u8, "update"u8);
+        Json.WriteStartObject("status"u8);
         WriteStatus(taskId, agentId, state);
+        Json.WriteEndObject();
         return Finish();
     }
 
     public ReadOnlySpan<byte> TaskAdded(
-        string frameworkId, ReadOnlySpan<byte> taskId, ReadOnlySpan<byte> agentId)
+        ReadOnlySpan<byte> frameworkId, ReadOnlySpan<byte> taskId, ReadOnlySpan<byte> agentId)
     {
         Begin("TASK_ADDED"u8, "task_added"u8);
-        _json.WriteStartObject("task"u8);
-        _json.WriteString("name"u8, taskId);
+        Json.WriteStartObject("task"u8);
+        Json.WriteString("name"u8, taskId);
         WriteId("task_id"u8, taskId);
         WriteId("framework_id"u8, frameworkId);
         WriteId("agent_id"u8, agentId);
-        _json.WriteString("state"u8, "TASK_STAGING"u8);
-        _json.WriteStartArray("resources"u8);
-        WriteScalar("cpus"u8, 0.01);
-        WriteScalar("mem"u8, 1);
-        _json.WriteEndArray();
-        _json.WriteEndObject();
+        Json.WriteString("state"u8, "TASK_STAGING"u8);
+        Json.WriteStartArray("resources"u8);
+        WriteUsed("cpus"u8, 0.01);
+        WriteUsed("mem"u8, 1);
+        Json.WriteEndArray();
+        Json.WriteEndObject();
         return Finish();
     }
 
     public ReadOnlySpan<byte> TaskUpdated(
-        string frameworkId,
+        ReadOnlySpan<byte> frameworkId,
         ReadOnlySpan<byte> taskId,
         ReadOnlySpan<byte> agentId,
         int state)
     {
         Begin("TASK_UPDATED"u8, "task_updated"u8);
         WriteId("framework_id"u8, frameworkId);
+        Json.WriteStartObject("status"u8);
         WriteStatus(taskId, agentId, state);
-        _json.WriteString("state"u8, States[state]);
+        Json.WriteEndObject();
+        Json.WriteString("state"u8, States[state]);
         return Finish();
+    }
+
+    /// <summary>Writes the members of an offer. Its id ends with the agent's number.</summary>
+    protected abstract void WriteOffer(ReadOnlySpan<byte> frameworkId, int agent);
+
+    /// <summary>Writes the members of a status.</summary>
+    protected abstract void WriteStatus(
+        ReadOnlySpan<byte> taskId, ReadOnlySpan<byte> agentId, int state);
+
+    /// <summary>Writes a resource of a task.</summary>
+    protected abstract void WriteUsed(ReadOnlySpan<byte> name, double value);
+
+    protected void WriteId(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
+    {
+        Json.WriteStartObject(name);
+        Json.WriteString("value"u8, value);
+        Json.WriteEndObject();
+    }
+
+    /// <summary>Puts a number after a text.</summary>
+    protected static ReadOnlySpan<byte> Numbered(
+        ReadOnlySpan<byte> text, int number, Span<byte> room)
+    {
+        text.CopyTo(room);
+        _ = number.TryFormat(room[text.Length..], out var digits);
+        return room[..(text.Length + digits)];
+    }
+
+    /// <summary>Writes a scalar resource, and leaves its object open.</summary>
+    protected void StartScalar(ReadOnlySpan<byte> name, double value)
+    {
+        Json.WriteStartObject();
+        Json.WriteString("name"u8, name);
+        Json.WriteString("type"u8, "SCALAR"u8);
+        Json.WriteStartObject("scalar"u8);
+        Json.WriteNumber("value"u8, value);
+        Json.WriteEndObject();
     }
 
     private void Begin(ReadOnlySpan<byte> type, ReadOnlySpan<byte> member)
     {
         _buffer.ResetWrittenCount();
-        _json.Reset(_buffer);
-        _json.WriteStartObject();
-        _json.WriteString("type"u8, type);
-        _json.WriteStartObject(member);
+        Json.Reset(_buffer);
+        Json.WriteStartObject();
+        Json.WriteString("type"u8, type);
+        Json.WriteStartObject(member);
     }
 
     private ReadOnlySpan<byte> Finish()
     {
-        _json.WriteEndObject();
-        _json.WriteEndObject();
-        _json.Flush();
+        Json.WriteEndObject();
+        Json.WriteEndObject();
+        Json.Flush();
         return _buffer.WrittenSpan;
-    }
-
-    private void WriteStatus(
-        ReadOnlySpan<byte> taskId, ReadOnlySpan<byte> agentId, int state)
-    {
-        _json.WriteStartObject("status"u8);
-        WriteId("task_id"u8, taskId);
-        _json.WriteString("state"u8, States[state]);
-        _json.WriteString("source"u8, "SOURCE_EXECUTOR"u8);
-        WriteId("agent_id"u8, agentId);
-        _json.WriteNumber("timestamp"u8, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() / 1000.0);
-        _json.WriteString("uuid"u8, Uuids[state]);
-        _json.WriteEndObject();
-    }
-
-    private void WriteId(ReadOnlySpan<byte> name, string value)
-    {
-        _json.WriteStartObject(name);
-        _json.WriteString("value"u8, value);
-        _json.WriteEndObject();
-    }
-
-    private void WriteId(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
-    {
-        _json.WriteStartObject(name);
-        _json.WriteString("value"u8, value);
-        _json.WriteEndObject();
-    }
-
-    private void WriteScalar(ReadOnlySpan<byte> name, double value)
-    {
-        _json.WriteStartObject();
-        _json.WriteString("name"u8, name);
-        _json.WriteString("type"u8, "SCALAR"u8);
-        _json.WriteStartObject("scalar"u8);
-        _json.WriteNumber("value"u8, value);
-        _json.WriteEndObject();
-        _json.WriteEndObject();
     }
 }

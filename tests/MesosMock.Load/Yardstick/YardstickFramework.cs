@@ -1,15 +1,17 @@
+using System.Text;
+
 namespace MesosMock.Load.Yardstick;
 
 /// <summary>
 /// A subscribed framework: its stream, and the agents that it was not offered yet.
 /// </summary>
-internal sealed class YardstickFramework(string id, int agents)
+internal sealed class YardstickFramework(string id, int agents, YardstickWork work)
 {
     private readonly Lock _lock = new();
     private List<int> _free = [.. Enumerable.Range(0, agents)];
     private List<int> _offered = [];
 
-    public string Id => id;
+    public byte[] Id { get; } = Encoding.UTF8.GetBytes(id);
 
     public YardstickStream Stream { get; } = new();
 
@@ -24,7 +26,7 @@ internal sealed class YardstickFramework(string id, int agents)
             }
 
             (_free, _offered) = (_offered, _free);
-            Stream.Append(YardstickEvents.OfThread.Offers(id, _offered));
+            Stream.Append(YardstickEvents.OfThread(work).Offers(Id, _offered));
             _offered.Clear();
         }
 

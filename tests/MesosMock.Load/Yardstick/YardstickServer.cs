@@ -11,13 +11,11 @@ namespace MesosMock.Load.Yardstick;
 
 /// <summary>
 /// A server that keeps nothing and checks nothing: it parses every call and answers each task of
-/// an ACCEPT with three updates. What it reaches is what the machine, Kestrel and the client allow.
+/// an ACCEPT with its updates. What it reaches is what the machine, Kestrel and the client allow.
 /// </summary>
 /// <param name="agents">How many are offered to each framework.</param>
-/// <param name="isPaced">
-/// Whether a task's next update is sent when the last one was acknowledged, as a master does.
-/// </param>
-internal sealed class YardstickServer(int agents, bool isPaced)
+/// <param name="work">What it sends, and when.</param>
+internal sealed class YardstickServer(int agents, YardstickWork work)
 {
     private static readonly TimeSpan FirstOffer = TimeSpan.FromMilliseconds(10);
 
@@ -28,11 +26,11 @@ internal sealed class YardstickServer(int agents, bool isPaced)
 
     /// <summary>Serves on a free port of 127.0.0.1 until the process is told to end.</summary>
     /// <param name="agents">How many are offered to each framework.</param>
-    /// <param name="isPaced">Whether updates wait for acknowledgements.</param>
+    /// <param name="work">What it sends, and when.</param>
     /// <param name="period">Time between two rounds of offers.</param>
     /// <param name="cancellation">Ends it.</param>
     public static async Task RunAsync(
-        int agents, bool isPaced, TimeSpan period, CancellationToken cancellation)
+        int agents, YardstickWork work, TimeSpan period, CancellationToken cancellation)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
@@ -42,7 +40,7 @@ internal sealed class YardstickServer(int agents, bool isPaced)
             kestrel.Limits.MinResponseDataRate = null; // stalled readers are part of the load
         });
         await using var application = builder.Build();
-        var server = new YardstickServer(agents, isPaced);
+        var server = new YardstickServer(agents, work);
         application.Run(context => server.ServeAsync(context, period));
         await application.StartAsync(cancellation);
         await Console.Error.WriteLineAsync($"listening on {application.Urls.Single()}");
@@ -79,9 +77,7 @@ internal sealed class YardstickServer(int agents, bool isPaced)
             return call.IsSubscribe;
         }
 
-        var isAnswered = call.NextState == 0
-            || (isPaced && call.NextState < YardstickEvents.States.Count);
-        if (call.Tasks.Count > 0 && isAnswered)
+        if (call.Tasks.Count > 0 && (call.NextState == 0 || work == YardstickWork.Equal))
         {
             Update(framework, call, body);
         }
@@ -93,10 +89,17 @@ internal sealed class YardstickServer(int agents, bool isPaced)
     private void Update(
         YardstickFramework framework, YardstickCall call, ReadOnlySpan<byte> body)
     {
-        var events = YardstickEvents.OfThread;
+        var events = YardstickEvents.OfThread(work);
         var watchers = Volatile.Read(ref _watchers);
         var first = call.NextState;
-        var end = isPaced ? first + 1 : YardstickEvents.States.Count;
+        var end = work == YardstickWork.Equal
+            ? Math.Min(Math.Max(first, events.FirstOfAgent) + 1, events.States.Length)
+            : events.States.Length;
+        if (first == end)
+        {
+            return;
+        }
+
         foreach (var (id, agentId) in call.Tasks)
         {
             if (watchers.Length > 0 && call.NextState == 0)
@@ -107,7 +110,7 @@ internal sealed class YardstickServer(int agents, bool isPaced)
             for (var state = first; state < end; state++)
             {
                 framework.Stream.Append(events.Update(body[id], body[agentId], state));
-                if (watchers.Length > 0)
+                if (watchers.Length > 0 && state >= events.FirstOfAgent)
                 {
                     Send(
                         watchers,
@@ -134,11 +137,12 @@ internal sealed class YardstickServer(int agents, bool isPaced)
     private async Task SubscribeAsync(HttpContext context, TimeSpan period)
     {
         var number = Interlocked.Increment(ref _frameworkCount);
-        var framework = new YardstickFramework($"yardstick-{number}", agents);
+        var events = YardstickEvents.OfThread(work);
+        var framework = new YardstickFramework(events.FrameworkId(number), agents, work);
         _frameworks[number] = framework;
-        framework.Stream.Append(YardstickEvents.OfThread.Subscribed(framework.Id));
+        framework.Stream.Append(events.Subscribed(framework.Id));
         framework.Stream.Wake();
-        context.Response.Headers["Mesos-Stream-Id"] = framework.Id;
+        context.Response.Headers["Mesos-Stream-Id"] = events.FrameworkId(number);
         await using var timer = new Timer(_ => framework.Offer(), null, FirstOffer, period);
         await PumpAsync(context, framework.Stream);
         _ = _frameworks.TryRemove(number, out _);

@@ -1,0 +1,89 @@
+using MesosMock.Load.Rows;
+using MesosMock.Load.Targets;
+
+namespace MesosMock.Load.Commands;
+
+/// <summary>Loads two mocks by turns, and prints how the first does beside the second.</summary>
+internal static class PairCommands
+{
+    private static readonly string[] Names =
+        ["--server", "--rows", "--pairs", "--seconds", "--warm-up"];
+
+    /// <summary>With the linter and without.</summary>
+    public static Task<int> RunLintAsync(IReadOnlyList<string> words, CancellationToken ending)
+    {
+        var arguments = new Arguments(words, Names);
+        var server = arguments.Server;
+        return RunAsync(
+            arguments,
+            "with / without",
+            (target, isFirst) =>
+                TargetProcess.StartMockAsync(server, target with { HasLinter = isFirst }),
+            ending);
+    }
+
+    /// <summary>One build and another.</summary>
+    public static Task<int> RunCompareAsync(IReadOnlyList<string> words, CancellationToken ending)
+    {
+        var arguments = new Arguments(words, [.. Names, "--other"]);
+        var (server, other) = (arguments.Server, arguments.Program("--other"));
+        return RunAsync(
+            arguments,
+            "server / other",
+            (target, isFirst) => TargetProcess.StartMockAsync(isFirst ? server : other, target),
+            ending);
+    }
+
+    private static async Task<int> RunAsync(
+        Arguments arguments,
+        string sides,
+        Func<TargetOptions, bool, Task<TargetProcess>> start,
+        CancellationToken ending)
+    {
+        var pairs = arguments.Count("--pairs", 10);
+        var length = arguments.Length(warmUp: 1, measured: 2);
+        var table = new MarkdownTable(
+            "load", "ratio of the rates", $"per s, {sides}", $"CPU us per unit, {sides}", "peak MB");
+        var errors = new ErrorList();
+        foreach (var row in TableCommand.Choose(arguments.Text("--rows", "")))
+        {
+            var (first, second) = (new List<LoadFigures>(), new List<LoadFigures>());
+            for (var run = 0; run < 2 * pairs; run++)
+            {
+                // First, second, second, first: a machine that drifts favours neither.
+                var isFirst = run % 4 is 0 or 3;
+                await using var target = await start(row.Target, isFirst);
+                (isFirst ? first : second).Add(
+                    await Measurement.RunAsync(row.Load, target, length, ending));
+            }
+
+            table.Add(CellsOf(row, first, second));
+            errors.Add(row.Name, [.. first, .. second]);
+        }
+
+        return errors.Print();
+    }
+
+    private static string[] CellsOf(
+        LoadRow row, List<LoadFigures> first, List<LoadFigures> second)
+    {
+        var ratios = first.Zip(second)
+            .Select(pair => pair.First.PerSecond(row.Unit) / pair.Second.PerSecond(row.Unit))
+            .ToArray();
+        var mean = ratios.Average();
+        var error = Math.Sqrt(
+            ratios.Sum(ratio => (ratio - mean) * (ratio - mean))
+            / Math.Max(1, ratios.Length - 1) / ratios.Length);
+        return
+        [
+            row.Name,
+            $"{mean:0.000} ± {error:0.000}",
+            Both(run => run.PerSecond(row.Unit)),
+            Both(run => run.CpuMicroseconds(row.Unit)),
+            Both(run => run.Server.PeakBytes / 1e6),
+        ];
+
+        string Both(Func<LoadFigures, double> figure) =>
+            $"{Spread.Of(first, figure).Median:0.0} / {Spread.Of(second, figure).Median:0.0}";
+    }
+}
