@@ -7,8 +7,13 @@ namespace MesosMock.EndToEndTests.Control;
 /// <summary>Speaks the control API of a mock master.</summary>
 internal sealed class ControlClient(int port) : IDisposable
 {
-    private readonly HttpClient _http =
-        new() { BaseAddress = new Uri($"http://127.0.0.1:{port}/mesosmock/v1/") };
+    private readonly HttpClient _http = new()
+    {
+        BaseAddress = new Uri($"http://127.0.0.1:{port}/mesosmock/v1/"),
+
+        // Longer than any wait of a test, so that a failed one says what is missing.
+        Timeout = TimeSpan.FromMinutes(3),
+    };
 
     public async Task<(int Status, JsonElement Body)> PostAsync(
         string path, string body, string contentType = "application/json", string? host = null)

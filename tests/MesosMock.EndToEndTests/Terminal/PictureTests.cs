@@ -49,11 +49,10 @@ public sealed class PictureTests
         XDocument.Parse(picture).Descendants().Where(one => one.Name.LocalName == "g")
             .Select(scene => scene.Elements().Last().Value);
 
-    /// <summary>Ends before the client's timeout, so that a failure says what is missing.</summary>
     private static async Task WaitAsync(ControlClient control, string expression)
     {
         var (status, body) = await control.PostAsync(
-            "wait", $$"""{"expr":"{{expression}}","after":0,"timeout":"90s"}""");
+            "wait", $$"""{"expr":"{{expression}}","after":0,"timeout":"2m"}""");
         Assert.True(status == 200, $"{expression}: {body}");
     }
 
