@@ -19,6 +19,11 @@ internal static class JsonDouble
 
     private const int DigitsMax = 24;
 
+    private const int Million = 1_000_000;
+
+    /// <summary>Below this, doubles are less than a millionth apart.</summary>
+    private const double MillionthsMax = 4e9;
+
     /// <summary>Writes the value; the span must hold 40 bytes.</summary>
     public static int Format(double value, Span<byte> output)
     {
@@ -45,7 +50,25 @@ internal static class JsonDouble
             return used + Copy(".0"u8, output[used..]);
         }
 
-        return used + FormatDigits(value, output[used..]);
+        var millionths = (long)((value * Million) + 0.5);
+        return used + (value < MillionthsMax && millionths / (double)Million == value
+            ? FormatMillionths(millionths, output[used..])
+            : FormatDigits(value, output[used..]));
+    }
+
+    /// <summary>
+    /// Timestamps and amounts have at most six decimals, and no shorter digits give the same value.
+    /// The search for the shortest ones took 13 % of the time of a large GET_STATE.
+    /// </summary>
+    private static int FormatMillionths(long millionths, Span<byte> output)
+    {
+        var (whole, fraction) = Math.DivRem(millionths, Million);
+        _ = Utf8Formatter.TryFormat(whole, output, out var point);
+
+        // The leading 1 keeps the zeros after the point, and gives way to the point.
+        _ = Utf8Formatter.TryFormat(Million + fraction, output[point..], out var length);
+        output[point] = (byte)'.';
+        return output[..(point + length)].TrimEnd((byte)'0').Length;
     }
 
     private static int FormatDigits(double value, Span<byte> output)

@@ -52,6 +52,21 @@ public sealed class JsonDoubleTests
         }
     }
 
+    [Fact]
+    public void Timestamps_and_amounts_have_the_shortest_digits()
+    {
+        var random = new Random(1);
+        for (var i = 0; i < 100_000; i++)
+        {
+            // From one digit to 17, so also beyond the values that doubles tell apart.
+            var millionths = 1000 + random.NextInt64((long)Math.Pow(10, 1 + (i % 17)));
+            var value = millionths / 1e6;
+            var shortest = value.ToString("R", CultureInfo.InvariantCulture);
+
+            Assert.Equal(shortest.Contains('.') ? shortest : shortest + ".0", Format(value));
+        }
+    }
+
     private static string Format(double value)
     {
         Span<byte> text = stackalloc byte[40];

@@ -1,0 +1,38 @@
+using System.Buffers;
+using System.Text;
+using MesosMock.Protocol.Json;
+
+namespace MesosMock.Tests.Protocol;
+
+public sealed class JsonTextTests
+{
+    [Theory]
+    [InlineData("", "")]
+    [InlineData(" ~/", " ~/")]
+    [InlineData("\"", "\\\"")]
+    [InlineData("\\", "\\\\")]
+    [InlineData("\n", "\\n")]
+    [InlineData("\u001f", "\\u001F")]
+    [InlineData("\u007f", "\u007f")]
+    [InlineData("é", "é")]
+    [InlineData("\u0141", "\u0141")] // its low byte is a plain letter
+    [InlineData("😀", "😀")]
+    public void A_character_is_written_alike_wherever_it_stands(string given, string written)
+    {
+        for (var before = 0; before < 20; before++)
+        {
+            for (var after = 0; after < 20; after++)
+            {
+                var (start, end) = (new string('a', before), new string('z', after));
+                var output = new ArrayBufferWriter<byte>();
+                var json = new JsonOutput(output);
+
+                json.String(start + given + end);
+
+                json.Flush();
+                Assert.Equal(
+                    $"\"{start}{written}{end}\"", Encoding.UTF8.GetString(output.WrittenSpan));
+            }
+        }
+    }
+}
