@@ -465,6 +465,8 @@ internal enum TaskStage
 
 internal sealed class NextTaskStage(ClusterTask task) : Timer
 {
+    public override string Name => nameof(NextTaskStage);
+
     public override void Fire(Simulator simulator) => simulator.TaskLifecycle.Advance(task);
 }
 

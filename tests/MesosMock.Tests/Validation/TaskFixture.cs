@@ -37,6 +37,8 @@ internal sealed class TaskFixture : ITaskValidationContext
     public static readonly TaskInfo GroupTask =
         Basic with { Command = null, Executor = GroupExecutor };
 
+    public bool WasLaunched(MesosMock.Protocol.Repeated<Resource> resources) => false;
+
     public FrameworkId FrameworkId => new("F");
 
     public AgentId AgentId => new("S");

@@ -1,3 +1,4 @@
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
@@ -10,13 +11,23 @@ internal sealed class LastLaunch
 {
     private TaskInfo? _info;
     private ResourcesView _resources = ResourcesView.Empty;
+    private string? _role;
 
-    /// <summary>Makes a task the last one.</summary>
+    /// <summary>
+    /// Whether the last task had these resources, so that they are known to be valid. To check
+    /// them again took 3 % of the processor time of a launch.
+    /// </summary>
+    public bool Had(Repeated<Resource> resources, string role) =>
+        _role == role && _info?.Resources == resources;
+
+    /// <summary>Makes a valid task the last one.</summary>
     /// <returns>An equal description, and its resources.</returns>
-    public (TaskInfo Info, ResourcesView Resources) Take(TaskInfo info, Agent agent)
+    public (TaskInfo Info, ResourcesView Resources) Take(TaskInfo info, Agent agent, string role)
     {
         var last = _info ?? info;
-        if (_info?.Resources == info.Resources)
+        var isSame = _info?.Resources == info.Resources;
+        _role = role;
+        if (isSame)
         {
             _resources.IsShared = true;
         }
@@ -29,7 +40,7 @@ internal sealed class LastLaunch
         {
             AgentId = Same(agent.Id, info.AgentId),
             Name = Same(last.Name, info.Name),
-            Resources = Same(last.Resources, info.Resources),
+            Resources = isSame ? last.Resources : info.Resources,
             Command = Same(last.Command, info.Command),
             Container = Same(last.Container, info.Container),
             HealthCheck = Same(last.HealthCheck, info.HealthCheck),

@@ -252,6 +252,16 @@ internal static class ResourceRules
             : null;
 
     /// <summary>The first error that a rule finds in some items; null if there is none.</summary>
-    public static string? First<T>(IEnumerable<T> items, Func<T, string?> rule) =>
-        items.Select(rule).FirstOrDefault(error => error is not null);
+    public static string? First<T>(IEnumerable<T> items, Func<T, string?> rule)
+    {
+        foreach (var item in items)
+        {
+            if (rule(item) is { } error)
+            {
+                return error;
+            }
+        }
+
+        return null;
+    }
 }

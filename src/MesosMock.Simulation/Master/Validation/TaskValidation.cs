@@ -1,3 +1,4 @@
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
@@ -22,7 +23,9 @@ internal static class TaskValidation
         ?? ValidateTimes(task)
         ?? ValidateChecks(task)
         ?? (task.Resources.IsEmpty ? "Task uses no resources" : null)
-        ?? ResourceRules.ValidateUse(task.Resources, context.Role, "Task")
+        ?? (context.WasLaunched(task.Resources)
+            ? null
+            : ResourceRules.ValidateUse(task.Resources, context.Role, "Task"))
         ?? CommandValidation.Validate(task.Command, "Task's")
         ?? ContainerValidation.Validate(task.Container, "Task's")
         ?? TaskLimitsValidation.Validate(task);
@@ -236,6 +239,9 @@ internal interface ITaskValidationContext
     /// that are not acknowledged.
     /// </summary>
     bool HasTask(TaskId taskId);
+
+    /// <summary>True if the framework's last task had these resources, for this role.</summary>
+    bool WasLaunched(Repeated<Resource> resources);
 
     /// <summary>True if the framework has an unreachable task with this id.</summary>
     bool HasUnreachableTask(TaskId taskId);
