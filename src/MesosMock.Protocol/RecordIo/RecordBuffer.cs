@@ -14,6 +14,9 @@ internal sealed class RecordBuffer : IBufferWriter<byte>, IDisposable
     private const int FirstSize = 16 * 1024;
     private const int KeptSizeMax = 1024 * 1024;
 
+    // The pool would keep larger arrays for minutes: 48 MB after one event with 40,000 offers.
+    private const int PooledSizeMax = 8 * 1024 * 1024;
+
     [ThreadStatic]
     private static RecordBuffer? kept;
 
@@ -71,7 +74,7 @@ internal sealed class RecordBuffer : IBufferWriter<byte>, IDisposable
             return;
         }
 
-        ArrayPool<byte>.Shared.Return(array);
+        Release();
         array = [];
     }
 
@@ -80,10 +83,21 @@ internal sealed class RecordBuffer : IBufferWriter<byte>, IDisposable
         var needed = end + Math.Max(size, 1);
         if (needed > array.Length)
         {
-            var larger = ArrayPool<byte>.Shared.Rent(Math.Max(needed, array.Length * 2));
+            var length = Math.Max(needed, array.Length * 2);
+            var larger = length > PooledSizeMax
+                ? GC.AllocateUninitializedArray<byte>(length)
+                : ArrayPool<byte>.Shared.Rent(length);
             array.AsSpan(0, end).CopyTo(larger);
-            ArrayPool<byte>.Shared.Return(array);
+            Release();
             array = larger;
+        }
+    }
+
+    private void Release()
+    {
+        if (array.Length <= PooledSizeMax)
+        {
+            ArrayPool<byte>.Shared.Return(array);
         }
     }
 }

@@ -100,7 +100,7 @@ internal sealed class AgentSlots
     {
         if (index >= _slots.Length)
         {
-            Array.Resize(ref _slots, Math.Max(index + 1, _slots.Length * 2));
+            Array.Resize(ref _slots, index + 1 + (index / 8));
         }
 
         return ref _slots[index];

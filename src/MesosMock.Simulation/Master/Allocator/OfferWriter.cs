@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
@@ -11,8 +10,12 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class OfferWriter
 {
-    private readonly ConditionalWeakTable<
-        ResourceSet, Dictionary<ResourceFormat, Repeated<Resource>>> _written = [];
+    // With finite capacity each agent has a set of its own. To keep the forms of 40,000 of them
+    // took 85 MB.
+    private const int SetsMax = 256;
+
+    private readonly Dictionary<ResourceSet, Dictionary<ResourceFormat, Repeated<Resource>>>
+        _written = new(ReferenceEqualityComparer.Instance);
 
     // The last result, because the offers of one run are mostly alike.
     private (ResourceSet? Set, ResourceFormat Format, Repeated<Resource> Wire) _last;
@@ -46,7 +49,16 @@ internal sealed class OfferWriter
             framework.Has(Capabilities.ReservationRefinement));
         if (!ReferenceEquals(offer.Resources, _last.Set) || format != _last.Format)
         {
-            var written = _written.GetOrCreateValue(offer.Resources);
+            if (_written.Count == SetsMax)
+            {
+                _written.Clear();
+            }
+
+            if (!_written.TryGetValue(offer.Resources, out var written))
+            {
+                _written.Add(offer.Resources, written = []);
+            }
+
             if (!written.TryGetValue(format, out var wire))
             {
                 written.Add(format, wire = offer.Resources.ToWire(format));
