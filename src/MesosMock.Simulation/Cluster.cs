@@ -111,6 +111,10 @@ public sealed class Cluster
         return reply;
     }
 
+    /// <summary>How many statuses the framework of a stream has not acknowledged yet.</summary>
+    public int CountUnacknowledged(string streamId) =>
+        _simulator.FrameworkTable.FindByStream(streamId)?.Unacknowledged ?? 0;
+
     /// <summary>Moves all effects since the last call to the end of a list, in order.</summary>
     public void TakeEffects(List<Effect> effects) => _simulator.TakeEffects(effects);
 
@@ -157,6 +161,8 @@ public sealed class Cluster
                 break;
             case Command.View:
                 return CallReply.Done with { Content = new ReplyContent.View(View) };
+            case Command.PrepareView:
+                return ClusterView.Prepare(_simulator) ? CallReply.Done : CallReply.Accepted;
             case Command.ViewAgent { AgentId: var id }:
                 return _simulator.AgentTable.TryFind(id, out var agent)
                     ? CallReply.Done with

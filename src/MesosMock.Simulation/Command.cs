@@ -16,7 +16,8 @@ public abstract record Command
     /// <summary>Whether it has no influence on a run, and so is in no journal and no record.
     /// </summary>
     public bool OnlyReads() =>
-        this is Read or View or ViewAgent or ViewMaster or Check or Foretell or Observe;
+        this is Read or View or PrepareView or ViewAgent or ViewMaster or Check or Foretell
+            or Observe;
 
     /// <summary>
     /// A framework opened a stream with a valid SUBSCRIBE; the 200 is already sent.
@@ -98,6 +99,12 @@ public abstract record Command
     /// <see cref="ReplyContent.View"/>.
     /// </summary>
     public sealed record View : Command;
+
+    /// <summary>
+    /// Makes a small part of the next snapshot, so that no command waits long behind it. Changes
+    /// nothing; answered with <see cref="CallReply.Done"/> when no part is left.
+    /// </summary>
+    public sealed record PrepareView : Command;
 
     /// <summary>
     /// Requests a snapshot of what one agent knows itself. Changes nothing; answered with

@@ -35,9 +35,6 @@ internal sealed record EndpointServices
 
     public required ILogger Logger { get; init; }
 
-    /// <summary>Creates the throttle of one long response.</summary>
-    public ResponseThrottle NewPace() => new(() => Loop.Commands, Streams.Time);
-
     /// <summary>The number of the master whose endpoints these are, from 1.</summary>
     public int Master { get; private init; } = 1;
 

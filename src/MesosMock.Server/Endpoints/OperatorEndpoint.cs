@@ -56,14 +56,10 @@ internal sealed class OperatorEndpoint(EndpointServices services)
 
     /// <summary>Sends an answer that grows with the cluster, item by item.</summary>
     public static Task SendAsync(
-        HttpContext context,
-        CallType asked,
-        AnswerPart.Message body,
-        WireFormat format,
-        ResponseThrottle pace)
+        HttpContext context, CallType asked, AnswerPart.Message body, WireFormat format)
     {
         var head = new Response { Type = Enum.Parse<ResponseType>(asked.ToString()) };
-        return ChunkedResponse.SendAsync(context, MediaType.Of(format), pace, pieces =>
+        return ChunkedResponse.SendAsync(context, MediaType.Of(format), pieces =>
             format == WireFormat.Json
                 ? LargeJsonWriter.WriteAsync(head, body, pieces)
                 : new LargeProtobufWriter().WriteAsync(head, body, pieces));
@@ -111,12 +107,18 @@ internal sealed class OperatorEndpoint(EndpointServices services)
 
     private async ValueTask<CallReply> AskAsync(HttpContext context, Call call)
     {
+        if (call.Type is CallType.GetState or CallType.GetTasks or CallType.GetAgents
+            or CallType.GetFrameworks or CallType.GetExecutors)
+        {
+            await services.Loop.PrepareViewAsync().ConfigureAwait(false);
+        }
+
         var reply = await services.OperateAsync(call, Principal.Of(context)).ConfigureAwait(false);
         return _access.Filter(
             context, services.Addresses.Adapt(context, ReadGuard.Age(context, reply)));
     }
 
-    private Task SendAsync(
+    private static Task SendAsync(
         HttpContext context, Call call, CallReply reply, WireFormat format)
     {
         var large = reply.Content switch
@@ -129,7 +131,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
         };
         if (large is not null && call.Type is { } about)
         {
-            return SendAsync(context, about, large, format, services.NewPace());
+            return SendAsync(context, about, large, format);
         }
 
         var response = reply.Content switch

@@ -14,11 +14,12 @@ internal sealed class ViewEndpoint(EndpointServices services, ViewWriter write)
 
     public async Task HandleAsync(HttpContext context)
     {
+        await services.Loop.PrepareViewAsync().ConfigureAwait(false);
         var reply = ReadGuard.Age(
             context, await services.Loop.PostAsync(new Command.View()).ConfigureAwait(false));
         reply = _access.Filter(context, services.Addresses.Adapt(context, reply));
         var view = ((ReplyContent.View)reply.Content!).Cluster; // the reply to View
-        await JsonStream.SendAsync(context, services.NewPace(), async (query, stream) =>
+        await JsonStream.SendAsync(context, async (query, stream) =>
         {
             stream.Write(static (ref json) => json.StartObject());
             await write(view, query, stream).ConfigureAwait(false);
@@ -40,7 +41,7 @@ internal sealed class StateEndpoint(MasterServerOptions options)
     public async Task WriteAsync(ClusterView view, RequestQuery query, JsonStream stream)
     {
         stream.Write((ref json) => WriteMaster(view, ref json));
-        await stream.WriteListAsync(
+        await stream.WriteViewsAsync(
             WireNames.Agents,
             view.Agents,
             (AgentView agent, ref JsonOutput json) => AgentModel.Write(agent, view, ref json))
@@ -134,7 +135,7 @@ internal static class StateSummaryEndpoint
                 Json.Member("cluster"u8, name, ref json);
             }
         });
-        await stream.WriteListAsync(
+        await stream.WriteViewsAsync(
             WireNames.Agents,
             view.Agents,
             (AgentView agent, ref JsonOutput json) =>
@@ -189,7 +190,7 @@ internal static class AgentsEndpoint
         ClusterView view, RequestQuery query, JsonStream stream)
     {
         var wanted = query[WireNames.AgentParameter];
-        await stream.WriteListAsync(
+        await stream.WriteViewsAsync(
             WireNames.Agents,
             view.Agents.Where(agent => wanted is null || agent.Id.Value == wanted),
             (AgentView agent, ref JsonOutput json) =>
@@ -245,7 +246,7 @@ internal static class TasksEndpoint
             ? tasks.OrderBy(FirstTime)
             : tasks.OrderByDescending(FirstTime);
         var (start, end) = RangeOf(query, tasks.Count);
-        await stream.WriteListAsync("tasks", sorted.Take(start..end), TaskModel.Write)
+        await stream.WriteViewsAsync("tasks", sorted.Take(start..end), TaskModel.Write)
             .ConfigureAwait(false);
     }
 

@@ -9,32 +9,27 @@ namespace MesosMock.Server.Http;
 /// longer one in chunks, so that only a few parts are in memory at a time. Differs from Mesos for
 /// long responses, which have a length there.
 /// </summary>
-internal sealed class ChunkedResponse(
-    HttpContext context, string contentType, ResponseThrottle pace)
-    : IChunkWriter
+internal sealed class ChunkedResponse(HttpContext context, string contentType) : IChunkWriter
 {
     // Up to this size a response is sent in one piece with its length, as a master sends all.
     private const int WholeMax = 1024 * 1024;
 
     // A longer response is sent in chunks of about this size.
-    private const int PieceMax = 64 * 1024;
+    private const int PieceMax = 256 * 1024;
 
-    private readonly ArrayBufferWriter<byte> _buffer = new(PieceMax);
+    private readonly ArrayBufferWriter<byte> _buffer = new();
     private Stream? _output;
 
     public IBufferWriter<byte> Buffer => _buffer;
 
     /// <summary>Answers 200 with what a function writes.</summary>
     public static async Task SendAsync(
-        HttpContext context,
-        string contentType,
-        ResponseThrottle pace,
-        Func<IChunkWriter, Task> write)
+        HttpContext context, string contentType, Func<IChunkWriter, Task> write)
     {
-        var response = new ChunkedResponse(context, contentType, pace);
+        var response = new ChunkedResponse(context, contentType);
         try
         {
-            await write(response).ConfigureAwait(false);
+            await SharedPages.CountAsync(() => write(response)).ConfigureAwait(false);
             await response.CompleteAsync().ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
@@ -68,7 +63,9 @@ internal sealed class ChunkedResponse(
         await _output.WriteAsync(_buffer.WrittenMemory, context.RequestAborted)
             .ConfigureAwait(false);
         _buffer.ResetWrittenCount();
-        await pace.RestAsync(context.RequestAborted).ConfigureAwait(false);
+
+        // Lets other work have the thread, which may be one that receives calls.
+        await Task.Yield();
     }
 
     private Stream Start()
@@ -101,15 +98,15 @@ internal interface IChunkWriter
 /// <param name="isFirst">Whether the next name or item needs no comma before it.</param>
 internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
 {
+    private JsonPages Pages => field ??= new(pieces);
+
     /// <summary>Answers a query with what a function writes.</summary>
-    public static Task SendAsync(
-        HttpContext context, ResponseThrottle pace, Func<RequestQuery, JsonStream, Task> write)
+    public static Task SendAsync(HttpContext context, Func<RequestQuery, JsonStream, Task> write)
     {
         var query = RequestQuery.Of(context);
         return ChunkedResponse.SendAsync(
             context,
             JsonResponse.ContentTypeOf(query),
-            pace,
             async pieces =>
             {
                 JsonResponse.Begin(query, pieces.Buffer);
@@ -140,6 +137,28 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
         EndList();
     }
 
+    /// <summary>The same for snapshots, of which there may be very many.</summary>
+    public Task WriteViewsAsync<T>(string name, IEnumerable<T> views, JsonWriter<T> write)
+        where T : class => WritePagesAsync(
+            name,
+            views,
+            (view, output) =>
+            {
+                var json = new JsonOutput(output);
+                write((T)view, ref json);
+                json.Flush();
+            },
+            form: write);
+
+    /// <summary>Writes a list as a member; see <see cref="JsonPages.WriteAsync"/>.</summary>
+    public async Task WritePagesAsync(
+        string name, IEnumerable<object> items, ItemWriter write, object form)
+    {
+        StartList(name);
+        await Pages.WriteAsync(items, write, form).ConfigureAwait(false);
+        EndList();
+    }
+
     public void StartList(string name) => Write((ref json) =>
     {
         json.Key(name);
@@ -159,55 +178,6 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
         write(value, ref json);
         isFirst = json.IsFirst;
         json.Flush();
-    }
-}
-
-/// <summary>
-/// Gives calls priority over one long response. While calls come in, the response pauses now and
-/// then. Otherwise writing and reading hundreds of megabytes would keep the processors busy, and a
-/// thread that wakes up would wait milliseconds behind one that never rests. Each piece is made in
-/// a thread of the pool, whichever thread sent the one before.
-/// </summary>
-internal sealed class ResponseThrottle(Func<long> countCalls, TimeProvider time)
-{
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(1);
-
-    // With a pause after each piece, GET_STATE of 100,000 tasks took 2.7 s beside launches; with
-    // one after this time it took 1.0 s.
-    private static readonly TimeSpan WorkMax = TimeSpan.FromMilliseconds(8);
-
-    private long _calls = countCalls();
-    private long _restedAt = time.GetTimestamp();
-
-    /// <summary>Pauses if it has worked for a while, and there were calls meanwhile.</summary>
-    public async Task RestAsync(CancellationToken cancellation)
-    {
-        if (time.GetElapsedTime(_restedAt) < WorkMax)
-        {
-            await LeaveSocketThreadAsync().ConfigureAwait(false);
-            return;
-        }
-
-        var before = _calls;
-        _calls = countCalls();
-        if (_calls == before)
-        {
-            await Task.Yield();
-        }
-        else
-        {
-            await Task.Delay(Pause, time, cancellation).ConfigureAwait(false);
-        }
-
-        _restedAt = time.GetTimestamp();
-    }
-
-    private static async Task LeaveSocketThreadAsync()
-    {
-        if (!Thread.CurrentThread.IsThreadPoolThread)
-        {
-            await Task.Yield();
-        }
     }
 }
 

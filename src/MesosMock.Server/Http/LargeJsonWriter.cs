@@ -13,11 +13,11 @@ internal static class LargeJsonWriter
         WireCodec.Write(head, WireFormat.Json, start);
         pieces.Buffer.Write(start.WrittenSpan[..^1]); // without the closing brace
         var stream = new JsonStream(pieces, isFirst: false);
-        await WriteAsync(body, stream, pieces).ConfigureAwait(false);
+        await WriteAsync(body, stream).ConfigureAwait(false);
         stream.Write(static (ref json) => json.EndObject());
     }
 
-    private static async Task WriteAsync(AnswerPart part, JsonStream stream, IChunkWriter pieces)
+    private static async Task WriteAsync(AnswerPart part, JsonStream stream)
     {
         switch (part)
         {
@@ -29,7 +29,7 @@ internal static class LargeJsonWriter
                 });
                 foreach (var field in message.Fields)
                 {
-                    await WriteAsync(field, stream, pieces).ConfigureAwait(false);
+                    await WriteAsync(field, stream).ConfigureAwait(false);
                 }
 
                 stream.Write(static (ref json) => json.EndObject());
@@ -42,15 +42,11 @@ internal static class LargeJsonWriter
                 });
                 break;
             case AnswerPart.Items items:
-                stream.StartList(part.Name);
-                foreach (var write in items.Writers)
-                {
-                    stream.Write(static (ref json) => json.Item());
-                    write(WireFormat.Json, pieces.Buffer);
-                    await pieces.FlushAsync().ConfigureAwait(false);
-                }
-
-                stream.EndList();
+                await stream.WritePagesAsync(
+                    part.Name,
+                    items.Sources,
+                    (source, output) => items.Write(source, WireFormat.Json, output),
+                    items.Form).ConfigureAwait(false);
                 break;
         }
     }

@@ -19,6 +19,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     // delay its own caller.
     private const int TurnsPerRunMax = 64;
 
+    // A cluster that changes faster than its snapshot is prepared must not starve the reader.
+    private const int PreparationsMax = 2000;
+
     private readonly ConcurrentQueue<PostedCommand?> _mailbox = new();
     private readonly List<Effect> _effects = [];
     private readonly Cluster _cluster;
@@ -97,6 +100,19 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         return reply;
     }
 
+    /// <summary>Makes most of the next snapshot in short turns, with others between them.</summary>
+    public async ValueTask PrepareViewAsync()
+    {
+        var command = new Command.PrepareView();
+        for (var turn = 0; turn < PreparationsMax; turn++)
+        {
+            if (await PostAsync(command).ConfigureAwait(false) == CallReply.Done)
+            {
+                return;
+            }
+        }
+    }
+
     /// <summary>Makes the simulator do what is due.</summary>
     public void Tick() => Enter(null);
 
@@ -138,14 +154,19 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
             // Not empty: _unfinished counts this entry.
             _mailbox.TryDequeue(out var posted);
+            var isBusy = IsOfBusyScheduler(posted?.Command);
             TakeTurn(posted);
-            left = _hub.EndTurn();
+            left = _hub.EndTurn(isBusy);
         }
         while (Interlocked.Decrement(ref _unfinished) > 0);
 
         // No command waits for the loop, so running this here costs less than waking a thread.
         left?.Execute();
     }
+
+    private bool IsOfBusyScheduler(Command? command) =>
+        command is Command.Scheduler { Call.Acknowledge: not null, StreamId: { } streamId }
+        && _cluster.CountUnacknowledged(streamId) >= 2 * EventStream.EventsHeldMax;
 
     private void TakeTurn(PostedCommand? posted)
     {

@@ -55,23 +55,18 @@ internal sealed class RecordPieces : IChunkWriter
 /// An event for operators' streams. It is encoded when the first stream writes it, once for each
 /// format, however many streams there are.
 /// </summary>
-internal sealed class OperatorRecord
+internal sealed class OperatorRecord(Event @event)
 {
-    private readonly Lazy<byte[]> _json;
-    private readonly Lazy<byte[]> _protobuf;
+    // Threads that come at the same time may each encode it, with the same result.
+    private byte[]? _json;
+    private byte[]? _protobuf;
 
-    public OperatorRecord(Event @event)
-    {
-        Event = @event;
-        _json = new(() => Encode(@event, WireFormat.Json));
-        _protobuf = new(() => Encode(@event, WireFormat.Protobuf));
-    }
-
-    public Event Event { get; }
+    public Event Event => @event;
 
     /// <summary>The record as RecordIO frames it.</summary>
-    public ReadOnlyMemory<byte> In(WireFormat format) =>
-        (format == WireFormat.Json ? _json : _protobuf).Value;
+    public ReadOnlyMemory<byte> In(WireFormat format) => format == WireFormat.Json
+        ? _json ??= Encode(@event, format)
+        : _protobuf ??= Encode(@event, format);
 
     private static byte[] Encode(Event @event, WireFormat format)
     {

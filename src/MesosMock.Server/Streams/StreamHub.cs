@@ -9,10 +9,13 @@ namespace MesosMock.Server.Streams;
 internal sealed class StreamHub(ILogger logger)
 {
     private readonly ConcurrentDictionary<string, EventStream> _streams = new();
-    private readonly ConcurrentDictionary<string, OperatorStream> _operators = new();
+    private readonly Lock _changing = new();
 
     // The streams for which the current turn of the loop has queued something.
     private readonly List<EventStream> _touched = [];
+
+    // Replaced as a whole, since each event goes through it.
+    private volatile OperatorStream[] _operators = [];
     private volatile bool _isStopped;
     private volatile bool _asksBeforeSubscribe;
     private volatile bool _asksBeforeRead;
@@ -33,7 +36,10 @@ internal sealed class StreamHub(ILogger logger)
         _streams[stream.Id] = stream;
         if (stream is OperatorStream watching)
         {
-            _operators[stream.Id] = watching;
+            lock (_changing)
+            {
+                _operators = [.. _operators, watching];
+            }
         }
 
         if (_isStopped)
@@ -59,7 +65,10 @@ internal sealed class StreamHub(ILogger logger)
     public void Remove(EventStream stream)
     {
         _streams.TryRemove(stream.Id, out _);
-        _operators.TryRemove(stream.Id, out _);
+        lock (_changing)
+        {
+            _operators = Array.FindAll(_operators, watching => watching != stream);
+        }
     }
 
     /// <summary>Ends all streams properly, also those that are still added.</summary>
@@ -117,15 +126,19 @@ internal sealed class StreamHub(ILogger logger)
     }
 
     /// <summary>Starts to send what this turn has queued.</summary>
+    /// <param name="isOfBusyScheduler">
+    /// Whether the turn was an acknowledgement of a scheduler that has many more to send.
+    /// </param>
     /// <returns>The last piece of that work, which is left to the caller; null if there is
     /// none.</returns>
-    public IThreadPoolWorkItem? EndTurn()
+    public IThreadPoolWorkItem? EndTurn(bool isOfBusyScheduler)
     {
         IThreadPoolWorkItem? last = null;
         foreach (var stream in _touched)
         {
             stream.IsTouched = false;
-            if (stream.Pump() is { } writing)
+            var isHeld = (isOfBusyScheduler || stream is OperatorStream) && stream.TryHold();
+            if (!isHeld && stream.Pump() is { } writing)
             {
                 Start(last);
                 last = writing;
@@ -169,7 +182,7 @@ internal sealed class StreamHub(ILogger logger)
 
     private void Publish(OperatorRecord record)
     {
-        foreach (var (_, watching) in _operators)
+        foreach (var watching in _operators)
         {
             watching.Publish(record);
             Touch(watching);

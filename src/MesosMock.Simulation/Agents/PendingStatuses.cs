@@ -23,6 +23,7 @@ internal sealed class PendingStatuses
             status.TimesSentAgain = 0;
             status.WrongAcknowledgements = 0;
             status.PageSlot = _order.Add(status);
+            status.Framework?.Unacknowledged += 1;
         }
 
         status.Changed();
@@ -48,6 +49,7 @@ internal sealed class PendingStatuses
         {
             _order.Remove(status.PageSlot);
             status.PageSlot = default;
+            status.Framework?.Unacknowledged -= 1;
         }
     }
 }
@@ -61,6 +63,8 @@ internal abstract class PendingStatus(Agent agent, Framework? framework) : Timer
 {
     private FrameworkWait? _view;
     private TimeSpan _delay;
+
+    public Framework? Framework => framework;
 
     /// <summary>
     /// Its slot in <see cref="PendingStatuses"/>; none while the framework cannot acknowledge it.

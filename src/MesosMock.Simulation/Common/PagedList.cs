@@ -60,6 +60,18 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view, bool keepsPage = 
         }
     }
 
+    /// <summary>Makes missing snapshots ahead of <see cref="Views"/>.</summary>
+    /// <param name="budget">How many may be made; a page that is begun is finished.</param>
+    /// <param name="weight">What the snapshot of one item counts.</param>
+    public void Prepare(ref int budget, int weight = 1)
+    {
+        for (var page = _first; _isStale && budget > 0 && page is not null; page = page.Next)
+        {
+            budget -= page.HasViews ? 0 : page.Count * weight;
+            _ = page.Views(view);
+        }
+    }
+
     public PageSlot Add(T item)
     {
         if (_last is null || _last.IsFull)
@@ -172,6 +184,8 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view, bool keepsPage = 
         public int Count { get; private set; }
 
         public bool IsFull => End == PageSize;
+
+        public bool HasViews => _views is not null;
 
         public T? this[int place] => _items[place];
 

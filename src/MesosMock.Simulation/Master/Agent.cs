@@ -302,6 +302,9 @@ internal sealed class AgentTable(IdGenerator ids)
 
     public ViewList<AgentView> Views => _order.Views;
 
+    /// <summary>An agent's snapshot also lists its tasks and offers, so it counts more.</summary>
+    public void Prepare(ref int budget) => _order.Prepare(ref budget, weight: 10);
+
     public void Add(Agent agent)
     {
         _agents.Add(agent);

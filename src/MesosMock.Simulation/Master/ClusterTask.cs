@@ -225,6 +225,8 @@ internal sealed class TaskList : IEnumerable<ClusterTask>
 
     public ViewList<TaskView> Views => _order.Views;
 
+    public void Prepare(ref int budget) => _order.Prepare(ref budget);
+
     public bool Contains(TaskId id) => _byId.ContainsKey(id);
 
     public bool TryGet(TaskId id, [NotNullWhen(true)] out ClusterTask? task) =>

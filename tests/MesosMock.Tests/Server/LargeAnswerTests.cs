@@ -32,11 +32,7 @@ public sealed class LargeAnswerTests
         context.Response.Body = actual;
 
         await OperatorEndpoint.SendAsync(
-            context,
-            asked,
-            LargeAnswers.Of(asked, view, format)!,
-            format,
-            new ResponseThrottle(() => 0, new FrozenTime()));
+            context, asked, LargeAnswers.Of(asked, view, format)!, format);
 
         await context.Response.BodyWriter.CompleteAsync();
         Assert.Equal(expected.WrittenMemory.ToArray(), actual.ToArray());
@@ -67,6 +63,55 @@ public sealed class LargeAnswerTests
             expected.Frame().ToArray(), pieces.SelectMany(piece => piece).ToArray());
         Assert.Equal(expected.Frame().Length, size);
         Assert.Equal((size - 1) / RecordPieces.PieceMax, pieces.Count - 1);
+    }
+
+    [Fact]
+    public void A_large_snapshot_is_prepared_in_several_turns_and_only_once()
+    {
+        var cluster = new TestCluster(TestCluster.Options(agents: 1000));
+        cluster.Subscribe();
+        var effects = cluster.Effects.Count;
+
+        var replies = Enumerable.Range(0, 10)
+            .Select(_ => cluster.Apply(new Command.PrepareView())).ToArray();
+
+        Assert.Equal([CallReply.Accepted, CallReply.Accepted], replies[..2]);
+        Assert.Equal([CallReply.Done, CallReply.Done], replies[^2..]);
+        Assert.Equal(effects, cluster.Effects.Count);
+        Assert.Equal(1000, cluster.Cluster.View.Agents.Sum(agent => agent.Offers.Count));
+    }
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(7)]
+    [InlineData(300)]
+    public void What_equal_tasks_use_is_their_sum(int tasks)
+    {
+        var used = ClusterWith(tasks).Cluster.View.Frameworks[0].Used;
+
+        Assert.Equal((tasks / 1000.0, (double)tasks), (used.Cpus, used.Mem));
+    }
+
+    [Fact]
+    public void Statuses_count_as_unacknowledged_until_they_are_or_their_stream_ends()
+    {
+        var cluster = new TestCluster(TestCluster.Options(agents: 2));
+        var framework = cluster.Subscribe(TestCluster.InfoOf("demo") with { FailoverTimeout = 60 });
+        framework.Acknowledges = false;
+        framework.Launch(framework.Offers.First(), "a");
+        framework.Launch(framework.Offers.Last(), "b");
+        cluster.Advance(30);
+        Assert.Equal(2, cluster.Cluster.CountUnacknowledged(framework.StreamId));
+
+        for (var state = 0; state < 3; state++)
+        {
+            framework.Acknowledge(framework.Updates.Last(status => status.TaskId.Value == "a"));
+        }
+
+        Assert.Equal(1, cluster.Cluster.CountUnacknowledged(framework.StreamId));
+
+        framework.Close();
+        Assert.Equal(0, framework.Record.Unacknowledged);
     }
 
     private static TestCluster ClusterWith(int tasks)

@@ -58,6 +58,50 @@ public sealed class SchedulerStreamTests
         Assert.NotNull(stream.Pump());
     }
 
+    [Fact]
+    public async Task An_event_that_waits_for_more_arrives_without_them()
+    {
+        using var stream = StreamTo(_pipe.Writer);
+        var count = 0;
+        stream.Send(Rescind(count++));
+        Assert.False(stream.TryHold());
+        do
+        {
+            stream.Pump()!.Execute();
+            stream.Send(Rescind(count++));
+        }
+        while (!stream.TryHold());
+
+        await ExpectAsync(Enumerable.Range(0, count));
+    }
+
+    [Fact]
+    public void Many_events_do_not_wait_for_more()
+    {
+        using var stream = StreamTo(_pipe.Writer);
+        stream.Send(Rescind(0));
+        stream.Pump()!.Execute();
+        for (var i = 0; i < EventStream.EventsHeldMax; i++)
+        {
+            stream.Send(Rescind(i));
+        }
+
+        Assert.False(stream.TryHold());
+    }
+
+    [Fact]
+    public async Task A_record_of_many_megabytes_is_one_chunk()
+    {
+        using var stream = StreamTo(_pipe.Writer);
+        var id = new string('7', 9_000_000);
+        stream.Send(Rescind(id));
+        stream.Send(Rescind(1));
+
+        stream.Pump()!.Execute();
+
+        await ExpectAsync<string>([id, "1"]);
+    }
+
     private static SchedulerStream StreamTo(PipeWriter writer) => new(
         "stream",
         WireFormat.Json,
@@ -65,13 +109,13 @@ public sealed class SchedulerStreamTests
         new StreamContext(
             TimeSpan.FromSeconds(15), 1 << 20, new FrozenTime(), new(), NullLogger.Instance));
 
-    private static Event Rescind(int number) => new()
+    private static Event Rescind<T>(T number) => new()
     {
         Type = EventType.Rescind,
         Rescind = new() { OfferId = new OfferId($"O{number}") },
     };
 
-    private async Task ExpectAsync(IEnumerable<int> numbers)
+    private async Task ExpectAsync<T>(IEnumerable<T> numbers)
     {
         var expected = Encoding.ASCII.GetBytes(string.Concat(numbers.Select(number =>
         {

@@ -52,7 +52,7 @@ internal static class FrameworkModel
         FrameworkView framework, ViewRights rights, JsonStream stream)
     {
         Task WriteTasksAsync(string name, IEnumerable<TaskView> tasks) =>
-            stream.WriteListAsync(name, rights.Filter(tasks, framework), TaskModel.Write);
+            stream.WriteViewsAsync(name, rights.Filter(tasks, framework), TaskModel.Write);
 
         void WriteExecutor(ExecutorView executor, ref JsonOutput json)
         {
@@ -78,7 +78,7 @@ internal static class FrameworkModel
         await WriteTasksAsync("unreachable_tasks", framework.UnreachableTasks)
             .ConfigureAwait(false);
         await WriteTasksAsync("completed_tasks", framework.CompletedTasks).ConfigureAwait(false);
-        await stream.WriteListAsync("offers", framework.Offers, WriteOffer).ConfigureAwait(false);
+        await stream.WriteViewsAsync("offers", framework.Offers, WriteOffer).ConfigureAwait(false);
         await stream.WriteListAsync("executors", framework.Executors, WriteExecutor)
             .ConfigureAwait(false);
         stream.Write((ref json) =>

@@ -226,16 +226,18 @@ public static class LargeAnswers
         Frameworks(cluster),
         Agents(cluster));
 
-    private static AnswerPart.Message Tasks(ClusterView cluster, WireFormat format) => new(
-        "get_tasks",
-        AnswerPart.Items.Of(
-            "tasks", StateItems.Tasks(cluster, format, framework => framework.Tasks)),
-        AnswerPart.Items.Of(
-            "unreachable_tasks",
-            StateItems.Tasks(cluster, format, framework => framework.UnreachableTasks)),
-        AnswerPart.Items.Of(
-            "completed_tasks",
-            StateItems.Tasks(cluster, format, framework => framework.CompletedTasks)));
+    private static AnswerPart.Message Tasks(ClusterView cluster, WireFormat format)
+    {
+        return new(
+            "get_tasks",
+            List("tasks", framework => framework.Tasks),
+            List("unreachable_tasks", framework => framework.UnreachableTasks),
+            List("completed_tasks", framework => framework.CompletedTasks));
+
+        AnswerPart.Items List(string name, Func<FrameworkView, IEnumerable<TaskView>> select) =>
+            AnswerPart.Items.Of(
+                name, StateItems.TaskViews(cluster, format, select), TaskMessage.Of);
+    }
 
     private static AnswerPart.Message Executors(ClusterView cluster) => new(
         "get_executors", AnswerPart.Items.Of("executors", StateItems.Executors(cluster)));
@@ -247,7 +249,7 @@ public static class LargeAnswers
 
     private static AnswerPart.Message Agents(ClusterView cluster) => new(
         "get_agents",
-        AnswerPart.Items.Of("agents", StateItems.Agents(cluster)),
+        AnswerPart.Items.Of("agents", cluster.Agents, agent => StateItems.Agent(agent, cluster)),
         AnswerPart.Items.Of("recovered_agents", StateItems.RecoveredAgents(cluster)));
 }
 
@@ -286,15 +288,40 @@ public abstract class AnswerPart
     /// <summary>A repeated field, written even if it is empty.</summary>
     public sealed class Items : AnswerPart
     {
-        private Items(string name, IEnumerable<Action<WireFormat, IBufferWriter<byte>>> writers)
-            : base(name) => Writers = writers;
+        private readonly Action<object, WireFormat, IBufferWriter<byte>> _write;
+
+        private Items(
+            string name,
+            IEnumerable<object> sources,
+            object form,
+            Action<object, WireFormat, IBufferWriter<byte>> write)
+            : base(name) => (Sources, Form, _write) = (sources, form, write);
+
+        /// <summary>What the items are made of; every enumeration gives equal ones.</summary>
+        public IEnumerable<object> Sources { get; }
+
+        /// <summary>Equal only for fields that make the same item of a source.</summary>
+        public object Form { get; }
 
         /// <summary>Writes the items, one each; every enumeration gives the same ones.</summary>
-        public IEnumerable<Action<WireFormat, IBufferWriter<byte>>> Writers { get; }
+        public IEnumerable<Action<WireFormat, IBufferWriter<byte>>> Writers =>
+            Sources.Select<object, Action<WireFormat, IBufferWriter<byte>>>(
+                source => (format, output) => _write(source, format, output));
+
+        /// <summary>Makes the item of a source and writes it. Any thread may call it.</summary>
+        public void Write(object source, WireFormat format, IBufferWriter<byte> output) =>
+            _write(source, format, output);
 
         internal static Items Of<T>(string name, IEnumerable<T> items)
-            where T : IWireMessage<T> =>
-            new(name, items.Select<T, Action<WireFormat, IBufferWriter<byte>>>(
-                item => (format, output) => WireCodec.Write(item, format, output)));
+            where T : class, IWireMessage<T> => Of(name, items, static item => item);
+
+        internal static Items Of<TSource, T>(
+            string name, IEnumerable<TSource> sources, Func<TSource, T> make)
+            where TSource : class
+            where T : IWireMessage<T> => new(
+                name,
+                sources,
+                make,
+                (source, format, output) => WireCodec.Write(make((TSource)source), format, output));
     }
 }

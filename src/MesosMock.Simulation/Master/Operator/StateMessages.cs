@@ -11,8 +11,10 @@ namespace MesosMock.Simulation.Master;
 internal static class StateItems
 {
     public static IEnumerable<GetAgentsResponseAgent> Agents(ClusterView cluster) =>
-        cluster.Agents.Select(
-            agent => Filter(AgentMessage.Of(agent, cluster.Options.Version), cluster.Rights));
+        cluster.Agents.Select(agent => Agent(agent, cluster));
+
+    public static GetAgentsResponseAgent Agent(AgentView agent, ClusterView cluster) =>
+        Filter(AgentMessage.Of(agent, cluster.Options.Version), cluster.Rights);
 
     /// <summary>The recovered agents, for which a new master waits.</summary>
     public static IEnumerable<AgentInfo> RecoveredAgents(ClusterView cluster) =>
@@ -45,11 +47,17 @@ internal static class StateItems
         ClusterView cluster,
         WireFormat format,
         Func<FrameworkView, IEnumerable<TaskView>> select) =>
+        TaskViews(cluster, format, select).Select(TaskMessage.Of);
+
+    /// <summary>The snapshots that <see cref="Tasks"/> are made of.</summary>
+    public static IEnumerable<TaskView> TaskViews(
+        ClusterView cluster,
+        WireFormat format,
+        Func<FrameworkView, IEnumerable<TaskView>> select) =>
         cluster.Rights.Filter(cluster.Frameworks)
             .Concat(cluster.CompletedFrameworks.Where(
                 framework => cluster.Rights.Sees(framework.Info) == (format == WireFormat.Json)))
-            .SelectMany(framework => cluster.Rights.Filter(select(framework), framework))
-            .Select(task => task.Record);
+            .SelectMany(framework => cluster.Rights.Filter(select(framework), framework));
 
     private static GetAgentsResponseAgent Filter(GetAgentsResponseAgent agent, ViewRights rights) =>
         rights == ViewRights.All ? agent : agent with
