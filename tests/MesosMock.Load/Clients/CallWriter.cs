@@ -70,6 +70,12 @@ internal sealed class CallWriter
         return Finish(0, 0);
     }
 
+    public Outgoing Suppress()
+    {
+        Begin("\"SUPPRESS\"}"u8);
+        return Finish(0, 0);
+    }
+
     public Outgoing Acknowledge(
         ReadOnlySpan<byte> taskId, ReadOnlySpan<byte> agentId, ReadOnlySpan<byte> uuid)
     {

@@ -3,7 +3,7 @@ namespace MesosMock.Load.Clients;
 /// <summary>Times in buckets of 3 %, from a microsecond to an hour. One thread records.</summary>
 internal sealed class Latencies
 {
-    private const double Simulator = 1.03;
+    private const double Growth = 1.03;
     private const int Buckets = 750;
 
     private readonly long[] _counts = new long[Buckets];
@@ -13,7 +13,7 @@ internal sealed class Latencies
     public void Record(TimeSpan time)
     {
         var microseconds = Math.Max(time.TotalMicroseconds, 1);
-        _counts[Math.Min((int)(Math.Log(microseconds) / Math.Log(Simulator)), Buckets - 1)]++;
+        _counts[Math.Min((int)(Math.Log(microseconds) / Math.Log(Growth)), Buckets - 1)]++;
     }
 
     public void Add(Latencies other)
@@ -36,7 +36,7 @@ internal sealed class Latencies
             seen += _counts[i];
             if (seen > 0 && seen >= wanted)
             {
-                return Math.Pow(Simulator, i + 0.5) / 1000;
+                return Math.Pow(Growth, i + 0.5) / 1000;
             }
         }
 

@@ -27,7 +27,7 @@ internal sealed record LoadOptions
     /// <see cref="RunningName"/> run on.</summary>
     public string TaskName { get; init; } = "brief";
 
-    /// <summary>Tasks that a framework launches before it declines all offers.</summary>
+    /// <summary>Tasks that a framework launches before it wants no more offers.</summary>
     public long TasksMax { get; init; } = long.MaxValue;
 
     public double TasksPerSecond { get; init; } = double.PositiveInfinity;

@@ -170,6 +170,10 @@ internal sealed class Scheduler
             Enqueue(_writer!.Accept(_held.Dequeue(), _launched, count)); // there are offers
             _launched += count;
             _allowance -= count;
+            if (_launched == _options.TasksMax)
+            {
+                Enqueue(_writer.Suppress());
+            }
         }
 
         DeclineTheUnwanted();

@@ -9,6 +9,7 @@ internal static class CommandTable
 
     private static readonly Dictionary<string, Command> Commands = new()
     {
+        ["all"] = AllCommand.RunAsync,
         ["table"] = TableCommand.RunAsync,
         ["state"] = StateCommand.RunAsync,
         ["growth"] = GrowthCommand.RunAsync,
@@ -18,6 +19,9 @@ internal static class CommandTable
         ["compare"] = PairCommands.RunCompareAsync,
         ["keys"] = KeysCommand.RunAsync,
         ["scale"] = ScaleCommand.RunAsync,
+        ["churn"] = ChurnCommand.RunAsync,
+        ["cores"] = CoresCommand.RunAsync,
+        ["start"] = StartCommand.RunAsync,
         ["yardstick"] = ServeAsync,
     };
 

@@ -1,3 +1,4 @@
+using MesosMock.Load.Clients;
 using MesosMock.Load.Rows;
 
 namespace MesosMock.Load.Commands;
@@ -7,19 +8,25 @@ internal sealed class ErrorList
 {
     private readonly List<string> _lines = [];
 
+    public bool IsEmpty => _lines.Count == 0;
+
     public void Add(string run, IEnumerable<LoadFigures> figures)
     {
         foreach (var one in figures)
         {
-            if (one.Tally.Errors > 0)
-            {
-                _lines.Add($"{run}: {one.Tally.Errors} errors, first: {one.Tally.FirstError}");
-            }
-
+            Add(run, one.Tally);
             if (one.HungCalls > 0)
             {
                 _lines.Add($"{run}: {one.HungCalls} calls without an answer for a second");
             }
+        }
+    }
+
+    public void Add(string run, Tally tally)
+    {
+        if (tally.Errors > 0)
+        {
+            _lines.Add($"{run}: {tally.Errors} errors, first: {tally.FirstError}");
         }
     }
 

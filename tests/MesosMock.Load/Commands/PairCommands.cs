@@ -43,7 +43,7 @@ internal static class PairCommands
         var pairs = arguments.Count("--pairs", 10);
         var length = arguments.Length(warmUp: 1, measured: 2);
         var table = new MarkdownTable(
-            "load", "ratio of the rates", $"per s, {sides}", $"CPU us per unit, {sides}", "peak MB");
+            "load", "ratio", $"per s, {sides}", $"CPU us per unit, {sides}", "peak MB");
         var errors = new ErrorList();
         foreach (var row in TableCommand.Choose(arguments.Text("--rows", "")))
         {
@@ -54,7 +54,7 @@ internal static class PairCommands
                 var isFirst = run % 4 is 0 or 3;
                 await using var target = await start(row.Target, isFirst);
                 (isFirst ? first : second).Add(
-                    await Measurement.RunAsync(row.Load, target, length, ending));
+                    await Measurement.RunAsync(row.Load, target, row.Fit(length), ending));
             }
 
             table.Add(CellsOf(row, first, second));

@@ -4,7 +4,7 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Times launches while somebody reads the state of many running tasks.</summary>
+/// <summary>Times launches while others read the state of many running tasks.</summary>
 internal static class StateCommand
 {
     private const int Agents = 100;
@@ -13,46 +13,90 @@ internal static class StateCommand
 
     public static async Task<int> RunAsync(IReadOnlyList<string> words, CancellationToken ending)
     {
-        var arguments = new Arguments(words, "--server", "--tasks", "--seconds");
-        var tasks = arguments.Count("--tasks", 100_000);
-        var time = arguments.Seconds("--seconds", 5);
+        var errors = new ErrorList();
+        _ = await MeasureAsync(new(words, "--server", "--tasks", "--seconds"), errors, ending);
+        return errors.Print();
+    }
+
+    public static async Task<MarkdownTable> MeasureAsync(
+        Arguments arguments, ErrorList errors, CancellationToken ending)
+    {
+        var time = arguments.Seconds("--seconds", 4);
         await using var server = await TargetProcess.StartMockAsync(
             arguments.Server, new() { Agents = Agents });
-        await using var running = await Filling.RunAsync(server, tasks, ending);
+        await using var running = await Filling.RunAsync(
+            server, arguments.Count("--tasks", 100_000), ending);
         await using var launching = await LoadSession.StartAsync(new(), server.EndPoint);
         await Task.Delay(WarmUp, ending);
 
         var table = new MarkdownTable(
-            "reader", "launches per s", "to first update ms p50, p99",
-            "to last update ms p50, p99", "answers", "answer ms p50, p99", "answer MB", "peak MB");
-        var errors = new ErrorList();
-        foreach (var isOfOperatorApi in new bool?[] { null, true, false, null })
+            "read", "MB", "response: first, p50, max", "launches per s",
+            "first update: p50, p99, max");
+        (bool IsOfOperatorApi, int Count)[] cases =
+            [(false, 0), (true, 1), (true, 2), (false, 1), (false, 2)];
+        foreach (var (isOfOperatorApi, count) in cases)
         {
-            using var reader = isOfOperatorApi is { } which
-                ? new StateReader(server.EndPoint, which)
-                : null;
-            using var parts = new LoadParts();
-            var reading = reader?.RepeatAsync(parts) ?? Task.CompletedTask;
-            var figures = await Measurement.MeasureAsync(launching, server.Id, time, ending);
-            await parts.EndAsync();
-            await reading;
-            figures.Tally.Add(reader?.Tally ?? new());
-            table.Add(CellsOf(reader, figures));
-            errors.Add(reader?.Name ?? "nobody", [figures]);
+            StateReader[] readers =
+            [
+                .. Enumerable.Range(0, count)
+                    .Select(_ => new StateReader(server.EndPoint, isOfOperatorApi)),
+            ];
+            var figures = await MeasureAsync(readers, launching, server, time, ending);
+            var name = count == 0 ? "nothing" : $"{count} x {readers[0].Name}";
+            table.Add([name, .. CellsOf(readers), .. CellsOf(figures)]);
+            errors.Add(name, [figures]);
         }
 
-        return errors.Print();
+        return table;
     }
 
-    private static string[] CellsOf(StateReader? reader, LoadFigures figures) =>
+    /// <summary>Lets readers start together, again and again.</summary>
+    private static async Task<LoadFigures> MeasureAsync(
+        StateReader[] readers,
+        LoadSession launching,
+        TargetProcess server,
+        TimeSpan time,
+        CancellationToken ending)
+    {
+        var measuring = Measurement.MeasureAsync(launching, server.Id, time, ending);
+        while (readers.Length > 0 && !measuring.IsCompleted)
+        {
+            await Task.WhenAll(readers.Select(reader => reader.ReadAsync(ending)));
+        }
+
+        var figures = await measuring;
+        foreach (var reader in readers)
+        {
+            figures.Tally.Add(reader.Tally);
+            reader.Dispose();
+        }
+
+        return figures;
+    }
+
+    /// <summary>Of readers that start together, the slowest one counts.</summary>
+    private static string[] CellsOf(StateReader[] readers)
+    {
+        if (readers.Length == 0)
+        {
+            return ["", ""];
+        }
+
+        double[] times =
+        [
+            .. readers[0].Times.Select(
+                (_, round) => readers.Max(reader => reader.Times[round].TotalMilliseconds)),
+        ];
+        var spread = Spread.Of(times);
+        return
+        [
+            $"{readers[0].Bytes / 1e6:0}", $"{times[0]:0}, {spread.Median:0}, {spread.Most:0}",
+        ];
+    }
+
+    private static string[] CellsOf(LoadFigures figures) =>
     [
-        reader?.Name ?? "nobody",
-        $"{figures.PerSecond(LoadUnit.Task):0}",
-        $"{figures.Times.First}",
-        $"{figures.Times.Last}",
-        reader is null ? "" : $"{reader.Times.Count}",
-        reader is null ? "" : $"{reader.Times}",
-        reader is null ? "" : $"{reader.Bytes / 1e6:0.0}",
-        $"{figures.Server.PeakBytes / 1e6:0}",
+        $"{figures.PerSecond(LoadUnit.Task):N0}",
+        $"{figures.Times.First}, {figures.Times.First.Milliseconds(1):0.0}",
     ];
 }

@@ -18,30 +18,21 @@ internal sealed class StateReader(IPEndPoint server, bool isOfOperatorApi) : IDi
     public Tally Tally => _caller.Tally;
 
     /// <summary>How long each answer took.</summary>
-    public Latencies Times { get; } = new();
+    public List<TimeSpan> Times { get; } = [];
 
     /// <summary>Size of the last answer.</summary>
     public long Bytes { get; private set; }
 
-    public string Name => isOfOperatorApi ? "GET_STATE" : "/master/state";
+    public string Name => isOfOperatorApi ? "GET_STATE" : "`/state`";
 
     /// <summary>Reads it once.</summary>
     public async Task ReadAsync(CancellationToken cancellation)
     {
         var watch = Stopwatch.StartNew();
         var body = await _caller.CallAsync(_request, cancellation);
-        Times.Record(watch.Elapsed);
+        Times.Add(watch.Elapsed);
         Bytes = body?.Bytes ?? 0;
     }
-
-    /// <summary>Reads it again and again.</summary>
-    public Task RepeatAsync(LoadParts parts) => parts.GuardAsync(Tally, async () =>
-    {
-        while (true)
-        {
-            await ReadAsync(parts.Ending);
-        }
-    });
 
     public void Dispose() => _caller.Dispose();
 }

@@ -121,7 +121,7 @@ internal static class TableCommand
             async Task<LoadFigures> RunAsync(Task<TargetProcess> start)
             {
                 await using var process = await start;
-                return await Measurement.RunAsync(row.Load, process, length, ending);
+                return await Measurement.RunAsync(row.Load, process, row.Fit(length), ending);
             }
         }
     }

@@ -41,9 +41,12 @@ internal sealed record LoadFigures(
 /// <summary>The middle and the ends of what several runs came to.</summary>
 internal readonly record struct Spread(double Median, double Least, double Most)
 {
-    public static Spread Of(IEnumerable<LoadFigures> runs, Func<LoadFigures, double> figure)
+    public static Spread Of(IEnumerable<LoadFigures> runs, Func<LoadFigures, double> figure) =>
+        Of(runs.Select(figure));
+
+    public static Spread Of(IEnumerable<double> figures)
     {
-        double[] sorted = [.. runs.Select(figure).Order()];
+        double[] sorted = [.. figures.Order()];
         return new(sorted[sorted.Length / 2], sorted[0], sorted[^1]);
     }
 

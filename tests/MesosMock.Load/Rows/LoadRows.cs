@@ -31,7 +31,8 @@ internal static class LoadRows
         {
             TasksPerOffer = 100,
             InFlightMax = 10_000,
-        }),
+        })
+        { ComesInWaves = true },
         new("singles", LoadUnit.Task, Large, Life with { TasksPerOffer = 1 }),
         new("life", LoadUnit.Task, Small, Life),
         Relaxed("relaxed-1", 1),
@@ -47,7 +48,8 @@ internal static class LoadRows
             "offers",
             LoadUnit.Offer,
             Large with { AllocationInterval = TimeSpan.FromSeconds(1) },
-            new() { Declines = true, Frameworks = 10 }),
+            new() { Declines = true, Frameworks = 10 })
+        { ComesInWaves = true },
         Calls("calls-4", 4),
         Calls("calls-32", 32),
     ];
@@ -67,7 +69,15 @@ internal static class LoadRows
 }
 
 /// <summary>One row of the table: a load, and how the servers are set up for it.</summary>
-internal sealed record LoadRow(string Name, LoadUnit Unit, TargetOptions Target, LoadOptions Load);
+internal sealed record LoadRow(string Name, LoadUnit Unit, TargetOptions Target, LoadOptions Load)
+{
+    /// <summary>Whether its units come about once a second, ten thousand at a time.</summary>
+    public bool ComesInWaves { get; init; }
+
+    /// <summary>Waves need a longer run, or one more or less of them decides.</summary>
+    public RunLength Fit(RunLength length) =>
+        ComesInWaves ? length with { Measured = 4 * length.Measured } : length;
+}
 
 /// <summary>What a load is counted in.</summary>
 internal enum LoadUnit

@@ -26,6 +26,9 @@ internal sealed record TargetOptions
     /// <summary>Whether the linter judges the clients. Default true.</summary>
     public bool HasLinter { get; init; } = true;
 
+    /// <summary>Whether a mock may use only the first core. Needs taskset.</summary>
+    public bool HasOneCore { get; init; }
+
     /// <summary>The configuration file of a mock: no delays, no chance.</summary>
     public override string ToString() =>
         $$"""

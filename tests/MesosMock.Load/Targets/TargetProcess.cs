@@ -8,7 +8,8 @@ namespace MesosMock.Load.Targets;
 /// <summary>A server in a process of its own, which ends with this object.</summary>
 internal sealed class TargetProcess : ITarget
 {
-    private const string Ready = "listening on http://127.0.0.1:";
+    /// <summary>How the line begins with which a server is ready.</summary>
+    public const string Ready = "listening on http://127.0.0.1:";
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
@@ -40,9 +41,19 @@ internal sealed class TargetProcess : ITarget
     {
         var configuration = Path.GetTempFileName();
         await File.WriteAllTextAsync(configuration, $"{options}");
+        string[] words = ["run", "--headless", "--config", configuration];
         return await StartAsync(
-            new(path, ["run", "--headless", "--config", configuration]), configuration);
+            options.HasOneCore ? new("taskset", ["-c", "0", path, .. words]) : new(path, words),
+            configuration);
     }
+
+    /// <summary>Starts a project that says where it listens, as the mock does.</summary>
+    public static Task<TargetProcess> StartProjectAsync(string project) => StartAsync(
+        new("dotnet", ["run", "--project", project, "--", "run", "--headless", "--port", "0"])
+        {
+            RedirectStandardOutput = true,
+        },
+        null);
 
     /// <summary>Starts the yardstick on a free port.</summary>
     /// <param name="options">How it is set up.</param>
@@ -126,7 +137,7 @@ internal sealed class TargetProcess : ITarget
     {
         if (!_process.HasExited)
         {
-            _process.Kill();
+            _process.Kill(entireProcessTree: true);
         }
     }
 }
