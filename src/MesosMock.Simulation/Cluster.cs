@@ -161,8 +161,9 @@ public sealed class Cluster
                 break;
             case Command.View:
                 return CallReply.Done with { Content = new ReplyContent.View(View) };
-            case Command.PrepareView:
-                return ClusterView.Prepare(_simulator) ? CallReply.Done : CallReply.Accepted;
+            case Command.PrepareView prepare:
+                prepare.Progress ??= new(_simulator);
+                return prepare.Progress.Step() ? CallReply.Done : CallReply.Accepted;
             case Command.ViewAgent { AgentId: var id }:
                 return _simulator.AgentTable.TryFind(id, out var agent)
                     ? CallReply.Done with

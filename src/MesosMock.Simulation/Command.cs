@@ -102,9 +102,13 @@ public abstract record Command
 
     /// <summary>
     /// Makes a small part of the next snapshot, so that no command waits long behind it. Changes
-    /// nothing; answered with <see cref="CallReply.Done"/> when no part is left.
+    /// nothing. The same object is applied again until it is answered with
+    /// <see cref="CallReply.Done"/>.
     /// </summary>
-    public sealed record PrepareView : Command;
+    public sealed record PrepareView : Command
+    {
+        internal ViewPreparation? Progress { get; set; }
+    }
 
     /// <summary>
     /// Requests a snapshot of what one agent knows itself. Changes nothing; answered with

@@ -56,10 +56,14 @@ internal sealed class OperatorEndpoint(EndpointServices services)
 
     /// <summary>Sends an answer that grows with the cluster, item by item.</summary>
     public static Task SendAsync(
-        HttpContext context, CallType asked, AnswerPart.Message body, WireFormat format)
+        HttpContext context,
+        CallType asked,
+        AnswerPart.Message body,
+        WireFormat format,
+        SharedPages shared)
     {
         var head = new Response { Type = Enum.Parse<ResponseType>(asked.ToString()) };
-        return ChunkedResponse.SendAsync(context, MediaType.Of(format), pieces =>
+        return ChunkedResponse.SendAsync(context, MediaType.Of(format), shared, pieces =>
             format == WireFormat.Json
                 ? LargeJsonWriter.WriteAsync(head, body, pieces)
                 : new LargeProtobufWriter().WriteAsync(head, body, pieces));
@@ -118,7 +122,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
             context, services.Addresses.Adapt(context, ReadGuard.Age(context, reply)));
     }
 
-    private static Task SendAsync(
+    private Task SendAsync(
         HttpContext context, Call call, CallReply reply, WireFormat format)
     {
         var large = reply.Content switch
@@ -131,7 +135,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
         };
         if (large is not null && call.Type is { } about)
         {
-            return SendAsync(context, about, large, format);
+            return SendAsync(context, about, large, format, services.SharedPages);
         }
 
         var response = reply.Content switch

@@ -9,7 +9,8 @@ namespace MesosMock.Server.Http;
 /// longer one in chunks, so that only a few parts are in memory at a time. Differs from Mesos for
 /// long responses, which have a length there.
 /// </summary>
-internal sealed class ChunkedResponse(HttpContext context, string contentType) : IChunkWriter
+internal sealed class ChunkedResponse(HttpContext context, string contentType, SharedPages shared)
+    : IChunkWriter
 {
     // Up to this size a response is sent in one piece with its length, as a master sends all.
     private const int WholeMax = 1024 * 1024;
@@ -22,19 +23,28 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
 
     public IBufferWriter<byte> Buffer => _buffer;
 
+    public SharedPages Shared => shared;
+
     /// <summary>Answers 200 with what a function writes.</summary>
     public static async Task SendAsync(
-        HttpContext context, string contentType, Func<IChunkWriter, Task> write)
+        HttpContext context, string contentType, SharedPages shared, Func<IChunkWriter, Task> write)
     {
-        var response = new ChunkedResponse(context, contentType);
+        var response = new ChunkedResponse(context, contentType, shared);
         try
         {
-            await SharedPages.CountAsync(() => write(response)).ConfigureAwait(false);
+            await write(response).ConfigureAwait(false);
             await response.CompleteAsync().ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {
             // The client is gone and does not need the rest.
+        }
+        finally
+        {
+            if (response._output is not null)
+            {
+                shared.Count(-1);
+            }
         }
     }
 
@@ -59,7 +69,12 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
 
     private async Task SendAsync()
     {
-        _output ??= Start();
+        if (_output is null)
+        {
+            _output = Start();
+            shared.Count(1);
+        }
+
         await _output.WriteAsync(_buffer.WrittenMemory, context.RequestAborted)
             .ConfigureAwait(false);
         _buffer.ResetWrittenCount();
@@ -88,6 +103,9 @@ internal interface IChunkWriter
 {
     IBufferWriter<byte> Buffer { get; }
 
+    /// <summary>What it has in common with other responses; null for nothing.</summary>
+    SharedPages? Shared => null;
+
     /// <summary>Passes on the buffered bytes, if there are many.</summary>
     /// <exception cref="OperationCanceledException">The client is gone.</exception>
     ValueTask FlushAsync();
@@ -101,12 +119,14 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
     private JsonPages Pages => field ??= new(pieces);
 
     /// <summary>Answers a query with what a function writes.</summary>
-    public static Task SendAsync(HttpContext context, Func<RequestQuery, JsonStream, Task> write)
+    public static Task SendAsync(
+        HttpContext context, SharedPages shared, Func<RequestQuery, JsonStream, Task> write)
     {
         var query = RequestQuery.Of(context);
         return ChunkedResponse.SendAsync(
             context,
             JsonResponse.ContentTypeOf(query),
+            shared,
             async pieces =>
             {
                 JsonResponse.Begin(query, pieces.Buffer);
@@ -148,11 +168,11 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
                 write((T)view, ref json);
                 json.Flush();
             },
-            form: write);
+            form: write.Target is null ? write : null); // a closure is of one response
 
     /// <summary>Writes a list as a member; see <see cref="JsonPages.WriteAsync"/>.</summary>
     public async Task WritePagesAsync(
-        string name, IEnumerable<object> items, ItemWriter write, object form)
+        string name, IEnumerable<object> items, ItemWriter write, object? form)
     {
         StartList(name);
         await Pages.WriteAsync(items, write, form).ConfigureAwait(false);

@@ -19,9 +19,6 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     // delay its own caller.
     private const int TurnsPerRunMax = 64;
 
-    // A cluster that changes faster than its snapshot is prepared must not starve the reader.
-    private const int PreparationsMax = 2000;
-
     private readonly ConcurrentQueue<PostedCommand?> _mailbox = new();
     private readonly List<Effect> _effects = [];
     private readonly Cluster _cluster;
@@ -79,12 +76,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>The run so far; only read it after the last command.</summary>
     public ClusterSummary Summary => _cluster.Summary;
 
-    /// <summary>The number of commands so far; may be one turn old.</summary>
-    public long Commands => Volatile.Read(ref _commands);
-
     /// <summary>The loop's figures so far; may be one turn old.</summary>
     public LoopFigures Figures => new(
-        Commands,
+        Volatile.Read(ref _commands),
         Volatile.Read(ref _ticks),
         Volatile.Read(ref _unfinished),
         _lag.TotalSeconds,
@@ -104,13 +98,12 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     public async ValueTask PrepareViewAsync()
     {
         var command = new Command.PrepareView();
-        for (var turn = 0; turn < PreparationsMax; turn++)
+        CallReply reply;
+        do
         {
-            if (await PostAsync(command).ConfigureAwait(false) == CallReply.Done)
-            {
-                return;
-            }
+            reply = await PostAsync(command).ConfigureAwait(false);
         }
+        while (reply != CallReply.Done);
     }
 
     /// <summary>Makes the simulator do what is due.</summary>
@@ -154,9 +147,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
             // Not empty: _unfinished counts this entry.
             _mailbox.TryDequeue(out var posted);
-            var isBusy = IsOfBusyScheduler(posted?.Command);
+            var busy = FindBusyStream(posted?.Command);
             TakeTurn(posted);
-            left = _hub.EndTurn(isBusy);
+            left = _hub.EndTurn(busy);
         }
         while (Interlocked.Decrement(ref _unfinished) > 0);
 
@@ -164,9 +157,12 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         left?.Execute();
     }
 
-    private bool IsOfBusyScheduler(Command? command) =>
+    /// <summary>The stream of an acknowledgement, if its framework has many more to send.</summary>
+    private string? FindBusyStream(Command? command) =>
         command is Command.Scheduler { Call.Acknowledge: not null, StreamId: { } streamId }
-        && _cluster.CountUnacknowledged(streamId) >= 2 * EventStream.EventsHeldMax;
+        && _cluster.CountUnacknowledged(streamId) >= 2 * EventStream.EventsHeldMax
+            ? streamId
+            : null;
 
     private void TakeTurn(PostedCommand? posted)
     {
@@ -215,7 +211,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         {
             CountTick(now);
         }
-        else
+        else if (command is not Command.PrepareView)
         {
             _commands++;
         }

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.IO.Pipelines;
 using Microsoft.Extensions.Logging;
 
@@ -62,7 +61,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
 
     // 1 while the timer that sends held events is set.
     private int _isReleaseSet;
-    private Timer? _release;
+    private ITimer? _release;
     private long _flushedAt;
 
     protected EventStream(
@@ -145,16 +144,16 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     public bool TryHold()
     {
         if (_waiting.Count >= EventsHeldMax
-            || Stopwatch.GetElapsedTime(Volatile.Read(ref _flushedAt)) > HoldTime)
+            || _context.HoldClock.GetElapsedTime(Volatile.Read(ref _flushedAt)) > HoldTime)
         {
             return false;
         }
 
         if (Interlocked.Exchange(ref _isReleaseSet, 1) == 0)
         {
-            // Not a timer of the context, whose time a test may stop.
             var never = Timeout.InfiniteTimeSpan;
-            _release ??= new(static stream => ((EventStream)stream!).Release(), this, never, never);
+            _release ??= _context.HoldClock.CreateTimer(
+                static stream => ((EventStream)stream!).Release(), this, never, never);
             _release.Change(HoldTime, never);
         }
 
@@ -375,7 +374,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
         }
 
         _unsentBytes = 0;
-        Volatile.Write(ref _flushedAt, Stopwatch.GetTimestamp());
+        Volatile.Write(ref _flushedAt, _context.HoldClock.GetTimestamp());
         var flush = _output.FlushAsync();
         if (flush.IsCompletedSuccessfully)
         {
@@ -478,6 +477,9 @@ internal sealed record StreamContext(
 {
     /// <summary>Calls and events that are kept for consoles.</summary>
     public TrafficLog Traffic { get; init; } = new(TimeProvider.System);
+
+    /// <summary>Releases held events. Not <see cref="Time"/>, which a host may stop.</summary>
+    public TimeProvider HoldClock { get; init; } = TimeProvider.System;
 }
 
 /// <summary>Why a stream is over.</summary>

@@ -126,19 +126,19 @@ internal sealed class StreamHub(ILogger logger)
     }
 
     /// <summary>Starts to send what this turn has queued.</summary>
-    /// <param name="isOfBusyScheduler">
-    /// Whether the turn was an acknowledgement of a scheduler that has many more to send.
+    /// <param name="busyStreamId">
+    /// The stream of a scheduler that has enough to do for a while; null for none.
     /// </param>
     /// <returns>The last piece of that work, which is left to the caller; null if there is
     /// none.</returns>
-    public IThreadPoolWorkItem? EndTurn(bool isOfBusyScheduler)
+    public IThreadPoolWorkItem? EndTurn(string? busyStreamId)
     {
         IThreadPoolWorkItem? last = null;
         foreach (var stream in _touched)
         {
             stream.IsTouched = false;
-            var isHeld = (isOfBusyScheduler || stream is OperatorStream) && stream.TryHold();
-            if (!isHeld && stream.Pump() is { } writing)
+            var mayWait = stream is OperatorStream || stream.Id == busyStreamId;
+            if (!(mayWait && stream.TryHold()) && stream.Pump() is { } writing)
             {
                 Start(last);
                 last = writing;

@@ -60,15 +60,19 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view, bool keepsPage = 
         }
     }
 
-    /// <summary>Makes missing snapshots ahead of <see cref="Views"/>.</summary>
-    /// <param name="budget">How many may be made; a page that is begun is finished.</param>
-    /// <param name="weight">What the snapshot of one item counts.</param>
-    public void Prepare(ref int budget, int weight = 1)
+    /// <summary>
+    /// Makes missing snapshots ahead of <see cref="Views"/>, a page at each step. The list may
+    /// change between the steps.
+    /// </summary>
+    /// <returns>The number of items on each such page.</returns>
+    public IEnumerable<int> Prepare()
     {
-        for (var page = _first; _isStale && budget > 0 && page is not null; page = page.Next)
+        for (var page = _first; _isStale && page is not null; page = page.Next)
         {
-            budget -= page.HasViews ? 0 : page.Count * weight;
-            _ = page.Views(view);
+            if (!page.HasViews)
+            {
+                yield return page.Views(view).Length;
+            }
         }
     }
 

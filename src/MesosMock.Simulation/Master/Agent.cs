@@ -302,8 +302,7 @@ internal sealed class AgentTable(IdGenerator ids)
 
     public ViewList<AgentView> Views => _order.Views;
 
-    /// <summary>An agent's snapshot also lists its tasks and offers, so it counts more.</summary>
-    public void Prepare(ref int budget) => _order.Prepare(ref budget, weight: 10);
+    public IEnumerable<int> Prepare() => _order.Prepare();
 
     public void Add(Agent agent)
     {

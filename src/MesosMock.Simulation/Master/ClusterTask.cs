@@ -225,7 +225,7 @@ internal sealed class TaskList : IEnumerable<ClusterTask>
 
     public ViewList<TaskView> Views => _order.Views;
 
-    public void Prepare(ref int budget) => _order.Prepare(ref budget);
+    public IEnumerable<int> Prepare() => _order.Prepare();
 
     public bool Contains(TaskId id) => _byId.ContainsKey(id);
 

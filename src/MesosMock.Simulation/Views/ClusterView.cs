@@ -212,23 +212,6 @@ public sealed partial class ClusterView
         return Now - wait.Since > FrameworkWait.UsualFor(wait.Kind) * Clock.Speed;
     }
 
-    /// <summary>Makes some of the snapshots that the next one needs.</summary>
-    /// <returns>Whether all of them are there.</returns>
-    internal static bool Prepare(Simulator simulator)
-    {
-        // About a millisecond of work.
-        var budget = 2000;
-        foreach (var framework in simulator.FrameworkTable.Known)
-        {
-            framework.Tasks.Prepare(ref budget);
-            framework.CompletedTasks.Prepare(ref budget);
-            framework.Offers.Prepare(ref budget);
-        }
-
-        simulator.AgentTable.Prepare(ref budget);
-        return budget > 0;
-    }
-
     private Dictionary<AgentId, AgentView> AgentsById =>
         field ??= AllAgents.ToDictionary(agent => agent.Id);
 

@@ -222,25 +222,11 @@ internal static class RoleSums
     private static IReadOnlyList<RoleResourcesView> Of(
         IEnumerable<(string Role, ResourcesView Resources)> parts) =>
     [
-        // Tasks that were launched in a row have the same object, which is added only a few times.
         .. parts.Where(part => !part.Resources.IsEmpty)
-            .CountBy(part => part)
-            .GroupBy(same => same.Key.Role, same => Multiply(same.Key.Resources, same.Value))
+            .GroupBy(part => part.Role, part => part.Resources)
             .OrderBy(role => role.Key, StringComparer.Ordinal)
             .Select(role => new RoleResourcesView(role.Key, Sum(role))),
     ];
-
-    private static ResourcesView Multiply(ResourcesView resources, int count)
-    {
-        if (count == 1)
-        {
-            return resources;
-        }
-
-        var half = Multiply(resources, count / 2).Set;
-        var both = half.Add(half);
-        return new(count % 2 == 0 ? both : both.Add(resources.Set));
-    }
 
     private static ResourcesView Sum(IEnumerable<ResourcesView> parts) =>
         new(parts.Aggregate(ResourceSet.Empty, (sum, part) => sum.Add(part.Set)));

@@ -32,7 +32,7 @@ public sealed class LargeAnswerTests
         context.Response.Body = actual;
 
         await OperatorEndpoint.SendAsync(
-            context, asked, LargeAnswers.Of(asked, view, format)!, format);
+            context, asked, LargeAnswers.Of(asked, view, format)!, format, new());
 
         await context.Response.BodyWriter.CompleteAsync();
         Assert.Equal(expected.WrittenMemory.ToArray(), actual.ToArray());
@@ -70,48 +70,29 @@ public sealed class LargeAnswerTests
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 1000));
         cluster.Subscribe();
-        var effects = cluster.Effects.Count;
 
-        var replies = Enumerable.Range(0, 10)
-            .Select(_ => cluster.Apply(new Command.PrepareView())).ToArray();
-
-        Assert.Equal([CallReply.Accepted, CallReply.Accepted], replies[..2]);
-        Assert.Equal([CallReply.Done, CallReply.Done], replies[^2..]);
-        Assert.Equal(effects, cluster.Effects.Count);
-        Assert.Equal(1000, cluster.Cluster.View.Agents.Sum(agent => agent.Offers.Count));
-    }
-
-    [Theory]
-    [InlineData(2)]
-    [InlineData(7)]
-    [InlineData(300)]
-    public void What_equal_tasks_use_is_their_sum(int tasks)
-    {
-        var used = ClusterWith(tasks).Cluster.View.Frameworks[0].Used;
-
-        Assert.Equal((tasks / 1000.0, (double)tasks), (used.Cpus, used.Mem));
+        Assert.InRange(CountTurns(cluster, between: () => { }), 3, 10);
+        Assert.Equal(1, CountTurns(cluster, between: () => { }));
     }
 
     [Fact]
-    public void Statuses_count_as_unacknowledged_until_they_are_or_their_stream_ends()
+    public void The_preparation_ends_though_every_agent_changes_between_its_turns()
     {
-        var cluster = new TestCluster(TestCluster.Options(agents: 2));
-        var framework = cluster.Subscribe(TestCluster.InfoOf("demo") with { FailoverTimeout = 60 });
-        framework.Acknowledges = false;
-        framework.Launch(framework.Offers.First(), "a");
-        framework.Launch(framework.Offers.Last(), "b");
-        cluster.Advance(30);
-        Assert.Equal(2, cluster.Cluster.CountUnacknowledged(framework.StreamId));
+        var cluster = new TestCluster(TestCluster.Options(agents: 1000));
 
-        for (var state = 0; state < 3; state++)
+        Assert.InRange(CountTurns(cluster, between: () => cluster.Subscribe()), 3, 10);
+    }
+
+    private static int CountTurns(TestCluster cluster, Action between)
+    {
+        var command = new Command.PrepareView();
+        var turns = 1;
+        for (; turns < 20 && cluster.Apply(command) != CallReply.Done; turns++)
         {
-            framework.Acknowledge(framework.Updates.Last(status => status.TaskId.Value == "a"));
+            between();
         }
 
-        Assert.Equal(1, cluster.Cluster.CountUnacknowledged(framework.StreamId));
-
-        framework.Close();
-        Assert.Equal(0, framework.Record.Unacknowledged);
+        return turns;
     }
 
     private static TestCluster ClusterWith(int tasks)

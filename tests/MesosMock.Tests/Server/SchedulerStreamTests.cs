@@ -75,18 +75,22 @@ public sealed class SchedulerStreamTests
         await ExpectAsync(Enumerable.Range(0, count));
     }
 
-    [Fact]
-    public void Many_events_do_not_wait_for_more()
+    [Theory]
+    [InlineData("stream", EventStream.EventsHeldMax - 1, true)]
+    [InlineData("stream", EventStream.EventsHeldMax, false)]
+    [InlineData("another", 1, false)]
+    [InlineData(null, 1, false)]
+    public void Only_a_few_events_of_a_busy_scheduler_wait(string? busy, int events, bool isHeld)
     {
-        using var stream = StreamTo(_pipe.Writer);
-        stream.Send(Rescind(0));
-        stream.Pump()!.Execute();
-        for (var i = 0; i < EventStream.EventsHeldMax; i++)
+        using var stream = StreamTo(_pipe.Writer, new FrozenTime());
+        var hub = new StreamHub(NullLogger.Instance);
+        hub.Add(stream);
+        for (var i = 0; i < events; i++)
         {
-            stream.Send(Rescind(i));
+            hub.Take(new Effect.Send(stream.Id, Rescind(i)));
         }
 
-        Assert.False(stream.TryHold());
+        Assert.Equal(isHeld, hub.EndTurn(busy) is null);
     }
 
     [Fact]
@@ -102,12 +106,15 @@ public sealed class SchedulerStreamTests
         await ExpectAsync<string>([id, "1"]);
     }
 
-    private static SchedulerStream StreamTo(PipeWriter writer) => new(
+    private static SchedulerStream StreamTo(PipeWriter writer, TimeProvider? hold = null) => new(
         "stream",
         WireFormat.Json,
         new RecordOutput(writer, isChunked: true),
         new StreamContext(
-            TimeSpan.FromSeconds(15), 1 << 20, new FrozenTime(), new(), NullLogger.Instance));
+            TimeSpan.FromSeconds(15), 1 << 20, new FrozenTime(), new(), NullLogger.Instance)
+        {
+            HoldClock = hold ?? TimeProvider.System,
+        });
 
     private static Event Rescind<T>(T number) => new()
     {

@@ -37,8 +37,6 @@ internal sealed class TaskFixture : ITaskValidationContext
     public static readonly TaskInfo GroupTask =
         Basic with { Command = null, Executor = GroupExecutor };
 
-    public bool WasLaunched(MesosMock.Protocol.Repeated<Resource> resources) => false;
-
     public FrameworkId FrameworkId => new("F");
 
     public AgentId AgentId => new("S");
@@ -54,6 +52,8 @@ internal sealed class TaskFixture : ITaskValidationContext
 
     public static Repeated<Resource> Wire(string text) =>
         ResourceSetText.Parse(text).Resources.ToWire(new(null, HasRefinement: true));
+
+    public bool WasLaunched(MesosMock.Protocol.Repeated<Resource> resources) => false;
 
     public bool HasTask(TaskId taskId) => false;
 

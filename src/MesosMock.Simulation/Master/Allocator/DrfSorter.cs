@@ -192,15 +192,10 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
     {
         private readonly List<(string Name, long Thousandths)> _amounts = [];
 
-        // The sorter asks for all shares at each agent, and only one of them has changed.
-        private (long Own, long Whole, double Share) _known = (-1, -1, 0);
-        private long _changes;
-
         public bool IsZero => _amounts.TrueForAll(amount => amount.Thousandths == 0);
 
         public void Add(ResourceQuantities quantities, int sign)
         {
-            _changes++;
             foreach (var (name, thousandths) in quantities.Items)
             {
                 Add(name, sign * thousandths);
@@ -208,18 +203,7 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         }
 
         /// <summary>The largest fraction of the whole, over all kinds of resources.</summary>
-        /// <param name="whole">Always the same object.</param>
         public double ShareOf(Totals whole)
-        {
-            if (_known.Own != _changes || _known.Whole != whole._changes)
-            {
-                _known = (_changes, whole._changes, FindShareOf(whole));
-            }
-
-            return _known.Share;
-        }
-
-        private double FindShareOf(Totals whole)
         {
             var share = 0.0;
             foreach (var (name, thousandths) in _amounts)

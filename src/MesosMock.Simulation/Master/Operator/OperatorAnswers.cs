@@ -293,15 +293,17 @@ public abstract class AnswerPart
         private Items(
             string name,
             IEnumerable<object> sources,
-            object form,
+            object? form,
             Action<object, WireFormat, IBufferWriter<byte>> write)
             : base(name) => (Sources, Form, _write) = (sources, form, write);
 
         /// <summary>What the items are made of; every enumeration gives equal ones.</summary>
         public IEnumerable<object> Sources { get; }
 
-        /// <summary>Equal only for fields that make the same item of a source.</summary>
-        public object Form { get; }
+        /// <summary>
+        /// Equal for fields of other answers that make the same item of a source; null for none.
+        /// </summary>
+        public object? Form { get; }
 
         /// <summary>Writes the items, one each; every enumeration gives the same ones.</summary>
         public IEnumerable<Action<WireFormat, IBufferWriter<byte>>> Writers =>
@@ -321,7 +323,7 @@ public abstract class AnswerPart
             where T : IWireMessage<T> => new(
                 name,
                 sources,
-                make,
+                make.Target is null ? make : null, // a closure is of one answer
                 (source, format, output) => WireCodec.Write(make((TSource)source), format, output));
     }
 }

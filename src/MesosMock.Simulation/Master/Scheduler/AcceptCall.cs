@@ -140,9 +140,8 @@ internal static class AcceptHandler
     private static void GiveBack(
         List<Offer> offers, OfferedResources grant, TimeSpan refusal, Simulator simulator)
     {
-        var converted = grant.Converted;
-        simulator.Allocator.Recover(offers[0], converted);
-        simulator.Allocator.Recover(offers[0], grant.Left.Subtract(converted), refusal);
+        simulator.Allocator.Recover(offers[0], grant.Converted);
+        simulator.Allocator.Recover(offers[0], grant.Declined, refusal);
         foreach (var offer in offers.Skip(1))
         {
             simulator.Allocator.Recover(offer, ResourceSet.Empty);
@@ -170,7 +169,8 @@ internal static class OfferList
         return (ids.Count > 1 ? Duplicate(ids) : null)
             ?? Resolve(ids, simulator, offers)
             ?? OtherFramework(offers, framework)
-            ?? (ids.Count > 1 ? OtherRole(offers) ?? OtherAgent(offers) : null);
+            ?? OtherRole(offers)
+            ?? OtherAgent(offers);
     }
 
     /// <summary>
@@ -284,11 +284,18 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     /// <summary>Unused results of the operations, without those that were undone again.</summary>
     public ResourceSet Converted => Left.Subtract(_offered);
 
-    /// <summary>All that is not used, converted or not.</summary>
-    public ResourceSet Left => Remaining.Add(_forLater);
+    /// <summary>
+    /// What was offered and not used. Differs from Mesos: a master subtracts the converted
+    /// resources from a remainder without the results of GROW_VOLUME and SHRINK_VOLUME. It thus
+    /// loses as much disk space as the latter frees if the offer holds more of the same
+    /// (src/master/master.cpp, Master::_accept).
+    /// </summary>
+    public ResourceSet Declined => Left.Subtract(Converted);
 
     /// <summary>The operations that the agent carries out, other than launches.</summary>
     public IReadOnlyList<OfferOperation> Carried => _carried;
+
+    private ResourceSet Left => Remaining.Add(_forLater);
 
     public void Use(ResourceSet used)
     {

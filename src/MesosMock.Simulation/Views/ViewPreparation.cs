@@ -1,0 +1,35 @@
+namespace MesosMock.Simulation.Views;
+
+/// <summary>
+/// Goes through the cluster once, in short steps, and makes the snapshots that are missing. Those
+/// of 100,000 tasks would keep every call waiting for tens of milliseconds.
+/// </summary>
+internal sealed class ViewPreparation(Simulator simulator)
+{
+    // About a millisecond of work.
+    private const int TasksPerStep = 2000;
+
+    // An agent's snapshot also lists its tasks and offers.
+    private const int TasksPerAgent = 10;
+
+    private readonly IEnumerator<int> _pages = simulator.FrameworkTable.Known.ToArray()
+        .SelectMany(framework => framework.Tasks.Prepare()
+            .Concat(framework.CompletedTasks.Prepare())
+            .Concat(framework.Offers.Prepare()))
+        .Concat(simulator.AgentTable.Prepare().Select(agents => agents * TasksPerAgent))
+        .GetEnumerator();
+
+    /// <returns>Whether it has come to the end.</returns>
+    public bool Step()
+    {
+        for (var done = 0; done < TasksPerStep; done += _pages.Current)
+        {
+            if (!_pages.MoveNext())
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}
