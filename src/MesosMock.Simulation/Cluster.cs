@@ -111,10 +111,6 @@ public sealed class Cluster
         return reply;
     }
 
-    /// <summary>How many statuses the framework of a stream has not acknowledged yet.</summary>
-    public int CountUnacknowledged(string streamId) =>
-        _simulator.FrameworkTable.FindByStream(streamId)?.Unacknowledged ?? 0;
-
     /// <summary>Moves all effects since the last call to the end of a list, in order.</summary>
     public void TakeEffects(List<Effect> effects) => _simulator.TakeEffects(effects);
 

@@ -147,22 +147,14 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
             // Not empty: _unfinished counts this entry.
             _mailbox.TryDequeue(out var posted);
-            var busy = FindBusyStream(posted?.Command);
             TakeTurn(posted);
-            left = _hub.EndTurn(busy);
+            left = _hub.EndTurn();
         }
         while (Interlocked.Decrement(ref _unfinished) > 0);
 
         // No command waits for the loop, so running this here costs less than waking a thread.
         left?.Execute();
     }
-
-    /// <summary>The stream of an acknowledgement, if its framework has many more to send.</summary>
-    private string? FindBusyStream(Command? command) =>
-        command is Command.Scheduler { Call.Acknowledge: not null, StreamId: { } streamId }
-        && _cluster.CountUnacknowledged(streamId) >= 2 * EventStream.EventsHeldMax
-            ? streamId
-            : null;
 
     private void TakeTurn(PostedCommand? posted)
     {

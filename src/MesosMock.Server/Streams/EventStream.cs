@@ -137,7 +137,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
 
     /// <summary>
     /// Lets the queued events wait for more if the last ones have just left: to send one costs
-    /// nearly as much as to send thirty. It saves an eighth of the processor time with ten
+    /// nearly as much as to send thirty. It saves a sixth of the processor time with ten
     /// operators' streams. Only the loop's current runner may call it.
     /// </summary>
     /// <returns>Whether they wait; if not, the caller has to <see cref="Pump"/>.</returns>

@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Buffers.Text;
 using System.Diagnostics;
 using System.IO.Pipelines;
@@ -20,9 +19,6 @@ internal sealed class RecordOutput(PipeWriter body, bool isChunked)
 {
     // The hexadecimal digits of the longest array, and two line ends.
     private const int FrameMax = 8 + 2 + 2;
-
-    // For more than this the connection would rent an array that its pool keeps for minutes.
-    private const int WholeMax = 8 * 1024 * 1024;
 
     private static readonly byte[] LastChunk = "0\r\n\r\n"u8.ToArray();
 
@@ -55,7 +51,7 @@ internal sealed class RecordOutput(PipeWriter body, bool isChunked)
         Debug.Assert(!bytes.IsEmpty);
 
         // GetSpan returns enough memory even when the client is gone.
-        var room = body.GetSpan(bytes.Length > WholeMax ? FrameMax : bytes.Length + FrameMax);
+        var room = body.GetSpan(bytes.Length + FrameMax);
         var length = 0;
         if (isChunked)
         {
@@ -64,18 +60,15 @@ internal sealed class RecordOutput(PipeWriter body, bool isChunked)
             length += LineEnd.Length;
         }
 
-        var end = isChunked ? LineEnd : [];
-        if (bytes.Length > WholeMax)
+        bytes.CopyTo(room[length..]);
+        length += bytes.Length;
+        if (isChunked)
         {
-            body.Advance(length);
-            body.Write(bytes);
-            body.Write(end);
-            return;
+            LineEnd.CopyTo(room[length..]);
+            length += LineEnd.Length;
         }
 
-        bytes.CopyTo(room[length..]);
-        end.CopyTo(room[(length + bytes.Length)..]);
-        body.Advance(length + bytes.Length + end.Length);
+        body.Advance(length);
     }
 
     /// <summary>Sends what was written.</summary>

@@ -126,19 +126,18 @@ internal sealed class StreamHub(ILogger logger)
     }
 
     /// <summary>Starts to send what this turn has queued.</summary>
-    /// <param name="busyStreamId">
-    /// The stream of a scheduler that has enough to do for a while; null for none.
-    /// </param>
     /// <returns>The last piece of that work, which is left to the caller; null if there is
     /// none.</returns>
-    public IThreadPoolWorkItem? EndTurn(string? busyStreamId)
+    public IThreadPoolWorkItem? EndTurn()
     {
         IThreadPoolWorkItem? last = null;
         foreach (var stream in _touched)
         {
             stream.IsTouched = false;
-            var mayWait = stream is OperatorStream || stream.Id == busyStreamId;
-            if (!(mayWait && stream.TryHold()) && stream.Pump() is { } writing)
+
+            // A scheduler may be waiting for its event, and to hold those gained nothing.
+            var isHeld = stream is OperatorStream && stream.TryHold();
+            if (!isHeld && stream.Pump() is { } writing)
             {
                 Start(last);
                 last = writing;

@@ -23,7 +23,6 @@ internal sealed class PendingStatuses
             status.TimesSentAgain = 0;
             status.WrongAcknowledgements = 0;
             status.PageSlot = _order.Add(status);
-            status.Framework?.Unacknowledged += 1;
         }
 
         status.Changed();
@@ -49,7 +48,6 @@ internal sealed class PendingStatuses
         {
             _order.Remove(status.PageSlot);
             status.PageSlot = default;
-            status.Framework?.Unacknowledged -= 1;
         }
     }
 }
@@ -63,8 +61,6 @@ internal abstract class PendingStatus(Agent agent, Framework? framework) : Timer
 {
     private FrameworkWait? _view;
     private TimeSpan _delay;
-
-    public Framework? Framework => framework;
 
     /// <summary>
     /// Its slot in <see cref="PendingStatuses"/>; none while the framework cannot acknowledge it.

@@ -124,9 +124,6 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
 
     public PagedList<Offer, OfferView> Offers { get; } = new(static offer => offer.View);
 
-    /// <summary>How many of the <see cref="PendingStatuses"/> are its own.</summary>
-    public int Unacknowledged { get; set; }
-
     public LinkedList<InverseOffer> InverseOffers { get; } = [];
 
     public FrameworkMetrics Metrics { get; } = new();

@@ -76,21 +76,29 @@ public sealed class SchedulerStreamTests
     }
 
     [Theory]
-    [InlineData("stream", EventStream.EventsHeldMax - 1, true)]
-    [InlineData("stream", EventStream.EventsHeldMax, false)]
-    [InlineData("another", 1, false)]
-    [InlineData(null, 1, false)]
-    public void Only_a_few_events_of_a_busy_scheduler_wait(string? busy, int events, bool isHeld)
+    [InlineData(EventStream.EventsHeldMax - 1, true)]
+    [InlineData(EventStream.EventsHeldMax, false)]
+    public void Only_a_few_events_wait_for_more(int events, bool isHeld)
+    {
+        using var stream = StreamTo(_pipe.Writer, new FrozenTime());
+        for (var i = 0; i < events; i++)
+        {
+            stream.Send(Rescind(i));
+        }
+
+        Assert.Equal(isHeld, stream.TryHold());
+    }
+
+    [Fact]
+    public void The_end_of_a_turn_never_lets_a_scheduler_wait()
     {
         using var stream = StreamTo(_pipe.Writer, new FrozenTime());
         var hub = new StreamHub(NullLogger.Instance);
         hub.Add(stream);
-        for (var i = 0; i < events; i++)
-        {
-            hub.Take(new Effect.Send(stream.Id, Rescind(i)));
-        }
 
-        Assert.Equal(isHeld, hub.EndTurn(busy) is null);
+        hub.Take(new Effect.Send(stream.Id, Rescind(1)));
+
+        Assert.Same(stream, hub.EndTurn());
     }
 
     [Fact]
