@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using MesosMock.Load.Yardstick;
 
 namespace MesosMock.Load.Commands;
@@ -42,12 +43,13 @@ internal static class CommandTable
             await Console.Error.WriteLineAsync(exception.Message);
             return 2;
         }
-        catch (OperationCanceledException)
+        catch (Exception) when (ending.IsCancellationRequested)
         {
             await Console.Error.WriteLineAsync("stopped before the end");
             return 1;
         }
-        catch (Exception exception) when (exception is IOException or TimeoutException)
+        catch (Exception exception) when (exception is IOException or TimeoutException
+            or SocketException)
         {
             await Console.Error.WriteLineAsync(exception.Message);
             return 1;

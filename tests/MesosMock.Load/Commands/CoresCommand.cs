@@ -43,29 +43,38 @@ internal static class CoresCommand
             errors.Add(row.Name, [.. one, .. all]);
         }
 
-        var longer = await TimeStateAsync(arguments, hasOneCore: true, errors, ending);
-        var shorter = await TimeStateAsync(arguments, hasOneCore: false, errors, ending);
+        var (longer, shorter) = await TimeStateAsync(arguments, errors, ending);
         table.Add("GET_STATE, ms", $"{longer}", $"{shorter}", Gain(longer, shorter));
         return table;
     }
 
     private static string Gain(Spread more, Spread less) => $"{more.Median / less.Median:0.00}";
 
-    private static async Task<Spread> TimeStateAsync(
-        Arguments arguments, bool hasOneCore, ErrorList errors, CancellationToken ending)
+    private static async Task<(Spread One, Spread All)> TimeStateAsync(
+        Arguments arguments, ErrorList errors, CancellationToken ending)
     {
-        const int Reads = 9;
-        await using var server = await TargetProcess.StartMockAsync(
-            arguments.Server, new() { Agents = 100, HasOneCore = hasOneCore });
-        await using var running = await Filling.RunAsync(
-            server, arguments.Count("--tasks", 100_000), ending);
-        using var reader = new StateReader(server.EndPoint, isOfOperatorApi: true);
+        const int Reads = 11;
+        var tasks = arguments.Count("--tasks", 100_000);
+        var options = new TargetOptions { Agents = 100 };
+        await using var one = await TargetProcess.StartMockAsync(
+            arguments.Server, options with { HasOneCore = true });
+        await using var all = await TargetProcess.StartMockAsync(arguments.Server, options);
+        await using var onOne = await Filling.RunAsync(one, tasks, ending);
+        await using var onAll = await Filling.RunAsync(all, tasks, ending);
+        using var ofOne = new StateReader(one.EndPoint, isOfOperatorApi: true);
+        using var ofAll = new StateReader(all.EndPoint, isOfOperatorApi: true);
         for (var read = 0; read < Reads; read++)
         {
-            await reader.ReadAsync(ending);
+            await ofOne.ReadAsync(ending);
+            await ofAll.ReadAsync(ending);
         }
 
-        errors.Add(reader.Name, reader.Tally);
-        return Spread.Of(reader.Times.Select(time => time.TotalMilliseconds));
+        return (SpreadOf(ofOne), SpreadOf(ofAll));
+
+        Spread SpreadOf(StateReader reader)
+        {
+            errors.Add(reader.Name, reader.Tally);
+            return Spread.Of(reader.Times.Select(time => time.TotalMilliseconds));
+        }
     }
 }

@@ -44,7 +44,7 @@ internal static class TableCommand
         }
 
         var times = new MarkdownTable(
-            "load", "mock, first", "equal, first", "mock, last", "equal, last");
+            "ms p50, p99", "mock, first", "equal, first", "mock, last", "equal, last");
         foreach (var runs in measured.Where(runs => runs.Row.Unit == LoadUnit.Task))
         {
             times.Add(

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
@@ -100,7 +101,7 @@ internal sealed class TargetProcess : ITarget
         // What speeds this client up is none of the server's business.
         _ = start.Environment.Remove(LoadEnvironment.InlineCompletions);
         var watch = Stopwatch.StartNew();
-        var process = new TargetProcess(Process.Start(start)!, configuration); // else it throws
+        var process = new TargetProcess(Start(start), configuration);
         try
         {
             await process.WaitUntilReadyAsync();
@@ -111,6 +112,18 @@ internal sealed class TargetProcess : ITarget
         {
             await process.DisposeAsync();
             throw;
+        }
+    }
+
+    private static Process Start(ProcessStartInfo start)
+    {
+        try
+        {
+            return Process.Start(start)!; // else it throws
+        }
+        catch (Win32Exception error)
+        {
+            throw new IOException(error.Message, error);
         }
     }
 
@@ -130,7 +143,9 @@ internal sealed class TargetProcess : ITarget
             lines.Add(line);
         }
 
-        throw new IOException("the server ended: " + string.Join('\n', lines));
+        await _process.WaitForExitAsync(patience.Token);
+        lines.Insert(0, $"{_process.StartInfo.FileName} ended with exit code {_process.ExitCode}");
+        throw new IOException(string.Join('\n', lines));
     }
 
     private void Kill(object? sender, EventArgs arguments)
