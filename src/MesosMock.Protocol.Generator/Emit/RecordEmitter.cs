@@ -61,12 +61,20 @@ internal static class RecordEmitter
                 continue;
             }
 
+            if (field.IsRare)
+            {
+                RareEmitter.EmitProperty(code, message, field);
+                continue;
+            }
+
             var required = field.Label == FieldLabel.Required ? "required " : "";
             var initial = field.HoldsDefault ? $" = {CSharpTypes.Default(message, field)};" : "";
             Docs.Element(code, "summary", Docs.Field(field));
             code.Line($"public {required}{CSharpTypes.Property(message, field)} "
                 + $"{field.PropertyName} {{ get; init; }}{initial}").Line();
         }
+
+        RareEmitter.EmitHolder(code, message);
     }
 
     private static void EmitTracked(CodeWriter code, WireMessage message, WireField field)

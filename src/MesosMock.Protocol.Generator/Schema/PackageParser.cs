@@ -168,6 +168,10 @@ internal sealed class PackageParser
                 case "shown" when field.Label == FieldLabel.Repeated:
                     field.IsShownEmpty = true;
                     break;
+                case "rare" when field is { Label: not FieldLabel.Required, Default: null }
+                    && type is WireMessage { IsValue: false }:
+                    field.IsRare = true;
+                    break;
                 default:
                     throw Error($"'{words[i]}' is not an option of a field");
             }

@@ -96,6 +96,9 @@ internal sealed class WireField
     /// <summary>Whether JSON shows the list even if it is empty.</summary>
     public bool IsShownEmpty { get; set; }
 
+    /// <summary>Whether it is kept in a second object, which most messages do not have.</summary>
+    public bool IsRare { get; set; }
+
     /// <summary>The sentence that documents the field; empty when there is none.</summary>
     public string Doc { get; set; } = "";
 

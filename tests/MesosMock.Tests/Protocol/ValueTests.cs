@@ -56,6 +56,22 @@ public sealed class ValueTests
         Assert.NotEqual(one, one with { Resources = [Cpus(2)] });
     }
 
+    [Fact]
+    public void Rare_fields_are_copied_and_compared_as_all_others()
+    {
+        var plain = new TaskInfo { Name = "n", TaskId = new("t"), AgentId = new("a") };
+        var one = plain with { Data = new Bytes([]) };
+        var both = one with { KillPolicy = new() };
+
+        Assert.Equal((null, null), (plain.Data, one.KillPolicy));
+        Assert.Equal(new Bytes([]), both.Data);
+        Assert.NotEqual(plain, one);
+        Assert.NotEqual(one, both);
+        Assert.Equal(one, both with { KillPolicy = null });
+        Assert.Equal(plain, one with { Data = null, Limits = [] });
+        Assert.Equal(plain.GetHashCode(), (one with { Data = null }).GetHashCode());
+    }
+
     private static Resource Cpus(double value) =>
         new() { Name = "cpus", Type = ValueKind.Scalar, Scalar = new(value) };
 }

@@ -1,0 +1,46 @@
+namespace MesosMock.Protocol.Generator.Emit;
+
+/// <summary>
+/// Writes the rare fields of a record. They lie in a second object, which exists only if one of
+/// them is set. That saves 160 of the 2,250 bytes of a running task.
+/// </summary>
+internal static class RareEmitter
+{
+    public static void EmitProperty(CodeWriter code, WireMessage message, WireField field)
+    {
+        var name = field.PropertyName;
+        var isSet = field.IsRepeated ? "!value.IsEmpty" : "value is not null";
+        Docs.Element(code, "summary", Docs.Field(field));
+        code.Open($"public {CSharpTypes.Property(message, field)} {name}")
+            .Line(field.IsRepeated ? $"get => rare?.{name} ?? default;" : $"get => rare?.{name};")
+            .Open("init")
+            .Block(
+                $"if (rare is not null || {isSet})",
+                $"rare = ((rare ?? Rare.None) with {{ {name} = value }}).OrNull();")
+            .Close()
+            .Close()
+            .Line();
+    }
+
+    /// <summary>Writes the second object; nothing for a message without rare fields.</summary>
+    public static void EmitHolder(CodeWriter code, WireMessage message)
+    {
+        var fields = message.Fields.FindAll(field => field.IsRare);
+        if (fields.Count == 0)
+        {
+            return;
+        }
+
+        code.Line("private readonly Rare? rare;")
+            .Line()
+            .Open("private sealed record Rare")
+            .Line("public static readonly Rare None = new();")
+            .Lines(fields.Select(field => $"public {CSharpTypes.Property(message, field)} "
+                + $"{field.PropertyName} {{ get; init; }}"))
+            .Line()
+            .Line("// Messages are equal however their fields came to be unset.")
+            .Line("public Rare? OrNull() => this == None ? null : this;")
+            .Close()
+            .Line();
+    }
+}
