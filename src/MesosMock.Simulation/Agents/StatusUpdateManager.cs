@@ -57,16 +57,13 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         if (task.Updates.Next())
         {
             (task.Updates.Resend ??= new(task)).SendFirst(simulator);
+            return;
         }
-        else if (task.AgentState.IsTerminal())
+
+        task.ReleaseUpdates();
+        if (task.AgentState.IsTerminal())
         {
             Forget(task);
-        }
-        else
-        {
-            // A task may run for long without news. Timer and queue take 200 of its 2,000 bytes.
-            task.Updates.Clear();
-            task.Updates.Resend = null;
         }
     }
 
@@ -147,7 +144,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     public void Drop(ClusterTask task)
     {
         Hold(task);
-        task.Updates.Clear();
+        task.ReleaseUpdates();
         Forget(task);
     }
 
@@ -168,6 +165,11 @@ internal sealed class StatusUpdateManager(Simulator simulator)
                 Forget(task);
                 simulator.Agents.CheckDrain(task.Agent);
             }
+        }
+
+        if (task.Updates.InFlight is null)
+        {
+            task.ReleaseUpdates();
         }
     }
 
@@ -225,13 +227,6 @@ internal sealed class StatusUpdateStream
         SentAt = null;
         InFlight = _waiting is { Count: > 0 } ? _waiting.Dequeue() : null;
         return InFlight is not null;
-    }
-
-    public void Clear()
-    {
-        SentAt = null;
-        InFlight = null;
-        _waiting = null;
     }
 }
 

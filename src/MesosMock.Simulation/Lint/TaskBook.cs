@@ -13,6 +13,7 @@ internal sealed class TaskBook(WatchedFramework framework)
 
     private readonly Dictionary<string, SeenTask> _tasks = [];
     private long _changes;
+    private string? _lastName;
     private int _sweepAt = 2 * EndedMax;
 
     /// <summary>Whether a task that is not here may have existed all the same.</summary>
@@ -58,9 +59,11 @@ internal sealed class TaskBook(WatchedFramework framework)
                 continue;
             }
 
+            // Tasks that are launched in a row mostly have one name, which need be kept only once.
+            _lastName = _lastName == info.Name ? _lastName : info.Name;
             Put(new(info.TaskId)
             {
-                Name = info.Name,
+                Name = _lastName,
                 LaunchedAt = framework.Now,
                 LaunchEntry = seen.Entry,
                 IsLaunchIntercepted = seen.IsIntercepted,
