@@ -71,6 +71,24 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     public static ResourceSet Of(params IEnumerable<ResourceItem> items) =>
         Merge([.. items.Where(item => !item.IsEmpty)]);
 
+    /// <summary>As <see cref="Add"/> for many sets, without a copy for each.</summary>
+    public static ResourceSet Sum(IEnumerable<ResourceSet> sets)
+    {
+        ResourceItem[] merged = [];
+        var count = 0;
+        foreach (var set in sets)
+        {
+            if (count + set.items.Length > merged.Length)
+            {
+                Array.Resize(ref merged, 2 * (count + set.items.Length));
+            }
+
+            count = Append(set.items, merged, count);
+        }
+
+        return new ResourceSet(Trim(merged, count)).OrEmpty();
+    }
+
     /// <summary>
     /// Reads wire resources in either reservation format; allocation roles are ignored, invalid
     /// and empty resources skipped, as <c>Resources</c> does.

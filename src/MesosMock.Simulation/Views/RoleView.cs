@@ -229,5 +229,5 @@ internal static class RoleSums
     ];
 
     private static ResourcesView Sum(IEnumerable<ResourcesView> parts) =>
-        new(parts.Aggregate(ResourceSet.Empty, (sum, part) => sum.Add(part.Set)));
+        new(ResourceSet.Sum(parts.Select(part => part.Set)));
 }
