@@ -11,18 +11,20 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
     private readonly Totals _capacity = new();
     private readonly RoleNode _root = new("", null);
 
-    public void AddCapacity(ResourceQuantities quantities) =>
-        _capacity.Add(Counted(quantities), 1);
+    // Null after each change. To sort anew for each of 40,000 agents that none of 50 frameworks
+    // wanted stopped the simulator for 0.1 s.
+    private List<RoleSubscription>? _sorted;
 
-    public void RemoveCapacity(ResourceQuantities quantities) =>
-        _capacity.Add(Counted(quantities), -1);
+    public void AddCapacity(ResourceQuantities quantities) => ChangeCapacity(quantities, 1);
+
+    public void RemoveCapacity(ResourceQuantities quantities) => ChangeCapacity(quantities, -1);
 
     public void Add(RoleSubscription subscription) =>
-        NodeOf(subscription.Role).Clients.Add(new(subscription));
+        NodeToChange(subscription.Role).Clients.Add(new(subscription));
 
     public void Remove(RoleSubscription subscription)
     {
-        var node = NodeOf(subscription.Role);
+        var node = NodeToChange(subscription.Role);
         node.Clients.RemoveAll(client => ReferenceEquals(client.Subscription, subscription));
         Prune(node);
     }
@@ -37,17 +39,28 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
     public int RoleCount => Count(_root);
 
     /// <summary>A role with a higher weight may have proportionally more than others.</summary>
-    public void SetWeight(string role, double weight) => NodeOf(role).Weight = weight;
+    public void SetWeight(string role, double weight) => NodeToChange(role).Weight = weight;
 
-    public List<RoleSubscription> SmallestFirst()
+    /// <summary>The order at this moment; later changes do not affect the list.</summary>
+    public IReadOnlyList<RoleSubscription> SmallestFirst()
     {
-        var sorted = new List<RoleSubscription>();
-        Collect(_root, sorted);
-        return sorted;
+        if (_sorted is null)
+        {
+            _sorted = [];
+            Collect(_root, _sorted);
+        }
+
+        return _sorted;
     }
 
     private static int Count(RoleNode node) =>
         node.Children.Sum(child => 1 + Count(child));
+
+    private void ChangeCapacity(ResourceQuantities quantities, int sign)
+    {
+        _sorted = null;
+        _capacity.Add(Counted(quantities), sign);
+    }
 
     /// <summary>Nobody has a share of what is missing from the capacity.</summary>
     private ResourceQuantities Counted(ResourceQuantities quantities) => excluded.Count == 0
@@ -95,7 +108,7 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
 
     private void Book(Framework framework, string role, ResourceQuantities quantities, int sign)
     {
-        var leaf = NodeOf(role);
+        var leaf = NodeToChange(role);
         for (var node = leaf; node is not null; node = node.Parent)
         {
             node.Allocated.Add(quantities, sign);
@@ -129,8 +142,9 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         }
     }
 
-    private RoleNode NodeOf(string role)
+    private RoleNode NodeToChange(string role)
     {
+        _sorted = null;
         var node = _root;
         foreach (var part in role.Split('/'))
         {
