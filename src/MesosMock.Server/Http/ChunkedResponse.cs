@@ -116,7 +116,7 @@ internal interface IChunkWriter
 /// <param name="isFirst">Whether the next name or item needs no comma before it.</param>
 internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
 {
-    private JsonPages Pages => field ??= new(pieces);
+    private ItemPages Pages => field ??= new(pieces, [(byte)',']);
 
     /// <summary>Answers a query with what a function writes.</summary>
     public static Task SendAsync(
@@ -170,7 +170,7 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
             },
             form: write.Target is null ? write : null); // a closure is of one response
 
-    /// <summary>Writes a list as a member; see <see cref="JsonPages.WriteAsync"/>.</summary>
+    /// <summary>Writes a list as a member; see <see cref="ItemPages.WriteAsync"/>.</summary>
     public async Task WritePagesAsync(
         string name, IEnumerable<object> items, ItemWriter write, object? form)
     {

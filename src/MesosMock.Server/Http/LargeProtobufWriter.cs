@@ -10,27 +10,24 @@ namespace MesosMock.Server.Http;
 /// </summary>
 internal sealed class LargeProtobufWriter
 {
-    private readonly ArrayBufferWriter<byte> _item = new();
-    private readonly Dictionary<AnswerPart, long> _lengths = [];
+    // The length of each message's content.
+    private readonly Dictionary<AnswerPart.Message, long> _lengths = [];
 
     /// <summary>Writes a whole message: its first, small fields, and its last one.</summary>
-    public Task WriteAsync<T>(T head, AnswerPart.Message body, IChunkWriter pieces)
+    public async Task WriteAsync<T>(T head, AnswerPart.Message body, IChunkWriter pieces)
         where T : IWireMessage<T>
     {
         WireCodec.Write(head, WireFormat.Protobuf, pieces.Buffer);
-        return WriteAsync(body, T.Descriptor, pieces);
+        await WriteAsync(body, T.Descriptor, pieces).ConfigureAwait(false);
     }
 
     /// <summary>The length of a whole message in bytes.</summary>
-    public long Measure<T>(T head, AnswerPart.Message body)
+    public async Task<long> MeasureAsync<T>(T head, AnswerPart.Message body)
         where T : IWireMessage<T>
     {
-        _item.ResetWrittenCount();
-        WireCodec.Write(head, WireFormat.Protobuf, _item);
-        var length = (long)_item.WrittenCount;
-        var inner = LengthOf(body, T.Descriptor);
-        var number = T.Descriptor.Find(body.Name)!.Number; // as below
-        return length + HeadLength(number, inner) + inner;
+        var start = new MeasuredPieces();
+        WireCodec.Write(head, WireFormat.Protobuf, start.Buffer);
+        return start.Length + await MeasureAsync(body, T.Descriptor).ConfigureAwait(false);
     }
 
     private async Task WriteAsync(AnswerPart part, MessageDescriptor parent, IChunkWriter pieces)
@@ -39,14 +36,10 @@ internal sealed class LargeProtobufWriter
         switch (part)
         {
             case AnswerPart.Items items:
-                foreach (var write in items.Writers)
-                {
-                    Encode(write);
-                    WriteHead(field.Number, _item.WrittenCount, pieces.Buffer);
-                    pieces.Buffer.Write(_item.WrittenSpan);
-                    await pieces.FlushAsync().ConfigureAwait(false);
-                }
-
+                await new ItemPages(pieces, separator: []).WriteAsync(
+                    items.Sources,
+                    (source, output) => WriteItem(items, source, field.Number, output),
+                    items.Form is { } form ? (form, field.Number) : null).ConfigureAwait(false);
                 break;
             case AnswerPart.Number number:
                 var output = new ProtobufOutput(pieces.Buffer);
@@ -54,8 +47,9 @@ internal sealed class LargeProtobufWriter
                 output.Flush();
                 break;
             case AnswerPart.Message fields:
-                WriteHead(field.Number, LengthOf(part, parent), pieces.Buffer);
                 var message = field.Message!(); // a part with fields is a message
+                var length = await MeasureContentAsync(fields, message).ConfigureAwait(false);
+                WriteHead(field.Number, length, pieces.Buffer);
                 foreach (var child in fields.Fields
                     .OrderBy(child => message.Find(child.Name)!.Number))
                 {
@@ -66,51 +60,43 @@ internal sealed class LargeProtobufWriter
         }
     }
 
-    /// <summary>The length of a message's content, or of another part with its tags.</summary>
-    private long LengthOf(AnswerPart part, MessageDescriptor parent)
+    /// <summary>The length of a part with its tags.</summary>
+    private async Task<long> MeasureAsync(AnswerPart part, MessageDescriptor parent)
     {
-        if (!_lengths.TryGetValue(part, out var length))
+        if (part is AnswerPart.Message fields)
         {
-            length = Measure(part, parent.Find(part.Name)!); // as above
-            _lengths.Add(part, length);
+            var field = parent.Find(part.Name)!; // as above
+            var length = await MeasureContentAsync(fields, field.Message!()).ConfigureAwait(false);
+            return HeadLength(field.Number, length) + length;
         }
 
-        return length;
+        var measured = new MeasuredPieces();
+        await WriteAsync(part, parent, measured).ConfigureAwait(false);
+        return measured.Length;
     }
 
-    private long Measure(AnswerPart part, FieldDescriptor field)
+    private async Task<long> MeasureContentAsync(AnswerPart.Message part, MessageDescriptor message)
     {
-        var length = 0L;
-        switch (part)
+        if (_lengths.TryGetValue(part, out var length))
         {
-            case AnswerPart.Items items:
-                foreach (var write in items.Writers)
-                {
-                    Encode(write);
-                    length += HeadLength(field.Number, _item.WrittenCount) + _item.WrittenCount;
-                }
-
-                return length;
-            case AnswerPart.Message fields:
-                var message = field.Message!(); // as above
-                foreach (var child in fields.Fields)
-                {
-                    var inner = LengthOf(child, message);
-                    length += child is AnswerPart.Message
-                        ? HeadLength(message.Find(child.Name)!.Number, inner) + inner
-                        : inner;
-                }
-
-                return length;
-            default:
-                return VarintLength(field.Number << 3) + sizeof(double);
+            return length;
         }
+
+        foreach (var child in part.Fields)
+        {
+            length += await MeasureAsync(child, message).ConfigureAwait(false);
+        }
+
+        return _lengths[part] = length;
     }
 
-    private void Encode(Action<WireFormat, IBufferWriter<byte>> write)
+    private static void WriteItem(
+        AnswerPart.Items items, object source, int number, IBufferWriter<byte> output)
     {
-        _item.ResetWrittenCount();
-        write(WireFormat.Protobuf, _item);
+        using var item = RecordBuffer.Take();
+        items.Write(source, WireFormat.Protobuf, item);
+        WriteHead(number, item.Body.Length, output);
+        output.Write(item.Body);
     }
 
     private static int HeadLength(int number, long length) =>

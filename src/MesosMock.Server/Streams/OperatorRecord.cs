@@ -104,7 +104,8 @@ internal sealed class SnapshotRecord(ClusterView cluster, WireFormat format)
     private async Task<long> WriteProtobufAsync(Func<ReadOnlyMemory<byte>, Task> send)
     {
         var writer = new LargeProtobufWriter();
-        var pieces = new RecordPieces(writer.Measure(Head, _body), send);
+        var length = await writer.MeasureAsync(Head, _body).ConfigureAwait(false);
+        var pieces = new RecordPieces(length, send);
         await writer.WriteAsync(Head, _body, pieces).ConfigureAwait(false);
         return await EndAsync(pieces).ConfigureAwait(false);
     }

@@ -44,6 +44,32 @@ public sealed class AclEndpointTests
         Assert.DoesNotContain("\"secret-", less, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("/state", "")]
+    [InlineData("/api/v1", "GET_STATE")]
+    public async Task Readers_that_share_pages_see_what_they_would_see_alone(
+        string path, string type)
+    {
+        var cluster = new TestCluster(TestCluster.Options() with { Acls = Acls });
+        var framework = cluster.Subscribe("shown-framework", ["open"]);
+        var offer = framework.Offers.First();
+        framework.Accept(offer, TestFramework.LaunchOf([.. Enumerable.Range(0, 300).Select(number =>
+            TestFramework.TaskOf(offer, $"t-{number}", "cpus:0.001;mem:1") with
+            {
+                Command = new() { Value = "run", User = number == 200 ? "root" : null },
+            })]));
+        using var endpoints = new EndpointHarness(cluster);
+        var (_, alone) = await endpoints.AskAsAsync("dev", path, CallOf(type));
+        endpoints.SharedPages.Count(2);
+
+        var (_, all) = await endpoints.AskAsAsync("ops", path, CallOf(type));
+        var (_, less) = await endpoints.AskAsAsync("dev", path, CallOf(type));
+
+        Assert.Contains("\"t-200\"", all, StringComparison.Ordinal);
+        Assert.DoesNotContain("\"t-200\"", less, StringComparison.Ordinal);
+        Assert.Equal(alone, less);
+    }
+
     [Fact]
     [Trait("Fact", "P-041")]
     public async Task Sums_and_counts_include_what_is_hidden()

@@ -25,17 +25,22 @@ public sealed class LargeAnswerTests
         CallType asked, WireFormat format, int tasks)
     {
         var view = new ClusterView(ClusterWith(tasks).Simulator);
-        var expected = new ArrayBufferWriter<byte>();
-        WireCodec.Write(OperatorAnswers.Of(asked, view, format), format, expected);
-        using var actual = new MemoryStream();
-        var context = new DefaultHttpContext();
-        context.Response.Body = actual;
 
-        await OperatorEndpoint.SendAsync(
-            context, asked, LargeAnswers.Of(asked, view, format)!, format, new());
+        await AssertSameAsync(asked, view, format, new());
+    }
 
-        await context.Response.BodyWriter.CompleteAsync();
-        Assert.Equal(expected.WrittenMemory.ToArray(), actual.ToArray());
+    [Fact]
+    public async Task Readers_of_both_formats_can_share_pages()
+    {
+        var view = new ClusterView(ClusterWith(300).Simulator);
+        var shared = new SharedPages();
+        shared.Count(2);
+
+        foreach (var format in Enum.GetValues<WireFormat>())
+        {
+            await AssertSameAsync(CallType.GetState, view, format, shared);
+            await AssertSameAsync(CallType.GetTasks, view, format, shared);
+        }
     }
 
     [Theory]
@@ -81,6 +86,22 @@ public sealed class LargeAnswerTests
         var cluster = new TestCluster(TestCluster.Options(agents: 1000));
 
         Assert.InRange(CountTurns(cluster, between: () => cluster.Subscribe()), 3, 10);
+    }
+
+    private static async Task AssertSameAsync(
+        CallType asked, ClusterView view, WireFormat format, SharedPages shared)
+    {
+        var expected = new ArrayBufferWriter<byte>();
+        WireCodec.Write(OperatorAnswers.Of(asked, view, format), format, expected);
+        using var actual = new MemoryStream();
+        var context = new DefaultHttpContext();
+        context.Response.Body = actual;
+
+        await OperatorEndpoint.SendAsync(
+            context, asked, LargeAnswers.Of(asked, view, format)!, format, shared);
+
+        await context.Response.BodyWriter.CompleteAsync();
+        Assert.Equal(expected.WrittenMemory.ToArray(), actual.ToArray());
     }
 
     private static int CountTurns(TestCluster cluster, Action between)

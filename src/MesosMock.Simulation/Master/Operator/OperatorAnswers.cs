@@ -305,7 +305,7 @@ public abstract class AnswerPart
         /// </summary>
         public object? Form { get; }
 
-        /// <summary>Writes the items, one each; every enumeration gives the same ones.</summary>
+        /// <summary>The released form of <see cref="Sources"/> and <see cref="Write"/>.</summary>
         public IEnumerable<Action<WireFormat, IBufferWriter<byte>>> Writers =>
             Sources.Select<object, Action<WireFormat, IBufferWriter<byte>>>(
                 source => (format, output) => _write(source, format, output));

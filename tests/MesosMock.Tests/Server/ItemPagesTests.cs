@@ -4,7 +4,7 @@ using System.Text;
 namespace MesosMock.Tests.Server;
 
 /// <summary>Long lists, and readers that share their pages.</summary>
-public sealed class JsonPagesTests
+public sealed class ItemPagesTests
 {
     private readonly string[] _items = [.. Enumerable.Range(0, 1000).Select(item => $"{item}")];
     private readonly SharedPages _shared = new();
@@ -54,7 +54,7 @@ public sealed class JsonPagesTests
             var output = new Whole(_shared);
 
             Assert.Equal(string.Join(',', items), await WriteAsync(items, "", output));
-            Assert.InRange(output.LongestPiece, 1, JsonPage.BytesMax + 50_001);
+            Assert.InRange(output.LongestPiece, 1, ItemPage.BytesMax + 50_001);
         }
     }
 
@@ -69,7 +69,7 @@ public sealed class JsonPagesTests
     private async Task<string> WriteAsync(string[] items, string form, Whole? output = null)
     {
         output ??= new(_shared);
-        await new JsonPages(output).WriteAsync(
+        await new ItemPages(output, [(byte)',']).WriteAsync(
             items,
             (item, bytes) =>
             {

@@ -3,25 +3,27 @@ using System.Runtime.CompilerServices;
 
 namespace MesosMock.Server.Http;
 
-/// <summary>Writes one immutable item of a list as JSON. Any thread may call it.</summary>
+/// <summary>Writes one immutable item of a list. Any thread may call it.</summary>
 internal delegate void ItemWriter(object item, IBufferWriter<byte> output);
 
 /// <summary>
 /// Writes the long lists of one response. Pages of their items are encoded on several processors,
 /// ahead of the page that is sent; docs/PERFORMANCE.md has the gain, under Cores.
 /// </summary>
-internal sealed class JsonPages(IChunkWriter pieces)
+/// <param name="pieces">Where they go.</param>
+/// <param name="separator">What stands between two items.</param>
+internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
 {
     private const int ItemsPerPage = 64;
 
     private static readonly int PagesAhead = 2 * Math.Min(Environment.ProcessorCount, 8);
 
-    private readonly Queue<(JsonPage Page, ArrayBufferWriter<byte> Bytes, Task<int> Count)> _ahead =
+    private readonly Queue<(ItemPage Page, ArrayBufferWriter<byte> Bytes, Task<int> Count)> _ahead =
         [];
 
     private readonly Stack<ArrayBufferWriter<byte>> _spare = [];
 
-    /// <summary>Writes items with commas between them.</summary>
+    /// <summary>Writes one list.</summary>
     /// <param name="items">The items.</param>
     /// <param name="write">Writes one.</param>
     /// <param name="form">
@@ -36,10 +38,11 @@ internal sealed class JsonPages(IChunkWriter pieces)
         }
 
         // Most lists have only one page, which is not worth another thread.
-        await WriteSinglyAsync(new(chunks.Current, write, form), 0).ConfigureAwait(false);
+        await WriteSinglyAsync(new(chunks.Current, write, form, separator), 0)
+            .ConfigureAwait(false);
         while (chunks.MoveNext())
         {
-            Start(new(chunks.Current, write, form));
+            Start(new(chunks.Current, write, form, separator));
             if (_ahead.Count > PagesAhead)
             {
                 await SendOldestAsync().ConfigureAwait(false);
@@ -52,7 +55,7 @@ internal sealed class JsonPages(IChunkWriter pieces)
         }
     }
 
-    private void Start(JsonPage page)
+    private void Start(ItemPage page)
     {
         var bytes = _spare.TryPop(out var spare) ? spare : new();
         var count = Task.Factory.StartNew(
@@ -67,7 +70,7 @@ internal sealed class JsonPages(IChunkWriter pieces)
     {
         var (page, bytes, count) = _ahead.Dequeue();
         var encoded = await count.ConfigureAwait(false);
-        pieces.Buffer.Write(","u8);
+        pieces.Buffer.Write(separator);
         pieces.Buffer.Write(bytes.WrittenSpan);
         bytes.ResetWrittenCount();
         _spare.Push(bytes);
@@ -75,7 +78,7 @@ internal sealed class JsonPages(IChunkWriter pieces)
         await WriteSinglyAsync(page, encoded).ConfigureAwait(false);
     }
 
-    private async ValueTask WriteSinglyAsync(JsonPage page, int first)
+    private async ValueTask WriteSinglyAsync(ItemPage page, int first)
     {
         for (var place = first; place < page.Count; place++)
         {
@@ -86,7 +89,7 @@ internal sealed class JsonPages(IChunkWriter pieces)
 }
 
 /// <summary>Some items of a list, and how they are written.</summary>
-internal sealed class JsonPage(object[] items, ItemWriter write, object? form)
+internal sealed class ItemPage(object[] items, ItemWriter write, object? form, byte[] separator)
 {
     /// <summary>After so many bytes no further item is encoded ahead.</summary>
     public const int BytesMax = 512 * 1024;
@@ -100,16 +103,16 @@ internal sealed class JsonPage(object[] items, ItemWriter write, object? form)
     /// <summary>The same for pages that have the same bytes.</summary>
     public int Hash => RuntimeHelpers.GetHashCode(_items[0]);
 
-    public bool HasBytesOf(JsonPage other) =>
+    public bool HasBytesOf(ItemPage other) =>
         Form?.Equals(other.Form) == true
         && _items.AsSpan().SequenceEqual(other._items, ReferenceEqualityComparer.Instance);
 
-    /// <summary>Writes one item, with a comma before all but the first.</summary>
+    /// <summary>Writes one item, with the separator before all but the first.</summary>
     public void Write(int place, IBufferWriter<byte> output)
     {
         if (place > 0)
         {
-            output.Write(","u8);
+            output.Write(separator);
         }
 
         write(_items[place], output);
@@ -161,8 +164,8 @@ internal sealed class SharedPages
         }
     }
 
-    /// <summary>As <see cref="JsonPage.Encode"/>, but copies what another reader has.</summary>
-    public int Encode(JsonPage page, ArrayBufferWriter<byte> output)
+    /// <summary>As <see cref="ItemPage.Encode"/>, but copies what another reader has.</summary>
+    public int Encode(ItemPage page, ArrayBufferWriter<byte> output)
     {
         if (page.Form is null || _slots is not { } slots)
         {
@@ -180,7 +183,7 @@ internal sealed class SharedPages
             }
 
             var count = page.Encode(output);
-            if (output.WrittenCount < JsonPage.BytesMax)
+            if (output.WrittenCount < ItemPage.BytesMax)
             {
                 slot.Bytes.ResetWrittenCount();
                 slot.Bytes.Write(output.WrittenSpan);
@@ -197,6 +200,6 @@ internal sealed class SharedPages
 
         public ArrayBufferWriter<byte> Bytes { get; } = new();
 
-        public JsonPage? Page { get; set; }
+        public ItemPage? Page { get; set; }
     }
 }
