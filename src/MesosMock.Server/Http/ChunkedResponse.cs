@@ -1,5 +1,7 @@
 using System.Buffers;
 using System.IO.Compression;
+using System.Net.Sockets;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Http;
@@ -75,12 +77,36 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType, S
             shared.Count(1);
         }
 
+        await WaitForClientAsync().ConfigureAwait(false);
         await _output.WriteAsync(_buffer.WrittenMemory, context.RequestAborted)
             .ConfigureAwait(false);
         _buffer.ResetWrittenCount();
 
         // Lets other work have the thread, which may be one that receives calls.
         await Task.Yield();
+    }
+
+    /// <summary>
+    /// Waits until the system has taken the last piece. Kestrel would not wait before it holds as
+    /// much as an event stream may: by default 256 MiB for each slow reader.
+    /// </summary>
+    private async ValueTask WaitForClientAsync()
+    {
+        if (context.Features.Get<IConnectionSocketFeature>()?.Socket is not { } socket)
+        {
+            return;
+        }
+
+        try
+        {
+            // A socket completes its sends in order, also an empty one.
+            await socket.SendAsync(ReadOnlyMemory<byte>.Empty, context.RequestAborted)
+                .ConfigureAwait(false);
+        }
+        catch (Exception error) when (error is SocketException or ObjectDisposedException)
+        {
+            // The client is gone. Kestrel notices that, too, and aborts the request.
+        }
     }
 
     private Stream Start()
