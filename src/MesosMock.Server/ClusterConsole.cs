@@ -6,9 +6,7 @@ internal sealed class ClusterConsole(ClusterLoop loop) : IClusterConsole
     private readonly Lock _lock = new();
     private Task _last = Task.CompletedTask;
 
-    public void TakeView(Action<ClusterView> take) => Post(
-        new Command.View(),
-        reply => take(((ReplyContent.View)reply.Content!).Cluster)); // the reply to View
+    public void TakeView(Action<ClusterView> take) => Post(loop.TakeViewAsync, take);
 
     public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) => Post(
         new Command.Check(lines),
@@ -20,21 +18,24 @@ internal sealed class ClusterConsole(ClusterLoop loop) : IClusterConsole
 
     public void Act(string line, Action<CallReply> take) => Post(new Command.Act(line), take);
 
+    private void Post(Command command, Action<CallReply> take) =>
+        Post(() => loop.PostAsync(command), take);
+
     // One command at a time, so that two quick keys keep their order.
-    private void Post(Command command, Action<CallReply> take)
+    private void Post<T>(Func<ValueTask<T>> post, Action<T> take)
     {
         lock (_lock)
         {
-            _last = PostAsync(_last, command, take);
+            _last = PostAsync(_last, post, take);
         }
     }
 
     // The thread that posts to an idle loop runs it, so this must not be the thread that draws. A
     // simulator that fails reports that itself and ends the run.
-    private async Task PostAsync(Task before, Command command, Action<CallReply> take)
+    private static async Task PostAsync<T>(Task before, Func<ValueTask<T>> post, Action<T> take)
     {
         await before.ConfigureAwait(
             ConfigureAwaitOptions.ForceYielding | ConfigureAwaitOptions.SuppressThrowing);
-        take(await loop.PostAsync(command).ConfigureAwait(false));
+        take(await post().ConfigureAwait(false));
     }
 }

@@ -180,8 +180,7 @@ public sealed class MasterServer : IAsyncDisposable
         // Before the streams end, which is no doing of their frameworks.
         if (_services.Loop.Lint is not null && !Findings.IsEnabled && !Fault.IsCompleted)
         {
-            var reply = await _services.Loop.PostAsync(new Command.View()).ConfigureAwait(false);
-            Findings = ((ReplyContent.View)reply.Content!).Cluster.Lint; // The reply to View.
+            Findings = (await _services.Loop.TakeViewAsync().ConfigureAwait(false)).Lint;
         }
 
         // First, so that frameworks whose streams end do not find the same leader there.

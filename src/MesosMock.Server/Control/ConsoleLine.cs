@@ -71,8 +71,7 @@ internal sealed class ConsoleLine(EndpointServices services, int number)
         }
 
         var start = _time.GetTimestamp();
-        var reply = await services.Loop.PostAsync(new Command.View()).ConfigureAwait(false);
-        var view = ((ReplyContent.View)reply.Content!).Cluster; // the reply to View
+        var view = await services.Loop.TakeViewAsync().ConfigureAwait(false);
         var pieces = _writer.Write(SnapshotOf(view)).GetEnumerator();
         _cost = _time.GetElapsedTime(start);
         return pieces;

@@ -38,8 +38,7 @@ internal sealed class LintHandlers(EndpointServices services)
             return ControlAnswer.BadRequest(problem);
         }
 
-        var reply = await services.Loop.PostAsync(new Command.View()).ConfigureAwait(false);
-        var lint = ((ReplyContent.View)reply.Content!).Cluster.Lint; // The reply to View.
+        var lint = (await services.Loop.TakeViewAsync().ConfigureAwait(false)).Lint;
         if (!lint.IsEnabled)
         {
             return Off;

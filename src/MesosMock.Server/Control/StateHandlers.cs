@@ -40,8 +40,7 @@ internal sealed class StateHandlers(EndpointServices services)
     private async Task<ControlAnswer?> ShowAsync(
         string[] parts, int offset, int limit, OverviewQuery? overview)
     {
-        var reply = await services.Loop.PostAsync(new Command.View()).ConfigureAwait(false);
-        var view = ((ReplyContent.View)reply.Content!).Cluster; // The reply to View.
+        var view = await services.Loop.TakeViewAsync().ConfigureAwait(false);
         return ControlAnswer.Of(json =>
         {
             var writer = new StateWriter(view, json, offset, limit);

@@ -14,9 +14,9 @@ internal sealed class ViewEndpoint(EndpointServices services, ViewWriter write)
 
     public async Task HandleAsync(HttpContext context)
     {
-        await services.Loop.PrepareViewAsync().ConfigureAwait(false);
+        var taken = await services.Loop.TakeViewAsync().ConfigureAwait(false);
         var reply = ReadGuard.Age(
-            context, await services.Loop.PostAsync(new Command.View()).ConfigureAwait(false));
+            context, CallReply.Done with { Content = new ReplyContent.View(taken) });
         reply = _access.Filter(context, services.Addresses.Adapt(context, reply));
         var view = ((ReplyContent.View)reply.Content!).Cluster; // the reply to View
         await JsonStream.SendAsync(context, services.SharedPages, async (query, stream) =>

@@ -41,6 +41,8 @@ internal sealed class SubscriptionHandler(EndpointServices services)
     public async Task WatchAsync(
         HttpContext context, MasterCall call, WireFormat format, ViewRights rights)
     {
+        // Its first event is a snapshot.
+        await services.Loop.PrepareViewAsync().ConfigureAwait(false);
         var streamId = Guid.NewGuid().ToString();
         var output = await RecordOutput.StartAsync(context, format).ConfigureAwait(false);
         using var stream = new OperatorStream(streamId, format, output, services.Streams)

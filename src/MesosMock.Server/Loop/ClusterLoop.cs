@@ -106,6 +106,14 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         while (reply != CallReply.Done);
     }
 
+    /// <summary>Takes a snapshot, without keeping other commands waiting for long.</summary>
+    public async ValueTask<ClusterView> TakeViewAsync()
+    {
+        await PrepareViewAsync().ConfigureAwait(false);
+        var reply = await PostAsync(new Command.View()).ConfigureAwait(false);
+        return ((ReplyContent.View)reply.Content!).Cluster; // the reply to View
+    }
+
     /// <summary>Makes the simulator do what is due.</summary>
     public void Tick() => Enter(null);
 
