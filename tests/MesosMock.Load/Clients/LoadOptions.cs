@@ -32,6 +32,9 @@ internal sealed record LoadOptions
 
     public double TasksPerSecond { get; init; } = double.PositiveInfinity;
 
+    /// <summary>How often a framework with a limited rate launches its share.</summary>
+    public TimeSpan Pace { get; init; } = TimeSpan.FromMilliseconds(10);
+
     /// <summary>
     /// Whether connections repeat a DECLINE of no offer instead of launching tasks.
     /// </summary>

@@ -7,8 +7,6 @@ internal sealed class LoadSession : IAsyncDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Hung = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(10);
-
     private readonly LoadOptions _options;
     private readonly IPEndPoint _server;
     private readonly LoadParts _parts = new();
@@ -139,12 +137,12 @@ internal sealed class LoadSession : IAsyncDisposable
 
     private Task PaceAsync() => _parts.GuardAsync(new(), async () =>
     {
-        using var timer = new PeriodicTimer(Pace);
+        using var timer = new PeriodicTimer(_options.Pace);
         while (await timer.WaitForNextTickAsync(_parts.Ending))
         {
             foreach (var scheduler in _schedulers)
             {
-                scheduler.Allow(_options.TasksPerSecond * Pace.TotalSeconds);
+                scheduler.Allow(_options.TasksPerSecond * _options.Pace.TotalSeconds);
             }
         }
     });

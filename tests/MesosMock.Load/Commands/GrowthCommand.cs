@@ -104,7 +104,8 @@ internal sealed class GrowthCommand
             table.Add(
                 $"{count}", $"{figures.PerSecond(LoadUnit.Task):0}",
                 $"{figures.PerSecond(LoadUnit.Event):0}", Cpu(figures, LoadUnit.Task),
-                Cpu(figures, LoadUnit.Event), $"{figures.Times.Last}", Peak(figures));
+                figures.PerSecond(LoadUnit.Event) > 0 ? Cpu(figures, LoadUnit.Event) : "",
+                $"{figures.Times.Last}", Peak(figures));
         }
     }
 

@@ -32,9 +32,9 @@ internal static class ScaleCommand
         await using var session = await Filling.RunAsync(
             server, tasks, ending, arguments.Count("--frameworks", 50));
         table.Add($"memory with {tasks:N0} running tasks", Megabytes(server.Usage.Bytes));
-        foreach (var isOfOperatorApi in new[] { true, false })
+        foreach (var request in StateRequest.All)
         {
-            using var reader = new StateReader(server.EndPoint, isOfOperatorApi);
+            using var reader = new StateReader(server.EndPoint, request);
             for (var read = 0; read < Reads; read++)
             {
                 await reader.ReadAsync(ending);

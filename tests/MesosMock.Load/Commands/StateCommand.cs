@@ -11,6 +11,13 @@ internal static class StateCommand
 
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(2);
 
+    // Evenly spread. Launches that come in bursts would miss most pauses of the server.
+    private static readonly LoadOptions Launches = new()
+    {
+        TasksPerSecond = 500,
+        Pace = TimeSpan.FromMilliseconds(2),
+    };
+
     public static async Task<int> RunAsync(IReadOnlyList<string> words, CancellationToken ending)
     {
         var errors = new ErrorList();
@@ -26,20 +33,21 @@ internal static class StateCommand
             arguments.Server, new() { Agents = Agents });
         await using var running = await Filling.RunAsync(
             server, arguments.Count("--tasks", 100_000), ending);
-        await using var launching = await LoadSession.StartAsync(new(), server.EndPoint);
+        await using var launching = await LoadSession.StartAsync(Launches, server.EndPoint);
         await Task.Delay(WarmUp, ending);
 
         var table = new MarkdownTable(
             "read", "MB", "response: first, p50, max", "launches per s",
             "first update: p50, p99, max");
-        (bool IsOfOperatorApi, int Count)[] cases =
-            [(false, 0), (true, 1), (true, 2), (false, 1), (false, 2)];
-        foreach (var (isOfOperatorApi, count) in cases)
+        var cases = StateRequest.All
+            .SelectMany(request => new[] { (request, 1), (request, 2) })
+            .Prepend((StateRequest.All[0], 0));
+        foreach (var (request, count) in cases)
         {
             StateReader[] readers =
             [
                 .. Enumerable.Range(0, count)
-                    .Select(_ => new StateReader(server.EndPoint, isOfOperatorApi)),
+                    .Select(_ => new StateReader(server.EndPoint, request)),
             ];
             var figures = await MeasureAsync(readers, launching, server, time, ending);
             var name = count == 0 ? "nothing" : $"{count} x {readers[0].Name}";
