@@ -111,8 +111,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
 
     private async ValueTask<CallReply> AskAsync(HttpContext context, Call call)
     {
-        if (call.Type is CallType.GetState or CallType.GetTasks or CallType.GetAgents
-            or CallType.GetFrameworks or CallType.GetExecutors)
+        if (OperatorAnswers.NeedsSnapshot(call.Type))
         {
             await services.Loop.PrepareViewAsync().ConfigureAwait(false);
         }

@@ -12,6 +12,12 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class OperatorAnswers
 {
+    /// <summary>Whether a call requests state, and so is answered from a snapshot.</summary>
+    /// <param name="asked">The call's type.</param>
+    public static bool NeedsSnapshot(CallType? asked) => asked is CallType.GetState
+        or CallType.GetAgents or CallType.GetFrameworks or CallType.GetExecutors
+        or CallType.GetOperations or CallType.GetTasks or CallType.GetRoles or CallType.GetMaster;
+
     /// <summary>Answers a call that requests state.</summary>
     /// <param name="asked">The call's type.</param>
     /// <param name="cluster">The snapshot to answer from.</param>

@@ -58,9 +58,7 @@ internal static class OperatorCalls
             CallType.GetMetrics => With(new ReplyContent.Metrics(MetricsSnapshot.Of(simulator))),
 
             // The answer is written from the snapshot, outside the simulator (OperatorAnswers).
-            CallType.GetState or CallType.GetAgents or CallType.GetFrameworks
-                or CallType.GetExecutors or CallType.GetOperations or CallType.GetTasks
-                or CallType.GetRoles or CallType.GetMaster =>
+            var type when OperatorAnswers.NeedsSnapshot(type) =>
                 With(new ReplyContent.View(new(simulator))),
             CallType.ListFiles or CallType.ReadFile =>
                 CallReply.NotFound(""), // the server has them
