@@ -163,7 +163,7 @@ internal sealed class AgentOutages(Simulator simulator)
     {
         foreach (var task in agent.Tasks)
         {
-            simulator.PendingStatuses.Remove(task.Updates.Resend);
+            simulator.PendingStatuses.Remove(task.Updates?.Resend);
         }
 
         foreach (var operation in agent.Operations)

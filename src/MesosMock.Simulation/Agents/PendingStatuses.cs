@@ -126,13 +126,13 @@ internal abstract class PendingStatus(Agent agent, Framework? framework) : Timer
 }
 
 /// <summary>The status of a task that its framework has to acknowledge.</summary>
-internal sealed class ResendTimer(ClusterTask task) : PendingStatus(task.Agent, task.Framework)
+internal sealed class ResendTimer(ClusterTask task, StatusUpdateStream updates)
+    : PendingStatus(task.Agent, task.Framework)
 {
     protected override void Deliver(Simulator simulator)
     {
-        task.Updates.SentAt ??= simulator.Now;
-        var status = task.Updates.InFlight!; // others are not sent
-        simulator.Tasks.OnAgentUpdate(task, status, task.AgentState);
+        updates.SentAt ??= simulator.Now;
+        simulator.Tasks.OnAgentUpdate(task, updates.InFlight, task.AgentState);
     }
 
     protected override FrameworkWait MakeView() =>
@@ -140,10 +140,10 @@ internal sealed class ResendTimer(ClusterTask task) : PendingStatus(task.Agent, 
         {
             TaskId = task.Id,
             AgentId = task.Agent.Id,
-            State = task.Updates.InFlight?.State,
-            Reason = task.Updates.InFlight?.Reason,
+            State = updates.InFlight.State,
+            Reason = updates.InFlight.Reason,
             TimesSentAgain = TimesSentAgain,
-            HeldBack = task.Updates.WaitingCount,
+            HeldBack = updates.WaitingCount,
             WrongAcknowledgements = WrongAcknowledgements,
         };
 }

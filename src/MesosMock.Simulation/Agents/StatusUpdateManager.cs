@@ -29,38 +29,39 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     /// <summary>Reports an update that changes nothing, as of a task that has ended.</summary>
     public void ReportAgain(ClusterTask task, TaskStatusInfo status)
     {
-        if (task.Updates.Add(status))
+        if (task.Updates is { } updates)
         {
-            ResumeSending(task);
+            updates.Add(status);
+            updates.Resend?.Changed();
         }
         else
         {
-            task.Updates.Resend?.Changed();
+            task.Updates = new(status);
+            ResumeSending(task);
         }
     }
 
     public void Acknowledge(ClusterTask task, Bytes uuid)
     {
-        var inFlight = task.Updates.InFlight;
-        if (inFlight?.Uuid != uuid)
+        if (task.Updates is not { } updates || updates.InFlight.Uuid != uuid)
         {
-            PendingStatuses.OnWrongAcknowledgement(task.Updates.Resend);
+            PendingStatuses.OnWrongAcknowledgement(task.Updates?.Resend);
             return;
         }
 
-        if (task.Updates.SentAt is { } sentAt)
+        if (updates.SentAt is { } sentAt)
         {
             simulator.Metrics.AcknowledgementLatency.Count(simulator.Now - sentAt);
         }
 
         Hold(task);
-        if (task.Updates.Next())
+        if (updates.Next())
         {
-            (task.Updates.Resend ??= new(task)).SendFirst(simulator);
+            (updates.Resend ??= new(task, updates)).SendFirst(simulator);
             return;
         }
 
-        task.ReleaseUpdates();
+        task.Updates = null;
         if (task.AgentState.IsTerminal())
         {
             Forget(task);
@@ -74,8 +75,8 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     {
         if (message.Update is { Status: var lost }
             && framework.Tasks.TryGet(lost.TaskId, out var task)
-            && task.Updates is { InFlight: { } inFlight, Resend.TimesSentAgain: 0 } updates
-            && inFlight.Uuid == lost.Uuid)
+            && task.Updates is { Resend.TimesSentAgain: 0 } updates
+            && updates.InFlight.Uuid == lost.Uuid)
         {
             simulator.PendingStatuses.Remove(updates.Resend);
         }
@@ -86,12 +87,8 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     {
         if (message.Update is { Status: var found }
             && framework.Tasks.TryGet(found.TaskId, out var task)
-            && task.Updates is
-            {
-                InFlight: { } inFlight,
-                Resend: { PageSlot.IsTaken: false } resend,
-            }
-            && inFlight.Uuid == found.Uuid)
+            && task.Updates is { Resend: { PageSlot.IsTaken: false } resend } updates
+            && updates.InFlight.Uuid == found.Uuid)
         {
             simulator.PendingStatuses.OnSent(resend, simulator.Now);
         }
@@ -134,9 +131,9 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         {
             SendAll(task);
         }
-        else if (task.Updates.InFlight is not null)
+        else if (task.Updates is { } updates)
         {
-            (task.Updates.Resend ??= new(task)).SendFirst(simulator);
+            (updates.Resend ??= new(task, updates)).SendFirst(simulator);
         }
     }
 
@@ -144,32 +141,27 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     public void Drop(ClusterTask task)
     {
         Hold(task);
-        task.ReleaseUpdates();
+        task.Updates = null;
         Forget(task);
     }
 
     /// <summary>Keeps waiting updates; sends none until <see cref="ResendAll(Agent)"/>.</summary>
-    public void Hold(ClusterTask task) => task.Updates.Resend?.Hold(simulator);
+    public void Hold(ClusterTask task) => task.Updates?.Resend?.Hold(simulator);
 
     /// <summary>
     /// Differs from Mesos if configured so: sends waiting updates without acknowledgements.
     /// </summary>
     private void SendAll(ClusterTask task)
     {
-        while (task.Agent.IsReachable && task.Updates.InFlight is { } status)
+        while (task.Agent.IsReachable && task.Updates is { InFlight: var status } updates)
         {
-            task.Updates.Next();
+            task.Updates = updates.Next() ? updates : null;
             simulator.Tasks.OnAgentUpdate(task, status, task.AgentState);
             if (status.State.IsTerminal())
             {
                 Forget(task);
                 simulator.Agents.CheckDrain(task.Agent);
             }
-        }
-
-        if (task.Updates.InFlight is null)
-        {
-            task.ReleaseUpdates();
         }
     }
 
@@ -185,15 +177,15 @@ internal sealed class StatusUpdateManager(Simulator simulator)
 }
 
 /// <summary>
-/// An agent's updates of one task: at most one is in flight, the others wait for its
-/// acknowledgement (src/slave/task_status_update_manager.cpp).
+/// An agent's updates of one task: one is in flight, the others wait for its acknowledgement
+/// (src/slave/task_status_update_manager.cpp).
 /// </summary>
-internal sealed class StatusUpdateStream
+internal sealed class StatusUpdateStream(TaskStatusInfo first)
 {
     private Queue<TaskStatusInfo>? _waiting;
 
-    /// <summary>The update that was sent and not acknowledged; null when there is none.</summary>
-    public TaskStatusInfo? InFlight { get; private set; }
+    /// <summary>The oldest update that is not acknowledged.</summary>
+    public TaskStatusInfo InFlight { get; private set; } = first;
 
     /// <summary>When the update in flight was first sent; null before.</summary>
     public Time.Instant? SentAt { get; set; }
@@ -201,32 +193,22 @@ internal sealed class StatusUpdateStream
     public ResendTimer? Resend { get; set; }
 
     /// <summary>The updates that are not acknowledged, oldest first.</summary>
-    public IEnumerable<TaskStatusInfo> All =>
-        InFlight is { } first ? (_waiting ?? []).Prepend(first) : [];
-
-    public int Count => (InFlight is null ? 0 : 1) + WaitingCount;
+    public IEnumerable<TaskStatusInfo> All => (_waiting ?? []).Prepend(InFlight);
 
     public int WaitingCount => _waiting?.Count ?? 0;
 
-    /// <summary>Adds an update; returns whether it can be sent now.</summary>
-    public bool Add(TaskStatusInfo status)
-    {
-        if (InFlight is null)
-        {
-            InFlight = status;
-            return true;
-        }
+    public void Add(TaskStatusInfo status) => (_waiting ??= new()).Enqueue(status);
 
-        (_waiting ??= new()).Enqueue(status);
-        return false;
-    }
-
-    /// <summary>Drops the update in flight; returns whether another one follows.</summary>
+    /// <summary>Goes on to the next update; false if there is none, so that it is over.</summary>
     public bool Next()
     {
-        SentAt = null;
-        InFlight = _waiting is { Count: > 0 } ? _waiting.Dequeue() : null;
-        return InFlight is not null;
+        if (_waiting is not { Count: > 0 })
+        {
+            return false;
+        }
+
+        (InFlight, SentAt) = (_waiting.Dequeue(), null);
+        return true;
     }
 }
 

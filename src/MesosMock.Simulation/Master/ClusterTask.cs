@@ -12,7 +12,6 @@ namespace MesosMock.Simulation.Master;
 internal sealed class ClusterTask
 {
     private TaskView? _view;
-    private StatusUpdateStream? _updates;
 
     public ClusterTask() => LifeTimer = new(this);
 
@@ -125,7 +124,11 @@ internal sealed class ClusterTask
     /// <summary>Its container as the agent describes it; null until an executor has it.</summary>
     public ContainerStatus? Container { get; set; }
 
-    public StatusUpdateStream Updates => _updates ??= new();
+    /// <summary>
+    /// Its updates that are not acknowledged; null for none. A task may run, or be listed as
+    /// completed, for long without news; stream, queue and timer would take 260 bytes meanwhile.
+    /// </summary>
+    public StatusUpdateStream? Updates { get; set; }
 
     // ---- its emulated lifecycle ----
 
@@ -166,12 +169,6 @@ internal sealed class ClusterTask
 
     /// <summary>The executor id that the agent's and the executor's updates carry.</summary>
     public ExecutorId AgentExecutorId => Executor?.Id ?? new ExecutorId(Info.TaskId.Value);
-
-    /// <summary>
-    /// Frees <see cref="Updates"/> when none is left. A task may run, or be listed as completed,
-    /// for long without news; stream, queue and timer would take 260 bytes meanwhile.
-    /// </summary>
-    public void ReleaseUpdates() => _updates = null;
 
     private void Set<T>(ref T field, T value)
     {

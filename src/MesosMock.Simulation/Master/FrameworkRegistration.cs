@@ -409,7 +409,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     {
         foreach (var task in framework.Tasks)
         {
-            simulator.PendingStatuses.Remove(task.Updates.Resend);
+            simulator.PendingStatuses.Remove(task.Updates?.Resend);
         }
 
         foreach (var operation in framework.Operations)

@@ -322,7 +322,7 @@ internal sealed class TaskTable(Simulator simulator)
             }
         }
 
-        foreach (var status in task.Updates.All)
+        foreach (var status in task.Updates?.All ?? [])
         {
             if (known.All(one => one.Uuid != status.Uuid))
             {

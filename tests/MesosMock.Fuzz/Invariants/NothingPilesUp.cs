@@ -42,9 +42,9 @@ internal sealed class NothingPilesUp(World world) : Rule(world)
 
         foreach (var task in World.Agents.SelectMany(agent => agent.Tasks))
         {
+            var updates = task.Updates?.All.Count() ?? 0;
             World.Require(
-                task.Updates.Count <= UpdatesPerLife,
-                $"{task.Updates.Count} updates of task {task.Id.Value} wait");
+                updates <= UpdatesPerLife, $"{updates} updates of task {task.Id.Value} wait");
             World.Require(
                 task.Statuses.Count <= 100, $"task {task.Id.Value} has {task.Statuses.Count}");
         }

@@ -71,7 +71,7 @@ internal sealed class TheDeadAreForgotten(World world) : Rule(world)
         foreach (var task in agent.Tasks)
         {
             World.Require(
-                task.Stage != TaskStage.Ended || task.Updates.Count > 0,
+                task.Stage != TaskStage.Ended || task.Updates is not null,
                 $"{task.Id.Value} on {agent.Id.Value} is over, acknowledged and remembered");
 
             // An agent that is away learns of the removal when it comes back.

@@ -13,10 +13,7 @@ internal sealed class WaitsHaveAReason(World world) : Rule(world)
         {
             foreach (var task in agent.Tasks)
             {
-                reasons += Check(agent, task.Framework, task.Updates.Resend, task.Id.Value);
-                World.Require(
-                    task.Updates is { InFlight: not null } or not { Resend.PageSlot.IsTaken: true },
-                    $"task {task.Id.Value} waits for an acknowledgement of nothing");
+                reasons += Check(agent, task.Framework, task.Updates?.Resend, task.Id.Value);
             }
 
             foreach (var operation in agent.Operations)

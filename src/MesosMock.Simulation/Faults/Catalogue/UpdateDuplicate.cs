@@ -122,7 +122,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
     /// <summary>The agent sends an update again that it takes for unacknowledged.</summary>
     private void Repeat(ClusterTask task, AcknowledgeCall acknowledge)
     {
-        if (task.Agent.IsReachable && task.Updates.InFlight?.Uuid == acknowledge.Uuid)
+        if (task.Agent.IsReachable && task.Updates?.InFlight.Uuid == acknowledge.Uuid)
         {
             Simulator.StatusUpdateManager.ResumeSending(task);
         }
@@ -138,7 +138,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
             delay += Draw(Spacing, subject);
             After(delay, () =>
             {
-                if (Value(AfterAck) || task?.Updates.InFlight?.Uuid == status.Uuid)
+                if (Value(AfterAck) || task?.Updates?.InFlight.Uuid == status.Uuid)
                 {
                     Simulator.SendWithoutFaults(framework, message);
                 }

@@ -53,7 +53,7 @@ internal static class TaskCalls
         var isKnown = framework.Tasks.TryGet(call.TaskId, out var task);
         if (isKnown && task!.Agent.Id != call.AgentId) // known, so not null
         {
-            PendingStatuses.OnWrongAcknowledgement(task.Updates.Resend);
+            PendingStatuses.OnWrongAcknowledgement(task.Updates?.Resend);
             isKnown = false;
         }
 
