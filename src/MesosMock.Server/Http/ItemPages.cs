@@ -94,18 +94,10 @@ internal sealed class ItemPage(object[] items, ItemWriter write, object? form, b
     /// <summary>After so many bytes no further item is encoded ahead.</summary>
     public const int BytesMax = 512 * 1024;
 
-    private readonly object[] _items = items;
+    public int Count => items.Length;
 
-    public object? Form { get; } = form;
-
-    public int Count => _items.Length;
-
-    /// <summary>The same for pages that have the same bytes.</summary>
-    public int Hash => RuntimeHelpers.GetHashCode(_items[0]);
-
-    public bool HasBytesOf(ItemPage other) =>
-        Form?.Equals(other.Form) == true
-        && _items.AsSpan().SequenceEqual(other._items, ReferenceEqualityComparer.Instance);
+    /// <summary>Null if no other response has this page.</summary>
+    public PageKey? Key { get; } = form is null ? null : new(items, form);
 
     /// <summary>Writes one item, with the separator before all but the first.</summary>
     public void Write(int place, IBufferWriter<byte> output)
@@ -115,7 +107,7 @@ internal sealed class ItemPage(object[] items, ItemWriter write, object? form, b
             output.Write(separator);
         }
 
-        write(_items[place], output);
+        write(items[place], output);
     }
 
     /// <summary>Writes its first items into an empty buffer.</summary>
@@ -130,6 +122,20 @@ internal sealed class ItemPage(object[] items, ItemWriter write, object? form, b
 
         return count;
     }
+}
+
+/// <summary>
+/// Equal for pages that have the same bytes. Unlike a page, it does not keep the snapshot of a
+/// response in memory.
+/// </summary>
+internal sealed record PageKey(object[] Items, object Form)
+{
+    public bool Equals(PageKey? other) =>
+        Form.Equals(other?.Form)
+        && Items.AsSpan().SequenceEqual(other.Items, ReferenceEqualityComparer.Instance);
+
+    public override int GetHashCode() =>
+        HashCode.Combine(RuntimeHelpers.GetHashCode(Items[0]), Form);
 }
 
 /// <summary>
@@ -167,16 +173,16 @@ internal sealed class SharedPages
     /// <summary>As <see cref="ItemPage.Encode"/>, but copies what another reader has.</summary>
     public int Encode(ItemPage page, ArrayBufferWriter<byte> output)
     {
-        if (page.Form is null || _slots is not { } slots)
+        if (page.Key is not { } key || _slots is not { } slots)
         {
             return page.Encode(output);
         }
 
         // A reader that wants the same page waits here, instead of encoding it, too.
-        var slot = slots[page.Hash % SlotCount];
+        var slot = slots[(uint)key.GetHashCode() % SlotCount];
         lock (slot.Lock)
         {
-            if (slot.Page?.HasBytesOf(page) == true)
+            if (key == slot.Key)
             {
                 output.Write(slot.Bytes.WrittenSpan);
                 return page.Count;
@@ -187,7 +193,7 @@ internal sealed class SharedPages
             {
                 slot.Bytes.ResetWrittenCount();
                 slot.Bytes.Write(output.WrittenSpan);
-                slot.Page = page;
+                slot.Key = key;
             }
 
             return count;
@@ -200,6 +206,6 @@ internal sealed class SharedPages
 
         public ArrayBufferWriter<byte> Bytes { get; } = new();
 
-        public ItemPage? Page { get; set; }
+        public PageKey? Key { get; set; }
     }
 }

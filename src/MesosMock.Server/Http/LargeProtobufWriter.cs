@@ -66,7 +66,8 @@ internal sealed class LargeProtobufWriter
         if (part is AnswerPart.Message fields)
         {
             var field = parent.Find(part.Name)!; // as above
-            var length = await MeasureContentAsync(fields, field.Message!()).ConfigureAwait(false);
+            var message = field.Message!(); // as above
+            var length = await MeasureContentAsync(fields, message).ConfigureAwait(false);
             return HeadLength(field.Number, length) + length;
         }
 
