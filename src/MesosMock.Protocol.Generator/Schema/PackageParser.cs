@@ -141,6 +141,12 @@ internal sealed class PackageParser
             Line = line,
         };
         ReadOptions(field, words);
+        if (field.IsRare
+            && (message.IsValue || field.Label == FieldLabel.Required || field.Default != null))
+        {
+            throw Error("a rare field cannot be required, have a default or be part of a value");
+        }
+
         message.Fields.Add(field);
     }
 
@@ -168,8 +174,7 @@ internal sealed class PackageParser
                 case "shown" when field.Label == FieldLabel.Repeated:
                     field.IsShownEmpty = true;
                     break;
-                case "rare" when field is { Label: not FieldLabel.Required, Default: null }
-                    && type is WireMessage { IsValue: false }:
+                case "rare":
                     field.IsRare = true;
                     break;
                 default:
