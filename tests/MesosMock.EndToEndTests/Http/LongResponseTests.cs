@@ -58,7 +58,11 @@ public sealed class LongResponseTests : IAsyncLifetime, IDisposable
 
         client.Reset();
 
-        await _response.Sent.Task.WaitAsync(TimeSpan.FromSeconds(20));
+        var sent = _response.Sent.Task;
+        await sent.WaitAsync(TimeSpan.FromSeconds(20))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing
+                | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        Assert.True(sent.IsCompleted, "the response is still written, or ended with an exception");
     }
 
     private RawConnection Ask(string path)
@@ -86,7 +90,7 @@ public sealed class LongResponseTests : IAsyncLifetime, IDisposable
             var isCounted = context.Request.Path == "/counted";
             await ChunkedResponse.SendAsync(
                 context, "text/plain", new(), pieces => WriteAsync(pieces, isCounted));
-            Sent.SetResult();
+            Sent.TrySetResult();
         }
 
         public void DisposeContext(HttpContext context, Exception? exception)

@@ -7,6 +7,7 @@ internal sealed class LoadSession : IAsyncDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Hung = TimeSpan.FromSeconds(1);
+
     private readonly LoadOptions _options;
     private readonly IPEndPoint _server;
     private readonly LoadParts _parts = new();

@@ -61,8 +61,8 @@ internal static class CoresCommand
         await using var all = await TargetProcess.StartMockAsync(arguments.Server, options);
         await using var onOne = await Filling.RunAsync(one, tasks, ending);
         await using var onAll = await Filling.RunAsync(all, tasks, ending);
-        using var ofOne = new StateReader(one.EndPoint, StateRequest.All[0]);
-        using var ofAll = new StateReader(all.EndPoint, StateRequest.All[0]);
+        using var ofOne = new StateReader(one.EndPoint, StateRequest.Json);
+        using var ofAll = new StateReader(all.EndPoint, StateRequest.Json);
         for (var read = 0; read < Reads; read++)
         {
             await ofOne.ReadAsync(ending);

@@ -41,7 +41,7 @@ internal static class StateCommand
             "first update: p50, p99, max");
         var cases = StateRequest.All
             .SelectMany(request => new[] { (request, 1), (request, 2) })
-            .Prepend((StateRequest.All[0], 0));
+            .Prepend((StateRequest.Json, 0));
         foreach (var (request, count) in cases)
         {
             StateReader[] readers =

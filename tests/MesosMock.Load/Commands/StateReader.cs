@@ -35,9 +35,11 @@ internal sealed class StateReader(IPEndPoint server, StateRequest request) : IDi
 /// <summary>One way to ask for the whole state.</summary>
 internal sealed record StateRequest(string Name, byte[] Bytes)
 {
+    public static StateRequest Json { get; } = GetState("GET_STATE", "application/json");
+
     public static IReadOnlyList<StateRequest> All { get; } =
     [
-        GetState("GET_STATE", "application/json"),
+        Json,
         GetState("GET_STATE, protobuf", "application/x-protobuf"),
         new("`/state`", "GET /master/state HTTP/1.1\r\nHost: load\r\n\r\n"u8.ToArray()),
     ];

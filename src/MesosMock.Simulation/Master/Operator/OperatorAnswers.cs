@@ -311,7 +311,7 @@ public abstract class AnswerPart
         /// </summary>
         public object? Form { get; }
 
-        /// <summary>The released form of <see cref="Sources"/> and <see cref="Write"/>.</summary>
+        /// <summary>Writes the items, one each. Kept for programs that use 0.1.0.</summary>
         public IEnumerable<Action<WireFormat, IBufferWriter<byte>>> Writers =>
             Sources.Select<object, Action<WireFormat, IBufferWriter<byte>>>(
                 source => (format, output) => _write(source, format, output));
