@@ -427,8 +427,8 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     {
         _isOver = true;
         var end = (StreamEnd)_end;
-        var isBehind = IsBehind && end is not (StreamEnd.ByClient or StreamEnd.ByFault);
-        if (_isCut || isBehind)
+        var isBehind = IsBehind && end != StreamEnd.ByFault;
+        if ((_isCut || isBehind) && end != StreamEnd.ByClient)
         {
             end = StreamEnd.BehindBound;
         }

@@ -1,0 +1,33 @@
+using System.IO.Pipelines;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace MesosMock.Tests.Server;
+
+/// <summary>An operator's stream that ends while its client is behind in the snapshot.</summary>
+public sealed class OperatorStreamEndTests
+{
+    [Fact]
+    public async Task A_client_that_leaves_is_not_taken_for_a_slow_one() =>
+        Assert.Equal(StreamEnd.ByClient, await EndInSnapshotAsync(StreamEnd.ByClient));
+
+    [Fact]
+    public async Task A_client_that_stays_is_cut() =>
+        Assert.Equal(StreamEnd.BehindBound, await EndInSnapshotAsync(StreamEnd.ByMaster));
+
+    private static async Task<StreamEnd> EndInSnapshotAsync(StreamEnd end)
+    {
+        var pipe = new Pipe(new(pauseWriterThreshold: 2, resumeWriterThreshold: 1));
+        using var stream = new OperatorStream(
+            "stream",
+            WireFormat.Json,
+            new RecordOutput(pipe.Writer, isChunked: true),
+            new(TimeSpan.FromSeconds(15), 2, new FrozenTime(), new(), NullLogger.Instance));
+        stream.Begin(new TestCluster(TestCluster.Options()).Cluster.View);
+        stream.Pump()!.Execute();
+        _ = await pipe.Reader.ReadAsync();
+
+        stream.Finish(end);
+
+        return await stream.Ended;
+    }
+}
