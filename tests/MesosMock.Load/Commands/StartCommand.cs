@@ -70,7 +70,9 @@ internal static class StartCommand
 
     private static async Task BuildAsync(string project, CancellationToken ending)
     {
-        using var build = Process.Start("dotnet", ["build", project, "-clp:ErrorsOnly;NoSummary"]);
+        var start = new ProcessStartInfo("dotnet", ["build", project, "-clp:ErrorsOnly;NoSummary"]);
+        LoadEnvironment.KeepFrom(start);
+        using var build = Process.Start(start)!; // else it throws
         await build.WaitForExitAsync(ending);
         if (build.ExitCode != 0)
         {

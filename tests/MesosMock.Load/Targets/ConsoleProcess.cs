@@ -124,7 +124,7 @@ internal sealed class ConsoleProcess : ITarget
             RedirectStandardError = true,
         };
         start.Environment.Remove("TMUX");
-        start.Environment.Remove(LoadEnvironment.InlineCompletions);
+        LoadEnvironment.KeepFrom(start);
         return start;
     }
 

@@ -98,8 +98,7 @@ internal sealed class TargetProcess : ITarget
         ProcessStartInfo start, string? configuration)
     {
         start.RedirectStandardError = true;
-        // What speeds this client up is none of the server's business.
-        _ = start.Environment.Remove(LoadEnvironment.InlineCompletions);
+        LoadEnvironment.KeepFrom(start);
         var watch = Stopwatch.StartNew();
         var process = new TargetProcess(Start(start), configuration);
         try
