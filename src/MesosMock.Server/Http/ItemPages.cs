@@ -140,8 +140,8 @@ internal sealed record PageKey(object[] Items, object Form)
 
 /// <summary>
 /// The pages that were encoded last, while several long responses are written. Snapshots share the
-/// tasks that have not changed, so a reader that follows another one finds most pages here. With
-/// that, two readers of GET_STATE took 1.3 times as long as one, on two busy cores.
+/// tasks that have not changed, so a reader that follows another one finds most pages here.
+/// docs/PERFORMANCE.md has the times of one reader and of two.
 /// </summary>
 internal sealed class SharedPages
 {
