@@ -10,20 +10,39 @@ namespace MesosMock.EndToEndTests.Packages;
 [Collection(PackedLibrary.Users)]
 public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
 {
+    private const int TestsOfASample = 3;
+
+    private static readonly string[] Releases =
+        [.. Directory.GetDirectories(Path.Combine(Pages.Root, "tests", "Released")).Order()];
+
     private readonly PackageFolder _folder = new();
+
+    public static TheoryData<string> Commits => [.. Releases.Select(NameOf)];
+
+    [Theory]
+    [MemberData(nameof(Commits))]
+    public Task The_package_has_all_that_is_public_in_a_released_one(string commit)
+    {
+        var folder = Releases.Single(release => NameOf(release) == commit);
+
+        // Packing fails otherwise.
+        return _folder.PackAsync(
+            "MesosMock.Testing",
+            $"-p:ReleasedPackage={Directory.GetFiles(folder, "*.nupkg").Single()}");
+    }
 
     [Fact]
     public async Task The_library_works_in_a_project_that_knows_nothing_else_of_us()
     {
         library.CopyTo(_folder.Path);
-        var project = CopySample();
+        var project = CopySamples();
 
         var start = _folder.StartOf(
             "dotnet", "test", project, "--nologo", "-p:UseSharedCompilation=false");
         start.Environment["NUGET_PACKAGES"] = Path.Combine(_folder.Path, "cache");
         var output = await PackageFolder.RunAsync(start);
 
-        Assert.Contains("KeepAlive.Tests.dll", output);
+        Assert.Matches($"Failed: +0, Passed: +{TestsOfASample * Releases.Length},", output);
     }
 
     [Fact]
@@ -41,19 +60,25 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    private static string NameOf(string folder) => Path.GetFileName(folder);
+
     /// <summary>
-    /// The sample as it was released, so that tests of that time still compile and run. It gets the
-    /// package in the place of the project.
+    /// The samples as they were released, so that tests of those times still compile and run. They
+    /// share one project, each in its own namespace, with the package in the place of the source.
     /// </summary>
-    private string CopySample()
+    private string CopySamples()
     {
-        var source = Path.Combine(
-            Pages.Root, "tests", "Released", "0e4b604", "KeepAlive.Tests");
         var target = Directory.CreateDirectory(Path.Combine(_folder.Path, "KeepAlive.Tests"))
             .FullName;
-        foreach (var file in Directory.EnumerateFiles(source, "*.cs"))
+        foreach (var release in Releases)
         {
-            File.Copy(file, Path.Combine(target, Path.GetFileName(file)));
+            foreach (var file in Directory.GetFiles(release, "*.cs", SearchOption.AllDirectories))
+            {
+                File.WriteAllText(
+                    Path.Combine(target, $"{NameOf(release)}.{Path.GetFileName(file)}"),
+                    File.ReadAllText(file).Replace(
+                        "namespace KeepAlive", $"namespace Release{NameOf(release)}"));
+            }
         }
 
         var versions = XDocument

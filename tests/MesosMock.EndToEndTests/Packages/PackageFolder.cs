@@ -24,9 +24,12 @@ internal sealed class PackageFolder : IDisposable
         new DirectoryInfo(AppContext.BaseDirectory).Parent?.Name ?? "Debug";
 
     /// <summary>Packs a project below <c>src</c> into the folder.</summary>
-    public Task PackAsync(string project) => RunAsync(
-        "dotnet", "pack", System.IO.Path.Combine(Pages.Root, "src", project), "--no-build",
-        "--nologo", "-c", Configuration, "-o", Path, $"-p:PackageVersion={Version}");
+    public Task PackAsync(string project, params string[] options) => RunAsync(
+        "dotnet",
+        [
+            "pack", System.IO.Path.Combine(Pages.Root, "src", project), "--no-build",
+            "-c", Configuration, "-o", Path, $"-p:PackageVersion={Version}", .. options,
+        ]);
 
     /// <summary>How a program is started in the folder, so that it leaves no process.</summary>
     public ProcessStartInfo StartOf(string program, params string[] arguments) =>

@@ -12,7 +12,7 @@ public sealed class RecordedNameTests
     [Fact]
     public void Every_command_is_read_and_written_as_it_was()
     {
-        var released = ReleasedFiles.Read("commands.jsonl");
+        var released = ReleasedFiles.Read(ReleasedFiles.First, "commands.jsonl");
         using var source = new MemoryStream(Encoding.UTF8.GetBytes(
             "{\"format\":2,\"start\":0,\"cluster\":{}}\n" + released));
         using var reader = new RecordReader(source);

@@ -2,15 +2,17 @@ using System.Text.Json;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>Lines that people wrote for the release, in scripts and from memory.</summary>
+/// <summary>Lines that people wrote for a release, in scripts and from memory.</summary>
 public sealed class ReleasedActionTests
 {
-    public static TheoryData<string> Lines()
-    {
-        using var released = JsonDocument.Parse(ReleasedFiles.Read("actions.json"));
-        return [.. released.RootElement.GetProperty("actions").EnumerateArray()
-            .SelectMany(LinesOf)];
-    }
+    public static TheoryData<string> Lines =>
+    [
+        .. ReleasedFiles.All
+            .Select(release => JsonElement.Parse(ReleasedFiles.Read(release, "actions.json")))
+            .SelectMany(released => released.GetProperty("actions").EnumerateArray())
+            .SelectMany(LinesOf)
+            .Distinct(),
+    ];
 
     [Theory]
     [MemberData(nameof(Lines))]
@@ -56,7 +58,13 @@ public sealed class ReleasedActionTests
             "mode" => ["one", "all", "3", "30%"],
             "reason" => ["REASON_EXECUTOR_TERMINATED"],
             "state" or "word" => range.Split('|'),
-            "text" => ["text"],
+            "text" => parameter.GetProperty("name").GetString() switch
+            {
+                "attributes" => ["rack:r1"],
+                "resources" or "revocable" => ["cpus:2;mem:512"],
+                _ => ["text"],
+            },
+            "json" => ["{}"],
             var type => throw new InvalidOperationException($"no values for the type {type}"),
         };
     }

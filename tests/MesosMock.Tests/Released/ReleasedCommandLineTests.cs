@@ -7,18 +7,19 @@ public sealed partial class ReleasedCommandLineTests
 {
     private const string Header = "== mesosmock ";
 
-    private static readonly Dictionary<string, string> Pages = ReleasedFiles.Read("help.txt")
-        .Split(Header, StringSplitOptions.RemoveEmptyEntries)
+    private static readonly ILookup<string, string> Pages = ReleasedFiles.All
+        .SelectMany(release => ReleasedFiles.Read(release, "help.txt")
+            .Split(Header, StringSplitOptions.RemoveEmptyEntries))
         .Select(page => page.Split('\n', 2))
-        .ToDictionary(page => page[0], page => page[1]);
+        .ToLookup(page => page[0], page => page[1]);
 
-    public static TheoryData<string> Commands => [.. Pages.Keys];
+    public static TheoryData<string> Commands => [.. Pages.Select(pages => pages.Key)];
 
     [Theory]
     [MemberData(nameof(Commands))]
     public async Task A_command_still_has_its_flags_arguments_and_commands(string command)
     {
-        var released = WordsOf(Pages[command]);
+        string[] released = [.. Pages[command].SelectMany(WordsOf)];
 
         var answer = await CommandLineHarness.InvokeAsync(
             [.. command.Split(' ', StringSplitOptions.RemoveEmptyEntries), "--help"]);

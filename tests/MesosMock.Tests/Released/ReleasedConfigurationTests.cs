@@ -4,24 +4,29 @@ namespace MesosMock.Tests.Released;
 public sealed class ReleasedConfigurationTests
 {
     [Theory]
-    [InlineData(null)]
-    [InlineData("all-keys.toml")]
-    [InlineData("config.example.toml")]
-    public void A_file_loads_without_a_warning_and_gives_the_same_values(string? file)
+    [InlineData(ReleasedFiles.First, null)]
+    [InlineData(ReleasedFiles.First, "all-keys.toml")]
+    [InlineData(ReleasedFiles.First, "config.example.toml")]
+    [InlineData(ReleasedFiles.Second, null)]
+    [InlineData(ReleasedFiles.Second, "all-keys.toml")]
+    [InlineData(ReleasedFiles.Second, "config.example.toml")]
+    public void A_file_loads_without_a_warning_and_gives_the_same_values(
+        string release, string? file)
     {
-        var path = file is null ? null : ReleasedFiles.PathOf(file);
+        var path = file is null ? null : ReleasedFiles.PathOf(release, file);
 
         var loaded = ConfigurationLoader.Load(path, []);
 
         Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
         Assert.NotNull(loaded.Settings);
-        Assert.Empty(ReadValues().Except(loaded.Rows.Select(row => $"{row.Path} = {row.Value}")));
+        Assert.Empty(
+            ReadValues(release).Except(loaded.Rows.Select(row => $"{row.Path} = {row.Value}")));
     }
 
     [Fact]
     public async Task Explain_still_prints_every_key_with_its_value_and_source()
     {
-        var released = ReleasedFiles.Read("explain.txt").Split('\n');
+        var released = ReleasedFiles.LinesOf("explain.txt");
 
         var answer = await CommandLineHarness.InvokeAsync(["config", "explain"]);
 
@@ -29,11 +34,11 @@ public sealed class ReleasedConfigurationTests
         Assert.Empty(released.Select(Squeeze).Except(answer.Output.Split('\n').Select(Squeeze)));
     }
 
-    /// <summary>Each key of the release with its section and its default.</summary>
-    private static IEnumerable<string> ReadValues()
+    /// <summary>Each key of a release with its section and its default.</summary>
+    private static IEnumerable<string> ReadValues(string release)
     {
         var section = "";
-        foreach (var line in ReleasedFiles.Read("all-keys.toml").Split('\n'))
+        foreach (var line in ReleasedFiles.Read(release, "all-keys.toml").Split('\n'))
         {
             if (line.StartsWith('['))
             {

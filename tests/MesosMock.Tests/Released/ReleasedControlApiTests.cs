@@ -2,14 +2,15 @@ using System.Text.Json;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>Programs that use the control API of the release find all that they know.</summary>
+/// <summary>Programs that use the control API of a release find all that they know.</summary>
 public sealed class ReleasedControlApiTests
 {
-    [Fact]
-    public async Task Everything_that_was_described_is_still_described()
+    [Theory]
+    [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
+    public async Task Everything_that_was_described_is_still_described(string release)
     {
         using var endpoints = new EndpointHarness(new TestCluster());
-        var released = OpenApiText.Expand(ReleasedFiles.Read("openapi.json"));
+        var released = OpenApiText.Expand(ReleasedFiles.Read(release, "openapi.json"));
 
         var (_, body) = await endpoints.AskAsync("/mesosmock/v1/openapi.json");
 
@@ -31,11 +32,12 @@ public sealed class ReleasedControlApiTests
         Assert.Equal(losses, found.Count());
     }
 
-    [Fact]
-    public async Task Every_action_is_still_listed()
+    [Theory]
+    [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
+    public async Task Every_action_is_still_listed(string release)
     {
         using var endpoints = new EndpointHarness(new TestCluster());
-        using var released = JsonDocument.Parse(ReleasedFiles.Read("actions.json"));
+        using var released = JsonDocument.Parse(ReleasedFiles.Read(release, "actions.json"));
 
         var (_, body) = await endpoints.AskAsync("/mesosmock/v1/actions");
 
@@ -43,11 +45,12 @@ public sealed class ReleasedControlApiTests
         Assert.Empty(ReleasedJson.FindLosses(released.RootElement, today.RootElement));
     }
 
-    [Fact]
-    public async Task Every_route_is_still_served()
+    [Theory]
+    [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
+    public async Task Every_route_is_still_served(string release)
     {
         using var endpoints = new EndpointHarness(new TestCluster());
-        using var released = JsonDocument.Parse(ReleasedFiles.Read("openapi.json"));
+        using var released = JsonDocument.Parse(ReleasedFiles.Read(release, "openapi.json"));
         var routes = released.RootElement.GetProperty("paths").EnumerateObject()
             .SelectMany(path => path.Value.EnumerateObject()
                 .Select(method => (Path: path.Name, Method: method.Name.ToUpperInvariant())));
@@ -62,8 +65,9 @@ public sealed class ReleasedControlApiTests
         }
     }
 
-    [Fact]
-    public async Task The_state_has_the_same_parts_and_values()
+    [Theory]
+    [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
+    public async Task The_state_has_the_same_parts_and_values(string release)
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 6));
         var framework = cluster.Subscribe("demo", ["dev"]);
@@ -82,7 +86,7 @@ public sealed class ReleasedControlApiTests
         Act(cluster, "fault heal 5");
         cluster.Advance(10);
         using var endpoints = new EndpointHarness(cluster);
-        using var released = JsonDocument.Parse(ReleasedFiles.Read("state.json"));
+        using var released = JsonDocument.Parse(ReleasedFiles.Read(release, "state.json"));
 
         var (_, body) = await endpoints.AskAsync("/mesosmock/v1/state");
 

@@ -1,13 +1,26 @@
 namespace MesosMock.Tests.Released;
 
 /// <summary>
-/// What the first release gave to its users. These files are data: a test that fails on them has
-/// found something that users lose.
+/// What the releases gave to their users, in a folder for each commit. These files are data: a test
+/// that fails on them has found something that users lose.
 /// </summary>
 internal static class ReleasedFiles
 {
-    public static string PathOf(string file) =>
-        Path.Combine(SourceTree.Root, "tests", "Released", "0e4b604", file);
+    public const string First = "0e4b604";
+    public const string Second = "3218e98";
 
-    public static string Read(string file) => File.ReadAllText(PathOf(file));
+    public static IReadOnlyList<string> All { get; } = [First, Second];
+
+    /// <summary>One case of a theory for each release.</summary>
+    public static TheoryData<string> Releases => [.. All];
+
+    public static string PathOf(string release, string file) =>
+        Path.Combine(SourceTree.Root, "tests", "Released", release, file);
+
+    public static string Read(string release, string file) =>
+        File.ReadAllText(PathOf(release, file));
+
+    /// <summary>The lines of a file in all releases, each line once.</summary>
+    public static IEnumerable<string> LinesOf(string file) =>
+        All.SelectMany(release => File.ReadLines(PathOf(release, file))).Distinct();
 }

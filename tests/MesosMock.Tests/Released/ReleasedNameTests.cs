@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using MesosMock.Simulation.Lint;
 using Timer = MesosMock.Simulation.Common.Timer;
 
 namespace MesosMock.Tests.Released;
@@ -13,7 +14,7 @@ public sealed class ReleasedNameTests
         ["registered", "disconnected", "awaited", "unreachable", "gone", "removed"];
 
     public static TheoryData<string> FaultParameters =>
-        [.. ReleasedFiles.Read("fault-parameters.txt").TrimEnd().Split('\n')];
+        [.. ReleasedFiles.LinesOf("fault-parameters.txt")];
 
     [Theory]
     [MemberData(nameof(FaultParameters))]
@@ -28,6 +29,33 @@ public sealed class ReleasedNameTests
         }));
 
         Assert.Empty(problems);
+    }
+
+    [Fact]
+    public async Task Every_check_is_still_listed_with_its_profile()
+    {
+        var released = ChecksIn(ReleasedFiles.Read(ReleasedFiles.Second, "grade-checks.txt"));
+
+        var answer = await CommandLineHarness.InvokeAsync(["grade", "--list"]);
+
+        Assert.NotEmpty(released);
+        Assert.Empty(released.Except(ChecksIn(answer.Output)));
+
+        static string[] ChecksIn(string list) =>
+        [
+            .. list.Split('\n').Where(line => line is [not ' ', ..]).Select(line =>
+                string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[..2])),
+        ];
+    }
+
+    [Fact]
+    public void The_linter_names_its_rules()
+    {
+        var released = File.ReadAllLines(
+            ReleasedFiles.PathOf(ReleasedFiles.Second, "lint-rules.txt"));
+
+        Assert.NotEmpty(released);
+        Assert.Empty(released.Except(LintCatalogue.All.Select(rule => rule.Id)));
     }
 
     [Fact]

@@ -3,19 +3,23 @@ namespace MesosMock.Tests.Released;
 /// <summary>Themes that people copied and changed.</summary>
 public sealed class ReleasedThemeTests
 {
-    public static TheoryData<string> Names =>
-        ["dark", "deuteranopia", "high-contrast", "light", "mono", "paper"];
+    public static IEnumerable<object[]> Themes =>
+        from release in ReleasedFiles.All
+        from file in Directory.GetFiles(ReleasedFiles.PathOf(release, "themes"), "*.toml").Order()
+        select new object[] { release, Path.GetFileNameWithoutExtension(file) };
 
     [Theory]
-    [MemberData(nameof(Names))]
-    public void A_theme_loads_without_a_mistake_and_looks_the_same(string name)
+    [MemberData(nameof(Themes))]
+    public void A_theme_loads_without_a_mistake_and_looks_the_same(string release, string name)
     {
         var (theme, problem) = new ThemeFiles().Find(
-            ReleasedFiles.PathOf($"themes/{name}.toml"));
+            ReleasedFiles.PathOf(release, $"themes/{name}.toml"));
 
         Assert.Equal("", problem);
         var looks = Describe(theme!).Select(line => $"{name} {line}"); // no problem, so there
-        var released = ReleasedFiles.Read("themes.txt").Split('\n')
+
+        // The second release has the themes of the first.
+        var released = ReleasedFiles.Read(ReleasedFiles.First, "themes.txt").Split('\n')
             .Where(line => line.StartsWith($"{name} ", StringComparison.Ordinal));
         Assert.NotEmpty(released);
         Assert.Empty(released.Except(looks));

@@ -5,17 +5,17 @@ using System.Reflection.PortableExecutable;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>The public types of the released package, whose names must stay.</summary>
+/// <summary>The public types of the released packages, whose names must stay.</summary>
 internal static class ReleasedTypes
 {
-    private static readonly HashSet<string> Names = Read();
+    private static readonly HashSet<string> Names = [.. ReleasedFiles.All.SelectMany(Read)];
 
     public static bool Contains(string ns, string name) => Names.Contains($"{ns}.{name}");
 
-    private static HashSet<string> Read()
+    private static HashSet<string> Read(string release)
     {
         using var package = ZipFile.OpenRead(
-            ReleasedFiles.PathOf("MesosMock.Testing.0.1.0.nupkg"));
+            ReleasedFiles.PathOf(release, "MesosMock.Testing.0.1.0.nupkg"));
 
         return package.Entries
             .Where(entry => entry.Name.EndsWith(".dll", StringComparison.Ordinal))

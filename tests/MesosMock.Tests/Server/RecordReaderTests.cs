@@ -124,7 +124,7 @@ public sealed class RecordReaderTests
     }
 
     private static string[] Released() =>
-        ReleasedFiles.Read("record-of-failures.jsonl").Split('\n');
+        ReleasedFiles.Read(ReleasedFiles.First, "record-of-failures.jsonl").Split('\n');
 
     private static string HeaderOf(string cluster) =>
         $"{{\"format\":2,\"start\":0,\"cluster\":{cluster}}}";

@@ -1,0 +1,104 @@
+using System.Text.Json;
+using MesosMock.Grading;
+using MesosMock.Scenarios;
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Released;
+
+/// <summary>The scenario files and baselines that people keep, and the reports they read.</summary>
+public sealed class ReleasedGradeTests
+{
+    [Theory]
+    [InlineData("demand", 5)]
+    [InlineData("failover", 6)]
+    [InlineData("nightly", 3)]
+    [InlineData("rack", 6)]
+    [InlineData("soak", 5)]
+    public void A_scenario_file_loads_without_a_warning_and_with_all_its_steps(
+        string name, int steps)
+    {
+        var loaded = Load(name);
+
+        Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
+        Assert.Equal(steps, loaded.Scenario?.AllSteps.Count());
+    }
+
+    [Theory]
+    [InlineData("failover", Bug.None, "pass")]
+    [InlineData("failover", Bug.RelaunchesWhenSubscribed, "fail")]
+    [InlineData("rack", Bug.None, "pass")]
+    [InlineData("rack", Bug.KeepsReplacedTasks, "fail")]
+    public async Task A_scenario_file_gives_the_same_verdict(string name, Bug bug, string expected)
+    {
+        var result = await PlayAsync(name, bug);
+
+        Assert.Equal(expected, ScenarioResult.WordOf(result.Verdict));
+    }
+
+    [Fact]
+    public async Task A_baseline_still_excuses_its_failure()
+    {
+        var grade = await GradeAsync();
+        var problems = new List<string>();
+
+        var baseline = Baseline.Load(PathOf("baseline.toml"), problems);
+
+        Assert.Empty(problems);
+        Assert.Equal((1, 0), (grade.ExitCode, (grade with { Baseline = baseline }).ExitCode));
+        Assert.Equal("it stores nothing on disk", baseline.Entries["scheduler-restart"].Because);
+    }
+
+    [Fact]
+    public async Task The_JSON_report_of_a_grade_has_all_its_fields()
+    {
+        var reports = new GradeReports(await GradeAsync());
+
+        Assert.Empty(LostFields("grade-report.json", reports.WriteJson));
+    }
+
+    [Fact]
+    public async Task The_JSON_report_of_a_scenario_has_all_its_fields()
+    {
+        var result = await PlayAsync("rack", Bug.KeepsReplacedTasks);
+
+        var reports = new ScenarioReports(
+            [result with { Scenario = result.Scenario with { File = "rack.toml" } }],
+            _ => ["mesosmock"]);
+
+        Assert.Empty(LostFields("scenario-report.json", reports.WriteJson));
+    }
+
+    private static string PathOf(string file) => ReleasedFiles.PathOf(ReleasedFiles.Second, file);
+
+    private static LoadedScenario Load(string name) =>
+        ScenarioReader.Load(PathOf($"scenarios/{name}.toml"), ScenarioOverrides.None);
+
+    private static Task<ScenarioResult> PlayAsync(string name, Bug bug)
+    {
+        var scenario = Load(name).Scenario;
+        Assert.NotNull(scenario);
+        return new SimulatedRunner(scenario.Server, new(bug))
+            .PlayAsync(scenario, CancellationToken.None);
+    }
+
+    private static Task<GradeResult> GradeAsync() => SimulatedGrade.RunAsync(
+        new(Bug.ForgetsItsId), SimulatedGrade.Only("scheduler-restart"));
+
+    private static IEnumerable<string> LostFields(string released, Action<Stream> write)
+    {
+        using var today = new MemoryStream();
+        write(today);
+        return FieldsOf(JsonElement.Parse(File.ReadAllBytes(PathOf(released))))
+            .Except(FieldsOf(JsonElement.Parse(today.ToArray())));
+    }
+
+    /// <summary>The path and the type of each value. Texts and times may change.</summary>
+    private static IEnumerable<string> FieldsOf(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.Object => value.EnumerateObject()
+            .SelectMany(field => FieldsOf(field.Value).Select(path => $"/{field.Name}{path}")),
+        JsonValueKind.Array => value.EnumerateArray().SelectMany(FieldsOf).Append(": list"),
+        JsonValueKind.True or JsonValueKind.False => [": boolean"],
+        var kind => [$": {kind}"],
+    };
+}
