@@ -25,7 +25,7 @@ internal sealed class Job(string name, bool isService)
     public double Mem => isService ? 512 : 128;
 
     /// <summary>The current task; null if there is none.</summary>
-    public TaskRecord? Current { get; set; }
+    public TrackedTask? Current { get; set; }
 
     public bool IsDone { get; set; }
 

@@ -89,7 +89,7 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
 
     private void Accept(Offer offer, Outbox outbox, TimeSpan now)
     {
-        TaskRecord[] launched =
+        TrackedTask[] launched =
             [.. offer.Jobs.Select(job => tasks.Launch(job, offer.AgentId, now))];
         var call = Calls.Accept(
             offer.Id, launched.Select(task => Calls.TaskInfo(task.Job, task.Id, offer.AgentId)));

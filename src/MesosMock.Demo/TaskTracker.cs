@@ -17,7 +17,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     // A task that ran this long before it failed does not count as a crash.
     private static readonly TimeSpan StableTime = TimeSpan.FromSeconds(20);
 
-    private readonly Dictionary<string, TaskRecord> _tasks = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, TrackedTask> _tasks = new(StringComparer.Ordinal);
     private readonly RetryList _reconciles = new(PauseMin, PauseMax);
     private readonly RetryList _kills = new(PauseMin, PauseMax);
     private readonly RecentUpdates _updates = new();
@@ -51,9 +51,9 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     }
 
     /// <summary>Records a launch before its call is sent: the task may exist then.</summary>
-    public TaskRecord Launch(Job job, string agentId, TimeSpan now)
+    public TrackedTask Launch(Job job, string agentId, TimeSpan now)
     {
-        var task = new TaskRecord(job.NextTaskId(), job, agentId, now);
+        var task = new TrackedTask(job.NextTaskId(), job, agentId, now);
         job.Current = task;
         _tasks.Add(task.Id, task);
         return task;
@@ -113,7 +113,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     }
 
     /// <summary>Reconciles a task soon, because its state is unknown.</summary>
-    public void Reconcile(TaskRecord task, TimeSpan now)
+    public void Reconcile(TrackedTask task, TimeSpan now)
     {
         if (_tasks.ContainsKey(task.Id))
         {
@@ -177,7 +177,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         _kills.Clear();
     }
 
-    private void CheckProgress(TaskRecord task, TimeSpan now)
+    private void CheckProgress(TrackedTask task, TimeSpan now)
     {
         var waited = now - task.Since;
         if (task.Phase == TaskPhase.Launching && waited > options.LaunchPatience)
@@ -211,7 +211,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     }
 
     /// <summary>A task may return after its job was given to a replacement task.</summary>
-    private void OnAlive(TaskRecord task, TaskPhase phase, TimeSpan now)
+    private void OnAlive(TrackedTask task, TaskPhase phase, TimeSpan now)
     {
         task.Enter(phase, now);
         _reconciles.Remove(task.Id);
@@ -229,7 +229,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
 
     /// <summary>Replaces a missing task at once. It may return, so it is reconciled until the
     /// master knows it, with exponential backoff.</summary>
-    private void OnMissing(TaskRecord task, string state, TimeSpan now)
+    private void OnMissing(TrackedTask task, string state, TimeSpan now)
     {
         task.Enter(TaskPhase.Missing, now);
         _kills.Remove(task.Id);
@@ -237,7 +237,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         Replace(task, state);
     }
 
-    private void OnEnded(TaskRecord task, string state, string? reason, TimeSpan now)
+    private void OnEnded(TrackedTask task, string state, string? reason, TimeSpan now)
     {
         _tasks.Remove(task.Id);
         _reconciles.Remove(task.Id);
@@ -262,7 +262,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     }
 
     /// <summary>Frees the job of a lost task, so that the next suitable offer runs it.</summary>
-    private void Replace(TaskRecord task, string state)
+    private void Replace(TrackedTask task, string state)
     {
         if (task.Job.Current == task)
         {
@@ -271,7 +271,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         }
     }
 
-    private void Finish(TaskRecord task, TimeSpan now)
+    private void Finish(TrackedTask task, TimeSpan now)
     {
         // A second task with the same work is no longer needed.
         if (task.Job.Current is { } copy && copy != task)

@@ -5,7 +5,7 @@ namespace MesosMock.Demo;
 /// <param name="job">The job that it runs.</param>
 /// <param name="agentId">ID of its agent.</param>
 /// <param name="since">Time of the launch.</param>
-internal sealed class TaskRecord(string id, Job job, string agentId, TimeSpan since)
+internal sealed class TrackedTask(string id, Job job, string agentId, TimeSpan since)
 {
     public string Id => id;
 

@@ -16,3 +16,6 @@ var context = new CommandContext(Console.OpenStandardInput, output, errors, RunC
 
 // Not an async Main: nothing else needs this thread, and the program starts faster.
 return CommandLineProgram.InvokeAsync(args, context, signals.Token).GetAwaiter().GetResult();
+
+/// <summary>Without this declaration, a generator of ASP.NET Core makes the class public.</summary>
+internal sealed partial class Program;

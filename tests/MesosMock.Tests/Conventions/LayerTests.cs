@@ -26,23 +26,6 @@ public sealed partial class LayerTests
         Assert.Equal(allowed, references);
     }
 
-    [Theory]
-    [InlineData("MesosMock.Server", "MesosMock.Console")]
-    [InlineData("MesosMock.Console", "MesosMock.Server")]
-    [InlineData("MesosMock.Simulation", "MesosMock.Server")]
-    [InlineData("MesosMock.Simulation", "MesosMock.Console")]
-    [InlineData("MesosMock.Protocol", "MesosMock.Simulation")]
-    public void A_layer_never_names_one_that_it_may_not_see(string layer, string unseen)
-    {
-        var offenders = SourceTree.Files
-            .Where(file => file.Path.StartsWith($"src/{layer}/", StringComparison.Ordinal))
-            .Where(file => file.Lines.Any(
-                line => line.StartsWith($"using {unseen}", StringComparison.Ordinal)))
-            .Select(file => file.Path);
-
-        Assert.Empty(offenders);
-    }
-
     [Fact]
     public void Only_the_shell_of_the_console_knows_what_draws_it()
     {

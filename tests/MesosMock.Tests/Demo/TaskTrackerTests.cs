@@ -10,7 +10,7 @@ public sealed class TaskTrackerTests : IDisposable
     private readonly List<JsonObject> _calls = [];
     private readonly Workload _workload;
     private readonly TaskTracker _tracker;
-    private readonly TaskRecord _task;
+    private readonly TrackedTask _task;
     private readonly Outbox _outbox;
     private TimeSpan _now;
 

@@ -1,0 +1,34 @@
+using System.Reflection;
+using PublicApiGenerator;
+
+namespace MesosMock.Tests.Conventions;
+
+/// <summary>
+/// All that is public is listed in <c>Goldens/Api</c>, so a new public member shows in the diff.
+/// Once it is released, it must stay.
+/// </summary>
+public sealed class PublicApiTests
+{
+    private static readonly string[] Programs = ["mesosmock", "MesosMock.Console"];
+
+    [Theory]
+    [InlineData("MesosMock.Demo")]
+    [InlineData("MesosMock.Protocol")]
+    [InlineData("MesosMock.Server")]
+    [InlineData("MesosMock.Simulation")]
+    [InlineData("MesosMock.Testing")]
+    public void An_assembly_of_the_package_has_the_public_members_that_are_listed(string name)
+    {
+        var api = Assembly.Load(name).GeneratePublicApi(new()
+        {
+            IncludeAssemblyAttributes = false,
+            TreatRecordsAsClasses = false,
+        });
+
+        Golden.Verify($"Api/{name}.txt", api.ReplaceLineEndings("\n") + "\n");
+    }
+
+    [Fact]
+    public void The_executable_and_the_console_have_no_public_type() =>
+        Assert.Empty(Programs.SelectMany(name => Assembly.Load(name).GetExportedTypes()));
+}
