@@ -170,7 +170,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view, bool keepsPage = 
             pages[index++] = page.Views(view);
         }
 
-        return new(pages);
+        return ViewList<TView>.OfFilledPages(pages);
     }
 
     private sealed class Page(PagedList<T, TView> list) : PagedListPage

@@ -31,7 +31,8 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
     {
     }
 
-    internal ViewList(T[][] pages)
+    // Private, or a collection expression would choose it over the one that drops empty pages.
+    private ViewList(T[][] pages)
     {
         _pages = pages;
         _starts = new int[pages.Length];
@@ -71,6 +72,9 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
         (_pages ?? []).SelectMany(static page => page).GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => ((IEnumerable<T>)this).GetEnumerator();
+
+    /// <summary>Creates one list from pages of which none is empty.</summary>
+    internal static ViewList<T> OfFilledPages(T[][] pages) => new(pages);
 
     /// <summary>Creates a list of snapshots.</summary>
     /// <param name="entities">The objects in their order.</param>
