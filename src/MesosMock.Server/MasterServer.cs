@@ -189,7 +189,8 @@ public sealed class MasterServer : IAsyncDisposable
             await _zooKeeper.DisposeAsync().ConfigureAwait(false);
         }
 
-        _services.Hub.Stop();
+        // Before the web servers count their time, which a busy computer may need for this alone.
+        await _services.Hub.StopAsync().ConfigureAwait(false);
         await _stopping.CancelAsync().ConfigureAwait(false);
         await _web.StopAsync().ConfigureAwait(false);
     }

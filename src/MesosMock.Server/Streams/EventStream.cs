@@ -89,6 +89,9 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     /// <summary>How a fault cuts it, with <see cref="StreamEnd.ByFault"/>.</summary>
     public StreamCut? Cut { get; private set; }
 
+    /// <summary>Whether a fault has ever changed how its records are written.</summary>
+    public bool IsShaped { get; private set; }
+
     private bool IsBehind => _lateFlush is { IsCompleted: false };
 
     /// <summary>
@@ -133,7 +136,11 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     }
 
     /// <summary>Changes how records are written, including those held back.</summary>
-    public void Change(StreamShape shape) => _waiting.Enqueue(shape);
+    public void Change(StreamShape shape)
+    {
+        IsShaped = true;
+        _waiting.Enqueue(shape);
+    }
 
     /// <summary>
     /// Lets the queued events wait for more if the last ones have just left: to send one costs

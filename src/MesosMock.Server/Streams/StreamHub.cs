@@ -72,13 +72,18 @@ internal sealed class StreamHub(ILogger logger)
     }
 
     /// <summary>Ends all streams properly, also those that are still added.</summary>
-    public void Stop()
+    /// <returns>A task that completes when the streams have written their last events. It does not
+    /// wait for a client, and so not for a stream that a fault has shaped.</returns>
+    public Task StopAsync()
     {
         _isStopped = true;
         foreach (var (_, stream) in _streams)
         {
             stream.Finish(StreamEnd.ByShutdown);
         }
+
+        return Task.WhenAll(
+            _streams.Values.Where(stream => !stream.IsShaped).Select(stream => stream.Ended));
     }
 
     /// <summary>Carries out one effect, without waiting for anything.</summary>
