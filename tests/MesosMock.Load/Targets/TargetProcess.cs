@@ -103,13 +103,19 @@ internal sealed class TargetProcess : ITarget
         var process = new TargetProcess(Start(start), configuration);
         try
         {
-            await process.WaitUntilReadyAsync();
+            await process.WaitUntilReadyAsync().WaitAsync(Patience);
             process.StartTime = watch.Elapsed;
             return process;
         }
-        catch (Exception)
+        catch (Exception error)
         {
             await process.DisposeAsync();
+            if (error is TimeoutException)
+            {
+                throw new TimeoutException(
+                    $"{start.FileName} did not listen within {Patience.TotalSeconds} s", error);
+            }
+
             throw;
         }
     }
@@ -128,9 +134,8 @@ internal sealed class TargetProcess : ITarget
 
     private async Task WaitUntilReadyAsync()
     {
-        using var patience = new CancellationTokenSource(Patience);
         var lines = new List<string>();
-        while (await _process.StandardError.ReadLineAsync(patience.Token) is { } line)
+        while (await _process.StandardError.ReadLineAsync() is { } line)
         {
             if (line.StartsWith(Ready, StringComparison.Ordinal))
             {
@@ -142,7 +147,7 @@ internal sealed class TargetProcess : ITarget
             lines.Add(line);
         }
 
-        await _process.WaitForExitAsync(patience.Token);
+        await _process.WaitForExitAsync();
         lines.Insert(0, $"{_process.StartInfo.FileName} ended with exit code {_process.ExitCode}");
         throw new IOException(string.Join('\n', lines));
     }
