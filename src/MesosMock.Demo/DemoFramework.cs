@@ -31,6 +31,13 @@ public sealed class DemoFramework
     /// <exception cref="ArgumentException">The credential cannot be read.</exception>
     public DemoFramework(
         DemoOptions options, Action<string>? log = null, HttpMessageHandler? handler = null)
+        : this(options, log, handler, TimeProvider.System)
+    {
+    }
+
+    /// <summary>Creates the framework with a clock that a test moves.</summary>
+    internal DemoFramework(
+        DemoOptions options, Action<string>? log, HttpMessageHandler? handler, TimeProvider time)
     {
         ArgumentNullException.ThrowIfNull(options);
         (_log, _handler) = (log ?? (_ => { }), handler);
@@ -38,7 +45,7 @@ public sealed class DemoFramework
         {
             Principal = options.Principal ?? AccessFiles.ReadCredential(options.Access)?.Principal,
         };
-        _loop = new(TimeProvider.System, options.Pace);
+        _loop = new(time, options.Pace);
         var workload = new Workload(options);
         _tasks = new(workload, options, _log);
         _offers = new(workload, _tasks, options);
@@ -66,6 +73,9 @@ public sealed class DemoFramework
     /// <param name="service">Name of the service; unknown names are ignored.</param>
     public void Restart(string service) =>
         _loop.Post(() => _tasks.Restart(service, _loop.Now));
+
+    /// <summary>Completes when all that is queued so far is done.</summary>
+    internal Task WhenIdleAsync() => _loop.PostAsync(() => { });
 
     // Streams stay open; calls have a timeout of their own.
     private HttpClient CreateClient() => _handler is null

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace MesosMock.EndToEndTests;
 
 /// <summary>A mock master for one test that wants it configured its own way.</summary>
-internal sealed class OwnMaster(MasterServer server) : IAsyncDisposable
+internal sealed class OwnMaster(MasterServer server, TimeProvider time) : IAsyncDisposable
 {
     public int Port => server.EndPoint.Port;
 
@@ -15,20 +15,21 @@ internal sealed class OwnMaster(MasterServer server) : IAsyncDisposable
 
     public IPEndPoint? ControlEndPoint => server.ControlEndPoint;
 
-    public static async Task<OwnMaster> StartAsync(
-        Func<MasterServerOptions, MasterServerOptions>? configure = null)
-    {
-        var options = new MasterServerOptions
-        {
-            Address = IPAddress.Loopback,
-            Port = 0,
-            Cluster = new() { Seed = 1 },
-        };
-        return new(await MasterServer.StartAsync(
-            configure?.Invoke(options) ?? options,
-            NullLoggerFactory.Instance,
-            TimeProvider.System));
-    }
+    /// <summary>Its clock, unless it was started in real time.</summary>
+    public TestClock Clock => (TestClock)time;
+
+    /// <summary>
+    /// Starts one whose time stands still: no heartbeat, timer or time limit comes between the
+    /// steps of a test, however slow the machine is.
+    /// </summary>
+    public static Task<OwnMaster> StartAsync(
+        Func<MasterServerOptions, MasterServerOptions>? configure = null) =>
+        StartAsync(new TestClock(), configure);
+
+    /// <summary>Starts one whose time runs, for a test that only waits for what comes.</summary>
+    public static Task<OwnMaster> StartInRealTimeAsync(
+        Func<MasterServerOptions, MasterServerOptions>? configure = null) =>
+        StartAsync(TimeProvider.System, configure);
 
     /// <summary>Lets time run twenty times as fast, and tasks live for 60 ms of it.</summary>
     public static MasterServerOptions WithShortLives(MasterServerOptions options) => options with
@@ -50,6 +51,20 @@ internal sealed class OwnMaster(MasterServer server) : IAsyncDisposable
     {
         Control.Dispose();
         return server.DisposeAsync();
+    }
+
+    private static async Task<OwnMaster> StartAsync(
+        TimeProvider time, Func<MasterServerOptions, MasterServerOptions>? configure)
+    {
+        var options = new MasterServerOptions
+        {
+            Address = IPAddress.Loopback,
+            Port = 0,
+            Cluster = new() { Seed = 1 },
+        };
+        var server = await MasterServer.StartAsync(
+            configure?.Invoke(options) ?? options, NullLoggerFactory.Instance, time);
+        return new(server, time);
     }
 }
 

@@ -137,11 +137,11 @@ internal static class CorruptedResponse
 /// <summary>Ends connections as a broken network does, not as a web server does.</summary>
 internal static class BrokenConnection
 {
+    /// <summary>Time for written bytes to leave, since a reset discards the rest.</summary>
+    public static readonly TimeSpan UntilSent = TimeSpan.FromMilliseconds(100);
+
     // Time for the client to close its side before the connection is aborted.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
-
-    // Time for written bytes to leave, since a reset discards what is not yet sent.
-    private static readonly TimeSpan UntilSent = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Resets the connection (TCP RST) after everything written was sent.</summary>
     public static async Task ResetAfterSendingAsync(HttpContext context, TimeProvider time)

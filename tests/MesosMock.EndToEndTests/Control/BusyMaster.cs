@@ -20,7 +20,7 @@ internal sealed class BusyMaster : IAsyncDisposable
     public static async Task<BusyMaster> StartAsync()
     {
         var life = DurationDistribution.Constant(TimeSpan.FromDays(1));
-        var busy = new BusyMaster(await OwnMaster.StartAsync(options => options with
+        var busy = new BusyMaster(await OwnMaster.StartInRealTimeAsync(options => options with
         {
             Speed = 10,
             Cluster = options.Cluster with
@@ -29,18 +29,13 @@ internal sealed class BusyMaster : IAsyncDisposable
                 TaskRules = [new() { Match = "task(*)", RunFor = life }],
             },
         }));
-        await busy.WaitAsync("count(task(state=RUNNING)) == 8");
+        await busy._master.Control.WaitAsync("count(task(state=RUNNING)) == 8");
 
         // It answers no offer, so the cluster waits for it.
         busy._silent = await Subscriber.SubscribeAsync(busy.Port);
-        foreach (var line in (string[])[
+        await busy._master.Control.DoAsync(
             "time pause", "fault add kill.slow", "messages hold framework(demo) --for 1h",
-            "tasks force task(db) FAILED", "agents add", "time step 10m"])
-        {
-            var (status, body) = await busy._master.Control.ActAsync(line);
-            Assert.True(status == 200, $"{line}: {body}");
-        }
-
+            "tasks force task(db) FAILED", "agents add", "time step 10m");
         return busy;
     }
 
@@ -51,12 +46,5 @@ internal sealed class BusyMaster : IAsyncDisposable
         await _framework;
         await _master.DisposeAsync();
         _stop.Dispose();
-    }
-
-    private async Task WaitAsync(string expression)
-    {
-        var (status, body) = await _master.Control.PostAsync(
-            "wait", $$"""{"expr":"{{expression}}","timeout":"2m"}""");
-        Assert.True(status == 200, $"{body}");
     }
 }

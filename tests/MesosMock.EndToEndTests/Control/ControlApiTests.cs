@@ -134,7 +134,7 @@ public sealed class ControlApiTests
 
         await master.Control.ActAsync("time pause");
 
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var patience = new CancellationTokenSource(Patience.Max);
         Assert.StartsWith("id: ", await reader.ReadLineAsync(patience.Token));
         Assert.Contains("time pause", await reader.ReadLineAsync(patience.Token));
     }
@@ -142,11 +142,11 @@ public sealed class ControlApiTests
     [Fact]
     public async Task A_wait_ends_when_its_expression_holds_or_says_what_is_missing()
     {
-        await using var master = await OwnMaster.StartAsync();
+        await using var master = await OwnMaster.StartInRealTimeAsync();
 
         var waiting = master.Control.PostAsync(
             "wait",
-            """{"expr":"count(agent(*)) == 3 and not event(ERROR)","timeout":"20s"}""");
+            """{"expr":"count(agent(*)) == 3 and not event(ERROR)","timeout":"2m"}""");
         await master.Control.ActAsync("agents add");
         var (status, body) = await waiting;
         var (late, misses) = await master.Control.PostAsync(
@@ -175,7 +175,7 @@ public sealed class ControlApiTests
         using var reader = new StreamReader(await master.Control.StreamAsync(
             "journal/stream?kind=action&after=0", $"{first.GetProperty("seq")}"));
 
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var patience = new CancellationTokenSource(Patience.Max);
         Assert.StartsWith("id: ", await reader.ReadLineAsync(patience.Token));
         Assert.Contains("time resume", await reader.ReadLineAsync(patience.Token));
     }
@@ -187,6 +187,7 @@ public sealed class ControlApiTests
 
         await master.Control.ActAsync("time pause");
         var first = await NowAsync(master.Control);
+        master.Clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Equal(first, await NowAsync(master.Control));
         await master.Control.ActAsync("time step 15s");
 
@@ -195,10 +196,8 @@ public sealed class ControlApiTests
         Assert.True(state.GetProperty("clock").GetProperty("paused").GetBoolean());
         await master.Control.ActAsync("time speed 10x");
         await master.Control.ActAsync("time resume");
-        var (status, _) = await master.Control.PostAsync(
-            "wait", """{"expr":"count(agent(*)) == 2","timeout":"5s"}""");
-        Assert.Equal(200, status);
-        Assert.True(await NowAsync(master.Control) > first.AddSeconds(15));
+        master.Clock.Advance(TimeSpan.FromSeconds(1));
+        Assert.Equal(first.AddSeconds(25), await NowAsync(master.Control));
     }
 
     [Fact]
@@ -232,7 +231,7 @@ public sealed class ControlApiTests
         Assert.Empty(faults.GetProperty("faults").EnumerateArray());
     }
 
-    [Fact]
+    [LinuxFact(Linux.Addresses)]
     public async Task The_control_API_can_have_a_listener_of_its_own()
     {
         await using var master = await OwnMaster.StartAsync(

@@ -12,7 +12,7 @@ internal sealed class ControlClient(int port) : IDisposable
         BaseAddress = new Uri($"http://127.0.0.1:{port}/mesosmock/v1/"),
 
         // Longer than any wait of a test, so that a failed one says what is missing.
-        Timeout = TimeSpan.FromMinutes(3),
+        Timeout = Patience.Max * 1.5,
     };
 
     public async Task<(int Status, JsonElement Body)> PostAsync(
@@ -27,6 +27,25 @@ internal sealed class ControlClient(int port) : IDisposable
 
     public Task<(int Status, JsonElement Body)> ActAsync(string line) =>
         PostAsync("actions", JsonSerializer.Serialize(new { action = line }));
+
+    /// <summary>Runs actions that must succeed.</summary>
+    public async Task DoAsync(params string[] lines)
+    {
+        foreach (var line in lines)
+        {
+            var (status, body) = await ActAsync(line);
+            Assert.True(status == 200, $"{line}: {body}");
+        }
+    }
+
+    /// <summary>Waits for an expression that must come to hold, over the whole journal.</summary>
+    public async Task WaitAsync(string expr)
+    {
+        var (status, body) = await PostAsync(
+            "wait",
+            JsonSerializer.Serialize(new { expr, after = 0, timeout = Patience.Max.TotalSeconds }));
+        Assert.True(status == 200, $"{expr}: {body}");
+    }
 
     public Task<(int Status, JsonElement Body)> GetAsync(string path) =>
         SendAsync(new HttpRequestMessage(HttpMethod.Get, path));

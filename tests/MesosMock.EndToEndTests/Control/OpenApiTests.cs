@@ -45,7 +45,7 @@ public sealed class OpenApiTests : IDisposable
     [InlineData("POST wait", 200, """{"expr":"not event(ERROR)","timeout":null,"after":null}""")]
     public async Task Other_answers_fit_their_schemas(string request, int status, string? body)
     {
-        await using var master = await OwnMaster.StartAsync();
+        await using var master = await OwnMaster.StartInRealTimeAsync();
         var api = await DescribeAsync(master.Port);
 
         await AskAsync(api, request, status, body);

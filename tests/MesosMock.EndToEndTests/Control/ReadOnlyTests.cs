@@ -40,7 +40,7 @@ public sealed class ReadOnlyTests
         Assert.Contains("read-only", answer.GetProperty("reasons")[0].GetString());
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_framework_works_as_ever()
     {
         using var file = new TemporaryFile("control.read_only = true");

@@ -5,12 +5,15 @@ using System.Net.Sockets;
 namespace MesosMock.EndToEndTests.Control;
 
 /// <summary>A console's sources over a socket.</summary>
+/// <remarks>It runs alone: another test could take the port of a mock that starts again.</remarks>
+[CollectionDefinition(nameof(RemoteClusterTests), DisableParallelization = true)]
+[Collection(nameof(RemoteClusterTests))]
 public sealed class RemoteClusterTests
 {
     [Fact]
     public async Task It_shows_the_cluster_and_what_it_does()
     {
-        await using var master = await OwnMaster.StartAsync();
+        await using var master = await OwnMaster.StartInRealTimeAsync();
         await using var looker = Looker.At(master.Port);
         await looker.UntilAsync(view => view.Agents.Count == 2);
         using var framework = await Subscriber.SubscribeAsync(master.Port, Subscriber.IdleInfo);
@@ -28,7 +31,7 @@ public sealed class RemoteClusterTests
     [Fact]
     public async Task Lines_are_done_refused_and_checked_there()
     {
-        await using var master = await OwnMaster.StartAsync();
+        await using var master = await OwnMaster.StartInRealTimeAsync();
         await using var looker = Looker.At(master.Port);
 
         var done = await looker.ActAsync("agents partition agent(S1) --return-after 90s");
@@ -52,7 +55,7 @@ public sealed class RemoteClusterTests
     [Fact]
     public async Task A_lost_connection_is_told_and_comes_back_by_itself()
     {
-        var first = await OwnMaster.StartAsync();
+        var first = await OwnMaster.StartInRealTimeAsync();
         await using var looker = Looker.At(first.Port);
         var before = await looker.UntilAsync(_ => true);
 
@@ -60,7 +63,7 @@ public sealed class RemoteClusterTests
         await looker.UntilProblemAsync(
             $"http://127.0.0.1:{first.Port} does not answer; trying again in 1 s");
         var reply = await looker.ActAsync("panic");
-        await using var second = await OwnMaster.StartAsync(options => options with
+        await using var second = await OwnMaster.StartInRealTimeAsync(options => options with
         {
             Port = first.Port,
             Cluster = options.Cluster with { Seed = 2 },
@@ -76,7 +79,7 @@ public sealed class RemoteClusterTests
     [Fact]
     public async Task One_console_too_many_waits_until_another_one_ends()
     {
-        await using var master = await OwnMaster.StartAsync();
+        await using var master = await OwnMaster.StartInRealTimeAsync();
         var lookers = Enumerable.Range(0, 16).Select(_ => Looker.At(master.Port)).ToArray();
         foreach (var looker in lookers)
         {
@@ -98,7 +101,7 @@ public sealed class RemoteClusterTests
     [Fact]
     public async Task A_mock_whose_control_API_is_off_says_so()
     {
-        await using var master = await OwnMaster.StartAsync(
+        await using var master = await OwnMaster.StartInRealTimeAsync(
             options => options with { IsControlEnabled = false });
         await using var looker = Looker.At(master.Port);
 
@@ -188,7 +191,7 @@ public sealed class RemoteClusterTests
             var answer = new TaskCompletionSource<T>(
                 TaskCreationOptions.RunContinuationsAsynchronously);
             ask(answer.SetResult);
-            return answer.Task.WaitAsync(TimeSpan.FromMinutes(1));
+            return answer.Task.WaitAsync(Patience.Max);
         }
     }
 }

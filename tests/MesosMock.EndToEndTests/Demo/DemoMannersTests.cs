@@ -7,7 +7,7 @@ public sealed class DemoMannersTests
     public async Task Tasks_leave_an_agent_that_is_to_be_maintained()
     {
         await using var world = await DemoWorld.StartAsync();
-        await Patience.UntilAsync(world.MissingAsync);
+        await world.RecoverAsync(world.MissingAsync);
 
         await world.OperateAsync(
             """
@@ -16,9 +16,9 @@ public sealed class DemoMannersTests
             "unavailability":{"start":{"nanoseconds":1}}}]}}}
             """);
 
-        await Patience.UntilAsync(async () =>
+        await world.RecoverAsync(async () =>
             await TasksOnAsync(world, "-S0") is var tasks && tasks > 0
-                ? $"{tasks} tasks are still there\n{world.Notes}"
+                ? $"{tasks} tasks are still there"
                 : await world.MissingAsync());
     }
 
@@ -26,14 +26,14 @@ public sealed class DemoMannersTests
     public async Task A_removed_framework_begins_anew_under_a_new_id()
     {
         await using var world = await DemoWorld.StartAsync();
-        await Patience.UntilAsync(world.MissingAsync);
+        await world.RecoverAsync(world.MissingAsync);
         var before = await IdsAsync(world);
 
         await world.Control.ActAsync("frameworks remove all");
 
-        await Patience.UntilAsync(async () => (await IdsAsync(world)).Except(before).Any()
+        await world.RecoverAsync(async () => (await IdsAsync(world)).Except(before).Any()
             ? await world.MissingAsync()
-            : $"there is no new framework\n{world.Notes}");
+            : "there is no new framework");
     }
 
     private static async Task<int> TasksOnAsync(DemoWorld world, string agent) =>

@@ -1,39 +1,36 @@
-using System.Collections.Concurrent;
 using System.Net;
-using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Demo;
 
-/// <summary>The demo in fast motion: its cluster, its framework, and somebody who looks.</summary>
+/// <summary>
+/// The demo's cluster and its framework, over real sockets and on one clock. The clock goes on only
+/// when the framework has nothing left to do, so a slow machine takes no time from it.
+/// </summary>
 internal sealed class DemoWorld : IAsyncDisposable
 {
-    public const double Speed = 10;
-
     private const int Accepted = (int)HttpStatusCode.Accepted;
     private const int NotesMax = 30;
 
+    // Also the interval of heartbeats: each step brings one.
+    private static readonly TimeSpan Step = TimeSpan.FromSeconds(1);
+
+    private static readonly TimeSpan Recovery = TimeSpan.FromSeconds(60);
+
     private readonly MasterServer _server;
-    private readonly LaunchRecorder _recorder = new();
+    private readonly TestClock _clock;
+    private readonly FrameworkTap _tap = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly Queue<string> _notes = [];
     private readonly Task _running;
 
-    private DemoWorld(MasterServer server)
+    private DemoWorld(MasterServer server, TestClock clock)
     {
-        _server = server;
+        (_server, _clock) = (server, clock);
         server.Traffic.Watch();
         Control = new(server.EndPoint.Port);
-        Framework = new(
-            new()
-            {
-                Master = new($"http://{server.EndPoint}"),
-                Pace = Speed,
-                CallTimeout = TimeSpan.FromSeconds(1),
-            },
-            Note,
-            _recorder);
+        Framework = new(new() { Master = new($"http://{server.EndPoint}") }, Note, _tap, clock);
         _running = Framework.RunAsync(_stop.Token);
     }
 
@@ -41,7 +38,9 @@ internal sealed class DemoWorld : IAsyncDisposable
 
     public DemoFramework Framework { get; }
 
-    public IReadOnlyCollection<string> Launched => _recorder.Launched;
+    public IReadOnlyCollection<string> Launched => _tap.Launched;
+
+    public DateTimeOffset Now => _clock.GetUtcNow();
 
     public string Notes
     {
@@ -57,33 +56,49 @@ internal sealed class DemoWorld : IAsyncDisposable
     public static async Task<DemoWorld> StartAsync()
     {
         var settings = DemoCluster.Prepare(new() { Cluster = new() { Seed = 1 } });
-        return new(await MasterServer.StartAsync(
+        var clock = new TestClock();
+        var server = await MasterServer.StartAsync(
             new()
             {
                 Address = IPAddress.Loopback,
                 Port = 0,
-                Speed = Speed,
-                Cluster = settings.Cluster with
-                {
-                    HeartbeatInterval = TimeSpan.FromMilliseconds(200),
-                },
+                Cluster = settings.Cluster with { HeartbeatInterval = Step },
             },
             NullLoggerFactory.Instance,
-            TimeProvider.System));
+            clock);
+        return new(server, clock);
     }
 
-    public async Task<DateTimeOffset> NowAsync() =>
-        (await StateAsync("clock")).GetProperty("clock").GetProperty("now").GetDateTimeOffset();
+    /// <summary>Lets a second pass, also where a fault keeps events from the framework.</summary>
+    public async Task StepAsync()
+    {
+        _clock.Advance(Step);
+        await SettleAsync();
+    }
+
+    /// <summary>
+    /// Lets time pass until nothing is missing, for a minute at most. No fault may be in force.
+    /// </summary>
+    public async Task RecoverAsync(Func<Task<string?>> missing)
+    {
+        var deadline = Now + Recovery;
+        while (await missing() is { } what)
+        {
+            Assert.True(Now < deadline, $"{what} after {Recovery}\n{Notes}");
+
+            // The step's heartbeat comes after all earlier events of the stream.
+            var heard = _tap.ExpectHeartbeatAsync();
+            _clock.Advance(Step);
+            await heard.WaitAsync(Patience.Max);
+            await SettleAsync();
+        }
+    }
 
     public async Task OperateAsync(string json)
     {
-        using var http = new HttpClient();
-        using var content = new ByteArrayContent(Encoding.UTF8.GetBytes(json));
-        content.Headers.ContentType = new("application/json");
-        using var response = await http.PostAsync(
-            new Uri($"http://{_server.EndPoint}/api/v1"), content);
-        Assert.True(
-            response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
+        var response = await RawConnection.AskAsync(
+            _server.EndPoint.Port, "POST", "/api/v1", json, Subscriber.Json);
+        Assert.True(response.Status is >= 200 and < 300, response.Body);
     }
 
     public async Task<JsonElement> StateAsync(string parts) =>
@@ -127,8 +142,22 @@ internal sealed class DemoWorld : IAsyncDisposable
         await _running;
         Control.Dispose();
         await _server.DisposeAsync();
-        _recorder.Dispose();
+        _tap.Dispose();
         _stop.Dispose();
+    }
+
+    /// <summary>Waits until the framework has no call open and nothing in its queue.</summary>
+    private async Task SettleAsync()
+    {
+        Task[] calls = [];
+        do
+        {
+            // A call that fails is the framework's business.
+            await Task.WhenAny(Task.WhenAll(calls)).WaitAsync(Patience.Max);
+            await Framework.WhenIdleAsync().WaitAsync(Patience.Max);
+            calls = _tap.OpenCalls;
+        }
+        while (calls.Length > 0);
     }
 
     /// <summary>The updates of the newest stream that nobody acknowledged.</summary>
@@ -159,32 +188,5 @@ internal sealed class DemoWorld : IAsyncDisposable
                 _notes.Dequeue();
             }
         }
-    }
-}
-
-/// <summary>Reads along what a framework sends, and remembers the ids it launches.</summary>
-internal sealed class LaunchRecorder() : DelegatingHandler(new SocketsHttpHandler())
-{
-    private readonly ConcurrentQueue<string> _launched = [];
-
-    /// <summary>Ids of tasks in the order of their launches.</summary>
-    public IReadOnlyCollection<string> Launched => _launched;
-
-    protected override async Task<HttpResponseMessage> SendAsync(
-        HttpRequestMessage request, CancellationToken cancellationToken)
-    {
-        var body = await request.Content!.ReadAsByteArrayAsync(cancellationToken);
-        using var document = JsonDocument.Parse(body);
-        if (document.RootElement.TryGetProperty("accept", out var accept))
-        {
-            foreach (var task in accept.GetProperty("operations").EnumerateArray()
-                .SelectMany(operation =>
-                    operation.GetProperty("launch").GetProperty("task_infos").EnumerateArray()))
-            {
-                _launched.Enqueue(task.GetProperty("task_id").GetProperty("value").GetString()!);
-            }
-        }
-
-        return await base.SendAsync(request, cancellationToken);
     }
 }

@@ -9,14 +9,17 @@ public sealed partial class PageTests
     private const string Script = ".ci/run";
 
     // These compile the blocks of C# that name them.
-    private static readonly string[] Compilers =
-        [nameof(Packages.TestingManualTests), nameof(Packages.GeneratedClientTests)];
+    private static readonly string[] Compilers = ["TestingManualTests", "GeneratedClientTests"];
 
     [Fact]
     public void Commands_that_are_not_run_say_why_and_others_name_a_test_that_there_is()
     {
-        var tests = typeof(PageTests).Assembly.GetTypes().Select(type => type.Name).ToHashSet();
-        var script = File.ReadAllText(Path.Combine(Pages.Root, Script));
+        var tests = Directory
+            .EnumerateFiles(
+                Path.Combine(Checkout.Root, "tests"), "*Tests.cs", SearchOption.AllDirectories)
+            .Select(Path.GetFileNameWithoutExtension)
+            .ToHashSet();
+        var script = File.ReadAllText(Path.Combine(Checkout.Root, Script));
         var wrong = Pages.Blocks
             .Where(block => block.Excuse is "" || block.OtherTest switch
             {
@@ -34,7 +37,7 @@ public sealed partial class PageTests
     public void What_the_readme_repeats_of_the_manual_is_the_same()
     {
         var blocks = Pages.Blocks.Where(block => block.OtherTest
-                is not (null or "PictureTests" or nameof(ReadmeScriptTests)))
+                is not (null or "PictureTests" or "ReadmeScriptTests"))
             .ToLookup(block => block.Page == "README.md");
 
         var different = blocks[true].Where(block => !blocks[false].Any(original =>
@@ -45,12 +48,25 @@ public sealed partial class PageTests
         Assert.Empty(different.Select(block => block.Place));
     }
 
+    /// <summary>PictureTests runs its first line.</summary>
+    [Fact]
+    public void The_rest_of_the_first_block_of_the_readme_is_run_by_CI_or_the_tests_of_installing()
+    {
+        var first = Pages.Blocks.First(block => block.Page == "README.md");
+        var run = Pages.Blocks.Where(block => block.OtherTest == "InstallTests")
+            .SelectMany(block => block.Lines);
+
+        Assert.Equal("dotnet test", first.Lines[1]);
+        Assert.Contains(" dotnet test\n", File.ReadAllText(Path.Combine(Checkout.Root, Script)));
+        Assert.Empty(first.Lines.Skip(2).Except(run));
+    }
+
     [Fact]
     public void Code_in_C_sharp_is_that_of_a_sample_or_is_run_by_a_test()
     {
         var sources = Directory
             .EnumerateFiles(
-                Path.Combine(Pages.Root, "samples"), "*.cs", SearchOption.AllDirectories)
+                Path.Combine(Checkout.Root, "samples"), "*.cs", SearchOption.AllDirectories)
             .Select(File.ReadAllLines)
             .Concat(Pages.Blocks.Where(one => Compilers.Contains(one.OtherTest))
                 .Select(one => one.Lines))
@@ -73,7 +89,7 @@ public sealed partial class PageTests
     {
         var blocks = Pages.Blocks
             .Where(one => one is { IsToml: true, Excuse: null })
-            .Where(one => one.OtherTest is not (nameof(ScenarioTests) or nameof(GradeTests)))
+            .Where(one => one.OtherTest is not ("ScenarioTests" or "GradeTests"))
             .ToArray();
 
         var problems = blocks.SelectMany(block => ConfigurationLoader
@@ -88,7 +104,7 @@ public sealed partial class PageTests
     {
         var broken =
             from page in Pages.All
-            let path = Path.Combine(Pages.Root, page)
+            let path = Path.Combine(Checkout.Root, page)
             from link in Link().Matches(File.ReadAllText(path))
             let target = link.Groups["target"].Value
             where !target.Contains(':', StringComparison.Ordinal)

@@ -6,13 +6,11 @@ internal static class Pages
     private const string Indentation = "    ";
     private const string Fence = "```";
 
-    public static string Root { get; } = FindRoot();
-
     public static IReadOnlyList<string> All { get; } =
         [
-            .. Directory.EnumerateFiles(Root, "*.md")
-                .Concat(Directory.EnumerateFiles(Path.Combine(Root, "docs"), "*.md"))
-                .Select(path => Path.GetRelativePath(Root, path).Replace('\\', '/'))
+            .. Directory.EnumerateFiles(Checkout.Root, "*.md")
+                .Concat(Directory.EnumerateFiles(Path.Combine(Checkout.Root, "docs"), "*.md"))
+                .Select(path => Path.GetRelativePath(Checkout.Root, path).Replace('\\', '/'))
                 .Order(StringComparer.Ordinal),
         ];
 
@@ -20,7 +18,7 @@ internal static class Pages
 
     private static IEnumerable<CodeBlock> BlocksOf(string page)
     {
-        var lines = File.ReadAllLines(Path.Combine(Root, page));
+        var lines = File.ReadAllLines(Path.Combine(Checkout.Root, page));
         var mark = "";
         for (var i = 0; i < lines.Length; i++)
         {
@@ -64,18 +62,6 @@ internal static class Pages
         }
 
         return end;
-    }
-
-    private static string FindRoot()
-    {
-        var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (folder is not null && !File.Exists(Path.Combine(folder.FullName, "MesosMock.sln")))
-        {
-            folder = folder.Parent;
-        }
-
-        return folder?.FullName
-            ?? throw new InvalidOperationException("MesosMock.sln is not above the test assembly");
     }
 }
 

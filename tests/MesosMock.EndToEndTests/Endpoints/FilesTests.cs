@@ -1,24 +1,22 @@
 namespace MesosMock.EndToEndTests.Endpoints;
 
 /// <summary>The master's log, as its files show it.</summary>
-public sealed class FilesTests : IAsyncLifetime
+public sealed class FilesTests : IAsyncLifetime, IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("mesosmock").FullName;
+    private readonly TemporaryFolder _folder = new();
     private OwnMaster? _master;
 
     public async Task InitializeAsync()
     {
-        await File.WriteAllTextAsync(Path.Combine(_folder, "mock20240101.log"), "older");
-        await File.WriteAllTextAsync(Path.Combine(_folder, "mock20240102.log"), "hello, wörld");
+        await File.WriteAllTextAsync(_folder.PathOf("mock20240101.log"), "older");
+        await File.WriteAllTextAsync(_folder.PathOf("mock20240102.log"), "hello, wörld");
         _master = await OwnMaster.StartAsync(
-            options => options with { LogFile = Path.Combine(_folder, "mock.log") });
+            options => options with { LogFile = _folder.PathOf("mock.log") });
     }
 
-    public async Task DisposeAsync()
-    {
-        await _master!.DisposeAsync();
-        Directory.Delete(_folder, recursive: true);
-    }
+    public Task DisposeAsync() => _master!.DisposeAsync().AsTask();
+
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [Trait("Fact", "E-101, E-104")]
@@ -78,7 +76,7 @@ public sealed class FilesTests : IAsyncLifetime
         Assert.Equal(
             "attachment; filename=mock20240102.log", download.Header("Content-Disposition"));
         Assert.Equal("cb([])", browse.Body);
-        Assert.Equal($$"""{"/master/log":"{{_folder}}/mock.log"}""", debug.Body);
+        Assert.Equal($$"""{"/master/log":"{{_folder.Path}}/mock.log"}""", debug.Body);
     }
 
     [Fact]

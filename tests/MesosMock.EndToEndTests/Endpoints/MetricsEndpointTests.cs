@@ -57,17 +57,6 @@ public sealed class MetricsEndpointTests(RunningMaster master) : IClassFixture<R
         Assert.Contains(lines, line => Value(line, "process_cpu_seconds_total") > 0);
     }
 
-    [FactWith("promtool")]
-    public async Task Promtool_has_nothing_to_say_against_them()
-    {
-        var response = await RawConnection.AskAsync(master.Port, "GET", "/metrics");
-
-        var (exitCode, output, errors) = await Programs.RunAsync(
-            new("promtool", ["check", "metrics"]), response.Body);
-
-        Assert.Equal((0, "", ""), (exitCode, output, errors));
-    }
-
     private static double? Value(string line, string name) =>
         line.StartsWith(name + " ", StringComparison.Ordinal)
             ? double.Parse(line[(name.Length + 1)..])

@@ -5,7 +5,7 @@ namespace MesosMock.EndToEndTests.Executable;
 /// <summary>How a script learns where the mock listens.</summary>
 public sealed class AnnouncementTests
 {
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task The_port_file_has_the_port_while_the_mock_runs()
     {
         using var file = new TemporaryFile("the port of an earlier run\n");
@@ -18,7 +18,7 @@ public sealed class AnnouncementTests
         Assert.False(File.Exists(file.Path));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task The_port_file_may_be_a_stream()
     {
         await using var mock = await MockProcess.StartAsync("--port-file", "/dev/fd/1");
@@ -28,7 +28,7 @@ public sealed class AnnouncementTests
         Assert.Equal((0, $"{mock.Port}\n"), (exitCode, output));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_port_file_that_cannot_be_written_ends_the_run_with_one_line()
     {
         var (exitCode, _, errors) = await MockProcess.RunAsync(
@@ -39,7 +39,7 @@ public sealed class AnnouncementTests
             (exitCode, errors));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task Json_is_one_line_and_all_of_the_output()
     {
         await using var mock = await MockProcess.StartAsync("--json", "--seed", "7");
@@ -55,7 +55,7 @@ public sealed class AnnouncementTests
             output);
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Processes)]
     [InlineData("", "ip = \"127.0.0.2\" +# MESOSMOCK_IP")]
     [InlineData("--ip=127.0.0.3", "ip = \"127.0.0.3\" +# --ip")]
     [InlineData("FILE", "ip = \"127.0.0.4\" +# .*:1")]

@@ -29,7 +29,7 @@ public sealed class ConfigurationTests
         delay_task_lost_recovered = 10.0
         """;
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_file_of_the_original_tool_works_as_it_is()
     {
         using var file = new TemporaryFile(OriginalFile);
@@ -53,7 +53,7 @@ public sealed class ConfigurationTests
             ["TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_FAILED"], tasks["t"]);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task With_the_address_of_all_the_hostname_is_advertised()
     {
         using var file = new TemporaryFile("ip = \"0.0.0.0\"\nhostname = \"mesos.example\"\n");

@@ -11,21 +11,21 @@ public sealed class CtlScriptTests
         # An agent is cut off, and comes back.
 
         agents partition agent(S1) --detect 0s   # at once
-        wait count(agent(state=unreachable)) == 1 --timeout 1m
+        wait count(agent(state=unreachable)) == 1 --timeout 2m
           mesosmock ctl undo
         mesosmock ctl wait 'count(agent(state=registered)) == 2'
         agents list --limit 1
         state --only clock
         """;
 
-    [Theory]
+    [LinuxTheory(Linux.Processes)]
     [InlineData("utf-8", "\n")]
     [InlineData("utf-8", "\r\n")]
     [InlineData("utf-8", "\r")]
     [InlineData("utf-16", "\r\n")]
     public async Task A_file_runs_however_it_was_saved(string encoding, string lineEnd)
     {
-        await using var mock = await MockProcess.StartAsync();
+        await using var mock = await OwnMaster.StartInRealTimeAsync();
         using var file = new TemporaryFile();
         await File.WriteAllTextAsync(
             file.Path, Lines.ReplaceLineEndings(lineEnd), Encoding.GetEncoding(encoding));
@@ -36,13 +36,13 @@ public sealed class CtlScriptTests
         Assert.Matches("(?s)S1 partitioned.*holds at.*holds at.*clock: ", output);
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Processes)]
     [InlineData("")]
     [InlineData("-")]
     [InlineData("--file -")]
     public async Task Standard_input_is_read_like_a_file(string arguments)
     {
-        await using var mock = await MockProcess.StartAsync();
+        await using var mock = await OwnMaster.StartInRealTimeAsync();
 
         var (exitCode, output, _) = await RunAsync(mock, arguments, Lines);
 
@@ -50,10 +50,10 @@ public sealed class CtlScriptTests
         Assert.Matches("(?s)S1 partitioned.*holds at.*holds at.*clock: ", output);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task All_mistakes_of_a_file_are_told_and_nothing_is_done()
     {
-        await using var mock = await MockProcess.StartAsync();
+        await using var mock = await OwnMaster.StartInRealTimeAsync();
         using var file = new TemporaryFile(
             "time pause\nagents kil all\n\nwait cont(task(*)) == 1\nstat\n"
                 + "fault add update.duplicat\nwait “event(ERROR)”\ntasks list\n");
@@ -68,10 +68,10 @@ public sealed class CtlScriptTests
             errors);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task The_first_refused_line_ends_the_run()
     {
-        await using var mock = await MockProcess.StartAsync();
+        await using var mock = await OwnMaster.StartInRealTimeAsync();
 
         var (exitCode, output, errors) = await RunAsync(
             mock, "-", "time pause\nagents kill agent:S9\ntime resume\n");
@@ -81,10 +81,10 @@ public sealed class CtlScriptTests
         Assert.Matches(@"^\d+: [^\n]*\nundo [^\n]*\n$", output);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_wait_sees_what_the_action_before_it_caused()
     {
-        await using var mock = await MockProcess.StartAsync();
+        await using var mock = await OwnMaster.StartInRealTimeAsync();
         using var framework = await Subscriber.SubscribeAsync(mock.Port);
 
         var (exitCode, _, _) = await RunAsync(
@@ -95,7 +95,7 @@ public sealed class CtlScriptTests
         Assert.Contains("no # comment", journal);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_file_without_a_line_does_not_pass()
     {
         using var file = new TemporaryFile("# nothing\n");
@@ -106,7 +106,7 @@ public sealed class CtlScriptTests
         Assert.Contains("has no line", errors);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_missing_file_is_named()
     {
         var (exitCode, _, errors) = await MockProcess.RunAsync("ctl", "--file", "no/lines.txt");
@@ -116,6 +116,6 @@ public sealed class CtlScriptTests
     }
 
     private static Task<(int ExitCode, string Output, string Errors)> RunAsync(
-        MockProcess mock, string arguments, string input = "") => Programs.RunAsync(
+        OwnMaster mock, string arguments, string input = "") => Programs.RunAsync(
             new ProcessStartInfo(MockProgram.Path, $"ctl --port {mock.Port} {arguments}"), input);
 }

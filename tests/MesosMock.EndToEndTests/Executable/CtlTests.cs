@@ -3,11 +3,12 @@ namespace MesosMock.EndToEndTests.Executable;
 /// <summary><c>mesosmock ctl</c> and <c>console</c> against the executable.</summary>
 public sealed class CtlTests
 {
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_line_is_done_and_told_and_exit_codes_say_how_it_went()
     {
         await using var mock = await MockProcess.StartAsync("--seed", "7");
         var url = $"--url=http://127.0.0.1:{mock.Port}";
+        await mock.Control.DoAsync("time pause");
 
         var (good, output, _) = await MockProcess.RunAsync(
             "ctl", url, "agents", "partition", "agent:S1", "--return-after", "60s");
@@ -30,7 +31,7 @@ public sealed class CtlTests
         Assert.Contains("count(task:*) is 0, not == 1", misses);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task Nobody_there_is_exit_code_3()
     {
         var (exitCode, _, error) = await MockProcess.RunAsync(
@@ -40,7 +41,7 @@ public sealed class CtlTests
         Assert.Contains("cannot reach ", error);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_console_without_a_terminal_is_refused_in_one_line()
     {
         var (exitCode, output, error) = await MockProcess.RunAsync(

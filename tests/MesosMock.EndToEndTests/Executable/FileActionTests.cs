@@ -18,7 +18,7 @@ public sealed class FileActionTests
 
         """;
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task Values_are_saved_as_they_would_be_written_by_hand_and_comments_stay()
     {
         using var file = new TemporaryFile(Before);
@@ -47,7 +47,7 @@ public sealed class FileActionTests
         await using var again = await MockProcess.StartAsync($"-config={file.Path}");
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_file_that_somebody_broke_is_left_alone_and_the_run_goes_on()
     {
         using var file = new TemporaryFile(Before);
@@ -63,7 +63,7 @@ public sealed class FileActionTests
         Assert.Equal("ip = \n", await File.ReadAllTextAsync(file.Path));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task The_journal_is_recorded_from_start_to_stop_in_a_new_file_nearby()
     {
         var name = $"record-{Guid.NewGuid():N}.jsonl";

@@ -5,7 +5,7 @@ namespace MesosMock.EndToEndTests.Executable;
 /// <summary>The executable with the flags of a real master.</summary>
 public sealed class FlagsFromTests
 {
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task The_flags_show_in_the_state_and_its_summary()
     {
         using var flags = new TemporaryFile("MESOS_CLUSTER=prod\nMESOS_MAX_SLAVE_PING_TIMEOUTS=3");

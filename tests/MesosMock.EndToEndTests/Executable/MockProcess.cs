@@ -6,7 +6,10 @@ namespace MesosMock.EndToEndTests.Executable;
 /// <summary>The executable as a user starts it, in a process of its own.</summary>
 internal sealed class MockProcess : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private const string Listening = "listening on ";
+
+    private static readonly Dictionary<string, int> Signals =
+        new() { ["HUP"] = 1, ["INT"] = 2, ["KILL"] = 9, ["TERM"] = 15 };
 
     private readonly Process _process;
     private readonly StringBuilder _errors = new();
@@ -19,7 +22,7 @@ internal sealed class MockProcess : IAsyncDisposable
 
     public ControlClient Control => _control ??= new(Port);
 
-    /// <summary>What it wrote to standard error so far, after the line that it listens.</summary>
+    /// <summary>What it wrote to standard error so far, but for the line that it listens.</summary>
     public string Errors
     {
         get
@@ -36,9 +39,16 @@ internal sealed class MockProcess : IAsyncDisposable
     {
         var mock = new MockProcess(Process.Start(
             StartOf(["--headless", "--port", "0", .. arguments]))!); // else it throws
-        using var patience = new CancellationTokenSource(Patience);
-        var line = await mock._process.StandardError.ReadLineAsync(patience.Token);
-        Assert.NotNull(line);
+        using var patience = new CancellationTokenSource(Patience.Max);
+        string? line;
+        while ((line = await mock._process.StandardError.ReadLineAsync(patience.Token)) is not null
+            && !line.StartsWith(Listening, StringComparison.Ordinal))
+        {
+            // Other threads may log before the main one has said it.
+            mock._errors.AppendLine(line);
+        }
+
+        Assert.True(line is not null, $"it ended before it listened:\n{mock.Errors}");
         Assert.Matches("^listening on http://[0-9.]+:[0-9]+$", line);
         mock.Port = int.Parse(line[(line.LastIndexOf(':') + 1)..]);
         mock._reading = mock.ReadErrorsAsync();
@@ -49,19 +59,20 @@ internal sealed class MockProcess : IAsyncDisposable
     public static Task<(int ExitCode, string Output, string Errors)> RunAsync(
         params string[] arguments) => Programs.RunAsync(StartOf(arguments));
 
-    public async Task SignalAsync(string signal, int times = 1)
+    public void Signal(string name, int times = 1)
     {
-        using var kill = Process.Start(
-            "kill", [$"-{signal}", .. Enumerable.Repeat($"{_process.Id}", times)]);
-        await kill.WaitForExitAsync();
+        for (var i = 0; i < times; i++)
+        {
+            _ = NativeTerminal.Kill(_process.Id, Signals[name]);
+        }
     }
 
     /// <summary>Asks it to stop as a service manager would.</summary>
     public async Task<(int ExitCode, string Output, string Errors)> StopAsync(
         string signal, int times = 1)
     {
-        await SignalAsync(signal, times);
-        using var patience = new CancellationTokenSource(Patience);
+        Signal(signal, times);
+        using var patience = new CancellationTokenSource(Patience.Max);
         var output = _process.StandardOutput.ReadToEndAsync(patience.Token);
         await _reading.WaitAsync(patience.Token);
         await _process.WaitForExitAsync(patience.Token);

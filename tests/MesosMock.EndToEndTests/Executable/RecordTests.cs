@@ -5,7 +5,7 @@ namespace MesosMock.EndToEndTests.Executable;
 /// <summary>The command log of a run: <c>--record FILE</c>.</summary>
 public sealed class RecordTests
 {
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task Every_command_is_a_line_after_the_header()
     {
         using var configuration = new TemporaryFile(Lives.ShortLives);
@@ -13,12 +13,14 @@ public sealed class RecordTests
         await using var mock = await MockProcess.StartAsync(
             $"-config={configuration.Path}", "--seed", "7", "--record", file.Path);
         await TaskRunner.RunAsync(mock.Port, "f", ["t"]);
+        await mock.Control.WaitAsync("count(framework(state=connected)) == 0");
 
         await mock.StopAsync("TERM");
 
         var lines = (await File.ReadAllLinesAsync(file.Path))
             .Select(line => JsonDocument.Parse(line).RootElement).ToList();
         var header = lines[0];
+        var commands = lines.Skip(1).SkipLast(1).Select(Describe).ToList();
         Assert.Equal(2, header.GetProperty("format").GetInt32());
         Assert.Equal(7, header.GetProperty("seed").GetInt32());
         Assert.Equal(mock.Port, header.GetProperty("cluster").GetProperty("Port").GetInt32());
@@ -27,17 +29,18 @@ public sealed class RecordTests
                 "Subscribe SUBSCRIBE",
                 "Scheduler ACCEPT",
                 "Scheduler ACKNOWLEDGE",
-                "Scheduler ACKNOWLEDGE",
-                "Scheduler ACKNOWLEDGE",
                 "StreamClosed",
             ],
-            lines.Skip(1).SkipLast(1).Select(Describe));
+            commands.Distinct());
+
+        // On a slow machine an update comes again, and is acknowledged again.
+        Assert.InRange(commands.Count(one => one == "Scheduler ACKNOWLEDGE"), 3, int.MaxValue);
         var moments = lines.Skip(1).Select(line => line.GetProperty("at").GetInt64())
             .Prepend(header.GetProperty("start").GetInt64()).ToList();
         Assert.Equal(moments.Order(), moments);
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Processes)]
     [InlineData("/", "this is a folder, not a file")]
     [InlineData("/nowhere/at/all/log", "the folder does not exist")]
     public async Task A_file_that_cannot_be_written_is_one_line_and_exit_code_2(
@@ -51,7 +54,7 @@ public sealed class RecordTests
         Assert.Single(errors.TrimEnd().Split('\n'));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_signal_that_comes_twice_at_once_ends_it_in_good_order()
     {
         using var file = new TemporaryFile();
@@ -64,7 +67,7 @@ public sealed class RecordTests
         Assert.Contains("ran ", errors);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task Killing_the_process_loses_nothing_that_was_answered()
     {
         using var file = new TemporaryFile();

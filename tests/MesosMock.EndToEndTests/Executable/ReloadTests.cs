@@ -3,7 +3,7 @@ namespace MesosMock.EndToEndTests.Executable;
 /// <summary>A configuration file that is changed while the program runs.</summary>
 public sealed class ReloadTests
 {
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task What_changed_is_told_and_in_force_and_a_broken_file_changes_nothing()
     {
         using var file = new TemporaryFile(WithFailed(0.125));
@@ -33,7 +33,7 @@ public sealed class ReloadTests
         Assert.True(code == 0, output);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task Ratios_that_the_program_saves_itself_are_not_told()
     {
         using var file = new TemporaryFile(WithFailed(0.125));
@@ -41,7 +41,7 @@ public sealed class ReloadTests
 
         await mock.Control.ActAsync("ratio set failed=0.25");
         await mock.Control.ActAsync("ratio save");
-        await mock.SignalAsync("HUP");
+        mock.Signal("HUP");
         ReplaceAtOnce(file.Path, WithFailed(0.25) + "ratio_task_lost = 0.5\n");
         await UntilHeardAsync(mock, "ratio_task_lost: 0.0 -> 0.5");
         var (_, _, errors) = await mock.StopAsync("TERM");

@@ -20,7 +20,7 @@ public sealed partial class ReplayCommandTests
 
         """;
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_run_happens_again_and_a_changed_call_is_found()
     {
         using var file = new TemporaryFile();
@@ -45,7 +45,7 @@ public sealed partial class ReplayCommandTests
         Assert.StartsWith($"{file.Path}:{accept + 1}: differs: Scheduler Accept", difference);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_run_that_was_killed_is_replayed_as_far_as_it_goes()
     {
         using var file = new TemporaryFile();
@@ -61,7 +61,7 @@ public sealed partial class ReplayCommandTests
         Assert.Equal(CommandsOf(output) - 1, CommandsOf(cutOutput));
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Processes)]
     [InlineData("", ":1: not a valid recording: the file is empty")]
     [InlineData("hello\n", ":1: not a valid recording: it is not JSON\n")]
     [InlineData("{\"seq\":1}\n", ":1: not a valid recording: it is JSON of another kind")]
@@ -90,7 +90,7 @@ public sealed partial class ReplayCommandTests
         Assert.Single(errors.TrimEnd().Split('\n'));
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Processes)]
     [InlineData("/nowhere/at/all", "there is no such file")]
     [InlineData("/tmp", "cannot be read: ")]
     public async Task A_file_that_cannot_be_read_is_one_line_and_exit_code_2(
@@ -112,6 +112,7 @@ public sealed partial class ReplayCommandTests
         using var watching = new RawConnection(mock.Port);
         watching.Send(
             "POST", "/api/v1", """{"type":"SUBSCRIBE"}""", Subscriber.Json);
+        await watching.ReadToAsync("SUBSCRIBED");
         await RawConnection.AskAsync(
             mock.Port,
             "POST",

@@ -5,7 +5,7 @@ public sealed class SeedTests
 {
     private static readonly string[] Frameworks = ["alpha", "beta", "gamma"];
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task The_seed_decides_which_tasks_fail_and_the_order_of_calls_does_not()
     {
         var oneByOne = await FailedAsync("7", isCrowded: false);

@@ -8,22 +8,9 @@ public sealed class MasterFailoverTests
     [Fact]
     public async Task Streams_break_off_and_calls_are_503_until_the_next_master_has_recovered()
     {
-        await using var master = await OwnMaster.StartAsync(options => options with
-        {
-            Cluster = options.Cluster with
-            {
-                Faults =
-                [
-                    new()
-                    {
-                        Fault = "master.failover",
-                        At = TimeSpan.FromSeconds(0.5),
-                        Parameters = [new("gap", "1h")],
-                    },
-                ],
-            },
-        });
+        await using var master = await OwnMaster.StartAsync();
         using var framework = await Subscriber.SubscribeAsync(master.Port);
+        await master.Control.DoAsync("master failover --gap 1h");
         await framework.Stream.ReadToEndAsync();
 
         var call = await framework.CallAsync("\"type\":\"REVIVE\"");

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net;
 using System.Text.Json;
 
@@ -29,20 +28,22 @@ public sealed class ReadFaultTests
     [Fact]
     public async Task A_read_of_the_operator_api_comes_late_and_a_change_does_not()
     {
-        await using var master = await StartAsync("read.slow", "delay=0.5");
+        var delay = TimeSpan.FromSeconds(7);
+        await using var master = await StartAsync("read.slow", "delay=7");
         using var client = new HttpClient();
-        var watch = Stopwatch.StartNew();
 
         using var change = await PostAsync(client, master, """{"type":"TEARDOWN"}""");
-        var changed = watch.Elapsed;
-        using var read = await PostAsync(client, master, GetState);
+        var reading = PostAsync(client, master, GetState);
+        await master.Clock.UntilDelayAsync(delay);
+        var isEarly = reading.IsCompleted;
+        master.Clock.Advance(delay);
+        using var read = await reading;
 
         Assert.Equal(HttpStatusCode.BadRequest, change.StatusCode);
-        Assert.Equal(HttpStatusCode.OK, read.StatusCode);
-        Assert.InRange((watch.Elapsed - changed).TotalSeconds, 0.4, 30);
+        Assert.Equal((false, HttpStatusCode.OK), (isEarly, read.StatusCode));
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Sockets)]
     [InlineData("fin", false)]
     [InlineData("rst", true)]
     public async Task A_read_breaks_off_in_the_middle(string how, bool isReset)
@@ -51,13 +52,12 @@ public sealed class ReadFaultTests
         using var connection = new RawConnection(master.Port);
         connection.Send("GET", "/state", "");
 
-        var answer = await connection.ReadToEndAsync();
+        var head = new RawResponse(await connection.ReadToAsync("\r\n\r\n"));
+        await connection.ReadBytesAsync(int.Parse(head.Header("Content-Length")!) / 2);
+        await (isReset ? master.Clock.AllowResetAsync() : Task.CompletedTask);
+        var rest = await connection.ReadToEndAsync();
 
-        Assert.Equal(isReset, connection.WasReset);
-        var response = new RawResponse(answer[..(answer.IndexOf("\r\n\r\n") + 4)]);
-        var length = int.Parse(response.Header("Content-Length")!);
-        var body = answer[(answer.IndexOf("\r\n\r\n") + 4)..];
-        Assert.Equal(length / 2, body.Length);
+        Assert.Equal(("", isReset), (rest, connection.WasReset));
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
@@ -14,70 +13,73 @@ public sealed class WireFaultTests
     private const string Subscribe =
         """{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"n"}}}""";
 
+    private static readonly TimeSpan Heartbeats = new ClusterOptions().HeartbeatInterval;
+
+    // No other timer of the server has this length.
+    private static readonly TimeSpan Delay = TimeSpan.FromSeconds(7);
+
     [Fact]
-    public async Task A_silent_stream_stays_open_and_says_everything_later()
+    public async Task A_silent_stream_stays_open_and_says_all_but_its_heartbeats_later()
     {
-        await using var master = await StartAsync(Fault("conn.silent", "for=3") with { Max = 1 });
-        using var framework = await Subscriber.SubscribeAsync(master.Port);
+        await using var master = await StartAsync();
+        using var framework = await SubscribeAsync(master);
+        await master.Control.DoAsync("fault add conn.silent --max 1");
 
-        // Heartbeats come every 100 ms, until they do not.
-        var (pause, chunk) = await FirstPauseAsync(framework, TimeSpan.FromSeconds(2));
+        master.Clock.Advance(Heartbeats);
+        await master.Control.DoAsync("offers rescind all", "time step 2m");
 
-        Assert.InRange(pause.TotalSeconds, 2, 15);
-        Assert.DoesNotContain("HEARTBEAT", chunk);
+        Assert.Contains("RESCIND", await framework.Stream.ReadChunkAsync());
     }
 
-    [Fact]
-    public async Task Discarded_events_of_a_silent_stream_never_come()
+    [Theory]
+    [InlineData("buffer", true)]
+    [InlineData("discard", false)]
+    public async Task Events_of_a_silent_stream_come_later_or_never(string events, bool comeLater)
     {
-        const int ForSixSeconds = 60;
-        await using var master = await StartAsync(
-            Fault("conn.silent", "for=3", "events=discard", "heartbeats=keep") with { Max = 1 });
-        using var framework = await Subscriber.SubscribeAsync(master.Port);
+        await using var master = await StartAsync();
+        using var framework = await SubscribeAsync(master);
+        await master.Control.DoAsync(
+            $"fault add conn.silent events={events} heartbeats=keep --max 1", "offers rescind all");
 
-        var heard = "";
-        for (var beat = 0; beat < ForSixSeconds; beat++)
-        {
-            heard += await framework.Stream.ReadToAsync("HEARTBEAT");
-        }
+        master.Clock.Advance(Heartbeats);
+        var during = await framework.Stream.ReadChunkAsync();
+        await master.Control.DoAsync("time step 2m", "frameworks error all enough");
+        var after = await framework.Stream.ReadToAsync("enough");
 
-        // An offer is made and rescinded every 1.1 s: some were made while nobody heard.
-        var offers = Regex.Matches(heard, "-O(\\d+)\"")
-            .Select(match => int.Parse(match.Groups[1].Value)).Distinct().ToArray();
-        Assert.True(
-            offers.Length < offers.Max() - offers.Min() + 1, string.Join(", ", offers));
+        Assert.Contains("HEARTBEAT", during);
+        Assert.Equal(comeLater, after.Contains("RESCIND", StringComparison.Ordinal));
     }
 
     [Fact]
     public async Task One_way_the_calls_are_403_and_the_stream_stays_up_until_it_is_closed()
     {
-        await using var master = await StartAsync(
-            Fault("conn.one-way", "for=0.5") with { At = Seconds(0.3), Max = 1 });
-        using var framework = await Subscriber.SubscribeAsync(master.Port);
+        await using var master = await StartAsync();
+        using var framework = await SubscribeAsync(master);
+        await master.Control.DoAsync("fault add conn.one-way --max 1");
 
-        var rest = await framework.Stream.ReadToEndAsync();
         var reply = await framework.CallAsync("\"type\":\"REVIVE\"");
+        await master.Control.DoAsync("time step 1m");
+        var rest = await framework.Stream.ReadToEndAsync();
 
-        Assert.False(framework.Stream.WasReset);
-        Assert.DoesNotContain("0\r\n\r\n", rest);
         Assert.Equal((403, "Framework is not subscribed"), (reply.Status, reply.Body));
+        Assert.Equal(("", false), (rest, framework.Stream.WasReset));
     }
 
-    [Theory]
-    [InlineData("rst", true, false)]
-    [InlineData("fin", false, false)]
-    [InlineData("mid-record", true, true)]
-    public async Task A_stream_breaks_off(string how, bool isReset, bool isWithinRecord)
+    [LinuxTheory(Linux.Sockets)]
+    [InlineData("rst", true, "")]
+    [InlineData("fin", false, "")]
+    [InlineData("mid-record", true, "5\r\n100\n{\r\n")]
+    public async Task A_stream_breaks_off(string how, bool isReset, string last)
     {
-        await using var master = await StartAsync(
-            Fault("conn.reset", $"how={how}") with { At = Seconds(0.3), Max = 1 });
-        using var framework = await Subscriber.SubscribeAsync(master.Port);
+        await using var master = await StartAsync();
+        using var framework = await SubscribeAsync(master);
 
+        await master.Control.DoAsync($"fault add conn.reset how={how} --max 1");
+        var before = await framework.Stream.ReadToAsync(last);
+        await (isReset ? master.Clock.AllowResetAsync() : Task.CompletedTask);
         var rest = await framework.Stream.ReadToEndAsync();
 
-        Assert.Equal(isReset, framework.Stream.WasReset);
-        Assert.Equal(isWithinRecord, rest.Contains("100\n{\r\n", StringComparison.Ordinal));
-        Assert.DoesNotContain("0\r\n\r\n", rest);
+        Assert.Equal((last, isReset), (before + rest, framework.Stream.WasReset));
     }
 
     [Theory]
@@ -86,8 +88,7 @@ public sealed class WireFaultTests
     public async Task Records_come_in_small_chunks(string split, int sizeMax)
     {
         await using var master = await StartAsync(Fault("wire.fragment", $"split={split}"));
-        using var connection = Open(master.Port);
-        await connection.ReadToAsync("\r\n\r\n");
+        using var connection = await OpenAsync(master.Port);
 
         var text = "";
         while (!text.Contains("\"SUBSCRIBED\"", StringComparison.Ordinal))
@@ -103,8 +104,7 @@ public sealed class WireFaultTests
     {
         await using var master = await StartAsync(
             Fault("wire.fragment", "split=none", "coalesce=2"));
-        using var connection = Open(master.Port);
-        await connection.ReadToAsync("\r\n\r\n");
+        using var connection = await OpenAsync(master.Port);
 
         var chunk = await connection.ReadChunkAsync();
 
@@ -144,8 +144,7 @@ public sealed class WireFaultTests
     {
         await using var master = await StartAsync(
             Fault("wire.corrupt", "kind=truncate", "event=SUBSCRIBED"));
-        using var connection = Open(master.Port);
-        await connection.ReadToAsync("\r\n\r\n");
+        using var connection = await OpenAsync(master.Port);
 
         var all = await connection.ReadToEndAsync();
 
@@ -171,22 +170,39 @@ public sealed class WireFaultTests
     }
 
     [Fact]
-    public async Task A_slow_stream_takes_its_time_and_heals_at_once()
+    public async Task A_slow_stream_takes_its_time()
     {
-        await using var master = await StartAsync(
-            Fault("conn.slow", "latency=1", "jitter=0") with { For = Seconds(3) });
-        var watch = Stopwatch.StartNew();
-        using var framework = await Subscriber.SubscribeAsync(master.Port);
+        await using var master = await StartAsync(Fault("conn.slow", "latency=7", "jitter=0"));
+        using var connection = await OpenAsync(master.Port);
 
-        Assert.InRange(watch.Elapsed.TotalSeconds, 0.9, 15);
+        await master.Clock.UntilDelayAsync(Delay);
+        var isEarly = connection.HasUnread;
+        var first = await master.Clock.AdvanceUntilAsync(connection.ReadChunkAsync(), Delay);
+
+        Assert.False(isEarly);
+        Assert.Contains("SUBSCRIBED", first);
+    }
+
+    [Fact]
+    public async Task A_slow_stream_heals_at_once()
+    {
+        await using var master = await StartAsync(Fault("conn.slow", "latency=7", "jitter=0"));
+        using var connection = await OpenAsync(master.Port);
+        await master.Clock.UntilDelayAsync(Delay);
+
+        await master.Control.DoAsync("fault heal 1");
+
+        Assert.Contains("SUBSCRIBED", await connection.ReadChunkAsync());
     }
 
     [Fact]
     public async Task A_call_hangs_and_is_reset_in_the_end()
     {
-        await using var master = await StartAsync(Fault("call.hang", "call=REVIVE", "for=0.5"));
+        await using var master = await StartAsync(Fault("call.hang", "call=REVIVE", "for=7"));
         using var framework = await Subscriber.SubscribeAsync(master.Port);
         using var call = Call(master.Port, framework, "REVIVE");
+
+        await master.Clock.EndDelayAsync(Delay);
 
         Assert.Equal("", await call.ReadToEndAsync());
         Assert.True(call.WasReset);
@@ -222,19 +238,19 @@ public sealed class WireFaultTests
     [Fact]
     public async Task A_mute_subscription_has_headers_and_speaks_when_it_heals()
     {
-        await using var master = await StartAsync(
-            Fault("subscribe.mute") with { For = Seconds(1) });
+        await using var master = await StartAsync(Fault("subscribe.mute"));
         using var connection = Open(master.Port);
         var head = new RawResponse(await connection.ReadToAsync("\r\n\r\n"));
-        var watch = Stopwatch.StartNew();
 
-        await connection.ReadToAsync("SUBSCRIBED");
+        master.Clock.Advance(Heartbeats);
+        var (_, state) = await master.Control.GetAsync("state?only=frameworks");
+        var isEarly = connection.HasUnread;
+        await master.Control.DoAsync("fault heal 1");
 
-        Assert.Equal(200, head.Status);
-        Assert.InRange(watch.Elapsed.TotalSeconds, 0.3, 15);
+        Assert.Equal((200, false), (head.Status, isEarly));
+        Assert.Empty(state.GetProperty("frameworks").EnumerateArray());
+        Assert.Contains("SUBSCRIBED", await connection.ReadChunkAsync());
     }
-
-    private static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);
 
     /// <param name="id">Which.</param>
     /// <param name="parameters">Names and values: <c>how=rst</c>.</param>
@@ -246,16 +262,25 @@ public sealed class WireFaultTests
     };
 
     private static Task<OwnMaster> StartAsync(params FaultOptions[] faults) =>
-        OwnMaster.StartAsync(options => options with
-        {
-            Cluster = options.Cluster with
-            {
-                HeartbeatInterval = Seconds(0.1),
-                AllocationInterval = Seconds(0.1),
-                OfferTimeout = Seconds(1),
-                Faults = faults,
-            },
-        });
+        OwnMaster.StartAsync(
+            options => options with { Cluster = options.Cluster with { Faults = faults } });
+
+    /// <summary>Subscribes, and reads all that comes while time stands still.</summary>
+    private static async Task<Subscriber> SubscribeAsync(OwnMaster master)
+    {
+        var framework = await Subscriber.SubscribeAsync(master.Port);
+        Assert.Contains("HEARTBEAT", await framework.Stream.ReadChunkAsync());
+        Assert.Contains("OFFERS", await framework.Stream.ReadChunkAsync());
+        return framework;
+    }
+
+    /// <summary>Subscribes, and reads the head of the answer.</summary>
+    private static async Task<RawConnection> OpenAsync(int port)
+    {
+        var connection = Open(port);
+        await connection.ReadToAsync("\r\n\r\n");
+        return connection;
+    }
 
     private static RawConnection Open(int port)
     {
@@ -276,25 +301,9 @@ public sealed class WireFaultTests
         return connection;
     }
 
-    private static async Task<(TimeSpan Pause, string Chunk)> FirstPauseAsync(
-        Subscriber framework, TimeSpan pauseMin)
-    {
-        var watch = new Stopwatch();
-        while (true)
-        {
-            watch.Restart();
-            var chunk = await framework.Stream.ReadChunkAsync();
-            if (watch.Elapsed >= pauseMin)
-            {
-                return (watch.Elapsed, chunk);
-            }
-        }
-    }
-
     private static async Task<string> FirstRecordAsync(OwnMaster master)
     {
-        using var connection = Open(master.Port);
-        await connection.ReadToAsync("\r\n\r\n");
+        using var connection = await OpenAsync(master.Port);
         return await connection.ReadChunkAsync();
     }
 

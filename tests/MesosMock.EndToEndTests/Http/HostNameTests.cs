@@ -14,25 +14,25 @@ public sealed class HostNameTests
     private const string Subscribe =
         """{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"n"}}}""";
 
-    [Theory]
-    [InlineData("mock:5050", 200)]
-    [InlineData("MOCK.", 200)]
-    [InlineData("screen:32768", 200)]
-    [InlineData("192.0.2.7:5050", 200)]
-    [InlineData("[2001:db8::7]:5050", 200)]
-    [InlineData("0.0.0.0:5050", 200)]
-    [InlineData("other:5050", 403)]
-    [InlineData("192.0.2.8:5050", 403)]
-    public async Task The_control_api_answers_to_the_names_that_it_was_given(
-        string host, int expected)
+    [LinuxFact(Linux.Processes)]
+    public async Task The_control_api_answers_to_the_names_that_it_was_given()
     {
+        string[] known =
+        [
+            "mock:5050", "MOCK.", "screen:32768", "192.0.2.7:5050", "[2001:db8::7]:5050",
+            "0.0.0.0:5050",
+        ];
+        string[] unknown = ["other:5050", "192.0.2.8:5050"];
         using var file = new TemporaryFile(
             """control.hosts = ["screen", "192.0.2.7", "2001:db8::7"]""");
         await using var mock = await MockProcess.StartAsync("--hostname", "mock", "-c", file.Path);
 
-        var answer = await AskAsync(mock.Port, host, State);
+        foreach (var host in known.Concat(unknown))
+        {
+            var answer = await AskAsync(mock.Port, host, State);
 
-        Assert.Equal(expected, answer.Status);
+            Assert.Equal((host, known.Contains(host) ? 200 : 403), (host, answer.Status));
+        }
     }
 
     [Fact]

@@ -100,7 +100,7 @@ public sealed class HostilePeerTests
     [MemberData(nameof(Names))]
     public async Task A_hostile_peer_harms_nobody(string misdeed)
     {
-        await using var own = await OwnMaster.StartAsync(
+        await using var own = await OwnMaster.StartInRealTimeAsync(
             options => OwnMaster.WithShortLives(options) with { BodyBytesMax = BodyBytesMax });
         using var polite = await TaskRunner.SubscribeAsync(own.Port, "polite");
         await polite.LaunchAsync(Lives.Ids("t", 20));
@@ -114,7 +114,7 @@ public sealed class HostilePeerTests
         Assert.Equal(202, (await polite.Framework.CallAsync("\"type\":\"REVIVE\"")).Status);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task Hostile_peers_are_no_errors_of_ours()
     {
         using var file = new TemporaryFile($"[master]\nmax_body_bytes = {BodyBytesMax}\n");

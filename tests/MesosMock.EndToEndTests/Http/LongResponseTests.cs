@@ -59,7 +59,7 @@ public sealed class LongResponseTests : IAsyncLifetime, IDisposable
         client.Reset();
 
         var sent = _response.Sent.Task;
-        await sent.WaitAsync(TimeSpan.FromSeconds(20))
+        await sent.WaitAsync(Patience.Max)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing
                 | ConfigureAwaitOptions.ContinueOnCapturedContext);
         Assert.True(sent.IsCompleted, "the response is still written, or ended with an exception");

@@ -79,14 +79,14 @@ public sealed class OperatorStreamTests
     [Trait("Fact", "O-130")]
     public async Task Heartbeats_go_on_at_their_interval()
     {
-        await using var master = await OwnMaster.StartAsync(options => options with
-        {
-            Cluster = options.Cluster with { HeartbeatInterval = TimeSpan.FromMilliseconds(20) },
-        });
+        await using var master = await OwnMaster.StartAsync();
         using var stream = await BegunAsync(master.Port);
 
-        await stream.ReadToAsync("\"HEARTBEAT\"");
-        await stream.ReadToAsync("\"HEARTBEAT\"");
+        for (var beat = 0; beat < 2; beat++)
+        {
+            await master.Clock.EndDelayAsync(TimeSpan.FromSeconds(15));
+            Assert.Contains("\"HEARTBEAT\"", await stream.ReadChunkAsync());
+        }
     }
 
     [Fact]
@@ -122,7 +122,7 @@ public sealed class OperatorStreamTests
         Assert.Equal("2\n\b\t", await stream.ReadChunkAsync()); // type 9: HEARTBEAT
     }
 
-    [Fact]
+    [LinuxFact(Linux.Sockets)]
     public async Task A_large_cluster_is_one_record_in_several_chunks_and_nobody_is_cut_for_it()
     {
         await using var master = await OwnMaster.StartAsync(
@@ -148,7 +148,7 @@ public sealed class OperatorStreamTests
         Assert.Equal("20\n{\"type\":\"HEARTBEAT\"}", await stream.ReadChunkAsync());
     }
 
-    [Fact]
+    [LinuxFact(Linux.Sockets)]
     public async Task A_client_that_does_not_read_its_first_record_does_not_hold_up_the_end()
     {
         // More than the 4 MiB that Linux may keep for a connection.

@@ -8,7 +8,6 @@ namespace MesosMock.EndToEndTests.Http;
 /// <remarks>Texts are Latin-1, in which each byte is one character.</remarks>
 internal sealed class RawConnection : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
     private static readonly byte[] LineEnd = "\r\n"u8.ToArray();
 
     private readonly Socket _socket = new(SocketType.Stream, ProtocolType.Tcp);
@@ -25,6 +24,9 @@ internal sealed class RawConnection : IDisposable
         _socket.ReceiveBufferSize = receiveBufferBytes;
         _socket.Connect("127.0.0.1", port);
     }
+
+    /// <summary>Whether something has come that was not read yet.</summary>
+    public bool HasUnread => Waiting.Length + _socket.Available > 0;
 
     private ReadOnlySpan<byte> Waiting => _received.AsSpan(_start.._end);
 
@@ -45,7 +47,7 @@ internal sealed class RawConnection : IDisposable
     /// <summary>Shakes hands; all bytes after that go through TLS.</summary>
     public async Task<SslStream> StartTlsAsync(SslClientAuthenticationOptions options)
     {
-        using var patience = new CancellationTokenSource(Patience);
+        using var patience = new CancellationTokenSource(Patience.Max);
         _tls = new(new NetworkStream(_socket));
         await _tls.AuthenticateAsClientAsync(options, patience.Token);
         return _tls;
@@ -95,7 +97,7 @@ internal sealed class RawConnection : IDisposable
 
     public async Task<byte[]> ReadBytesAsync(int count)
     {
-        using var patience = new CancellationTokenSource(Patience);
+        using var patience = new CancellationTokenSource(Patience.Max);
         while (Waiting.Length < count)
         {
             await ReceiveAsync($"waiting for {count} bytes", patience.Token);
@@ -132,7 +134,7 @@ internal sealed class RawConnection : IDisposable
     /// <summary>Reads everything until the peer closes the connection or resets it.</summary>
     public async Task<string> ReadToEndAsync()
     {
-        using var patience = new CancellationTokenSource(Patience);
+        using var patience = new CancellationTokenSource(Patience.Max);
         try
         {
             while (await TryReceiveAsync("waiting for the end", patience.Token))
@@ -155,7 +157,7 @@ internal sealed class RawConnection : IDisposable
 
     private async Task<byte[]> ReadToAsync(byte[] end)
     {
-        using var patience = new CancellationTokenSource(Patience);
+        using var patience = new CancellationTokenSource(Patience.Max);
         var searched = 0;
         while (true)
         {

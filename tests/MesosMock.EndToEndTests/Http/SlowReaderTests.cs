@@ -10,17 +10,13 @@ public sealed class SlowReaderTests
 
     private const int SmallBound = 64 * 1024;
 
-    [Fact]
+    [LinuxFact(Linux.Sockets)]
     public async Task A_reader_that_falls_behind_is_cut_and_others_go_on()
     {
         await using var own = await OwnMaster.StartAsync(options => options with
         {
             StreamBacklogBytesMax = 64 * 1024,
-            Cluster = options.Cluster with
-            {
-                Agents = [new() { Count = 20_000 }],
-                HeartbeatInterval = TimeSpan.FromMilliseconds(10),
-            },
+            Cluster = options.Cluster with { Agents = [new() { Count = 20_000 }] },
         });
         using var bystander = await Subscriber.SubscribeAsync(own.Port, Subscriber.IdleInfo);
         using var behind = await Subscriber.SubscribeAsync(own.Port, Subscriber.IdleInfo);
@@ -33,19 +29,15 @@ public sealed class SlowReaderTests
             """);
 
         // It reads no more, and its offers are many megabytes.
-        RawResponse response;
-        do
-        {
-            response = await behind.CallAsync("\"type\":\"REVIVE\"");
-        }
-        while (response.Status == 202);
+        var response = await behind.ReviveUntilRefusedAsync(
+            () => own.Clock.Advance(TimeSpan.FromSeconds(15)));
 
         Assert.Equal("Framework cannot be found", response.Body);
         Assert.Equal(202, (await bystander.CallAsync("\"type\":\"REVIVE\"")).Status);
         await bystander.Stream.ReadToAsync("\"HEARTBEAT\"");
     }
 
-    [Fact]
+    [LinuxFact(Linux.Sockets)]
     public async Task An_operator_that_falls_behind_is_cut_and_others_go_on()
     {
         await using var own = await OwnMaster.StartAsync(
@@ -77,7 +69,7 @@ public sealed class SlowReaderTests
             StringComparison.Ordinal);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Sockets)]
     public async Task One_record_always_fits()
     {
         await using var own = await OwnMaster.StartAsync(options => Bounded(options, SmallBound));
@@ -93,10 +85,10 @@ public sealed class SlowReaderTests
         Assert.Equal(ManyAgents, offers.Split("\"agent_id\"").Length - 1);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Sockets)]
     public async Task A_reader_that_pauses_below_the_bound_loses_nothing()
     {
-        await using var own = await OwnMaster.StartAsync(options =>
+        await using var own = await OwnMaster.StartInRealTimeAsync(options =>
         {
             options = OwnMaster.WithShortLives(options);
             var cluster = options.Cluster with { RequireAcknowledgement = false };
@@ -117,7 +109,7 @@ public sealed class SlowReaderTests
         Assert.All(paused.States.Values, states => Assert.Equal(Lives.Good, states));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Sockets)]
     public async Task A_reader_behind_the_bound_is_cut_when_its_stream_ends()
     {
         await using var own = await OwnMaster.StartAsync(options => Bounded(options, SmallBound));
@@ -132,7 +124,7 @@ public sealed class SlowReaderTests
         Assert.False(last.EndsWith("0\r\n\r\n", StringComparison.Ordinal));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Sockets)]
     public async Task A_reader_behind_the_bound_is_cut_when_it_would_miss_its_ERROR()
     {
         await using var own = await OwnMaster.StartAsync(options => Bounded(options, SmallBound));
@@ -148,7 +140,7 @@ public sealed class SlowReaderTests
         Assert.False(last.EndsWith("0\r\n\r\n", StringComparison.Ordinal));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Sockets)]
     public async Task A_slow_reader_below_the_bound_gets_everything_and_the_last_chunk()
     {
         await using var own = await OwnMaster.StartAsync(options => Bounded(options, 64 << 20));
@@ -164,7 +156,7 @@ public sealed class SlowReaderTests
         Assert.Equal("", await stream.ReadChunkAsync());
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Sockets)]
     [InlineData(SmallBound)]
     [InlineData(64 << 20)]
     public async Task Readers_that_do_not_read_do_not_keep_the_server_from_stopping(int bound)
@@ -179,7 +171,7 @@ public sealed class SlowReaderTests
         await ended.CallAsync("\"type\":\"TEARDOWN\"");
 
         // A server without patience of its own waits for them for good.
-        await own.StopAsync().WaitAsync(TimeSpan.FromSeconds(20));
+        await own.StopAsync().WaitAsync(Patience.Max);
     }
 
     private static MasterServerOptions Bounded(MasterServerOptions options, int bound) =>

@@ -66,15 +66,14 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
     [Trait("Fact", "S-074")]
     public async Task Heartbeats_go_on_at_their_interval()
     {
-        await using var own = await OwnMaster.StartAsync(options => options with
-        {
-            Cluster = options.Cluster with { HeartbeatInterval = TimeSpan.FromMilliseconds(20) },
-        });
-        using var framework = await Subscriber.SubscribeAsync(own.Port);
+        await using var own = await OwnMaster.StartAsync();
+        using var framework = await Subscriber.SubscribeAsync(own.Port, Subscriber.IdleInfo);
 
-        await framework.Stream.ReadToAsync("\"HEARTBEAT\"");
-        await framework.Stream.ReadToAsync("\"HEARTBEAT\"");
-        await framework.Stream.ReadToAsync("\"HEARTBEAT\"");
+        for (var beat = 0; beat < 3; beat++)
+        {
+            Assert.Contains("\"HEARTBEAT\"", await framework.Stream.ReadChunkAsync());
+            await own.Clock.EndDelayAsync(TimeSpan.FromSeconds(15));
+        }
     }
 
     [Theory]
@@ -170,13 +169,7 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
 
         framework.Stream.CloseSendingSide();
 
-        RawResponse response;
-        do
-        {
-            response = await framework.CallAsync("\"type\":\"REVIVE\"");
-        }
-        while (response.Status == 202);
-
+        var response = await framework.ReviveUntilRefusedAsync();
         Assert.Equal(403, response.Status);
         Assert.Equal("Framework is not subscribed", response.Body);
     }

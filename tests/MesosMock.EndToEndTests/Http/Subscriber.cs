@@ -98,6 +98,20 @@ internal sealed class Subscriber : IDisposable
         Encoding.UTF8.GetBytes($$$"""{"framework_id":{"value":"{{{FrameworkId}}}"},{{{rest}}}}"""),
         headers.Length > 0 ? headers : [Json, StreamIdHeader]);
 
+    /// <summary>Calls until the master has given the framework up.</summary>
+    /// <param name="between">Is done before each call.</param>
+    public async Task<RawResponse> ReviveUntilRefusedAsync(Action? between = null)
+    {
+        var response = new RawResponse("");
+        await Patience.UntilAsync(async () =>
+        {
+            between?.Invoke();
+            response = await CallAsync("\"type\":\"REVIVE\"");
+            return response.Status == 202 ? "its calls are still taken" : null;
+        });
+        return response;
+    }
+
     /// <summary>Makes a call in whatever form; one after the other.</summary>
     public async Task<RawResponse> CallAsync(byte[] body, params string[] headers)
     {

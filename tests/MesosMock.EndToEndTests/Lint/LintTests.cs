@@ -1,6 +1,4 @@
-using System.Net;
 using System.Text.Json;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Lint;
 
@@ -9,12 +7,16 @@ public sealed class LintTests
 {
     private const string Revive = "\"type\":\"REVIVE\"";
 
-    [Fact]
+    // An offer that it held while processes start would be one more finding.
+    private const string WithoutOffers =
+        """{"user":"u","name":"n","failover_timeout":600,"capabilities":[{"type":"MULTI_ROLE"}]}""";
+
+    [LinuxFact(Linux.Processes)]
     public async Task A_mistake_is_in_the_log_in_ctl_and_in_the_exit_code()
     {
         await using var mock = await MockProcess.StartAsync("--fail-on", "error");
         using var framework = await Subscriber.SubscribeAsync(
-            mock.Port, """{"user":"u","name":"a\u001b[2Jb"}""");
+            mock.Port, WithoutOffers.Replace("\"n\"", "\"a\\u001b[2Jb\""));
 
         await framework.CallAsync(Revive, Subscriber.Json);
         await framework.CallAsync(Revive, Subscriber.Json);
@@ -32,12 +34,12 @@ public sealed class LintTests
         Assert.DoesNotContain('\u001b', listed + log);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task An_ignored_finding_is_listed_and_fails_nothing()
     {
         using var file = new TemporaryFile("lint.ignore = ['call-*@n']");
         await using var mock = await MockProcess.StartAsync("--fail-on=hint", "-c", file.Path);
-        using var framework = await Subscriber.SubscribeAsync(mock.Port);
+        using var framework = await Subscriber.SubscribeAsync(mock.Port, WithoutOffers);
 
         await framework.CallAsync(Revive, Subscriber.Json);
         var (code, listed, _) = await CtlAsync(mock, "lint", "--fail-on", "hint");
@@ -48,7 +50,7 @@ public sealed class LintTests
         Assert.EndsWith("; lint: 1 ignored\n", log);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_linter_that_is_off_never_looks_like_a_framework_without_mistakes()
     {
         using var file = new TemporaryFile("lint.enabled = false");
@@ -64,7 +66,7 @@ public sealed class LintTests
         Assert.Contains("needs the linter", problem);
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Processes)]
     [InlineData("ctl lint --fail-on eror", "did you mean \"error\"?")]
     [InlineData("--fail-on warn --port 0", "allowed: hint, warning, error")]
     [InlineData("ctl --file LINES", "did you mean \"ACK-MISSING\"?")]
@@ -81,18 +83,19 @@ public sealed class LintTests
         Assert.Contains(expected, output + errors);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_run_with_findings_is_replayed_with_the_same_numbers()
     {
         using var record = new TemporaryFile();
         await using var mock = await MockProcess.StartAsync("--record", record.Path);
-        using var framework = await Subscriber.SubscribeAsync(mock.Port);
+        using var framework = await Subscriber.SubscribeAsync(mock.Port, WithoutOffers);
         await framework.CallAsync(Revive, Subscriber.Json);
         await framework.CallAsync("\"type\":\"KILL\"");
 
         var (_, action) = await mock.Control.ActAsync("agents partition agent:S0");
         var (undone, _) = await mock.Control.ActAsync($"undo {action.GetProperty("seq")}");
-        var findings = await FindingsAsync(mock.Control, "lint(error) == 2");
+        await mock.Control.WaitAsync("lint(error) == 2");
+        var findings = await RulesAsync(mock.Control);
         _ = await mock.StopAsync("TERM");
         var (exitCode, output, _) = await MockProcess.RunAsync("replay", record.Path);
 
@@ -104,18 +107,18 @@ public sealed class LintTests
     [Fact]
     public async Task An_acknowledgement_is_owed_in_real_time_while_the_cluster_stands_still()
     {
-        await using var master = await OwnMaster.StartAsync(OwnMaster.WithShortLives);
+        await using var master = await OwnMaster.StartAsync();
         using var framework = await Subscriber.SubscribeAsync(master.Port);
         await LaunchAsync(framework);
-        await master.Control.PostAsync(
-            "wait", """{"expr":"event(UPDATE, state=STARTING)","after":0,"timeout":"2m"}""");
+        await master.Control.DoAsync("time pause", "time step 2s");
+        await framework.Stream.ReadToAsync("TASK_STARTING");
 
-        await master.Control.ActAsync("time pause");
+        var findings = await FindingsAsync(master);
 
-        Assert.Equal(["ACK-MISSING"], await FindingsAsync(master.Control, "lint(ACK-*)"));
+        Assert.Equal(["ACK-MISSING"], findings);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Sockets)]
     public async Task A_framework_that_calls_and_does_not_read_is_found_by_its_socket()
     {
         // Their offers are 14 MB, more than the system buffers.
@@ -125,30 +128,21 @@ public sealed class LintTests
         });
         using var framework = await Subscriber.SubscribeAsync(
             master.Port, RawConnection.WithSmallBuffer(master.Port));
+        await framework.Stream.ReadToAsync("OFFERS");
 
-        var status = 0;
-        for (var i = 0; i < 120 && status != 200; i++)
-        {
-            await framework.CallAsync("\"type\":\"SUPPRESS\"");
-            (status, _) = await master.Control.PostAsync(
-                "wait", """{"expr":"lint(SLOW-READER)","after":0,"timeout":"1s"}""");
-        }
+        var findings = await FindingsAsync(
+            master, () => framework.CallAsync("\"type\":\"SUPPRESS\""));
 
-        Assert.Equal(200, status);
+        Assert.Equal(["SLOW-READER"], findings);
     }
 
     [Fact]
     public async Task A_client_that_waits_for_ever_for_an_answer_is_found()
     {
-        await using var server = await MasterServer.StartAsync(
-            new() { Address = IPAddress.Loopback, Port = 0 },
-            NullLoggerFactory.Instance,
-            new ShortLimit());
-        using var control = new ControlClient(server.EndPoint.Port);
-        using var framework = await Subscriber.SubscribeAsync(server.EndPoint.Port);
-        using var call = new RawConnection(server.EndPoint.Port);
-        await control.ActAsync("fault add call.hang call=revive parameters.for=1h");
-
+        await using var master = await OwnMaster.StartAsync();
+        using var framework = await Subscriber.SubscribeAsync(master.Port, Subscriber.IdleInfo);
+        using var call = new RawConnection(master.Port);
+        await master.Control.DoAsync("fault add call.hang call=revive parameters.for=1h");
         call.Send(
             "POST",
             Subscriber.Path,
@@ -156,19 +150,32 @@ public sealed class LintTests
             Subscriber.Json,
             framework.StreamIdHeader);
 
-        Assert.Equal(["CALL-NO-TIMEOUT"], await FindingsAsync(control, "lint(hint)"));
+        await master.Clock.EndDelayAsync(Simulation.Lint.SeenRequest.Unanswered.Limit);
+
+        await master.Control.WaitAsync("lint(hint)");
+        Assert.Equal(["CALL-NO-TIMEOUT"], await RulesAsync(master.Control));
     }
 
     private static Task<(int ExitCode, string Output, string Errors)> CtlAsync(
         MockProcess mock, params string[] words) =>
         MockProcess.RunAsync(["ctl", "--port", $"{mock.Port}", .. words]);
 
-    /// <summary>The rules of the findings, once an expression holds.</summary>
-    private static async Task<string[]> FindingsAsync(ControlClient control, string expr)
+    /// <summary>Lets second after second pass, until the linter has found something.</summary>
+    private static async Task<string[]> FindingsAsync(OwnMaster master, Func<Task>? each = null)
     {
-        var (status, body) = await control.PostAsync(
-            "wait", JsonSerializer.Serialize(new { expr, after = 0, timeout = "2m" }));
-        Assert.True(status == 200, $"{body}");
+        string[] rules = [];
+        await Patience.UntilAsync(async () =>
+        {
+            await (each?.Invoke() ?? Task.CompletedTask);
+            master.Clock.Advance(TimeSpan.FromSeconds(1));
+            rules = await RulesAsync(master.Control);
+            return rules.Length > 0 ? null : "the linter finds nothing";
+        });
+        return rules;
+    }
+
+    private static async Task<string[]> RulesAsync(ControlClient control)
+    {
         var (_, lint) = await control.GetAsync("lint");
         return [.. lint.GetProperty("findings").EnumerateArray()
             .Select(finding => $"{finding.GetProperty("rule")}")];
@@ -189,17 +196,5 @@ public sealed class LintTests
             "agent_id":{{{offer.GetProperty("agent_id")}}},"command":{"value":"true"},
             "resources":[{"name":"cpus","type":"SCALAR","scalar":{"value":1}}]}]}}]}
             """);
-    }
-
-    /// <summary>Real time, in which the limit for an answer is over at once.</summary>
-    private sealed class ShortLimit : TimeProvider
-    {
-        public override ITimer CreateTimer(
-            TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            System.CreateTimer(
-                callback,
-                state,
-                dueTime == Simulation.Lint.SeenRequest.Unanswered.Limit ? TimeSpan.Zero : dueTime,
-                period);
     }
 }

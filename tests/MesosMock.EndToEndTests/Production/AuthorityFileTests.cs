@@ -1,4 +1,3 @@
-using MesosMock.EndToEndTests.Samples;
 
 namespace MesosMock.EndToEndTests.Production;
 
@@ -9,7 +8,7 @@ public sealed class AuthorityFileTests : IDisposable
     private const string Key = "mesosmock-ca-key.pem";
     private const string Client = "mesosmock-client.pem";
 
-    private readonly ScratchFolder _folder = new();
+    private readonly TemporaryFolder _folder = new();
 
     [Fact]
     public async Task A_restart_changes_no_file_and_keys_are_private()

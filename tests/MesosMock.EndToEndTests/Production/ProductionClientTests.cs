@@ -8,9 +8,7 @@ namespace MesosMock.EndToEndTests.Production;
 public sealed class ProductionClientTests
 {
     private const string Credential = "demo:hush";
-
-    private const string Subscribe =
-        """{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"curl"}}}""";
+    private const int Terminate = 15;
 
     private static readonly MockClusterOptions Protected = new()
     {
@@ -19,7 +17,7 @@ public sealed class ProductionClientTests
         Credentials = new Dictionary<string, string> { ["ann"] = "x", ["demo"] = "hush" },
         KeepTasksRunning = true,
         Speed = 20,
-        Patience = TimeSpan.FromSeconds(60),
+        Patience = Patience.Max,
     };
 
     [Fact]
@@ -29,11 +27,20 @@ public sealed class ProductionClientTests
             await MockCluster.StartAsync(Protected with { RequireClientCertificate = true });
         var demo = cluster.StartDemoFramework();
         await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
+        var before = await RunningAsync();
 
         await cluster.FailOverMasterAsync();
 
         await SaysAsync(demo, $"at {cluster.MasterUrls[1].Authority}");
-        await cluster.Tasks("web-?.1").ExpectAsync(TaskState.Running, count: 3);
+        await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
+        Assert.Equal(before, await RunningAsync());
+
+        async Task<string[]> RunningAsync() =>
+        [
+            .. (await cluster.GetStateAsync()).Tasks
+                .Where(task => task.State == TaskState.Running && task.Id.Contains("web-"))
+                .Select(task => task.Id).Order(),
+        ];
     }
 
     [Fact]
@@ -79,7 +86,7 @@ public sealed class ProductionClientTests
         Assert.Equal((401, 200), ((int)first.StatusCode, (int)second.StatusCode));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task Ctl_ends_a_fault_of_the_certificate_only_when_told_not_to_check()
     {
         await using var cluster = await MockCluster.StartAsync(Protected);
@@ -91,7 +98,7 @@ public sealed class ProductionClientTests
         await CtlAsync(flags, 0, "");
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task Ctl_says_what_is_missing_until_it_gets_in()
     {
         await using var cluster =
@@ -131,7 +138,7 @@ public sealed class ProductionClientTests
         Assert.Equal(2, (await remote.GetStateAsync()).Agents.Count);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_framework_is_told_all_masters_and_the_authority()
     {
         await using var cluster = await MockCluster.StartAsync(Protected);
@@ -142,37 +149,15 @@ public sealed class ProductionClientTests
         await SaysAsync(framework, $"{string.Join(',', masters)} {cluster.CaFile}");
     }
 
-    [Fact]
-    public async Task A_scenario_tells_its_programs_how_to_reach_its_mock()
-    {
-        using var credentials = new TemporaryFile("ann x\n");
-        using var scenario = new TemporaryFile($$"""
-            timeout = "60s"
-            [cluster]
-            tls.enabled = true
-            master = { count = 2, credentials = "{{Path.GetFileName(credentials.Path)}}" }
-            [[step]]
-            wait = "count(agent(*)) == 9"
-            """);
-
-        var (code, output, errors) = await MockProcess.RunAsync(
-            "scenario", "run", scenario.Path, "--", "sh", "-c",
-            $"{MockProgram.Path} ctl --credential ann:x agents add 7; exec curl -sN "
-                + "--cacert {ca_file} -u ann:x -H 'Content-Type: application/json' "
-                + $"-d '{Subscribe}' {{url}}/api/v1/scheduler");
-
-        Assert.True(code == 0, output + errors);
-    }
-
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task The_production_demo_runs_as_it_says_and_leaves_no_file()
     {
-        var folder = Directory.CreateTempSubdirectory();
+        using var folder = new TemporaryFolder();
         using var mock = Process.Start(new ProcessStartInfo(
             MockProgram.Path, "demo --production --json --port 0 --speed 20 --log-level error")
         {
-            WorkingDirectory = folder.FullName,
-            Environment = { ["TMPDIR"] = folder.FullName, ["DOTNET_EnableDiagnostics"] = "0" },
+            WorkingDirectory = folder.Path,
+            Environment = { ["TMPDIR"] = folder.Path, ["DOTNET_EnableDiagnostics"] = "0" },
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         })!; // else it throws
@@ -190,12 +175,11 @@ public sealed class ProductionClientTests
         }
         finally
         {
-            await Programs.RunAsync(new("kill", $"{mock.Id}"));
+            _ = NativeTerminal.Kill(mock.Id, Terminate);
             await mock.WaitForExitAsync();
         }
 
-        Assert.Empty(folder.EnumerateFileSystemInfos());
-        folder.Delete();
+        Assert.Empty(Directory.EnumerateFileSystemEntries(folder.Path));
     }
 
     private static Task SaysAsync(RunningFramework framework, string text) => Patience.UntilAsync(

@@ -7,9 +7,12 @@ using Microsoft.Extensions.Logging;
 namespace MesosMock.EndToEndTests.Production;
 
 /// <summary>A mock master that speaks TLS, clients that trust it, and its warnings.</summary>
-internal sealed class TlsMaster(MasterServer server, TlsMaster.WarningLog log) : IAsyncDisposable
+internal sealed class TlsMaster(MasterServer server, TlsMaster.WarningLog log, TestClock clock)
+    : IAsyncDisposable
 {
     public MasterServer Server => server;
+
+    public TestClock Clock => clock;
 
     public int Port => server.EndPoint.Port;
 
@@ -26,10 +29,10 @@ internal sealed class TlsMaster(MasterServer server, TlsMaster.WarningLog log) :
             Tls = (tls ?? new()) with { IsEnabled = true },
         };
         var log = new WarningLog();
-        return new(
-            await MasterServer.StartAsync(
-                configure?.Invoke(options) ?? options, log, TimeProvider.System),
-            log);
+        var clock = new TestClock();
+        var server = await MasterServer.StartAsync(
+            configure?.Invoke(options) ?? options, log, clock);
+        return new(server, log, clock);
     }
 
     /// <summary>The options of a client that trusts one authority and nobody else.</summary>

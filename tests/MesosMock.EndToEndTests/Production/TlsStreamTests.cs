@@ -8,7 +8,7 @@ public sealed class TlsStreamTests
     // Their offers are 7 MB, more than the system takes off the server's hands.
     private const int ManyAgents = 10_000;
 
-    [Theory]
+    [LinuxTheory(Linux.Sockets)]
     [InlineData("rst", true, false)]
     [InlineData("fin", false, false)]
     [InlineData("mid-record", true, true)]
@@ -18,14 +18,16 @@ public sealed class TlsStreamTests
         using var framework = await SubscribeAsync(master);
 
         await ActAsync(master, $"fault add conn.reset how={how} max=1");
-        var rest = await framework.Stream.ReadToEndAsync();
+        var rest = await framework.Stream.ReadToAsync(isWithinRecord ? "100\n{\r\n" : "");
+        await (isReset ? master.Clock.AllowResetAsync() : Task.CompletedTask);
+        rest += await framework.Stream.ReadToEndAsync();
 
         Assert.Equal(isReset, framework.Stream.WasReset);
         Assert.Equal(isWithinRecord, rest.Contains("100\n{\r\n", StringComparison.Ordinal));
         Assert.DoesNotContain(LastChunk, rest);
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Sockets)]
     [InlineData("fin", false)]
     [InlineData("rst", true)]
     public async Task A_read_breaks_off_in_the_middle(string how, bool isReset)
@@ -36,10 +38,11 @@ public sealed class TlsStreamTests
 
         connection.Send("GET", "/state", "");
         var head = new RawResponse(await connection.ReadToAsync("\r\n\r\n"));
-        var body = await connection.ReadToEndAsync();
+        await connection.ReadBytesAsync(int.Parse(head.Header("Content-Length")!) / 2);
+        await (isReset ? master.Clock.AllowResetAsync() : Task.CompletedTask);
+        var rest = await connection.ReadToEndAsync();
 
-        Assert.Equal(isReset, connection.WasReset);
-        Assert.Equal(int.Parse(head.Header("Content-Length")!) / 2, body.Length);
+        Assert.Equal(("", isReset), (rest, connection.WasReset));
     }
 
     [Theory]
@@ -72,7 +75,7 @@ public sealed class TlsStreamTests
         Assert.Empty(master.Warnings);
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Sockets)]
     [InlineData(64 << 10, false)]
     [InlineData(64 << 20, true)]
     public async Task A_slow_reader_is_cut_only_behind_the_bound(int bound, bool isWhole)

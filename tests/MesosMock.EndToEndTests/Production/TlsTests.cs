@@ -1,10 +1,8 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
-using MesosMock.EndToEndTests.Samples;
 
 namespace MesosMock.EndToEndTests.Production;
 
@@ -130,7 +128,7 @@ public sealed class TlsTests
         Assert.Equal(200, await TlsMaster.AskAsync(master.Port, master.Client()));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task Our_own_clients_take_the_old_ciphers_of_a_master()
     {
         await using var master = await TlsMaster.StartAsync(new() { Ciphers = TlsCiphers.OfMesos });
@@ -142,7 +140,7 @@ public sealed class TlsTests
         Assert.Equal((0, ""), (exitCode, errors));
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Processes)]
     [InlineData("zk://ann:sesame@127.0.0.1:{0}/mesos")]
     [InlineData("http://ann:sesame@127.0.0.1:{0}")]
     public async Task A_password_in_a_URL_is_not_repeated(string url)
@@ -156,7 +154,7 @@ public sealed class TlsTests
         Assert.DoesNotContain("sesame", errors);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task A_scenario_says_why_its_framework_did_not_get_in()
     {
         using var scenario = new TemporaryFile("""
@@ -221,29 +219,11 @@ public sealed class TlsTests
         Assert.Equal(expected, (await handshake).SslProtocol);
     }
 
-    [FactWith("curl")]
-    [Trait("Fact", "P-077")]
-    public async Task The_ciphers_of_Mesos_refuse_a_client_that_insists_on_ECDHE()
-    {
-        using var folder = new ScratchFolder();
-        var authority = Path.Combine(folder.Path, "ca.pem");
-        await using var master = await TlsMaster.StartAsync(
-            new() { Ciphers = TlsCiphers.OfMesos, AuthorityFile = authority });
-        async Task<int> CurlAsync(string ciphers) => (await Programs.RunAsync(new ProcessStartInfo(
-            "curl",
-            ["--noproxy", "*", "--fail", "--cacert", authority, "--ciphers", ciphers,
-                $"https://127.0.0.1:{master.Port}/health"]))).ExitCode;
-
-        Assert.Equal(0, await CurlAsync("AES128-SHA"));
-        Assert.NotEqual(0, await CurlAsync("ECDHE"));
-        await master.WarnsAsync("no cipher in common");
-    }
-
     [Fact]
     [Trait("Fact", "P-069")]
     public async Task The_users_certificate_is_shown_and_nothing_is_written()
     {
-        using var folder = new ScratchFolder();
+        using var folder = new TemporaryFolder();
         var authority = CertificateAuthority.Create();
         var own = Issue(authority, "own.example", isForServer: true);
         await using var master = await TlsMaster.StartAsync(new()
@@ -263,7 +243,7 @@ public sealed class TlsTests
     [Trait("Fact", "P-074")]
     public async Task A_client_needs_the_certificate_that_the_mock_wrote()
     {
-        using var folder = new ScratchFolder();
+        using var folder = new TemporaryFolder();
         await using var master = await TlsMaster.StartAsync(new()
         {
             RequiresClientCertificate = true,

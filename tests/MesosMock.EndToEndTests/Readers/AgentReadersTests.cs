@@ -24,7 +24,7 @@ public sealed class AgentReadersTests : IAsyncLifetime, IDisposable
     public async Task InitializeAsync()
     {
         var moment = DurationDistribution.Constant(TimeSpan.FromMilliseconds(1));
-        _master = await OwnMaster.StartAsync(options => options with
+        _master = await OwnMaster.StartInRealTimeAsync(options => options with
         {
             Cluster = options.Cluster with
             {
@@ -135,7 +135,7 @@ public sealed class AgentReadersTests : IAsyncLifetime, IDisposable
         other.Start();
         var port = ((System.Net.IPEndPoint)other.LocalEndpoint).Port;
 
-        var error = await Assert.ThrowsAsync<IOException>(() => OwnMaster.StartAsync(
+        var error = await Assert.ThrowsAsync<IOException>(() => OwnMaster.StartInRealTimeAsync(
             options => options with { Cluster = options.Cluster with { AgentPort = port } }));
 
         Assert.Contains(

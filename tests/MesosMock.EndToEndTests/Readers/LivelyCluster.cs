@@ -45,7 +45,7 @@ public sealed class LivelyCluster : IAsyncLifetime
     public async Task InitializeAsync()
     {
         var moment = DurationDistribution.Constant(TimeSpan.FromMilliseconds(1));
-        _master = await OwnMaster.StartAsync(options => options with
+        _master = await OwnMaster.StartInRealTimeAsync(options => options with
         {
             Cluster = options.Cluster with
             {

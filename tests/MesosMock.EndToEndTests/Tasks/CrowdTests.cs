@@ -6,7 +6,7 @@ public sealed class CrowdTests
     [Fact]
     public async Task Two_hundred_frameworks_at_once_run_their_tasks()
     {
-        await using var own = await OwnMaster.StartAsync(OwnMaster.WithShortLives);
+        await using var own = await OwnMaster.StartInRealTimeAsync(OwnMaster.WithShortLives);
 
         var runs = await Task.WhenAll(Enumerable.Range(0, 200).Select(number =>
             TaskRunner.RunAsync(own.Port, $"f{number}", Lives.Ids($"f{number}", 3))));

@@ -53,7 +53,7 @@ public sealed class FormatTests
     [InlineData(WireFormat.Json, WireFormat.Json)]
     public async Task A_task_lives_in_any_mix_of_formats(WireFormat calls, WireFormat events)
     {
-        await using var own = await OwnMaster.StartAsync(OwnMaster.WithShortLives);
+        await using var own = await OwnMaster.StartInRealTimeAsync(OwnMaster.WithShortLives);
         using var stream = new RawConnection(own.Port);
         var contentType = calls == WireFormat.Json ? Subscriber.Json : Subscriber.Protobuf;
         stream.Send(

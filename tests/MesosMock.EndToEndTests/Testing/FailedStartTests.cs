@@ -13,13 +13,13 @@ public sealed partial class FailedStartTests : IDisposable
 {
     private static readonly TaskRuleOptions Invalid = new() { Match = "task(" };
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("mesosmock-");
+    private readonly TemporaryFolder _folder = new();
 
     [Fact]
     public async Task A_server_that_fails_to_start_closes_its_port_and_its_files()
     {
-        var record = Path.Combine(_folder.FullName, "record.jsonl");
-        var journal = Path.Combine(_folder.FullName, "journal.jsonl");
+        var record = _folder.PathOf("record.jsonl");
+        var journal = _folder.PathOf("journal.jsonl");
 
         await Assert.ThrowsAnyAsync<Exception>(() => OwnMaster.StartAsync(options => options with
         {
@@ -49,7 +49,7 @@ public sealed partial class FailedStartTests : IDisposable
         Assert.StartsWith("Task rule task(: ", error.Message);
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _folder.Dispose();
 
     [GeneratedRegex("\"port\":([1-9][0-9]*)", RegexOptions.IgnoreCase)]
     private static partial Regex Port();

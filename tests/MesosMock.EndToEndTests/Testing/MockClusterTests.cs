@@ -7,6 +7,8 @@ namespace MesosMock.EndToEndTests.Testing;
 /// <summary>Clusters of the library for tests, in this process and in another.</summary>
 public sealed class MockClusterTests
 {
+    private static readonly MockClusterOptions Patient = new() { Patience = Patience.Max };
+
     private static readonly JsonSerializerOptions Strict = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
@@ -16,8 +18,8 @@ public sealed class MockClusterTests
     [Fact]
     public async Task Clusters_at_the_same_time_do_not_meet()
     {
-        await using var one = await MockCluster.StartAsync(new() { Seed = 7, Agents = 3 });
-        await using var other = await MockCluster.StartAsync(new() { Seed = 8 });
+        await using var one = await MockCluster.StartAsync(Patient with { Seed = 7, Agents = 3 });
+        await using var other = await MockCluster.StartAsync(Patient with { Seed = 8 });
 
         await one.Agents("S1").KillAsync();
         await one.WaitForAsync("count(agent(state=registered)) == 2");
@@ -30,7 +32,7 @@ public sealed class MockClusterTests
     [Fact]
     public async Task What_the_control_API_says_is_all_in_the_types()
     {
-        await using var cluster = await MockCluster.StartAsync(new() { Speed = 20 });
+        await using var cluster = await MockCluster.StartAsync(Patient with { Speed = 20 });
         await cluster.Faults.AddAsync(new("update.duplicate")
         {
             Target = "task(none-*)",
@@ -57,14 +59,14 @@ public sealed class MockClusterTests
     [Fact]
     public async Task A_call_that_came_before_the_expectation_counts_unless_told_otherwise()
     {
-        await using var cluster = await MockCluster.StartAsync();
+        await using var cluster = await MockCluster.StartAsync(Patient);
         using var framework = await Subscriber.SubscribeAsync(cluster.Url.Port);
 
         var seen = await cluster.ExpectCallAsync("SUBSCRIBE");
         await cluster.ExpectNeverAsync(
             "call(SUBSCRIBE)", TimeSpan.FromMilliseconds(1), after: seen);
         var failure = await Assert.ThrowsAsync<ExpectationException>(() =>
-            cluster.ExpectNeverAsync("call(SUBSCRIBE)", TimeSpan.FromSeconds(10)));
+            cluster.ExpectNeverAsync("call(SUBSCRIBE)", Patience.Max));
 
         Assert.Contains("expected:      never call(SUBSCRIBE)", failure.Message);
     }
@@ -72,9 +74,9 @@ public sealed class MockClusterTests
     [Fact]
     public async Task A_failure_tells_the_story_and_keeps_the_journal()
     {
-        var folder = Directory.CreateTempSubdirectory("mesosmock-");
+        using var folder = new TemporaryFolder();
         await using var cluster = await MockCluster.StartAsync(
-            new() { Seed = 7, JournalFolder = folder.FullName });
+            Patient with { Seed = 7, JournalFolder = folder.Path });
         using var framework = await Subscriber.SubscribeAsync(cluster.Url.Port);
 
         var failure = await Assert.ThrowsAsync<ExpectationException>(() => cluster.ExpectCallAsync(
@@ -85,19 +87,18 @@ public sealed class MockClusterTests
         Assert.Contains("nearest:       SUBSCRIBE", failure.Message);
         Assert.Contains("-> call     SUBSCRIBE", failure.Message);
         Assert.Contains(failure.Journal, entry => entry is { Kind: "call", Type: "SUBSCRIBE" });
-        var file = Assert.Single(folder.GetFiles());
-        Assert.Contains(file.FullName, failure.Message);
-        Assert.Equal(failure.Journal.Count, (await File.ReadAllLinesAsync(file.FullName)).Length);
-        folder.Delete(recursive: true);
+        var file = Assert.Single(Directory.GetFiles(folder.Path));
+        Assert.Contains(file, failure.Message);
+        Assert.Equal(failure.Journal.Count, (await File.ReadAllLinesAsync(file)).Length);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     public async Task The_same_test_drives_a_mock_in_another_process()
     {
         await using var mock = await MockProcess.StartAsync("--seed", "7", "-logLevel=error");
         using var framework = await Subscriber.SubscribeAsync(mock.Port);
         await using var cluster = await MockCluster.ConnectAsync(
-            new($"http://127.0.0.1:{mock.Port}"));
+            new($"http://127.0.0.1:{mock.Port}"), Patient);
 
         var cut = await cluster.Agents("S1").PartitionAsync();
         await cluster.ExpectNeverAsync("call(SUBSCRIBE)", TimeSpan.FromMilliseconds(1));
@@ -110,7 +111,7 @@ public sealed class MockClusterTests
     [Fact]
     public async Task A_rule_is_fired_and_healed_by_its_number()
     {
-        await using var cluster = await MockCluster.StartAsync();
+        await using var cluster = await MockCluster.StartAsync(Patient);
 
         var added = await cluster.Faults.AddAsync(
             new("agent.partition-return") { Target = "agent(S0)", IsArmed = false });
@@ -125,11 +126,11 @@ public sealed class MockClusterTests
     [Fact]
     public async Task The_findings_and_rules_of_the_linter_can_be_read()
     {
-        await using var cluster = await MockCluster.StartAsync();
+        await using var cluster = await MockCluster.StartAsync(Patient);
         using var framework = await Subscriber.SubscribeAsync(cluster.Url.Port);
 
         await framework.CallAsync("\"type\":\"KILL\"");
-        await cluster.Control.WaitAsync("lint(CALL-MALFORMED)", TimeSpan.FromMinutes(3), after: 0);
+        await cluster.Control.WaitAsync("lint(CALL-MALFORMED)", Patience.Max, after: 0);
 
         var finding = Assert.Single((await cluster.Control.GetLintAsync("error")).Findings);
         var rules = await cluster.Control.GetLintRulesAsync();
@@ -141,7 +142,8 @@ public sealed class MockClusterTests
     [Fact]
     public async Task The_state_tells_what_waits_for_a_framework()
     {
-        await using var cluster = await MockCluster.StartAsync();
+        await using var cluster = await MockCluster.StartAsync(Patient);
+        await cluster.Time.PauseAsync();
         using var framework = await Subscriber.SubscribeAsync(cluster.Url.Port);
         await cluster.ExpectEventAsync("OFFERS");
         Assert.Empty((await cluster.GetStateAsync()).Waits);
@@ -158,7 +160,7 @@ public sealed class MockClusterTests
     [Fact]
     public async Task The_journal_is_told_as_it_grows()
     {
-        await using var cluster = await MockCluster.StartAsync();
+        await using var cluster = await MockCluster.StartAsync(Patient);
 
         await cluster.Time.PauseAsync();
         await foreach (var entry in cluster.Control.StreamJournalAsync(after: 0, kind: "action"))

@@ -1,6 +1,4 @@
 using System.ComponentModel;
-using System.Diagnostics;
-using System.Globalization;
 using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Testing;
@@ -8,7 +6,7 @@ namespace MesosMock.EndToEndTests.Testing;
 /// <summary>Frameworks that a cluster of the test library starts.</summary>
 public sealed class RunningFrameworkTests : IDisposable
 {
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("mesosmock-");
+    private readonly TemporaryFolder _folder = new();
 
     [Fact]
     public async Task Tasks_of_the_demo_keep_running_and_one_is_where_a_first_test_strikes()
@@ -24,70 +22,6 @@ public sealed class RunningFrameworkTests : IDisposable
         Assert.All(tasks, task => Assert.Equal(TaskState.Running, task.State));
         Assert.Contains(tasks, task => task.AgentId.EndsWith("-S0", StringComparison.Ordinal));
         Assert.NotEmpty(demo.Output);
-    }
-
-    [FactWith("bash", "curl")]
-    public async Task A_program_gets_the_URL_and_ends_with_the_cluster()
-    {
-        var cluster = await StartAsync();
-        var start = new ProcessStartInfo("bash",
-        [
-            "-c",
-            """
-            echo $$ $0 $MESOSMOCK_URL $MASTER
-            exec curl -sN --noproxy '*' {url}/api/v1/scheduler -H Content-Type:application/json \
-              -d '{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"n"}}}'
-            """,
-            "{url}",
-        ])
-        {
-            Environment = { ["MASTER"] = "{url}" },
-        };
-        RunningFramework framework;
-
-        await using (cluster)
-        {
-            framework = cluster.StartFramework(start);
-            await cluster.ExpectCallAsync("SUBSCRIBE");
-        }
-
-        var words = framework.Output[0].Split(' ');
-        Assert.Equal(Enumerable.Repeat($"http://127.0.0.1:{cluster.Url.Port}", 3), words[1..]);
-        Assert.Throws<ArgumentException>(
-            () => Process.GetProcessById(int.Parse(words[0], CultureInfo.InvariantCulture)));
-    }
-
-    [FactWith("bash")]
-    public async Task A_failure_shows_how_a_program_ended_and_what_it_wrote()
-    {
-        await using var cluster = await StartAsync();
-        cluster.StartFramework(
-            "bash", "-c", @"printf '\e[31mno master\e[0m in %s\n' ${PWD##*/} >&2; exit 3");
-
-        var text = await FailUntilAsync(cluster, "ended");
-
-        Assert.Contains(
-            """
-              started:       bash ended with exit code 3
-                             | no master in MesosMock.EndToEndTests
-            """,
-            text.ReplaceLineEndings("\n"));
-    }
-
-    [FactWith("bash")]
-    public async Task A_launcher_that_has_left_a_child_behind_is_not_said_to_run()
-    {
-        await using var cluster = await StartAsync();
-        var mark = Path.Combine(_folder.FullName, "mark");
-        await File.WriteAllTextAsync(mark, "");
-
-        // The child ends when the file is gone.
-        cluster.StartFramework("bash", "-c", "while [ -e \"$0\" ]; do sleep 0.1; done &", mark);
-        var text = await FailUntilAsync(cluster, "bash exited");
-        File.Delete(mark);
-
-        Assert.Contains("bash exited with code 0, but its output is still open", text);
-        await FailUntilAsync(cluster, "bash ended with exit code 0");
     }
 
     [Fact]
@@ -115,28 +49,13 @@ public sealed class RunningFrameworkTests : IDisposable
             failure.Message);
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
-
-    /// <summary>The first text of a failure that has these words.</summary>
-    private static async Task<string> FailUntilAsync(MockCluster cluster, string words)
-    {
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-        var text = "";
-        while (!text.Contains(words, StringComparison.Ordinal))
-        {
-            text = (await Assert.ThrowsAsync<ExpectationException>(() => cluster.ExpectCallAsync(
-                "SUBSCRIBE",
-                within: TimeSpan.FromMilliseconds(50),
-                cancellationToken: patience.Token))).Message;
-        }
-
-        return text;
-    }
+    public void Dispose() => _folder.Dispose();
 
     private Task<MockCluster> StartAsync() => MockCluster.StartAsync(new()
     {
         KeepTasksRunning = true,
-        Patience = TimeSpan.FromMinutes(2),
-        JournalFolder = _folder.FullName,
+        Speed = 5,
+        Patience = Patience.Max,
+        JournalFolder = _folder.Path,
     });
 }

@@ -11,7 +11,7 @@ public sealed class ControlDocumentTests
     [Fact]
     public void The_document_lists_every_action_as_the_catalogue_has_it()
     {
-        var path = Path.Combine(SourceTree.Root, "docs", "CONTROL.md");
+        var path = Path.Combine(Checkout.Root, "docs", "CONTROL.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var start = text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
         var end = text.IndexOf(End, StringComparison.Ordinal);

@@ -8,7 +8,7 @@ public sealed class HelpCommandTests
     [Fact]
     public async Task Every_page_of_the_manual_is_listed_and_printed_as_plain_text()
     {
-        var pages = Directory.GetFiles(Path.Combine(SourceTree.Root, "docs"), "*.md");
+        var pages = Directory.GetFiles(Path.Combine(Checkout.Root, "docs"), "*.md");
         var list = await InvokeAsync("help");
 
         Assert.NotEmpty(pages);

@@ -7,9 +7,9 @@ public sealed class AclFileTests : IDisposable
 {
     private const string Anybody = """{"type":"ANY"}""";
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
+    private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [Trait("Fact", "P-023")]
@@ -19,7 +19,7 @@ public sealed class AclFileTests : IDisposable
     {
         const string Text = "{\r\n  \"permissive\": true\r\n}\r\n\r\n";
         File.WriteAllText(
-            Path.Combine(_folder.FullName, "acls.json"), Text, Encoding.GetEncoding(encoding));
+            _folder.PathOf("acls.json"), Text, Encoding.GetEncoding(encoding));
 
         var loaded = Load($"acls = '{name}'\nroles = ['a', 'b/c']\nroot_submissions = false");
 
@@ -32,7 +32,7 @@ public sealed class AclFileTests : IDisposable
     [Fact]
     public void All_mistakes_of_a_file_are_told_with_their_lines()
     {
-        var path = Path.Combine(_folder.FullName, "acls.json");
+        var path = _folder.PathOf("acls.json");
         File.WriteAllText(path, $$$"""
             {
               "view_flags": [{"principals": {{{Anybody}}}, "flags": {"values": ["port"]}}],
@@ -130,7 +130,7 @@ public sealed class AclFileTests : IDisposable
         Assert.Contains(words, Assert.Single(Load(line).Problems), StringComparison.Ordinal);
 
     private LoadedConfiguration Load(string keys) => ConfigurationLoader.Read(
-        Path.Combine(_folder.FullName, "config.toml"),
+        _folder.PathOf("config.toml"),
         Encoding.UTF8.GetBytes($"[master]\n{keys}"),
         []);
 }

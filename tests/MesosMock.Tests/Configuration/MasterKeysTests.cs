@@ -8,7 +8,7 @@ public sealed class MasterKeysTests : IDisposable
 {
     private const string Json = """{"credentials":[{"principal":"al","secret":"red"}]}""";
 
-    private readonly string _folder = Directory.CreateTempSubdirectory("mesosmock-").FullName;
+    private readonly TemporaryFolder _folder = new();
 
     [Theory]
     [InlineData("count = 3", null, "5050 5051 5052")]
@@ -112,9 +112,9 @@ public sealed class MasterKeysTests : IDisposable
         Assert.Contains("has a colon", Assert.Single(loaded.Warnings));
     }
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => _folder.Dispose();
 
-    private string PathOf(string name) => Path.Combine(_folder, name);
+    private string PathOf(string name) => _folder.PathOf(name);
 
     private LoadedConfiguration Load(string lines, params FlagValue[] flags) =>
         ConfigurationLoader.Read(

@@ -8,7 +8,7 @@ namespace MesosMock.Tests.Configuration;
 /// <summary>The table [tls], and the files that it names.</summary>
 public sealed class TlsReaderTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("mesosmock-tls-").FullName;
+    private readonly TemporaryFolder _folder = new();
 
     public TlsReaderTests()
     {
@@ -95,9 +95,9 @@ public sealed class TlsReaderTests : IDisposable
     public void What_protects_less_than_it_seems_is_warned_of(string lines, string expected) =>
         Assert.Contains(expected, Assert.Single(Load(lines).Warnings));
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => _folder.Dispose();
 
-    private string PathOf(string name) => Path.Combine(_folder, name);
+    private string PathOf(string name) => _folder.PathOf(name);
 
     private LoadedConfiguration Load(string lines) => ConfigurationLoader.Read(
         PathOf("config.toml"), Encoding.UTF8.GetBytes($"[tls]\nenabled = true\n{lines}"), []);

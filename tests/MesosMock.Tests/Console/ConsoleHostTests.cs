@@ -24,7 +24,7 @@ public sealed class ConsoleHostTests
         host.Start();
 
         host.Suspend();
-        await terminal.TookAgain.Task.WaitAsync(TimeSpan.FromSeconds(30));
+        await terminal.TookAgain.Task.WaitAsync(Patience.Max);
         host.Dispose();
 
         await host.Ended;

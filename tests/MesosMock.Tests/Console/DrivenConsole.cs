@@ -25,7 +25,7 @@ internal sealed class DrivenConsole : IDisposable
 
     public ConsoleApp App => _console.App;
 
-    public ManualTime Time => _console.Time;
+    public FakeTimeProvider Time => _console.Time;
 
     /// <summary>Lines that were sent, with their answers.</summary>
     public List<(string Line, CallReply Reply)> Answers { get; } = [];

@@ -33,9 +33,10 @@ internal sealed class HeadlessConsole : IDisposable
         _screen = new ConsoleScreen(_gui, App, look, _ => { });
         _ = _gui.Begin(_screen.Window);
         Settle();
+        ClosesConsolesAttribute.Add(this);
     }
 
-    public ManualTime Time { get; } = new();
+    public FakeTimeProvider Time { get; } = new(DateTimeOffset.UnixEpoch.AddYears(50));
 
     public ConsoleApp App { get; }
 
@@ -51,15 +52,15 @@ internal sealed class HeadlessConsole : IDisposable
         return this;
     }
 
-    /// <summary>Types a text.</summary>
+    /// <summary>Types a text, faster than frames come.</summary>
     public HeadlessConsole Type(string text)
     {
         foreach (var letter in text)
         {
             _gui.InjectKey(new Key(letter));
-            Settle();
         }
 
+        Settle();
         return this;
     }
 
@@ -123,8 +124,11 @@ internal sealed class HeadlessConsole : IDisposable
 
     public void Dispose()
     {
-        _screen.Dispose();
-        _gui.Dispose();
+        if (_gui.Initialized)
+        {
+            _screen.Dispose();
+            _gui.Dispose();
+        }
     }
 
     /// <summary>The library writes to no terminal, also where the tests have one.</summary>

@@ -11,7 +11,7 @@ public sealed class KeyDocumentTests
     [Fact]
     public void The_document_lists_every_key_as_panes_and_catalogue_have_it()
     {
-        var path = Path.Combine(SourceTree.Root, "docs", "CONSOLE.md");
+        var path = Path.Combine(Checkout.Root, "docs", "CONSOLE.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var start = text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
         var end = text.IndexOf(End, StringComparison.Ordinal);

@@ -24,7 +24,7 @@ public sealed class PaneGoldenTests
     public void The_timeline_tells_what_led_to_an_entry_and_e_explains_an_agent()
     {
         using var console = new HeadlessConsole(120, 35);
-        using var journal = new JournalStore(1_000, null, new FrozenTime());
+        using var journal = new JournalStore(1_000, null, new FakeTimeProvider());
         var cluster = ClusterWith(journal);
         console.App.Context.Sources.Journal = journal;
         console.App.Update(cluster.View);
@@ -41,7 +41,7 @@ public sealed class PaneGoldenTests
     /// <summary>Compares all panes with how they looked.</summary>
     internal static void Verify(string name, HeadlessConsole console, bool isColored)
     {
-        using var journal = new JournalStore(1_000, null, new FrozenTime());
+        using var journal = new JournalStore(1_000, null, new FakeTimeProvider());
         var cluster = ClusterWith(journal);
         console.App.Context.Sources.Traffic = new FakeTraffic();
         console.App.Context.Sources.Journal = journal;

@@ -12,7 +12,7 @@ public sealed class TableModelTests
         },
     ];
 
-    private readonly ManualTime _time = new();
+    private readonly FakeTimeProvider _time = new();
     private readonly TableModel<int> _table;
 
     public TableModelTests() => _table = new(Columns, row => new($"{row}"), _time);

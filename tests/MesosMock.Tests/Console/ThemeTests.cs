@@ -43,7 +43,8 @@ public sealed class ThemeTests
     [Fact]
     public void Mistakes_are_named_with_their_place_and_the_rest_holds()
     {
-        using var file = new ThemeFile("base = \"dark\"\n[ui]\nborde = \"red\"\ntext = \"gren\"\n");
+        using var file = new TemporaryFile(
+            "base = \"dark\"\n[ui]\nborde = \"red\"\ntext = \"gren\"\n");
 
         var (theme, problem) = new ThemeFiles().Find(file.Path);
 
@@ -59,7 +60,7 @@ public sealed class ThemeTests
     [Fact]
     public void An_empty_list_is_a_mistake_and_what_was_there_stays()
     {
-        using var file = new ThemeFile(
+        using var file = new TemporaryFile(
             "base = []\n[palette]\nfg = []\n[ui]\ntext = []\n[graph]\ngradient = []\n");
 
         var (theme, problem) = new ThemeFiles().Find(file.Path);
@@ -99,7 +100,7 @@ public sealed class ThemeTests
     [Fact]
     public void A_theme_that_is_edited_is_read_anew_once()
     {
-        using var file = new ThemeFile("[ui]\ntext = \"red\"\n");
+        using var file = new TemporaryFile("[ui]\ntext = \"red\"\n");
         var themes = new ThemeFiles();
         _ = themes.Find(file.Path);
         Assert.Null(themes.Reload());
@@ -144,19 +145,6 @@ public sealed class ThemeTests
         var color = ThemeColor.Parse(text)!.Value; // one of those above
 
         Assert.Equal(ansi, ColorSpace.ToAnsi16(color));
-    }
-
-    private sealed class ThemeFile : IDisposable
-    {
-        public ThemeFile(string text)
-        {
-            Path = System.IO.Path.GetTempFileName() + ".toml";
-            File.WriteAllText(Path, text);
-        }
-
-        public string Path { get; }
-
-        public void Dispose() => File.Delete(Path);
     }
 
     /// <summary>The contrast of two colours after WCAG 2: 1 for none, 21 for black on

@@ -6,11 +6,11 @@ namespace MesosMock.Tests.Console;
 /// <summary>What was in a user's file stays until the new content is there.</summary>
 public sealed class UserFileTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("mesosmock-").FullName;
+    private readonly TemporaryFolder _folder = new();
 
-    private string Target => Path.Combine(_folder, "config.toml");
+    private string Target => _folder.PathOf("config.toml");
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public void Whoever_reads_the_old_content_reads_it_to_its_end()
@@ -22,16 +22,16 @@ public sealed class UserFileTests : IDisposable
 
         Assert.Equal("old content", reader.ReadToEnd());
         Assert.Equal("new", File.ReadAllText(Target));
-        Assert.Single(Directory.GetFiles(_folder));
+        Assert.Single(Directory.GetFiles(_folder.Path));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Files)]
     [UnsupportedOSPlatform("windows")]
     public void Rights_and_links_stay_as_they_were()
     {
         File.WriteAllText(Target, "old");
         File.SetUnixFileMode(Target, UnixFileMode.UserRead | UnixFileMode.UserWrite);
-        var link = Path.Combine(_folder, "link.toml");
+        var link = _folder.PathOf("link.toml");
         File.CreateSymbolicLink(link, Target);
 
         UserFile.Write(link, "new"u8);
@@ -42,7 +42,7 @@ public sealed class UserFileTests : IDisposable
             UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Target));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Files)]
     public void A_device_is_written_to_and_not_replaced()
     {
         UserFile.Write("/dev/null", "text"u8);
@@ -59,6 +59,6 @@ public sealed class UserFileTests : IDisposable
         Assert.Throws<IOException>(() => UserFile.Create(Target, "second"u8));
 
         Assert.Equal("first", Encoding.UTF8.GetString(File.ReadAllBytes(Target)));
-        Assert.Single(Directory.GetFiles(_folder));
+        Assert.Single(Directory.GetFiles(_folder.Path));
     }
 }

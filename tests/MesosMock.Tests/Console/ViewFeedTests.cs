@@ -5,7 +5,7 @@ public sealed class ViewFeedTests
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
-    private readonly ManualTime _time = new();
+    private readonly FakeTimeProvider _time = new();
     private readonly CountingConsole _cluster = new();
     private readonly ViewFeed _feed;
 

@@ -68,7 +68,7 @@ public sealed partial class FactsTests
     }
 
     private static IEnumerable<(string Fact, string Status, string Sentence)> Rows() =>
-        File.ReadLines(Path.Combine(SourceTree.Root, "tests", "FACTS.md"))
+        File.ReadLines(Path.Combine(Checkout.Root, "tests", "FACTS.md"))
             .Select(line => Row().Match(line))
             .Where(match => match.Success)
             .Select(match => (
@@ -78,7 +78,7 @@ public sealed partial class FactsTests
 
     private static SortedSet<string> NamedFacts() =>
         new(
-            FactsByReflection().Concat(FactsInEndToEndSources()).Concat(FactsInStories()),
+            FactsByReflection().Concat(FactsInOtherProjects()).Concat(FactsInStories()),
             StringComparer.Ordinal);
 
     private static IEnumerable<string> FactsByReflection() =>
@@ -91,13 +91,12 @@ public sealed partial class FactsTests
                 && attribute.ConstructorArguments[0].Value is "Fact")
             .SelectMany(attribute => FactsIn((string)attribute.ConstructorArguments[1].Value!));
 
-    /// <summary>
-    /// That assembly needs a published executable, so its sources are read instead.
+    /// <summary>This project does not refer to those assemblies, so it reads their sources.
     /// </summary>
-    private static IEnumerable<string> FactsInEndToEndSources() =>
+    private static IEnumerable<string> FactsInOtherProjects() =>
         SourceTree.Files
-            .Where(file => file.Path.StartsWith(
-                "tests/MesosMock.EndToEndTests/", StringComparison.Ordinal))
+            .Where(file =>
+                file.Path.Split('/')[1] is "MesosMock.EndToEndTests" or "MesosMock.SystemTests")
             .SelectMany(file => file.Lines)
             .SelectMany(line => FactTrait().Matches(line))
             .SelectMany(match => FactsIn(match.Groups["facts"].Value));
@@ -105,7 +104,7 @@ public sealed partial class FactsTests
     /// <summary>A story names a fact right before the line that would differ without it.</summary>
     private static IEnumerable<string> FactsInStories() =>
         Directory.GetFiles(
-                Path.Combine(SourceTree.Root, "tests", "MesosMock.Tests", "Scenarios"), "*.txt")
+                Path.Combine(Checkout.Root, "tests", "MesosMock.Tests", "Scenarios"), "*.txt")
             .SelectMany(File.ReadLines)
             .Where(line => line.StartsWith("# Shows ", StringComparison.Ordinal))
             .SelectMany(FactsIn);

@@ -17,7 +17,7 @@ public sealed class ThirdPartyTests
     [Fact]
     public void Every_package_that_is_published_along_is_listed_with_its_licence()
     {
-        var path = Path.Combine(SourceTree.Root, "THIRD_PARTY.md");
+        var path = Path.Combine(Checkout.Root, "THIRD_PARTY.md");
         var packages = Packages("MesosMock").Concat(Packages("MesosMock.Testing"))
             .DistinctBy(package => package.Name)
             .OrderBy(package => package.Name, StringComparer.Ordinal)
@@ -59,7 +59,7 @@ public sealed class ThirdPartyTests
     /// <summary>Packages that bring assemblies to a project, also through others.</summary>
     private static IEnumerable<(string Name, string License)> Packages(string project)
     {
-        var path = Path.Combine(SourceTree.Root, "src", project, "obj", "project.assets.json");
+        var path = Path.Combine(Checkout.Root, "src", project, "obj", "project.assets.json");
         using var assets = JsonDocument.Parse(File.ReadAllText(path));
         var folders = assets.RootElement.GetProperty("packageFolders").EnumerateObject()
             .Select(folder => folder.Name)

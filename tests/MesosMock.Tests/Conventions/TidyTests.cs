@@ -43,10 +43,36 @@ public sealed partial class TidyTests
             : Matching(
                 file.Lines.Index().Select(line => (line.Index + 1, line.Item)), file, Refused()));
 
+    /// <summary>Editors check this and the next rule, but a build does not.</summary>
+    [Fact]
+    public void Using_lines_are_sorted_with_those_of_System_first() => Refuse(file =>
+    {
+        string[] names =
+        [
+            .. file.Lines.Select(line => UsingLine().Match(line).Groups[1].Value)
+                .Where(name => name.Length > 0),
+        ];
+        var sorted = names.OrderBy(name => name.Split('.')[0] != "System")
+            .ThenBy(name => name, StringComparer.OrdinalIgnoreCase);
+        return names.SequenceEqual(sorted) ? [] : [file.Path];
+    });
+
+    [Fact]
+    public void Members_are_named_without_this() => Refuse(
+        file => Matching(WithoutComments(file), file, ThisMember()));
+
     [Fact]
     public void Tests_never_sleep() => Refuse(
         file => file.IsTest && !file.Path.EndsWith("TidyTests.cs", StringComparison.Ordinal)
             ? Matching(file.Code, file, Sleep())
+            : []);
+
+    /// <summary>Times belong to the benchmarks. Seeds are constants.</summary>
+    [Fact]
+    public void Tests_measure_no_time() => Refuse(
+        file => file.Path.Split('/')[1].EndsWith("Tests", StringComparison.Ordinal)
+            && file.Name != nameof(TidyTests)
+            ? Matching(file.Code, file, Measurement())
             : []);
 
     [Fact]
@@ -97,6 +123,15 @@ public sealed partial class TidyTests
 
     [GeneratedRegex("""Thread\.Sleep|Task\.Delay\(\s*(\d|TimeSpan\.From)""")]
     private static partial Regex Sleep();
+
+    [GeneratedRegex("""^using ([\w.]+);$""")]
+    private static partial Regex UsingLine();
+
+    [GeneratedRegex("""\bthis\.(_|[A-Z]\w*\b(?![(<]))""")]
+    private static partial Regex ThisMember();
+
+    [GeneratedRegex("""Stopwatch|Environment\.TickCount""")]
+    private static partial Regex Measurement();
 
     [GeneratedRegex("slave", RegexOptions.IgnoreCase)]
     private static partial Regex OldWord();

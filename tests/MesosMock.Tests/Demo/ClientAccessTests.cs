@@ -5,9 +5,9 @@ namespace MesosMock.Tests.Demo;
 /// <summary>The credentials and files that a client is given.</summary>
 public sealed class ClientAccessTests : IDisposable
 {
-    private readonly string _file = Path.GetTempFileName();
+    private readonly TemporaryFile _file = new();
 
-    public void Dispose() => File.Delete(_file);
+    public void Dispose() => _file.Dispose();
 
     [Theory]
     [InlineData("""{"principal":"ann","secret":"x"}""", "utf-8")]
@@ -17,9 +17,9 @@ public sealed class ClientAccessTests : IDisposable
     [InlineData("# operators\n\nann x\n", "utf-8")]
     public void A_file_gives_its_first_credential(string text, string encoding)
     {
-        File.WriteAllText(_file, text, Encoding.GetEncoding(encoding));
+        File.WriteAllText(_file.Path, text, Encoding.GetEncoding(encoding));
 
-        var header = new ClientAccess { Credential = $"file://{_file}" }.ReadAuthorization();
+        var header = new ClientAccess { Credential = $"file://{_file.Path}" }.ReadAuthorization();
 
         Assert.Equal(new ClientAccess { Credential = "ann:x" }.ReadAuthorization(), header);
         Assert.Equal("Basic YW5uOng=", $"{header}");
@@ -28,15 +28,16 @@ public sealed class ClientAccessTests : IDisposable
     [Fact]
     public void All_mistakes_are_told_at_once_and_without_the_secret()
     {
-        File.WriteAllText(_file, """{"principal":"ann","secret":hush}""");
-        var access = new ClientAccess { Credential = _file, CaFile = _file, CertFile = "/no/such" };
+        File.WriteAllText(_file.Path, """{"principal":"ann","secret":hush}""");
+        var access =
+            new ClientAccess { Credential = _file.Path, CaFile = _file.Path, CertFile = "/no/such" };
 
         var problems = access.FindProblems();
 
         Assert.Collection(
             problems,
-            line => Assert.StartsWith($"Credential: {_file} has no credential", line),
-            line => Assert.StartsWith($"CaFile: {_file} has no valid certificate", line),
+            line => Assert.StartsWith($"Credential: {_file.Path} has no credential", line),
+            line => Assert.StartsWith($"CaFile: {_file.Path} has no valid certificate", line),
             line => Assert.Equal("CertFile: /no/such cannot be read: there is no such file", line));
         Assert.DoesNotContain("hush", string.Concat(problems));
     }

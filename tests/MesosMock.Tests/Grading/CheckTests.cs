@@ -203,7 +203,7 @@ public sealed class CheckTests
     public void The_manual_lists_every_check_as_the_catalogue_has_it()
     {
         const string Begin = "<!-- checks -->\n";
-        var path = Path.Combine(SourceTree.Root, "docs", "GRADE.md");
+        var path = Path.Combine(Checkout.Root, "docs", "GRADE.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var rows = CheckCatalogue.All.Select(check =>
             $"| `{check.Id}` | {TextTypes.WordOf(check.Profile)} | {check.Story} |\n");

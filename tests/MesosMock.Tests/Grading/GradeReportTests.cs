@@ -176,9 +176,9 @@ public sealed class GradeReportTests
     [Fact]
     public void The_output_of_the_framework_goes_into_the_file_of_its_check()
     {
-        var folder = Directory.CreateTempSubdirectory().FullName;
-        File.WriteAllText(Path.Combine(folder, "peace.log"), "of an earlier run");
-        using (var logs = new FrameworkLogs(folder, TextWriter.Null))
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder.PathOf("peace.log"), "of an earlier run");
+        using (var logs = new FrameworkLogs(folder.Path, TextWriter.Null))
         {
             logs.Begin(CheckCatalogue.Peace);
             logs.Write("a");
@@ -187,9 +187,8 @@ public sealed class GradeReportTests
             logs.Write("c");
         }
 
-        Assert.Equal("a", File.ReadAllText(Path.Combine(folder, "peace.log")));
-        Assert.EndsWith("left out\n", File.ReadAllText(Path.Combine(folder, "task-failed.log")));
-        Directory.Delete(folder, recursive: true);
+        Assert.Equal("a", File.ReadAllText(folder.PathOf("peace.log")));
+        Assert.EndsWith("left out\n", File.ReadAllText(folder.PathOf("task-failed.log")));
     }
 
     private static Baseline Read(string text)

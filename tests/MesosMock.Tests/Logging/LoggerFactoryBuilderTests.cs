@@ -60,27 +60,20 @@ public sealed class LoggerFactoryBuilderTests
     [Fact]
     public void The_log_file_gets_whole_lines()
     {
-        var directory = Directory.CreateTempSubdirectory("mesosmock-log-");
-        try
+        using var folder = new TemporaryFolder();
+        var path = Path.Combine(folder.Path, "sub", "mock.log");
+        using (var factory = LoggerFactoryBuilder.Create(
+            new() { File = path }, Info, new ListSink()))
         {
-            var path = Path.Combine(directory.FullName, "sub", "mock.log");
-            using (var factory = LoggerFactoryBuilder.Create(
-                new() { File = path }, Info, new ListSink()))
-            {
-                factory.CreateLogger("Machine").Log(
-                    LogLevel.Warning, default, "dropped", null, (text, _) => text);
-            }
+            factory.CreateLogger("Machine").Log(
+                LogLevel.Warning, default, "dropped", null, (text, _) => text);
+        }
 
-            var file = Assert.Single(Directory.GetFiles(Path.Combine(directory.FullName, "sub")));
-            Assert.EndsWith(" WARN Machine: dropped\n", File.ReadAllText(file));
-        }
-        finally
-        {
-            directory.Delete(recursive: true);
-        }
+        var file = Assert.Single(Directory.GetFiles(folder.PathOf("sub")));
+        Assert.EndsWith(" WARN Machine: dropped\n", File.ReadAllText(file));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Files)]
     public void A_log_file_that_cannot_be_written_is_one_clear_error()
     {
         var error = Assert.Throws<IOException>(() =>

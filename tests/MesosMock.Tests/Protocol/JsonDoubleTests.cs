@@ -6,6 +6,8 @@ namespace MesosMock.Tests.Protocol;
 
 public sealed class JsonDoubleTests
 {
+    private const int Seed = 1;
+
     [Theory]
     [InlineData(0.0, "0.0")]
     [InlineData(-0.0, "-0.0")]
@@ -37,8 +39,7 @@ public sealed class JsonDoubleTests
     [Fact]
     public void Every_double_reads_back_to_itself()
     {
-        var seed = Environment.TickCount;
-        var random = new Random(seed);
+        var random = new Random(Seed);
         for (var i = 0; i < 20_000; i++)
         {
             var value = BitConverter.Int64BitsToDouble(random.NextInt64());
@@ -47,7 +48,7 @@ public sealed class JsonDoubleTests
                 var text = Format(value);
                 Assert.True(
                     value.Equals(double.Parse(text, CultureInfo.InvariantCulture)),
-                    $"seed {seed}: {value:R} became {text}");
+                    $"{value:R} became {text}");
             }
         }
     }

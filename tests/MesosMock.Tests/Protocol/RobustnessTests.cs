@@ -6,28 +6,27 @@ namespace MesosMock.Tests.Protocol;
 
 public sealed class RobustnessTests
 {
+    private const int Seed = 1;
     private const int Rounds = 300;
 
     [Fact]
     public void Random_bytes_never_make_the_readers_throw()
     {
-        var seed = Environment.TickCount;
-        var random = new Random(seed);
+        var random = new Random(Seed);
         var types = WireType.All;
         for (var i = 0; i < Rounds * 20; i++)
         {
             var bytes = new byte[random.Next(80)];
             random.NextBytes(bytes);
-            Read(types[random.Next(types.Count)], bytes, $"seed {seed}, round {i}");
+            Read(types[random.Next(types.Count)], bytes, $"round {i}");
         }
     }
 
     [Fact]
     public void Damaged_messages_never_make_the_readers_throw()
     {
-        var seed = Environment.TickCount;
-        var random = new Random(seed);
-        var messages = new RandomMessages(seed);
+        var random = new Random(Seed);
+        var messages = new RandomMessages(Seed);
         foreach (var type in new[] { WireType.Of<Call>(), WireType.Of<Event>() })
         {
             for (var i = 0; i < Rounds; i++)
@@ -36,7 +35,7 @@ public sealed class RobustnessTests
                 foreach (var format in Enum.GetValues<WireFormat>())
                 {
                     var bytes = Damage(type.Write(message, format), random);
-                    Read(type, bytes, $"seed {seed}, round {i}");
+                    Read(type, bytes, $"round {i}");
                 }
             }
         }
@@ -45,9 +44,8 @@ public sealed class RobustnessTests
     [Fact]
     public void What_the_strict_reader_accepts_of_damaged_text_the_lenient_one_reads_alike()
     {
-        var seed = Environment.TickCount;
-        var random = new Random(seed);
-        var messages = new RandomMessages(seed);
+        var random = new Random(Seed);
+        var messages = new RandomMessages(Seed);
         var type = WireType.Of<Call>();
         for (var i = 0; i < Rounds * 3; i++)
         {
@@ -59,7 +57,7 @@ public sealed class RobustnessTests
                 var (lenient, error) = type.ReadLeniently(json);
                 Assert.True(
                     strict.Equals(lenient),
-                    $"seed {seed}, round {i}: {error} for {Encoding.UTF8.GetString(json)}");
+                    $"round {i}: {error} for {Encoding.UTF8.GetString(json)}");
             }
         }
     }

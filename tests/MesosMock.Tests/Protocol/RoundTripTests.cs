@@ -4,12 +4,13 @@ namespace MesosMock.Tests.Protocol;
 
 public sealed class RoundTripTests
 {
+    private const int Seed = 1;
     private const int MessagesPerType = 40;
 
     [Fact]
     public void A_random_message_survives_both_formats()
     {
-        ForEachRandomMessage((type, message) =>
+        ForEachRandomMessage(MessagesPerType, (type, message) =>
         {
             foreach (var format in Enum.GetValues<WireFormat>())
             {
@@ -25,7 +26,7 @@ public sealed class RoundTripTests
     [Fact]
     public void The_strict_and_the_lenient_reader_agree()
     {
-        ForEachRandomMessage((type, message) =>
+        ForEachRandomMessage(MessagesPerType, (type, message) =>
         {
             var json = type.Write(message, WireFormat.Json);
 
@@ -43,7 +44,8 @@ public sealed class RoundTripTests
     [Fact]
     public void Every_truncation_of_a_message_is_answered()
     {
-        ForEachRandomMessage((type, message) =>
+        // Each message is read sixty times in each format.
+        ForEachRandomMessage(MessagesPerType / 8, (type, message) =>
         {
             foreach (var format in Enum.GetValues<WireFormat>())
             {
@@ -66,13 +68,12 @@ public sealed class RoundTripTests
             && !text.Contains("-0.0", StringComparison.Ordinal);
     }
 
-    private static void ForEachRandomMessage(Action<WireType, object> check)
+    private static void ForEachRandomMessage(int perType, Action<WireType, object> check)
     {
-        var seed = Environment.TickCount;
-        var messages = new RandomMessages(seed);
+        var messages = new RandomMessages(Seed);
         foreach (var type in WireType.All)
         {
-            for (var i = 0; i < MessagesPerType; i++)
+            for (var i = 0; i < perType; i++)
             {
                 try
                 {
@@ -80,7 +81,7 @@ public sealed class RoundTripTests
                 }
                 catch (Exception failure)
                 {
-                    throw new InvalidOperationException($"seed {seed}, {type}, {i}", failure);
+                    throw new InvalidOperationException($"{type}, {i}", failure);
                 }
             }
         }

@@ -15,7 +15,7 @@ internal static class ReleasedFiles
     public static TheoryData<string> Releases => [.. All];
 
     public static string PathOf(string release, string file) =>
-        Path.Combine(SourceTree.Root, "tests", "Released", release, file);
+        Path.Combine(Checkout.Root, "tests", "Released", release, file);
 
     public static string Read(string release, string file) =>
         File.ReadAllText(PathOf(release, file));

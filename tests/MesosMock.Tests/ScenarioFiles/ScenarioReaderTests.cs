@@ -146,21 +146,14 @@ public sealed class ScenarioReaderTests
     [Fact]
     public void Config_is_relative_to_the_file()
     {
-        var folder = Directory.CreateTempSubdirectory("mesosmock-scenario-");
-        try
-        {
-            var path = Path.Combine(folder.FullName, "a.toml");
-            File.WriteAllText(path, $"config = 'fast.toml'\n{AnyStep}");
-            File.WriteAllText(Path.Combine(folder.FullName, "fast.toml"), "speed = 7\nport = 1");
+        using var folder = new TemporaryFolder();
+        var path = folder.PathOf("a.toml");
+        File.WriteAllText(path, $"config = 'fast.toml'\n{AnyStep}");
+        File.WriteAllText(folder.PathOf("fast.toml"), "speed = 7\nport = 1");
 
-            var server = ScenarioReader.Load(path, ScenarioOverrides.None).Scenario!.Server;
+        var server = ScenarioReader.Load(path, ScenarioOverrides.None).Scenario!.Server;
 
-            Assert.Equal((7, 0), (server.Speed, server.Port));
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
+        Assert.Equal((7, 0), (server.Speed, server.Port));
     }
 
     private static LoadedScenario Read(string text) =>

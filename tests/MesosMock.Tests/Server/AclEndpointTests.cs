@@ -141,12 +141,12 @@ public sealed class AclEndpointTests
     public async Task A_request_without_the_right_is_forbidden(
         string target, string body, string answer)
     {
-        var log = Path.GetTempFileName();
+        using var temporary = new TemporaryFile();
+        var log = temporary.Path;
         using var endpoints = new EndpointHarness(Busy(), log);
 
         var allowed = await endpoints.AskAsAsync("ops", target, body);
         var refused = await endpoints.AskAsAsync("dev", target, body);
-        File.Delete(log);
 
         Assert.Equal(200, allowed.Status);
         Assert.Equal((403, answer), refused);

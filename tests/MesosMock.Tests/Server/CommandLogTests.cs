@@ -82,12 +82,13 @@ public sealed class CommandLogTests
     [Fact]
     public void What_a_loop_that_waits_has_written_is_in_the_file()
     {
-        var path = Path.GetTempFileName();
+        using var temporary = new TemporaryFile();
+        var path = temporary.Path;
         using var log = CommandLog.Create(
             new() { RecordFile = path }, default, NullLogger.Instance);
         using var loop = new ClusterLoop(
             new Cluster(new ClusterOptions(), default),
-            new SimulationClock(new FrozenTime(), default, 1),
+            new SimulationClock(new FakeTimeProvider(), default, 1),
             new StreamHub(NullLogger.Instance),
             new TaskCompletionSource<Exception>(),
             log);
@@ -104,7 +105,7 @@ public sealed class CommandLogTests
         Assert.Contains("fault add kill.lost", lines[1]);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Files)]
     public void A_full_disk_ends_the_record_and_nothing_else()
     {
         var log = CommandLog.Create(

@@ -17,7 +17,7 @@ internal sealed class EndpointHarness : IDisposable
     public EndpointHarness(TestCluster cluster, string? logFile = null)
     {
         _cluster = cluster;
-        var time = new FrozenTime();
+        var time = new FakeTimeProvider();
         _journal = new JournalStore(1000, null, time);
         var fault = new TaskCompletionSource<Exception>();
         var hub = new StreamHub(NullLogger.Instance);
@@ -45,7 +45,7 @@ internal sealed class EndpointHarness : IDisposable
     }
 
     /// <summary>The messages that are kept once somebody looks.</summary>
-    public TrafficLog Traffic { get; } = new(new FrozenTime());
+    public TrafficLog Traffic { get; } = new(new FakeTimeProvider());
 
     public SharedPages SharedPages { get; }
 

@@ -52,7 +52,8 @@ public sealed class JournalStoreTests
     [Fact]
     public void An_entry_that_comes_after_the_end_is_kept_and_not_written()
     {
-        var path = Path.GetTempFileName();
+        using var temporary = new TemporaryFile();
+        var path = temporary.Path;
         var journal = new JournalStore(5, path, TimeProvider.System);
         Fill(journal, 2);
         journal.Dispose();
@@ -60,27 +61,26 @@ public sealed class JournalStoreTests
         Fill(journal, 1);
 
         Assert.Equal(2, File.ReadAllLines(path).Length);
-        File.Delete(path);
     }
 
     [Fact]
     public void Every_entry_is_a_line_of_the_file()
     {
-        var path = Path.GetTempFileName();
+        using var temporary = new TemporaryFile();
+        var path = temporary.Path;
         using (var journal = new JournalStore(1, path, TimeProvider.System))
         {
             Fill(journal, 3);
         }
 
         var lines = File.ReadAllLines(path);
-        File.Delete(path);
 
         Assert.Equal(3, lines.Length);
         Assert.StartsWith("{\"seq\":1,\"time\":\"1970-01-01T00:00:00.000000Z\"", lines[0]);
         Assert.Contains("\"text\":\"number 2\"", lines[1]);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Files)]
     public void A_full_disk_is_told_of_once_and_the_journal_goes_on_in_memory()
     {
         var warnings = new List<string>();
@@ -96,7 +96,7 @@ public sealed class JournalStoreTests
         Assert.StartsWith("/dev/full: No space left on device", warning);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Files)]
     public void A_short_journal_meets_the_full_disk_at_its_end()
     {
         var warnings = new List<string>();
@@ -111,7 +111,8 @@ public sealed class JournalStoreTests
     [Fact]
     public void A_line_that_a_killed_process_left_without_its_end_spoils_no_other()
     {
-        var path = Path.GetTempFileName();
+        using var temporary = new TemporaryFile();
+        var path = temporary.Path;
         File.WriteAllText(path, "{\"seq\":1}\n{\"se");
         using (var journal = new JournalStore(10, path, TimeProvider.System))
         {
@@ -120,7 +121,6 @@ public sealed class JournalStoreTests
         }
 
         var lines = File.ReadAllLines(path);
-        File.Delete(path);
 
         Assert.Equal(3, lines.Length);
         Assert.StartsWith("{\"seq\":1,", lines[2], StringComparison.Ordinal);
@@ -129,7 +129,8 @@ public sealed class JournalStoreTests
     [Fact]
     public void What_is_written_in_between_ends_with_a_whole_line()
     {
-        var path = Path.GetTempFileName();
+        using var temporary = new TemporaryFile();
+        var path = temporary.Path;
         using var journal = new JournalStore(10, path, TimeProvider.System);
         Fill(journal, 1_000);
 

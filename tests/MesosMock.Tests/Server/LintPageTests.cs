@@ -10,7 +10,7 @@ public sealed class LintPageTests
     [Fact]
     public void The_rules_of_the_page_are_written_from_the_catalogue()
     {
-        var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "LINT.md"))
+        var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs", "LINT.md"))
             .ReplaceLineEndings("\n");
         var rules = LintCatalogue.All.Select(rule =>
             $"""

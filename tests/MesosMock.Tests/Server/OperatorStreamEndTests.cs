@@ -21,7 +21,7 @@ public sealed class OperatorStreamEndTests
             "stream",
             WireFormat.Json,
             new RecordOutput(pipe.Writer, isChunked: true),
-            new(TimeSpan.FromSeconds(15), 2, new FrozenTime(), new(), NullLogger.Instance));
+            new(TimeSpan.FromSeconds(15), 2, new FakeTimeProvider(), new(), NullLogger.Instance));
         stream.Begin(new TestCluster(TestCluster.Options()).Cluster.View);
         stream.Pump()!.Execute();
         _ = await pipe.Reader.ReadAsync();

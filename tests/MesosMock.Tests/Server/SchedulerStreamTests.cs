@@ -80,7 +80,7 @@ public sealed class SchedulerStreamTests
     [InlineData(EventStream.EventsHeldMax, false)]
     public void Only_a_few_events_wait_for_more(int events, bool isHeld)
     {
-        using var stream = StreamTo(_pipe.Writer, new FrozenTime());
+        using var stream = StreamTo(_pipe.Writer, new FakeTimeProvider(default));
         for (var i = 0; i < events; i++)
         {
             stream.Send(Rescind(i));
@@ -92,7 +92,7 @@ public sealed class SchedulerStreamTests
     [Fact]
     public void The_end_of_a_turn_never_lets_a_scheduler_wait()
     {
-        using var stream = StreamTo(_pipe.Writer, new FrozenTime());
+        using var stream = StreamTo(_pipe.Writer, new FakeTimeProvider(default));
         var hub = new StreamHub(NullLogger.Instance);
         hub.Add(stream);
 
@@ -119,7 +119,7 @@ public sealed class SchedulerStreamTests
         WireFormat.Json,
         new RecordOutput(writer, isChunked: true),
         new StreamContext(
-            TimeSpan.FromSeconds(15), 1 << 20, new FrozenTime(), new(), NullLogger.Instance)
+            TimeSpan.FromSeconds(15), 1 << 20, new FakeTimeProvider(), new(), NullLogger.Instance)
         {
             HoldClock = hold ?? TimeProvider.System,
         });

@@ -32,7 +32,7 @@ public sealed class TrafficLogTests
     [Fact]
     public void Old_messages_make_room_by_number()
     {
-        var log = new TrafficLog(new FrozenTime());
+        var log = new TrafficLog(new FakeTimeProvider());
         for (var i = 0; i < TrafficLog.RecordsMax + 10; i++)
         {
             log.Add(new TrafficRecord());
@@ -48,7 +48,7 @@ public sealed class TrafficLogTests
     public void Threads_that_write_at_once_lose_none_of_the_last_messages()
     {
         const int Messages = 20 * TrafficLog.RecordsMax;
-        var log = new TrafficLog(new FrozenTime());
+        var log = new TrafficLog(new FakeTimeProvider());
 
         _ = Parallel.For(0, Messages, _ => log.Add(new TrafficRecord()));
 
@@ -61,7 +61,7 @@ public sealed class TrafficLogTests
     [Fact]
     public void Old_messages_make_room_by_bytes()
     {
-        var log = new TrafficLog(new FrozenTime());
+        var log = new TrafficLog(new FakeTimeProvider());
         for (var i = 0; i < 5; i++)
         {
             log.Add(new TrafficRecord { Size = (int)(TrafficLog.BytesMax / 2) });
@@ -74,7 +74,7 @@ public sealed class TrafficLogTests
     public void Of_a_flood_the_first_messages_of_each_second_are_kept_and_all_are_counted()
     {
         const int Flood = 3 * TrafficLog.RecordsMax;
-        var time = new ManualTime();
+        var time = new FakeTimeProvider();
         var log = new TrafficLog(time);
         log.Watch();
 
@@ -93,7 +93,7 @@ public sealed class TrafficLogTests
     public void While_a_flood_lasts_fewer_are_kept_of_a_second_and_after_it_all()
     {
         const int Flood = TrafficLog.RecordsMax + 1;
-        var time = new ManualTime();
+        var time = new FakeTimeProvider();
         var log = new TrafficLog(time);
         log.Watch();
 
@@ -114,7 +114,7 @@ public sealed class TrafficLogTests
     [Fact]
     public void A_call_in_a_flood_is_only_counted()
     {
-        var log = new TrafficLog(new FrozenTime());
+        var log = new TrafficLog(new FakeTimeProvider());
         log.Watch();
         SendMany(log, TrafficLog.RecordsMax);
         var context = new DefaultHttpContext();
@@ -129,7 +129,7 @@ public sealed class TrafficLogTests
     [Fact]
     public void An_acknowledgement_in_a_flood_is_counted_as_one()
     {
-        var log = new TrafficLog(new FrozenTime());
+        var log = new TrafficLog(new FakeTimeProvider());
         log.Watch();
         SendMany(log, TrafficLog.RecordsMax);
 
@@ -142,7 +142,7 @@ public sealed class TrafficLogTests
     [Fact]
     public void A_call_that_is_under_way_when_somebody_begins_to_look_is_kept()
     {
-        var log = new TrafficLog(new FrozenTime());
+        var log = new TrafficLog(new FakeTimeProvider());
         var context = new DefaultHttpContext();
         log.Begin(context, "{}"u8, WireFormat.Json);
         log.Watch();

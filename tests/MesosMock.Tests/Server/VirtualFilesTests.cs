@@ -3,25 +3,25 @@ namespace MesosMock.Tests.Server;
 /// <summary>Real files under virtual names.</summary>
 public sealed class VirtualFilesTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("mesosmock").FullName;
+    private readonly TemporaryFolder _folder = new();
     private readonly VirtualFiles _files = new();
 
     public VirtualFilesTests()
     {
-        Directory.CreateDirectory(Path.Combine(_folder, "box", "below"));
-        File.WriteAllText(Path.Combine(_folder, "box", "out.txt"), "abc");
-        File.WriteAllText(Path.Combine(_folder, "secret"), "secret");
+        Directory.CreateDirectory(Path.Combine(_folder.Path, "box", "below"));
+        File.WriteAllText(Path.Combine(_folder.Path, "box", "out.txt"), "abc");
+        File.WriteAllText(_folder.PathOf("secret"), "secret");
         if (!OperatingSystem.IsWindows())
         {
             const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite
                 | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
-            File.SetUnixFileMode(Path.Combine(_folder, "box", "out.txt"), Mode);
+            File.SetUnixFileMode(Path.Combine(_folder.Path, "box", "out.txt"), Mode);
         }
 
-        _files.Attach("/sandbox/", Path.Combine(_folder, "box"));
+        _files.Attach("/sandbox/", _folder.PathOf("box"));
     }
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     [Trait("Fact", "E-105")]
@@ -53,7 +53,7 @@ public sealed class VirtualFilesTests : IDisposable
     [Trait("Fact", "E-104")]
     public void A_part_has_no_more_than_sixteen_pages()
     {
-        var path = Path.Combine(_folder, "long");
+        var path = _folder.PathOf("long");
         File.WriteAllBytes(path, new byte[100_000]);
 
         var part = VirtualFiles.Read(path, 10, null);

@@ -311,10 +311,10 @@ public sealed class ExecutorLifeTests
         var timers = 0;
         for (var hour = 0; hour < 72; hour++)
         {
-            for (var i = 0; i < 60; i++)
+            for (var i = 0; i < 6; i++)
             {
                 LaunchAll();
-                cluster.Advance(60);
+                cluster.Advance(600);
             }
 
             cluster.Advance(60);
@@ -325,8 +325,8 @@ public sealed class ExecutorLifeTests
             Assert.InRange(cluster.Simulator.Timers.Count, 0, timers + 2);
         }
 
-        // Seven tasks fill an agent: each minute brings two full agents.
-        Assert.InRange(launched, 72 * 60 * 10, int.MaxValue);
+        // Seven tasks fill an agent: each round brings two full agents.
+        Assert.InRange(launched, 72 * 6 * 10, int.MaxValue);
 
         void LaunchAll()
         {

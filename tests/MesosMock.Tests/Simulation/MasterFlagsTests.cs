@@ -253,16 +253,8 @@ public sealed class MasterFlagsTests
 
     private static T WithFile<T>(string content, string key, Func<string, T> use)
     {
-        var path = Path.GetTempFileName();
-        try
-        {
-            File.WriteAllText(path, content);
-            return use($"{key} = 'file://{path}'");
-        }
-        finally
-        {
-            File.Delete(path);
-        }
+        using var file = new TemporaryFile(content);
+        return use($"{key} = 'file://{file.Path}'");
     }
 
     private static LoadedConfiguration Load(string lines) => ConfigurationLoader.Read(

@@ -25,7 +25,7 @@ public sealed class TomlSuiteTests
     ];
 
     private static readonly string Archive = Path.Combine(
-        SourceTree.Root, "tests", "MesosMock.Tests", "Toml", "toml-test.zip");
+        Checkout.Root, "tests", "MesosMock.Tests", "Toml", "toml-test.zip");
 
     [Fact]
     public void Every_valid_file_is_decoded_and_every_other_one_refused()

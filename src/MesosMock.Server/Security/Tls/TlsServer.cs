@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Security;
 using System.Security.Authentication;
@@ -24,6 +23,7 @@ internal sealed class TlsServer
     private static readonly TimeSpan RefusalTimeMax = TimeSpan.FromSeconds(1);
 
     private readonly TlsOptions _options;
+    private readonly TimeProvider _time;
     private readonly CipherSuitesPolicy? _ciphers;
     private readonly ClientCheck? _clients;
     private readonly HandshakeLog _log;
@@ -33,6 +33,7 @@ internal sealed class TlsServer
     public TlsServer(MasterServerOptions options, ILogger logger, TimeProvider time)
     {
         _options = options.Tls;
+        _time = time;
         _ciphers = TlsCiphers.PolicyOf(_options.Ciphers);
 
         // Debian's name for ::1.
@@ -135,7 +136,7 @@ internal sealed class TlsServer
                 return;
             }
 
-            var start = Stopwatch.GetTimestamp();
+            var start = _time.GetTimestamp();
             connection.Transport = tls;
             connection.Features.Set(tls);
 
@@ -143,7 +144,7 @@ internal sealed class TlsServer
             connection.Features.Set<ITlsConnectionFeature>(new TlsConnectionFeature());
             tls.Open();
             await http(connection).ConfigureAwait(false);
-            if (tls.WasLeftUnused && Stopwatch.GetElapsedTime(start) < RefusalTimeMax)
+            if (tls.WasLeftUnused && _time.GetElapsedTime(start) < RefusalTimeMax)
             {
                 _log.Tell(peer, _log.LeftUnused);
             }

@@ -1,0 +1,45 @@
+using System.Collections.Concurrent;
+
+namespace MesosMock.EndToEndTests;
+
+/// <summary>A server's real time, which stands still until the test moves it.</summary>
+internal sealed class TestClock() : FakeTimeProvider(DateTimeOffset.UtcNow)
+{
+    private readonly ConcurrentDictionary<TimeSpan, bool> _delays = new();
+
+    public override ITimer CreateTimer(
+        TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+    {
+        var timer = base.CreateTimer(callback, state, dueTime, period);
+        _delays[dueTime] = true;
+        return timer;
+    }
+
+    /// <summary>Waits until the server has begun a delay of exactly this length.</summary>
+    public Task UntilDelayAsync(TimeSpan length) => Patience.UntilAsync(() => Task.FromResult(
+        _delays.ContainsKey(length)
+            ? null
+            : $"no delay of {length} has begun, only {string.Join(", ", _delays.Keys)}"));
+
+    /// <summary>Waits for a delay of this length, and ends it.</summary>
+    public async Task EndDelayAsync(TimeSpan length)
+    {
+        await UntilDelayAsync(length);
+        Advance(length);
+    }
+
+    /// <summary>Lets a reset happen, which the server holds back for what it has written.</summary>
+    public Task AllowResetAsync() => EndDelayAsync(Server.Http.BrokenConnection.UntilSent);
+
+    /// <summary>Moves on in steps until a task is done.</summary>
+    public async Task<T> AdvanceUntilAsync<T>(Task<T> task, TimeSpan step)
+    {
+        await Patience.UntilAsync(() =>
+        {
+            var isDone = task.IsCompleted;
+            Advance(isDone ? TimeSpan.Zero : step);
+            return Task.FromResult(isDone ? null : "time passes, and the task does not end");
+        });
+        return await task;
+    }
+}

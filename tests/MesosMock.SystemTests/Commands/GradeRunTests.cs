@@ -1,0 +1,68 @@
+using System.Diagnostics;
+using System.Text.Json;
+using MesosMock.SystemTests.Page;
+
+namespace MesosMock.SystemTests.Commands;
+
+/// <summary><c>mesosmock grade</c> with real processes.</summary>
+public sealed class GradeRunTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new("samples/python/framework.py");
+
+    /// <inheritdoc/>
+    public void Dispose() => _folder.Dispose();
+
+    /// <summary>One test, since each run takes 35 s in which it mostly waits.</summary>
+    [BrowserTheory]
+    [InlineData("report.mjs")]
+    public async Task A_failure_is_in_all_reports_and_a_baseline_excuses_it(string script)
+    {
+        await File.WriteAllTextAsync(PathOf("known.toml"), GradeTests.BlockOf("toml"));
+        string[] check =
+            ["--only", "scheduler-restart", "--kind", "service", "--", "python3", "framework.py"];
+
+        var runs = await Task.WhenAll(
+            RunAsync(["--json=a.json", "--junit=a.xml", "--html=a.html", "--github", .. check]),
+            RunAsync(["--baseline", "known.toml", "--output", "other", .. check]));
+
+        var (exitCode, output, errors) = runs[0];
+        Assert.True(exitCode == 1, output + errors);
+        Assert.Matches("^::stop-commands::(\\w+)\n(?s:.*)\n::\\1::\n::error title=sched", output);
+        Assert.Contains("<failure message=\"sample-python came back with a new id", Read("a.xml"));
+        var report = JsonDocument.Parse(Read("a.json")).RootElement.GetProperty("checks")[0];
+        Assert.Equal("lost", report.Text("damage"));
+        Assert.True(runs[1].ExitCode == 0, runs[1].Output);
+        await BrowserTests.RunAsync(script, ("REPORT", PathOf("a.html")));
+    }
+
+    [FactWith("sh")]
+    public async Task A_framework_that_never_subscribes_makes_the_exit_code_3()
+    {
+        var (exitCode, output, _) =
+            await RunAsync("--", "sh", "-c", "echo no master at {address}; exit 7");
+
+        Assert.True(exitCode == 3, output);
+        Assert.Contains("no framework subscribed: the process exited with code 7", output);
+        Assert.Contains("| no master at 127.0.0.1:", output);
+    }
+
+    [FactWith("sh")]
+    public async Task A_signal_ends_the_run_with_a_report()
+    {
+        var (exitCode, output, _) = await RunAsync(
+            "--junit", "a.xml", "--", "sh", "-c", "kill -TERM $PPID; exec sleep 600");
+
+        Assert.True(exitCode == 130, output);
+        Assert.Contains("skipped=\"27\"", Read("a.xml"));
+    }
+
+    private string PathOf(string name) => Path.Combine(_folder.Path, name);
+
+    private string Read(string name) => File.ReadAllText(PathOf(name));
+
+    private Task<(int ExitCode, string Output, string Errors)> RunAsync(params string[] words) =>
+        Programs.RunAsync(new ProcessStartInfo(MockProgram.Path, ["grade", .. words])
+        {
+            WorkingDirectory = _folder.Path,
+        });
+}

@@ -1,0 +1,169 @@
+using System.Diagnostics;
+using System.Text.Json;
+
+namespace MesosMock.SystemTests.Commands;
+
+/// <summary>
+/// <c>mesosmock scenario</c> with the sample in Python. What must come has minutes; a short limit
+/// stands only where the thing never comes.
+/// </summary>
+public sealed class ScenarioTests : IDisposable
+{
+    private const string Recovery = """
+        cluster.speed = 10
+        step = [
+          { wait = "count(task(state=RUNNING)) == 3", within = "3m" },
+          { do = "tasks force task({task}) FAILED" },
+          { wait = "event(UPDATE, state=FAILED)", within = "3m" },
+          { expect = "missing(task(*)) == 0", within = "{limit}", because = "it is to run again" },
+        ]
+        variables = { limit = "3m" }
+        """;
+
+    private static readonly string[] Python = ["--", "python3", "framework.py", "{url}"];
+
+    private readonly TemporaryFolder _folder = new("samples/python/framework.py");
+
+    /// <inheritdoc/>
+    public void Dispose() => _folder.Dispose();
+
+    [FactWith("python3")]
+    public async Task The_sample_framework_survives_the_examples_of_the_manual()
+    {
+        string[] examples =
+        [
+            .. Pages.Blocks.Where(block => block.OtherTest == nameof(ScenarioTests))
+                .Select(block => Write($"{block.Line}.toml", block.Text)),
+        ];
+
+        var runs = await Task.WhenAll(examples.Select(file => RunAsync(["run", file, .. Python])));
+
+        Assert.NotEmpty(runs);
+        Assert.All(runs, run => Assert.True(run.ExitCode == 0, run.Output + run.Errors));
+    }
+
+    [FactWith("python3", "sh", "setsid")]
+    public async Task A_framework_that_recovers_passes_and_no_process_is_left()
+    {
+        Write("a.toml", Recovery);
+
+        // The orphan has no parent by which it could be found.
+        var (exitCode, output, _) = await RunAsync(
+            "run", "a.toml", "--json", "a.json", "--junit", "a.xml", "--", "sh", "-c",
+            "(sleep 600 & echo $! > pids); echo $$ >> pids; exec python3 framework.py");
+
+        Assert.True(exitCode == 0, output);
+        var report = JsonDocument.Parse(Read("a.json")).RootElement.GetProperty("scenarios")[0];
+        Assert.Equal("pass", report.Text("verdict"));
+        Assert.Contains("failures=\"0\"", Read("a.xml"));
+        AssertNoProcessIsLeft();
+    }
+
+    [FactWith("python3")]
+    public async Task A_framework_that_does_not_recover_fails()
+    {
+        Write("a.toml", Recovery);
+        Write("framework.py", Read("framework.py").Replace(
+            "if not slot.task and now()", "if not slot.launches and now()"));
+
+        var (exitCode, output, _) = await RunAsync(
+            ["run", "a.toml", "--set", "limit=1s", .. Python]);
+
+        Assert.True(exitCode == 1, output);
+        Assert.Contains("because: it is to run again", output);
+        Assert.Contains("missing(task:*) is 1, not == 0: web-", output);
+        Assert.Matches(@"\d\d:\d\d:\d\d\.\d{3}  <- UPDATE web-\d\.1 TASK_FAILED", output);
+        Assert.Matches(@"\| \S+ web-\d\.1 ", output);
+        Assert.Contains("again: mesosmock scenario run a.toml --seed 1 --set limit=1s --", output);
+    }
+
+    [FactWith("python3")]
+    public async Task Each_file_has_its_verdict_and_a_broken_one_makes_the_exit_code_4()
+    {
+        Write("a.toml", """step = [{ need = "call(MESSAGE)", within = "1s" }]""");
+        Write("b.toml", """step = [{ do = "work" }, { do = "tasks force task(none) FAILED" }]""");
+
+        var (exitCode, output, _) = await RunAsync(
+            ["run", "a.toml", "b.toml", "--work", "echo {port} > worked", .. Python]);
+
+        Assert.True(exitCode == 4, output);
+        Assert.EndsWith("2 scenarios: 1 broken, 1 n/a\n", output);
+        Assert.Matches("^[0-9]+\n$", Read("worked"));
+    }
+
+    [FactWith("sh")]
+    public async Task A_framework_that_never_subscribes_makes_the_exit_code_3()
+    {
+        Write("a.toml", Recovery);
+
+        var (exitCode, output, _) = await RunAsync(
+            "run", "a.toml", "--", "sh", "-c", "echo no master at {address}; exit 7");
+
+        Assert.True(exitCode == 3, output);
+        Assert.Contains("no framework subscribed: the process exited with code 7", output);
+    }
+
+    [FactWith("sh", "setsid")]
+    public async Task A_signal_ends_the_run_with_a_report_and_no_process_is_left()
+    {
+        Write("a.toml", Recovery);
+
+        var (exitCode, output, _) = await RunAsync(
+            "run", "a.toml", "--json", "a.json", "--", "sh", "-c",
+            "echo $$ > pids; kill -TERM $PPID; exec sleep 600");
+
+        Assert.True(exitCode == 130, output);
+        Assert.Contains("\"trouble\": \"interrupted\"", Read("a.json"));
+        AssertNoProcessIsLeft();
+    }
+
+    [FactWith("python3", "sh", "setsid")]
+    public async Task A_closed_terminal_takes_the_framework_along()
+    {
+        Write("a.toml", """step = [{ do = "work" }, { after = "9m", do = "panic" }]""");
+
+        // The reader of the pipe ends only when the last process that has it open does.
+        var (_, output, errors) = await Programs.RunAsync(new ProcessStartInfo(
+            "sh",
+            [
+                "-c", "(env --default-signal=HUP \"$@\" 3>&1) | cat; echo ended", "sh",
+                MockProgram.Path, "scenario", "run", "a.toml", "--work", "kill -HUP $PPID", "--",
+                "sh", "-c", "sleep 3600 & exec python3 framework.py",
+            ])
+        {
+            WorkingDirectory = _folder.Path,
+        });
+
+        Assert.EndsWith("ended\n", output);
+        Assert.DoesNotContain("Exception", errors);
+    }
+
+    /// <summary>In a container nobody may collect an orphan that has ended.</summary>
+    private void AssertNoProcessIsLeft() => Assert.All(
+        Read("pids").Split('\n', StringSplitOptions.RemoveEmptyEntries),
+        pid =>
+        {
+            try
+            {
+                Assert.Contains(") Z ", File.ReadAllText($"/proc/{pid}/stat"));
+            }
+            catch (IOException)
+            {
+                // It is gone.
+            }
+        });
+
+    private string Read(string name) => File.ReadAllText(Path.Combine(_folder.Path, name));
+
+    private string Write(string name, string text)
+    {
+        File.WriteAllText(Path.Combine(_folder.Path, name), text);
+        return name;
+    }
+
+    private Task<(int ExitCode, string Output, string Errors)> RunAsync(params string[] words) =>
+        Programs.RunAsync(new ProcessStartInfo(MockProgram.Path, ["scenario", .. words])
+        {
+            WorkingDirectory = _folder.Path,
+        });
+}

@@ -1,0 +1,178 @@
+using System.Diagnostics;
+using System.Text.Json;
+using MesosMock.SystemTests.Terminal;
+
+namespace MesosMock.SystemTests.Documentation;
+
+/// <summary>
+/// Runs the blocks that one shell beside one mock cannot run: those that start a mock, need a
+/// terminal, or install something. Only ports and the paths of built programs are replaced.
+/// </summary>
+public sealed class ManualTests : IDisposable
+{
+    private const string Port = "5050";
+
+    private static readonly string[] PagesOfTests =
+    [
+        "docs/CONFIGURATION.md", "docs/CONSOLE.md", "docs/PERFORMANCE.md", "docs/READERS.md",
+        "docs/WALKTHROUGH.md",
+    ];
+
+    private readonly TemporaryFolder _folder = new();
+
+    /// <inheritdoc/>
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public void Every_page_that_names_this_class_has_a_test_in_it() => Assert.Empty(
+        Pages.Blocks.Where(IsOurs).Select(block => block.Page).Except(PagesOfTests));
+
+    [FactWith("bash", "node", "npm")]
+    public async Task The_scheduler_of_the_walkthrough_sees_tasks_finish_fail_and_finish()
+    {
+        var blocks = BlocksOf("docs/WALKTHROUGH.md", count: 4);
+        var copy = Directory.CreateDirectory(
+            Path.Combine(_folder.Path, Path.GetRelativePath(Checkout.Root, NodeClient.Folder)));
+        foreach (var file in Directory.EnumerateFiles(NodeClient.Folder))
+        {
+            File.Copy(file, Path.Combine(copy.FullName, Path.GetFileName(file)));
+        }
+
+        await using var mock = await StartAsync($"{blocks[0]} --speed 3");
+        var output = await RunAsync(string.Join('\n', blocks[1..]), mock.Port);
+
+        Assert.Equal(
+            ["TASK_FINISHED", "TASK_FAILED", "TASK_FINISHED"],
+            output.Split('\n').Where(line => line.StartsWith('{')).Select(EndOfFiveTasks));
+    }
+
+    [FactWith("bash", "curl")]
+    public async Task A_saved_state_gives_a_configuration_and_a_cluster_with_its_tasks()
+    {
+        var blocks = BlocksOf("docs/CONFIGURATION.md", count: 3);
+        await using var original = await StartAsync("mesosmock demo");
+        _ = await RunAsync(
+            "mesosmock ctl wait 'count(task(state=RUNNING,name=web-*)) == 3' --timeout 120s",
+            original.Port);
+
+        _ = await RunAsync(blocks[0], original.Port);
+        var agentsOnly = await StateOfAsync(blocks[1]);
+        var withTasks = await StateOfAsync(blocks[2]);
+
+        Assert.Equal(5, agentsOnly.GetProperty("slaves").GetArrayLength());
+        Assert.Empty(agentsOnly.GetProperty("frameworks").EnumerateArray());
+        Assert.Contains(
+            withTasks.GetProperty("frameworks")[0].GetProperty("tasks").EnumerateArray(),
+            task => task.Text("name") == "web-1");
+        Assert.Contains("[[agents]]", File.ReadAllText(_folder.PathOf("cluster.toml")));
+    }
+
+    [FactWith("bash", "curl")]
+    public async Task An_agent_answers_on_its_own_port()
+    {
+        var blocks = BlocksOf("docs/READERS.md", count: 2);
+        await using var mock = await StartAsync(
+            blocks[0].Replace("5051", "0", StringComparison.Ordinal));
+        var agents = await RunAsync($"curl -fsS http://127.0.0.1:{Port}/slaves", mock.Port);
+        var agent = JsonDocument.Parse(agents).RootElement.GetProperty("slaves")[0];
+
+        var output = await RunAsync(
+            blocks[1].Replace("5051", Port, StringComparison.Ordinal),
+            agent.GetProperty("port").GetInt32());
+
+        Assert.Contains($"\"id\":\"{agent.Text("id")}\"", output);
+        Assert.Contains("slave/uptime_secs", output.Replace("\\/", "/", StringComparison.Ordinal));
+    }
+
+    [FactWith("tmux")]
+    public async Task The_console_opens_on_the_demo_and_on_a_mock_in_another_process()
+    {
+        var blocks = BlocksOf("docs/CONSOLE.md", count: 2);
+        await using var demo = await TmuxScreen.OpenAsync();
+        await using var remote = await TmuxScreen.OpenAsync();
+
+        await EnterAsync(demo, $"{blocks[0]} --port 0");
+        var port = (await demo.WaitForMatchAsync(@"MesosMock  http://127\.0\.0\.1:(\d+)\s"))
+            .Groups[1].Value;
+        await EnterAsync(remote, blocks[1].Replace(Port, port, StringComparison.Ordinal));
+
+        await remote.WaitForAsync("1 framework");
+        await remote.PressAsync("4");
+        await remote.WaitForAsync("web-1");
+    }
+
+    [FactWith("bash")]
+    public async Task The_short_measurement_prints_its_row()
+    {
+        var block = BlocksOf("docs/PERFORMANCE.md", count: 1)[0];
+        var load = Path.Combine(AppContext.BaseDirectory, "MesosMock.Load");
+
+        var output = await RunAsync(
+            $"load='{load}'\n"
+            + block.Replace("out/mesosmock", $"'{MockProgram.Path}'", StringComparison.Ordinal));
+
+        Assert.Contains("| sequential-1 |", output);
+    }
+
+    private static bool IsOurs(CodeBlock block) => block.OtherTest == nameof(ManualTests);
+
+    /// <summary>The count makes a test fail when its page gains a block that nobody runs.</summary>
+    private static string[] BlocksOf(string page, int count)
+    {
+        string[] blocks =
+        [
+            .. Pages.Blocks.Where(block => block.Page == page && IsOurs(block))
+                .Select(block => block.Text),
+        ];
+        Assert.Equal(count, blocks.Length);
+        return blocks;
+    }
+
+    private static string? EndOfFiveTasks(string line)
+    {
+        var ends = JsonDocument.Parse(line).RootElement.GetProperty("states").EnumerateObject()
+            .Select(task => task.Value.EnumerateArray().Last().GetString()).ToArray();
+        Assert.Equal(5, ends.Length);
+        return Assert.Single(ends.Distinct());
+    }
+
+    private static Task EnterAsync(TmuxScreen screen, string line) => screen.EnterAsync(
+        $"PATH='{Path.GetDirectoryName(MockProgram.Path)}':$PATH; {line}");
+
+    /// <summary>Starts the mock of a line, headless and on a free port.</summary>
+    private static Task<MockProcess> StartAsync(string line)
+    {
+        var words = line.Split(' ');
+        Assert.Equal("mesosmock", words[0]);
+        return MockProcess.StartAsync([.. words[1..].Where(word => word != "--headless")]);
+    }
+
+    /// <summary>Starts the mock of a line in the folder of the test and reads its state.</summary>
+    private async Task<JsonElement> StateOfAsync(string line) => JsonDocument.Parse(
+        await RunAsync(
+            $$"""
+            exec 3< <(exec {{line}} --headless --port 0 2>&1)
+            trap "kill $!; cat <&3 >&2" EXIT
+            curl -fsS "$(sed -n '/^listening on /{s///p;q;}' <&3)/state"
+            """)).RootElement;
+
+    private async Task<string> RunAsync(string script, int port = 0)
+    {
+        script = port == 0 ? script : script.Replace(Port, $"{port}", StringComparison.Ordinal);
+        var (exitCode, output, errors) = await Programs.RunAsync(
+            new ProcessStartInfo("bash", ["-ec", script])
+            {
+                WorkingDirectory = _folder.Path,
+                Environment =
+                {
+                    ["MESOSMOCK_URL"] = $"http://127.0.0.1:{port}",
+                    ["PATH"] = MockProgram.SearchPath,
+                    ["npm_config_prefer_offline"] = "true",
+                    ["npm_config_audit"] = "false",
+                    ["npm_config_update_notifier"] = "false",
+                },
+            });
+        Assert.True(exitCode == 0, $"exit code {exitCode} after:\n{output}\n{errors}");
+        return output;
+    }
+}

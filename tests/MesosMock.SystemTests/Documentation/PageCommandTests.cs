@@ -1,0 +1,96 @@
+using System.Diagnostics;
+
+namespace MesosMock.SystemTests.Documentation;
+
+/// <summary>
+/// Every block of commands in a page is run, in the order of the page and in one shell, against
+/// a mock; unless a comment right above it says otherwise: <c>not run: why</c>, or
+/// <c>run by: TestClass</c>. With <c>shows: text</c> the output must have the text.
+/// </summary>
+public sealed class PageCommandTests
+{
+    // What the pages call the port; the test takes a free one.
+    private const string Port = "5050";
+
+    public static TheoryData<string> PagesWithCommands =>
+        [.. Pages.Blocks.Where(IsRunHere).Select(block => block.Page).Distinct()];
+
+    [TheoryWith("bash", "curl", "python3")]
+    [MemberData(nameof(PagesWithCommands))]
+    public async Task The_commands_of_a_page_do_what_it_says(string page)
+    {
+        var blocks = Pages.Blocks.Where(block => block.Page == page && IsRunHere(block)).ToArray();
+        using var folder = new PageFolder();
+        await using var mock = await MockProcess.StartAsync("--seed", "7", "-logLevel=error");
+
+        var script = ScriptOf(blocks).Replace(Port, $"{mock.Port}", StringComparison.Ordinal);
+        var start = new ProcessStartInfo("bash", ["-c", script])
+        {
+            WorkingDirectory = folder.Path,
+            Environment =
+            {
+                ["MESOSMOCK_URL"] = $"http://127.0.0.1:{mock.Port}",
+                ["PATH"] = MockProgram.SearchPath,
+            },
+        };
+        var (exitCode, output, _) = await Programs.RunAsync(start);
+
+        Assert.True(exitCode == 0, $"exit code {exitCode} after:\n{output}");
+        foreach (var block in blocks.Where(block => block.Shows is not null))
+        {
+            Assert.Contains(block.Shows!, OutputOf(block, output)); // as just selected
+        }
+    }
+
+    private static bool IsRunHere(CodeBlock block) =>
+        block is { IsCommand: true, Excuse: null, OtherTest: null };
+
+    private static string ScriptOf(IEnumerable<CodeBlock> blocks) =>
+        "exec 2>&1\nset -e\ntrap 'kill $(jobs -p) 2>/dev/null || true' EXIT\n"
+        + string.Concat(blocks.Select(block =>
+            $"echo '{TitleOf(block)}'\n"
+            + (block.IsPython
+                ? $"python3 - <<'END_OF_PYTHON'\n{block.Text}\nEND_OF_PYTHON\n"
+                : block.Text + "\n")));
+
+    private static string TitleOf(CodeBlock block) => $"== {block.Place}";
+
+    private static string OutputOf(CodeBlock block, string output)
+    {
+        var rest = output[output.IndexOf(TitleOf(block), StringComparison.Ordinal)..];
+        var end = rest.IndexOf("\n== ", StringComparison.Ordinal);
+        return end < 0 ? rest : rest[..end];
+    }
+}
+
+/// <summary>
+/// A folder that looks like the project's root to whoever reads, and keeps what is written.
+/// </summary>
+internal sealed class PageFolder : IDisposable
+{
+    public PageFolder()
+    {
+        Path = Directory.CreateTempSubdirectory("mesosmock-page-").FullName;
+        foreach (var entry in Directory.EnumerateFileSystemEntries(Checkout.Root))
+        {
+            File.CreateSymbolicLink(
+                System.IO.Path.Combine(Path, System.IO.Path.GetFileName(entry)), entry);
+        }
+    }
+
+    public string Path { get; }
+
+    public void Dispose()
+    {
+        // Links first: what they lead to must stay.
+        foreach (var entry in new DirectoryInfo(Path).EnumerateFileSystemInfos())
+        {
+            if (entry.LinkTarget is not null)
+            {
+                entry.Delete();
+            }
+        }
+
+        Directory.Delete(Path, recursive: true);
+    }
+}

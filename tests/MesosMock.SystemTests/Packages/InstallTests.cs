@@ -1,0 +1,129 @@
+using System.Diagnostics;
+using System.Text.RegularExpressions;
+
+namespace MesosMock.SystemTests.Packages;
+
+/// <summary>The ways to install, in the words of the pages, outside the checkout.</summary>
+public sealed class InstallTests : IDisposable
+{
+    // What every installed program has to do, with no source at hand.
+    private const string Trial =
+        """
+        cd "$(mktemp -d -p "$HOME")"
+        $program demo --headless --port 0 --port-file port --speed 10 2>log & mock=$!
+        trap 'kill $mock 2>/dev/null || true' EXIT
+        until [ -s port ]; do kill -0 $mock; sleep 0.1; done
+        $program ctl --port "$(cat port)" - <<'END'
+        wait count(task(web-1,state=RUNNING)) == 1 --timeout 2m
+        tasks force task:web-1 FAILED
+        wait event(UPDATE, task=web-1.2, state=RUNNING) --timeout 2m
+        END
+        $program config init && $program config validate config.toml
+        $program help install
+        $program completion fish
+        kill $mock; wait $mock
+        cd "$OLDPWD"
+        """;
+
+    private readonly PackageFolder _folder = new();
+
+    [FactWith("bash")]
+    public async Task The_tool_is_installed_from_a_package_of_this_build()
+    {
+        await _folder.PackAsync("MesosMock");
+
+        await _folder.RunAsync(
+            "dotnet", "tool", "install", "MesosMock", "--version", PackageFolder.Version,
+            "--source", _folder.Path, "--tool-path", Path.Combine(_folder.Path, "bin"),
+            "--no-http-cache");
+        var output = await RunAsync($"program=$PWD/bin/mesosmock\n{Trial}");
+
+        AssertWorks(output);
+    }
+
+    /// <summary>One test, since all three share the build of one clone.</summary>
+    [FactWith("git", "bash", "tar")]
+    public async Task Tool_archive_and_the_program_of_the_image_are_made_from_a_git_url()
+    {
+        var blocks = Pages.Blocks
+            .Where(block => block is { Page: "docs/INSTALL.md", OtherTest: nameof(InstallTests) })
+            .Select(block => block.Text).ToArray();
+        var install = await WithSourcesAsync(blocks[0]);
+
+        var tool = await RunAsync($"{install}\nprogram=mesosmock\n{Trial}\n{blocks[1]}");
+        var archive = await RunAsync(
+            $"cd -P mesosmock\n{blocks[2]}\n"
+            + $"program=\"dotnet $(echo $PWD/mesosmock-*-portable/mesosmock.dll)\"\n{Trial}");
+        var image = await RunAsync(
+            $"cd -P mesosmock\n{PublishLineOfImage()}\nprogram=$HOME/app/mesosmock\n{Trial}");
+
+        Assert.All([tool, archive, image], AssertWorks);
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private static void AssertWorks(string output) => Assert.Matches(
+        "(?s)holds at.*forced to TASK_FAILED.*holds at.*config.toml: ok.*Install\n=======.*"
+            + "complete -c mesosmock",
+        output);
+
+    private static string PublishLineOfImage() => Regex.Match(
+            File.ReadAllText(Path.Combine(Checkout.Root, "Dockerfile")), "RUN (dotnet publish .*)")
+        .Groups[1].Value.Replace("-o /app", "-o $HOME/app", StringComparison.Ordinal);
+
+    /// <summary>
+    /// Gives the commands their repository. <c>.ci/run</c> has run the first of them already, and
+    /// names the clone, in which it has compiled the native program.
+    /// </summary>
+    private async Task<string> WithSourcesAsync(string commands)
+    {
+        if (Environment.GetEnvironmentVariable("MESOSMOCK_CLONE") is not { Length: > 0 } clone)
+        {
+            await MakeRepositoryAsync();
+            return commands;
+        }
+
+        var lines = commands.Split('\n', 2);
+        Assert.Contains(lines[0], File.ReadAllText(Path.Combine(Checkout.Root, ".ci", "run")));
+        Directory.CreateSymbolicLink(Path.Combine(_folder.Path, "mesosmock"), clone);
+        return lines[1].Replace("cd mesosmock", "cd -P mesosmock", StringComparison.Ordinal);
+    }
+
+    /// <summary>Commits the sources as they are now, also if they came without a history.</summary>
+    private Task<string> MakeRepositoryAsync() => RunAsync(
+        $"""
+        git init -q --bare repository.git
+        export GIT_DIR=$PWD/repository.git GIT_WORK_TREE='{Checkout.Root}'
+        git -C "$GIT_WORK_TREE" add -A
+        git -c user.name=test -c user.email=test@example.com commit -q -m Sources
+        """);
+
+    private Task<string> RunAsync(string script)
+    {
+        var start = _folder.StartOf("bash", "-ec", script);
+        LeaveHome(start);
+        start.Environment["MESOSMOCK_GIT"] = $"file://{_folder.Path}/repository.git";
+
+        // Archives have no symbols. With them, the tool would compile everything once more.
+        start.Environment["DebugType"] = "none";
+        return PackageFolder.RunAsync(start);
+    }
+
+    /// <summary>A global tool must not replace the user's own. NuGet keeps its sources.</summary>
+    private void LeaveHome(ProcessStartInfo start)
+    {
+        var settings = Path.Combine(_folder.Path, ".nuget", "NuGet", "NuGet.Config");
+        var own = Path.Combine(
+            Environment.GetFolderPath(Environment.SpecialFolder.UserProfile),
+            Path.GetRelativePath(_folder.Path, settings));
+        if (File.Exists(own))
+        {
+            _ = Directory.CreateDirectory(Path.GetDirectoryName(settings)!); // it has a folder
+            File.Copy(own, settings, overwrite: true);
+        }
+
+        start.Environment["HOME"] = _folder.Path;
+        start.Environment["DOTNET_CLI_HOME"] = _folder.Path;
+        start.Environment["DOTNET_GENERATE_ASPNET_CERTIFICATE"] = "false";
+    }
+}

@@ -1,0 +1,120 @@
+using System.IO.Compression;
+using System.Xml.Linq;
+
+namespace MesosMock.SystemTests.Packages;
+
+/// <summary>
+/// The test library as its users meet it: packed from what is built, installed from a local
+/// folder without a network, and used.
+/// </summary>
+[Collection(PackedLibrary.Users)]
+public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
+{
+    private const int TestsOfASample = 3;
+
+    private static readonly string[] Releases =
+        [.. Directory.GetDirectories(Path.Combine(Checkout.Root, "tests", "Released")).Order()];
+
+    private readonly PackageFolder _folder = new();
+
+    public static TheoryData<string> Commits => [.. Releases.Select(NameOf)];
+
+    [Theory]
+    [MemberData(nameof(Commits))]
+    public Task The_package_has_all_that_is_public_in_a_released_one(string commit)
+    {
+        var folder = Releases.Single(release => NameOf(release) == commit);
+
+        // Packing fails otherwise.
+        return _folder.PackAsync(
+            "MesosMock.Testing",
+            $"-p:ReleasedPackage={Directory.GetFiles(folder, "*.nupkg").Single()}");
+    }
+
+    [Fact]
+    public async Task The_library_works_in_a_project_that_knows_nothing_else_of_us()
+    {
+        library.CopyTo(_folder.Path);
+        var project = CopySamples();
+
+        var start = _folder.StartOf("dotnet", "test", project);
+        start.Environment["NUGET_PACKAGES"] = Path.Combine(_folder.Path, "cache");
+        var output = await PackageFolder.RunAsync(start);
+
+        Assert.Matches($"Failed: +0, Passed: +{TestsOfASample * Releases.Length},", output);
+    }
+
+    [Fact]
+    public void The_package_needs_ASP_NET_Core_and_no_other_package()
+    {
+        using var zip = ZipFile.OpenRead(library.File);
+        using var nuspec = zip.GetEntry("MesosMock.Testing.nuspec")!.Open(); // each package has one
+
+        var needs = XDocument.Load(nuspec).Descendants()
+            .Where(element => element.Name.LocalName is "dependency" or "frameworkReference")
+            .Select(element => element.FirstAttribute?.Value);
+
+        Assert.Equal(["Microsoft.AspNetCore.App"], needs);
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private static string NameOf(string folder) => Path.GetFileName(folder);
+
+    /// <summary>
+    /// The samples as they were released, so that tests of those times still compile and run. They
+    /// share one project, each in its own namespace, with the package in the place of the source.
+    /// </summary>
+    private string CopySamples()
+    {
+        var target = Directory.CreateDirectory(Path.Combine(_folder.Path, "KeepAlive.Tests"))
+            .FullName;
+        foreach (var release in Releases)
+        {
+            foreach (var file in Directory.GetFiles(release, "*.cs", SearchOption.AllDirectories))
+            {
+                File.WriteAllText(
+                    Path.Combine(target, $"{NameOf(release)}.{Path.GetFileName(file)}"),
+                    File.ReadAllText(file).Replace(
+                        "namespace KeepAlive", $"namespace Release{NameOf(release)}"));
+            }
+        }
+
+        var versions = XDocument
+            .Load(Path.Combine(Checkout.Root, "Directory.Packages.props"))
+            .Descendants("PackageVersion")
+            .ToDictionary(
+                one => (string?)one.Attribute("Include") ?? "",
+                one => (string?)one.Attribute("Version"));
+        versions["MesosMock.Testing"] = PackedLibrary.Version;
+        string[] packages =
+            ["MesosMock.Testing", "Microsoft.NET.Test.Sdk", "xunit", "xunit.runner.visualstudio"];
+        File.WriteAllText(
+            Path.Combine(target, "KeepAlive.Tests.csproj"),
+            $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <TargetFramework>net10.0</TargetFramework>
+                <Nullable>enable</Nullable>
+                <ImplicitUsings>enable</ImplicitUsings>
+              </PropertyGroup>
+              <ItemGroup>
+                {string.Join('\n', packages.Select(package =>
+                    $"<PackageReference Include='{package}' Version='{versions[package]}' />"))}
+              </ItemGroup>
+            </Project>
+            """);
+
+        // Everything else was restored for this test already.
+        File.WriteAllText(
+            Path.Combine(target, "nuget.config"),
+            $"""
+            <configuration>
+              <packageSources><clear /><add key="local" value="{_folder.Path}" /></packageSources>
+              <fallbackPackageFolders><add key="here" value="{PackageFolder.MachineCache}" />
+              </fallbackPackageFolders>
+            </configuration>
+            """);
+        return target;
+    }
+}

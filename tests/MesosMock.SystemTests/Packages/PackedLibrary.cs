@@ -1,0 +1,33 @@
+namespace MesosMock.SystemTests.Packages;
+
+/// <summary>The test library, packed once from what is built for all tests that need it.</summary>
+public sealed class PackedLibrary : IAsyncLifetime, IDisposable
+{
+    /// <summary>The collection of those tests.</summary>
+    public const string Users = "packed library";
+
+    /// <summary>Nobody else has it, and it is no prerelease, which NuGet would pass over.</summary>
+    public static readonly string Version = $"0.0.1.{Environment.ProcessId}";
+
+    private readonly PackageFolder _folder = new();
+
+    /// <summary>The package.</summary>
+    public string File => Path.Combine(_folder.Path, $"MesosMock.Testing.{Version}.nupkg");
+
+    /// <summary>An empty folder for restored packages.</summary>
+    public string Cache => Path.Combine(_folder.Path, "cache");
+
+    public Task InitializeAsync() => _folder.RunAsync(
+        "dotnet", "pack", Path.Combine(Checkout.Root, "src", "MesosMock.Testing"), "--no-build",
+        "-c", PackageFolder.Configuration, "-o", _folder.Path, $"-p:PackageVersion={Version}");
+
+    public void CopyTo(string feed) => System.IO.File.Copy(
+        File, Path.Combine(Directory.CreateDirectory(feed).FullName, Path.GetFileName(File)));
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    public void Dispose() => _folder.Dispose();
+}
+
+[CollectionDefinition(PackedLibrary.Users)]
+public sealed class PackedLibraryUsers : ICollectionFixture<PackedLibrary>;

@@ -1,0 +1,81 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.SystemTests.Packages;
+
+/// <summary>
+/// An empty folder outside the checkout, in which the commands of a page are typed. It needs no
+/// shell. What the machine has not restored yet comes from its NuGet feed.
+/// </summary>
+internal sealed partial class ReaderFolder : IDisposable
+{
+    private readonly PackageFolder _root = new();
+
+    public ReaderFolder() =>
+        Current = Directory.CreateDirectory(Path.Combine(_root.Path, "a clone")).FullName;
+
+    /// <summary>Where the reader is.</summary>
+    public string Current { get; private set; }
+
+    /// <summary>What stands in for <c>dotnet pack</c>; null if the page packs nothing.</summary>
+    public PackedLibrary? Library { get; init; }
+
+    /// <summary>The blocks of docs/TESTING.md that a test class runs.</summary>
+    public static CodeBlock[] BlocksOf(string test, string language) =>
+    [
+        .. Pages.Blocks.Where(block =>
+            block.Page == "docs/TESTING.md" && block.OtherTest == test
+            && block.Language == language),
+    ];
+
+    public void Save(string name, string text) =>
+        File.WriteAllText(Path.Combine(Current, name), text);
+
+    /// <summary>Runs commands that must succeed.</summary>
+    /// <returns>The output of the last one.</returns>
+    public async Task<string> TypeAsync(string lines)
+    {
+        var last = "";
+        foreach (var command in lines.Split(["\n", " && "], StringSplitOptions.TrimEntries))
+        {
+            (var exitCode, last) = await TryAsync(command);
+            Assert.True(exitCode == 0, $"{command}\n{last}");
+        }
+
+        return last;
+    }
+
+    /// <summary>Runs one command.</summary>
+    public async Task<(int ExitCode, string Output)> TryAsync(string command)
+    {
+        string[] words = [.. Word().Matches(command).Select(word => word.Value.Trim('"'))];
+        switch (words)
+        {
+            case ["cd", var folder]:
+                Current = Path.GetFullPath(folder, Current);
+                return (0, "");
+            case ["dotnet", "pack", "src/MesosMock.Testing", "-o", var feed]:
+                Library!.CopyTo(Path.GetFullPath(feed, Current)); // given for pages that pack
+                return (0, "");
+            default:
+                break;
+        }
+
+        var start = _root.StartOf(words[0], words[1..]);
+        start.WorkingDirectory = Current;
+        start.Environment["DOTNET_CLI_UI_LANGUAGE"] = "en";
+        if (Library is not null)
+        {
+            // The machine's cache is only read: our package must not stay in it.
+            start.Environment["NUGET_PACKAGES"] = Library.Cache;
+            start.Environment["NUGET_FALLBACK_PACKAGES"] = PackageFolder.MachineCache;
+        }
+
+        var (exitCode, output, errors) = await Programs.RunAsync(start);
+        return (exitCode, output + errors);
+    }
+
+    public void Dispose() => _root.Dispose();
+
+    [GeneratedRegex("\"[^\"]*\"|\\S+")]
+    private static partial Regex Word();
+}

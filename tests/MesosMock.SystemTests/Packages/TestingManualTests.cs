@@ -1,0 +1,93 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.SystemTests.Packages;
+
+/// <summary>A reader with an empty folder copies the blocks of docs/TESTING.md.</summary>
+[Collection(PackedLibrary.Users)]
+public sealed partial class TestingManualTests(PackedLibrary library)
+{
+    private static readonly CodeBlock[] Commands =
+        ReaderFolder.BlocksOf(nameof(TestingManualTests), "sh");
+
+    private static readonly CodeBlock[] Code =
+        ReaderFolder.BlocksOf(nameof(TestingManualTests), "csharp");
+
+    [Theory]
+    [InlineData("xunit", "[Fact]", "")]
+    [InlineData("nunit", "[Test]", "")]
+    [InlineData("mstest", "[TestMethod]", "[TestClass]")]
+    public async Task The_tests_of_the_page_pass_and_a_failure_is_repeated_by_its_line(
+        string template, string attribute, string ofClass)
+    {
+        using var reader = new ReaderFolder { Library = library };
+        await reader.TypeAsync(
+            Commands[0].Text.Replace("new xunit", $"new {template}", StringComparison.Ordinal));
+        var blocks = Code.Where(block => block.Text.Contains(attribute, StringComparison.Ordinal))
+            .ToArray();
+        foreach (var block in blocks)
+        {
+            reader.Save($"Line{block.Line}.cs", WithPatience(block.Text));
+        }
+
+        File.Copy(
+            Path.Combine(Checkout.Root, "samples", "python", "framework.py"),
+            Path.Combine(reader.Current, "framework.py"));
+        reader.Save("Failing.cs", FailingTest(attribute, ofClass));
+        var isLeftOut = template == "xunit" && Installed.Missing(["python3"]) is not null;
+
+        var (_, all) = await reader.TryAsync(
+            Commands[1].Text + (isLeftOut ? " --filter FullyQualifiedName!~OwnFramework" : ""));
+        Assert.True(Repeat().IsMatch(all), all);
+        await reader.TypeAsync("cd ..");
+        var (_, again) = await reader.TryAsync(Repeat().Match(all).Groups[1].Value);
+
+        // The template has a test, too.
+        Assert.NotEmpty(blocks);
+        AssertCounts(all, failed: 1, passed: blocks.Length + (isLeftOut ? 0 : 1));
+        AssertCounts(again, failed: 1, passed: 0);
+        Assert.Equal(Seed().Match(all).Value, Seed().Match(again).Value);
+        Assert.Matches(Seed(), again);
+    }
+
+    [Fact]
+    public void Other_pages_add_the_package_by_the_same_words()
+    {
+        var others = Pages.Blocks.Where(block => block.OtherTest == nameof(TestingManualTests));
+
+        Assert.All(others, block => Assert.Contains(
+            block.Text, Commands.Concat(Code).Select(one => one.Text)));
+    }
+
+    private static void AssertCounts(string output, int failed, int passed) => Assert.True(
+        Regex.IsMatch(output, $@"Failed: +{failed}, Passed: +{passed},"), output);
+
+    /// <summary>The only change to a block: this machine is busy with many other tests.</summary>
+    private static string WithPatience(string code) => code.Replace(
+        "KeepTasksRunning = true",
+        "KeepTasksRunning = true, Patience = TimeSpan.FromMinutes(2)",
+        StringComparison.Ordinal);
+
+    private static string FailingTest(string attribute, string ofClass) => $$"""
+        using MesosMock.Testing;
+
+        namespace Of.A.Reader;
+
+        {{ofClass}}
+        public class Failing
+        {
+            {{attribute}}
+            public async Task With_a_random_seed()
+            {
+                await using var cluster = await MockCluster.StartAsync(
+                    new() { Seed = (ulong)Random.Shared.NextInt64(), JournalFolder = "." });
+                await cluster.ExpectCallAsync("SUBSCRIBE", within: TimeSpan.FromMilliseconds(1));
+            }
+        }
+        """;
+
+    [GeneratedRegex(@"repeat: +(dotnet test [^\r\n]*With_a_random_seed[^\r\n]*)")]
+    private static partial Regex Repeat();
+
+    [GeneratedRegex(@"seed \d+\)")]
+    private static partial Regex Seed();
+}

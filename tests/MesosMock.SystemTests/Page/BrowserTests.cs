@@ -1,0 +1,45 @@
+using System.Diagnostics;
+
+namespace MesosMock.SystemTests.Page;
+
+/// <summary>The web page in Chromium. The scripts beside this file hold the steps.</summary>
+public sealed class BrowserTests
+{
+    [BrowserTheory]
+    [InlineData("watching.mjs")]
+    [InlineData("breaking.mjs")]
+    [InlineData("guarding.mjs")]
+    public Task The_page_works_in_a_browser(string script) =>
+        RunAsync(script, ("MESOSMOCK_PROGRAM", Path.GetFullPath(MockProgram.Path)));
+
+    /// <summary>Runs a script with a variable of the environment, and asserts that it passes.
+    /// </summary>
+    internal static async Task RunAsync(string script, (string Name, string Value) variable)
+    {
+        var start = new ProcessStartInfo("node", ["--test-reporter=tap", script])
+        {
+            WorkingDirectory = Path.Combine(Checkout.Root, "tests/MesosMock.SystemTests/Page"),
+            Environment = { [variable.Name] = variable.Value },
+        };
+
+        var (exitCode, output, errors) = await Programs.RunAsync(start);
+
+        Assert.True(exitCode == 0, output + errors);
+        Assert.Matches("# pass [1-9]", output);
+    }
+}
+
+/// <summary>A test that needs Chromium and its driver; see <see cref="FactWithAttribute"/>.
+/// </summary>
+public sealed class BrowserTheoryAttribute : TheoryAttribute
+{
+    public BrowserTheoryAttribute()
+    {
+        var folder =
+            Path.Combine(Checkout.Root, "tests", "MesosMock.SystemTests", "Clients", "browser");
+        var mustRun = Installed.IsRequired
+            || Path.Exists(Path.Combine(folder, "node_modules"));
+        Skip = Installed.Missing(["node", "chromium"])
+            ?? (mustRun ? null : $"needs the browser's driver: npm ci --prefix {folder}");
+    }
+}

@@ -1,0 +1,73 @@
+using System.Text.Json.Nodes;
+
+namespace MesosMock.SystemTests.Recipes;
+
+/// <summary>The recipes are well formed, and docs/CONTAINERS.md shows them as they are.</summary>
+public sealed class RecipeSyntaxTests
+{
+    [FactWith("actionlint")]
+    public Task Workflows_pass_actionlint() =>
+        PassesAsync("actionlint", Recipe.GitHub, ".github/workflows/build.yml");
+
+    [FactWith("docker-compose")]
+    public Task Compose_reads_its_file() =>
+        PassesAsync("docker-compose", "--file", Recipe.Compose, "config", "--quiet");
+
+    [FactWith("dockerfile-utils")]
+    public Task The_Dockerfile_passes_a_linter() =>
+        PassesAsync("dockerfile-utils", "lint", Recipe.Dockerfile);
+
+    [Fact]
+    public void The_jobs_for_GitLab_have_the_shape_that_it_demands()
+    {
+        var pipeline = Recipe.Read(Recipe.GitLab);
+        var jobs = pipeline.AsObject().Select(job => job.Key).Where(key => key != "stages");
+
+        Assert.NotEmpty(jobs);
+        Assert.All(jobs.Select(name => pipeline.At(name)), job =>
+        {
+            HasOnly(job, "stage", "image", "services", "variables", "script");
+            Assert.Contains($"{job.At("stage")}", pipeline.At("stages").Words());
+            Assert.NotEmpty(job.At("script").AsArray());
+
+            // A line with a colon and a blank would be a mapping.
+            Assert.All(job.At("script").AsArray(), line => Assert.True(line is JsonValue));
+            foreach (var service in job.At("services").AsArray().OfType<JsonObject>())
+            {
+                HasOnly(service, "name", "alias", "command");
+                Assert.NotEmpty($"{service.At("name")}");
+            }
+        });
+    }
+
+    /// <summary>The program embeds pages, themes and the example of a configuration.</summary>
+    [Fact]
+    public void Only_what_git_and_builds_leave_is_kept_from_the_image_s_build() => Assert.Subset(
+        new HashSet<string> { "**/bin", "**/obj", "**/node_modules", ".git", "artifacts", "out" },
+        Recipe.TextOf(".dockerignore").Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .ToHashSet());
+
+    [Fact]
+    public void The_page_shows_the_recipes_as_their_files_have_them()
+    {
+        var files = new[] { Recipe.Compose, Recipe.GitHub, Recipe.GitLab }
+            .Select(file => string.Join('\n', Recipe.TextOf(file).TrimEnd().Split('\n')
+                .SkipWhile(line => line.Length == 0 || line[0] == '#')));
+
+        var shown = Pages.Blocks
+            .Where(block => block is { Page: "docs/CONTAINERS.md", Language: "yaml" });
+
+        Assert.Equal(files, shown.Select(block => block.Text));
+    }
+
+    private static void HasOnly(JsonNode node, params string[] keys) =>
+        Assert.Empty(node.AsObject().Select(pair => pair.Key).Except(keys));
+
+    private static async Task PassesAsync(string program, params string[] arguments)
+    {
+        var (exitCode, output, errors) = await Programs.RunAsync(
+            new(program, arguments) { WorkingDirectory = Checkout.Root });
+
+        Assert.True(exitCode == 0 && output.Trim().Length == 0, output + errors);
+    }
+}

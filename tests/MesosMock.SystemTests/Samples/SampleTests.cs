@@ -1,0 +1,127 @@
+using System.Reflection;
+using System.Text.Json;
+using Xunit.Sdk;
+
+namespace MesosMock.SystemTests.Samples;
+
+/// <summary>The sample frameworks, by the commands of docs/SAMPLES.md.</summary>
+public sealed class SampleTests
+{
+    private const string Master = "http://127.0.0.1:5050";
+    private const string Ctl = "mesosmock ctl ";
+    private const string ThreeRun = "count(task(state=RUNNING)) == 3";
+
+    private const string Hurry = """
+
+        [master]
+        heartbeat_interval = "1s"
+
+        [emulation.task_state]
+        delay_task_starting = 0.0
+        delay_task_next_state = 0.1
+        """;
+
+    /// <summary>What follows each action of the page, in its order.</summary>
+    private static readonly string[] Recoveries =
+    [
+        "event(UPDATE, task=web-1.2, state=TASK_RUNNING)",
+        "event(UPDATE, task=web-0.2, state=TASK_RUNNING)",
+        "event(UPDATE, task=web-0.1, state=TASK_KILLED)",
+        "event(SUBSCRIBED) and call(RECONCILE)",
+        "event(SUBSCRIBED) and call(RECONCILE)",
+    ];
+
+    private static readonly string[] Commands =
+    [
+        .. Pages.Blocks
+            .Where(block => block is { Page: "docs/SAMPLES.md", OtherTest: nameof(SampleTests) })
+            .SelectMany(block => block.Lines),
+    ];
+
+    [TheoryWith("bash", "setsid")]
+    [Sample("python3")]
+    [Sample("node")]
+    [Sample("go")]
+    [Sample("java")]
+    [Sample("dotnet")]
+    public async Task A_sample_keeps_three_tasks_running_whatever_breaks(string program)
+    {
+        using var configuration = new TemporaryFile(Hurry);
+        await using var mock = await MockProcess.StartAsync(
+            Commands[0].Split(' ')[^1], "--config", configuration.Path, "--seed", "7");
+        var command = CommandOf(program).Replace(Master, $"http://127.0.0.1:{mock.Port}");
+        await using var sample =
+            new BackgroundProgram(command.Split(' '), Checkout.Root, NoServers());
+        var subscribed = (await sample.LineWithAsync("subscribed as ")).Split(' ')[^1];
+        await DoAsync("fault add wire.fragment --target all split=random", ThreeRun);
+        await DoAsync("fault add wire.unknown kind=event-type", ThreeRun);
+
+        var actions = Commands.Where(line => line.StartsWith(Ctl, StringComparison.Ordinal));
+        Assert.Equal(Recoveries.Length, actions.Count());
+        foreach (var (action, recovery) in actions.Zip(Recoveries))
+        {
+            await DoAsync(action[Ctl.Length..], $"{recovery} and {ThreeRun}");
+        }
+
+        await DoAsync("frameworks silence all --max 1", $"call(SUBSCRIBE) and {ThreeRun}");
+        await DoAsync("panic", $"count(task(framework={subscribed}, state=RUNNING)) == 3");
+        await DoAsync("frameworks remove all",
+            $"count(task(framework={subscribed}, state=RUNNING)) == 0 and {ThreeRun}");
+        await sample.SignalAsync("INT");
+        await WaitAsync("call(TEARDOWN) and count(task(state=RUNNING)) == 0");
+        await sample.LineWithAsync("torn down");
+
+        async Task DoAsync(string action, string expected)
+        {
+            var (status, body) = await mock.Control.ActAsync(action);
+            Assert.True(status == 200, $"{action}: {body}\n{sample.Output}");
+            await WaitAsync(expected);
+        }
+
+        async Task WaitAsync(string expr)
+        {
+            var wait = new { expr, after = "last-action", timeout = "90s" };
+            var (status, body) = await mock.Control.PostAsync(
+                "wait", JsonSerializer.Serialize(wait));
+            Assert.True(status == 200, $"{expr}: {body}\n{sample.Output}");
+        }
+    }
+
+    /// <summary>In the checkout it has the settings of all projects; a copy has none.</summary>
+    [FactWith("bash", "setsid")]
+    public async Task The_C_sharp_sample_builds_outside_the_checkout()
+    {
+        using var folder = new TemporaryFolder("samples/csharp/Framework.cs");
+        var variables = NoServers();
+        variables["XDG_DATA_HOME"] = folder.Path; // where a single file is built
+
+        await using var build = new BackgroundProgram(
+            ["dotnet", "build", "Framework.cs"], folder.Path, variables);
+
+        await build.SucceedsAsync();
+    }
+
+    private static string CommandOf(string start) =>
+        Commands.Single(line => line.StartsWith(start + " ", StringComparison.Ordinal));
+
+    /// <summary>A build server would be shared with other tests, and end with this one.</summary>
+    private static Dictionary<string, string> NoServers() => new()
+    {
+        ["UseSharedCompilation"] = "false",
+        ["MSBUILDDISABLENODEREUSE"] = "1",
+    };
+
+    /// <summary>One language, skipped where its program is missing.</summary>
+    private sealed class SampleAttribute : DataAttribute
+    {
+        public SampleAttribute(string program)
+        {
+            Program = program;
+            Skip = Installed.Has(program) ? null : Installed.Missing([program]);
+        }
+
+        public string Program { get; }
+
+        public override IEnumerable<object[]> GetData(MethodInfo testMethod) => [[Program]];
+    }
+}

@@ -1,0 +1,60 @@
+using System.Diagnostics;
+
+namespace MesosMock.SystemTests.Terminal;
+
+/// <summary>Terminals and runs that break while the console is open.</summary>
+public sealed class BrokenTerminalTests
+{
+    [TheoryWith("tmux")]
+    [InlineData("")]
+    [InlineData("--no-guard")]
+    public async Task A_terminal_that_is_closed_ends_the_process(string option)
+    {
+        await using var screen = await TmuxScreen.OpenMockAsync(option);
+        using var mock = Process.GetProcessById(screen.MockId);
+
+        await screen.CloseAsync();
+
+        await mock.WaitForExitAsync().WaitAsync(Patience.Max);
+    }
+
+    [TheoryWith("tmux")]
+    [InlineData("")]
+    [InlineData("--no-guard")]
+    public async Task A_terminal_that_stops_reading_does_not_keep_the_process(string option)
+    {
+        await using var screen = await TmuxScreen.OpenMockAsync(option);
+        using var mock = Process.GetProcessById(screen.MockId);
+
+        await screen.FreezeAsync(isFrozen: true);
+
+        // Every size is drawn anew, until the line holds no more.
+        for (var i = 0; i < 40; i++)
+        {
+            await screen.ResizeFrozenAsync(200, 50 + (i % 2));
+        }
+
+        // The master does not care.
+        var answer = await RawConnection.AskAsync(screen.Url.Port, "GET", "/health");
+        Assert.Equal((200, ""), (answer.Status, answer.Body));
+
+        using var kill = Process.Start("kill", ["-TERM", $"{screen.MockId}"]);
+        await mock.WaitForExitAsync().WaitAsync(Patience.Max);
+
+        await screen.FreezeAsync(isFrozen: false);
+        await screen.WaitUntilLeftAsync();
+    }
+
+    [TheoryWith("tmux")]
+    [InlineData("")]
+    [InlineData("--no-guard")]
+    public async Task A_run_that_breaks_leaves_the_terminal_as_it_was_and_says_why(string option)
+    {
+        await using var screen = await TmuxScreen.OpenAsync();
+
+        await screen.EnterMockAsync($"--ip 192.0.2.1 {option}");
+
+        await screen.WaitForAsync("cannot listen on 192.0.2.1");
+        await screen.WaitUntilLeftAsync();
+    }
+}

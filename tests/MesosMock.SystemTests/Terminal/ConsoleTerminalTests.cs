@@ -1,0 +1,115 @@
+using System.Diagnostics;
+
+namespace MesosMock.SystemTests.Terminal;
+
+/// <summary>The console in a real terminal: it opens, acts, and leaves nothing behind.</summary>
+public sealed class ConsoleTerminalTests
+{
+    [TheoryWith("tmux")]
+    [InlineData("")]
+    [InlineData("--no-guard")]
+    public async Task Keys_act_on_agents_and_q_leaves_the_terminal_as_it_was(string option)
+    {
+        await using var screen = await TmuxScreen.OpenMockAsync(option);
+
+        await screen.PressAsync("3");
+        await screen.WaitForAsync("mesos-agent-1");
+        await screen.PressAsync("x", "p");
+        await screen.WaitForAsync("u heals");
+        await screen.WaitForAsync("unreachable");
+        await screen.PressAsync("q");
+
+        await screen.WaitForAsync("0 frameworks; tasks: 0 launched");
+        await screen.WaitUntilLeftAsync();
+    }
+
+    [TheoryWith("tmux")]
+    [InlineData("TERM")]
+    [InlineData("INT")]
+    [InlineData("HUP")]
+    [InlineData("QUIT")]
+    [InlineData("KILL")]
+    public async Task However_it_ends_the_terminal_is_as_it_was(string signal)
+    {
+        await using var screen = await TmuxScreen.OpenMockAsync();
+
+        using var kill = Process.Start("kill", [$"-{signal}", $"{screen.MockId}"]);
+
+        // After SIGKILL the shell may write its prompt before the guard has left the other screen.
+        if (signal != "KILL")
+        {
+            await screen.WaitForPromptAsync();
+        }
+
+        await screen.WaitUntilLeftAsync();
+    }
+
+    [TheoryWith("tmux")]
+    [InlineData("q")]
+    [InlineData("C-c")]
+    public async Task Keys_that_end_it_leave_a_clean_prompt(string key)
+    {
+        await using var screen = await TmuxScreen.OpenMockAsync();
+
+        await screen.PressAsync(key);
+
+        await screen.WaitForPromptAsync();
+        await screen.WaitUntilLeftAsync();
+    }
+
+    [TheoryWith("tmux")]
+    [InlineData("")]
+    [InlineData("--no-guard")]
+    public async Task Stopped_by_keys_it_leaves_the_terminal_and_comes_back(string option)
+    {
+        await using var screen = await TmuxScreen.OpenMockAsync(option);
+
+        // Both at once: the second one counts only for a while.
+        await screen.PressAsync("C-z", "C-z");
+        await screen.WaitForAsync("Stopped");
+        await screen.WaitUntilLeftAsync();
+
+        await ComeBackAsync(screen);
+    }
+
+    [TheoryWith("tmux")]
+    [InlineData("")]
+    [InlineData("--no-guard")]
+    public async Task Stopped_from_outside_it_takes_the_terminal_again(string option)
+    {
+        await using var screen = await TmuxScreen.OpenMockAsync(option);
+
+        using var stop = Process.Start("kill", ["-STOP", $"{screen.MockId}"]);
+        await screen.WaitForAsync("Stopped");
+        await screen.EnterAsync("clear; echo wi''ped");
+        await screen.WaitForAsync("wiped");
+
+        await ComeBackAsync(screen);
+    }
+
+    [TheoryWith("tmux")]
+    [InlineData("TERM=dumb", "running headless: TERM is dumb")]
+    [InlineData("TERM=", "running headless: TERM is not set")]
+    public async Task Without_a_good_terminal_it_runs_headless_and_says_so(
+        string variable, string expected)
+    {
+        await using var screen = await TmuxScreen.OpenAsync();
+
+        await screen.EnterMockAsync("", variable);
+
+        await screen.WaitForAsync(expected);
+        await screen.WaitForAsync("listening on http://127.0.0.1:");
+        await screen.PressAsync("C-c");
+        await screen.WaitForAsync("0 faults fired");
+    }
+
+    private static async Task ComeBackAsync(TmuxScreen screen)
+    {
+        await screen.EnterAsync("fg");
+        await screen.WaitForAsync($"MesosMock  {screen.Url.OriginalString}");
+        await screen.PressAsync("3");
+        await screen.WaitForAsync("mesos-agent-1");
+        await screen.PressAsync("q");
+        await screen.WaitUntilLeftAsync();
+    }
+}

@@ -1,0 +1,32 @@
+namespace MesosMock.SystemTests.Terminal;
+
+/// <summary>A scenario file from the console.</summary>
+public sealed class ExportTerminalTests
+{
+    [FactWith("tmux")]
+    public async Task What_was_done_is_exported_once_and_passes_the_check()
+    {
+        await using var screen = await TmuxScreen.OpenAsync(width: 100, height: 24);
+        await screen.EnterAsync($"cd {screen.Folder}");
+        await screen.StartMockAsync("--seed 7");
+        var file = Path.Combine(screen.Folder, "scenario.toml");
+        await screen.PressAsync("3");
+        await screen.WaitForAsync("mesos-agent-0");
+        await screen.PressAsync("x", "p");
+        await screen.WaitForAsync("u heals");
+
+        await screen.PressAsync("8", "E", "Enter");
+        await screen.WaitForAsync("mesosmock scenario run scenario.toml -- YOUR-FRAMEWORK {url}");
+        var text = await File.ReadAllTextAsync(file);
+        await screen.PressAsync("q", "u");
+        await screen.WaitForAsync("undid");
+        await screen.PressAsync("E", "Enter");
+        await screen.WaitForAsync("scenario.toml exists");
+
+        Assert.Contains("seed = 7\n", text);
+        Assert.Contains("do = \"agents partition agent(S0)", text);
+        Assert.Equal(text, await File.ReadAllTextAsync(file));
+        var check = await Programs.RunAsync(new(MockProgram.Path, ["scenario", "check", file]));
+        Assert.Contains("scenario.toml: ok", check.Output);
+    }
+}

@@ -1,0 +1,43 @@
+namespace MesosMock.SystemTests.Terminal;
+
+/// <summary>What somebody meets who has only started the program.</summary>
+public sealed class FirstStepsTests
+{
+    [FactWith("tmux")]
+    public async Task An_empty_console_leads_to_a_broken_framework()
+    {
+        await using var screen = await TmuxScreen.OpenAsync(width: 80, height: 24);
+        await screen.StartMockAsync("--speed 5");
+        await screen.WaitForAsync($"Point your framework at http://127.0.0.1:{screen.Url.Port}");
+        await screen.WaitForAsync("press D to start the demo framework");
+
+        await screen.PressAsync("D");
+
+        // Without the demo's rules a task would have finished by then.
+        using var control = new ControlClient(screen.Url.Port);
+        var (status, _) = await control.PostAsync("wait", """
+            {"expr":"event(UPDATE, task=batch-*, state=FINISHED)","after":0,"timeout":"2m"}
+            """);
+        var (_, ends) = await control.ReadAsync("journal?kind=event&match=web-*FINISHED");
+        Assert.Equal((200, ""), (status, ends));
+        await screen.PressAsync("4", "/");
+        await screen.TypeAsync("web-1");
+        await screen.PressAsync("Enter");
+        _ = await screen.WaitForMatchAsync("▸.*web-1.*RUNNING");
+        await screen.PressAsync("f", "f");
+        await screen.WaitForAsync("forced to TASK_FAILED");
+    }
+
+    [FactWith("tmux")]
+    public async Task A_page_of_the_manual_goes_to_the_pager_or_without_one_to_the_terminal()
+    {
+        await using var screen = await TmuxScreen.OpenAsync();
+
+        await screen.EnterAsync($"PAGER='sed s/^/paged:/' {MockProgram.Path} help limits");
+        _ = await screen.WaitForMatchAsync("\npaged: ");
+        await screen.WaitForPromptAsync();
+        await screen.EnterAsync($"clear; PAGER=no-such-pager {MockProgram.Path} help limits");
+
+        _ = await screen.WaitForMatchAsync("\n +`?address space");
+    }
+}

@@ -1,0 +1,34 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.SystemTests.Terminal;
+
+/// <summary>A mistake on the wire, as the console shows it.</summary>
+public sealed class LintTerminalTests
+{
+    private const string Scheduler = "/api/v1/scheduler";
+    private const string Json = "Content-Type: application/json";
+
+    [FactWith("tmux")]
+    public async Task A_call_without_its_stream_id_is_shown_with_remedy_and_evidence()
+    {
+        await using var screen = await TmuxScreen.OpenAsync(width: 80, height: 24);
+        await screen.StartMockAsync();
+        using var stream = new RawConnection(screen.Url.Port);
+        stream.Send("POST", Scheduler, """
+            {"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"me","name":"a\u001b[2Jb"}}}
+            """, Json, "Accept: application/json");
+        var id = Regex.Match(
+            await stream.ReadToAsync("heartbeat_interval_seconds"), "\"framework_id\":{.*?}");
+
+        using var call = new RawConnection(screen.Url.Port);
+        call.Send("POST", Scheduler, $$"""{"type":"REVIVE",{{id}}}""", Json);
+
+        Assert.Equal(400, (await call.ReadResponseAsync()).Status);
+        _ = await screen.WaitForMatchAsync("(?s)lint ✖1.*lint +1 error");
+        await screen.PressAsync("9");
+        _ = await screen.WaitForMatchAsync(
+            @"(?s)error +CALL-STREAM-ID +a·\[2Jb +REVIVE.*remedy: Take Mesos-Stream-Id");
+        await screen.PressAsync("c");
+        _ = await screen.WaitForMatchAsync("(?s)8 Timeline.*▸[^\n]* call [^\n]*REVIVE");
+    }
+}

@@ -1,0 +1,164 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
+using System.Text.Json;
+
+namespace MesosMock.SystemTests.ZooKeeper;
+
+/// <summary>A test with a real ZooKeeper; see <see cref="FactWithAttribute"/>.</summary>
+public sealed class FactWithZooKeeperAttribute : FactAttribute
+{
+    public FactWithZooKeeperAttribute() => Skip =
+        Installed.IsRequired || ZooKeeperServer.IsInstalled
+            ? null
+            : "needs Debian's packages zookeeper and python3-kazoo";
+}
+
+/// <summary>A node as Kazoo reads it.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Data">Its data.</param>
+/// <param name="Owner">Its session; 0 if it is not ephemeral.</param>
+/// <param name="Acl">Scheme and permissions of each entry.</param>
+public sealed record Node(string Name, string Data, long Owner, string Acl);
+
+/// <summary>
+/// Debian's ZooKeeper, started for the tests of one class, and a stock client of it: Kazoo.
+/// </summary>
+public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
+{
+    private const string Jar = "/usr/share/java/zookeeper.jar";
+
+    // Answers each line with one line. "leader" tells what a detector has found by its watch.
+    private const string Client = """
+        import json, sys
+        from kazoo.client import KazooClient
+        from kazoo.exceptions import NoNodeError
+        zk = KazooClient(sys.argv[1], connection_retry=dict(max_tries=-1, backoff=1))
+        zk.start(60)
+        leaders = {}
+
+        def read(path, name):
+            data, status = zk.get(f"{path}/{name}")
+            acl = " ".join(f"{a.id.scheme}:{a.perms}" for a in zk.get_acls(f"{path}/{name}")[0])
+            return dict(Name=name, Data=data.decode(), Owner=status.ephemeralOwner, Acl=acl)
+
+        def nodes(path):
+            while zk.exists(path):
+                try:
+                    return [read(path, name) for name in sorted(zk.get_children(path))]
+                except NoNodeError:
+                    pass
+            return []
+
+        def leader(path):
+            def detect(_):
+                masters = [n for n in nodes(path) if n["Name"].startswith("json.info_")]
+                leaders[path] = masters[:1]
+            if path not in leaders and zk.exists(path):
+                zk.ChildrenWatch(path, detect)
+            return leaders.get(path, [])
+
+        def join(path):
+            zk.create(f"{path}/json.info_", b"{}", ephemeral=True, sequence=True, makepath=True)
+            return nodes(path)
+
+        def delete(path):
+            zk.delete(path)
+            return []
+
+        for line in sys.stdin:
+            command, path = line.split()
+            print(json.dumps(globals()[command](path)), flush=True)
+        """;
+
+    private readonly SemaphoreSlim _turn = new(1);
+    private DirectoryInfo? _folder;
+    private Process? _server;
+    private Process? _client;
+
+    public static bool IsInstalled =>
+        File.Exists(Jar) && Directory.Exists("/usr/lib/python3/dist-packages/kazoo");
+
+    public int Port { get; private set; }
+
+    public async Task InitializeAsync()
+    {
+        if (!IsInstalled)
+        {
+            return;
+        }
+
+        // ZooKeeper takes port 0, but does not tell which one it got.
+        using (var probe = new TcpListener(IPAddress.Loopback, 0))
+        {
+            probe.Start();
+            Port = ((IPEndPoint)probe.LocalEndpoint).Port;
+        }
+
+        _folder = Directory.CreateTempSubdirectory("zookeeper");
+        var configuration = Path.Combine(_folder.FullName, "zoo.cfg");
+        await File.WriteAllLinesAsync(
+            configuration,
+            [
+                $"dataDir={_folder.FullName}", "clientPortAddress=127.0.0.1", $"clientPort={Port}",
+                "tickTime=100", "maxSessionTimeout=600000", "admin.enableServer=false",
+                "forceSync=no", "preAllocSize=64",
+            ]);
+        _server = Start(
+            "java",
+            "-Xmx128m",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:-UsePerfData",
+            "-cp",
+            Jar,
+            "org.apache.zookeeper.server.ZooKeeperServerMain",
+            configuration);
+        _server.BeginOutputReadLine();
+        _client = Start("/usr/bin/python3", "-c", Client, $"127.0.0.1:{Port}");
+        _ = await AskAsync("nodes", "/none");
+    }
+
+    /// <summary>Has Kazoo do something: nodes, leader, join or delete.</summary>
+    public async Task<Node[]> AskAsync(string command, string path)
+    {
+        Assert.True(_client is not null, "ZooKeeper or Kazoo is not installed");
+        await _turn.WaitAsync();
+        try
+        {
+            await _client.StandardInput.WriteLineAsync($"{command} {path}");
+            var line = await _client.StandardOutput.ReadLineAsync();
+            Assert.True(line is not null, "Kazoo has ended");
+            return JsonSerializer.Deserialize<Node[]>(line) ?? [];
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    public async Task DisposeAsync()
+    {
+        foreach (var process in new[] { _client, _server }.OfType<Process>())
+        {
+            process.Kill();
+            await process.WaitForExitAsync();
+            process.Dispose();
+        }
+
+        _folder?.Delete(recursive: true);
+    }
+
+    public void Dispose() => _turn.Dispose();
+
+    private static Process Start(string program, params string[] arguments)
+    {
+        var process = Process.Start(new ProcessStartInfo(program, arguments)
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        })!; // A program that cannot be started throws.
+        process.BeginErrorReadLine();
+        return process;
+    }
+}

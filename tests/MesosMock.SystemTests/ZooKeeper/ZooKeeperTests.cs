@@ -1,0 +1,300 @@
+using System.Collections.Concurrent;
+using System.Text;
+using System.Text.Json.Nodes;
+using MesosMock.Protocol.V1;
+using MesosMock.Server.ZooKeeper;
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.SystemTests.ZooKeeper;
+
+/// <summary>The masters in a real ZooKeeper, as a stock client reads them.</summary>
+public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKeeperServer>
+{
+    private readonly string _path = $"/tests/{Guid.NewGuid():N}/mesos";
+    private readonly Lines _log = new();
+
+    [FactWithZooKeeper]
+    [Trait("Fact", "P-056")]
+    public async Task A_master_has_an_ephemeral_node_with_its_JSON_beside_log_replicas()
+    {
+        await using var group = Open($"127.0.0.1:{server.Port}");
+
+        group.Update(
+        [
+            Master("a") with
+            {
+                Pid = "master@127.0.0.1:5050",
+                Hostname = "m1",
+                Version = "1.11.0",
+                Address = new() { Hostname = "m1", Ip = "127.0.0.1", Port = 5050 },
+                Domain = new()
+                {
+                    FaultDomain = new()
+                    {
+                        Region = new() { Name = "eu/süd" }, Zone = new() { Name = "1" },
+                    },
+                },
+                Capabilities = [new() { Type = MasterInfoCapabilityType.AgentUpdate }],
+            },
+        ]);
+
+        await UntilAsync("a");
+        var nodes = await server.AskAsync("nodes", _path);
+        Assert.Equal(["json.info_0000000001", "log_replicas"], nodes.Select(node => node.Name));
+        Assert.Equal([true, false], nodes.Select(node => node.Owner != 0));
+        Assert.All(nodes, node => Assert.Equal("world:31", node.Acl));
+        Assert.Equal(
+            """
+            {"address":{"hostname":"m1","ip":"127.0.0.1","port":5050},
+            "capabilities":[{"type":"AGENT_UPDATE"}],
+            "domain":{"fault_domain":{"region":{"name":"eu/süd"},"zone":{"name":"1"}}},
+            "hostname":"m1","id":"a","ip":16777343,"pid":"master@127.0.0.1:5050","port":5050,
+            "version":"1.11.0"}
+            """.ReplaceLineEndings(""),
+            nodes[0].Data);
+    }
+
+    [FactWithZooKeeper]
+    [Trait("Fact", "P-056")]
+    public async Task A_stock_watcher_finds_the_new_leader_after_a_failover()
+    {
+        // A line of the log could come before the one that tells the port.
+        using var file = new TemporaryFile("[master]\ncount = 3\n[log]\nlevel = 'error'");
+        await using var mock = await MockProcess.StartAsync(
+            "-c", file.Path, "--zk", $"zk://127.0.0.1:{server.Port}{_path}");
+        var first = await UntilLeaderAsync(port => port == mock.Port);
+
+        await mock.Control.ActAsync("master failover --gap 0s --down 0s");
+
+        var second = await UntilLeaderAsync(port => port != mock.Port);
+        using var http = new HttpClient(new HttpClientHandler { AllowAutoRedirect = false });
+        var state = await http.GetStringAsync($"http://127.0.0.1:{second["port"]}/state");
+        Assert.Equal((string?)second["id"], (string?)JsonNode.Parse(state)?["id"]);
+        await Patience.UntilAsync(async () =>
+            (await MastersAsync()).Split(' ') is { Length: 3 } ids
+            && !ids.Contains($"{first["id"]}")
+                ? null
+                : "the old leader under a new id");
+        await mock.StopAsync("TERM");
+        Assert.Equal("", await MastersAsync());
+    }
+
+    [FactWithZooKeeper]
+    public async Task After_no_step_of_a_change_a_third_master_leads()
+    {
+        await using var relay = new Relay(server.Port);
+        var leaders = new ConcurrentQueue<string>();
+        relay.OnAnswer = async answer =>
+        {
+            leaders.Enqueue((await MastersAsync()).Split(' ')[0]);
+            return answer;
+        };
+        await using var group = Open($"127.0.0.1:{relay.Port}");
+
+        foreach (var masters in (string[])["a b c", "c b", "d c b", "b d c", "e"])
+        {
+            Update(group, masters);
+            await UntilAsync(masters);
+        }
+
+        await group.DisposeAsync();
+        var changes = leaders.Zip(leaders.Skip(1)).Where(pair => pair.First != pair.Second);
+        Assert.Equal(["a", "c", "d", "b", "e", ""], changes.Select(pair => pair.Second));
+    }
+
+    [FactWithZooKeeper]
+    public async Task Nodes_that_can_stay_keep_their_numbers_and_all_go_with_an_empty_list()
+    {
+        await using var group = Open($"127.0.0.1:{server.Port}");
+        Update(group, "a b c");
+        await UntilAsync("a b c");
+        var before = await server.AskAsync("nodes", _path);
+
+        Update(group, "b c d");
+
+        await UntilAsync("b c d");
+        Assert.Equal(before[1..3], (await server.AskAsync("nodes", _path))[..2]);
+        group.Update([]);
+        await UntilAsync("");
+    }
+
+    [FactWithZooKeeper]
+    public async Task With_a_password_others_may_only_read_and_the_log_hides_it()
+    {
+        await using var group = Open($"mesos:s3@cret@127.0.0.1:{server.Port}");
+        Update(group, "a");
+        await UntilAsync("a");
+
+        await using var stranger = Open($"mesos:s3wrong@127.0.0.1:{server.Port}");
+        Update(stranger, "b");
+
+        await UntilLoggedAsync("not allowed; check user and password");
+        var nodes = await server.AskAsync("nodes", _path);
+        Assert.Equal(["world:1 digest:31", "world:1 digest:31"], nodes.Select(node => node.Acl));
+        Assert.NotEqual(0, _log.Count("zk://mesos:***@127.0.0.1"));
+        Assert.Equal(0, _log.Count("s3"));
+    }
+
+    [FactWithZooKeeper]
+    public async Task A_create_whose_answer_is_lost_leaves_one_node()
+    {
+        await using var relay = new Relay(server.Port);
+        var lost = 0;
+        relay.OnAnswer = answer => Task.FromResult(
+            Encoding.UTF8.GetString(answer).Contains("/json.info_") && ++lost > 0 ? null : answer);
+        await using var group = Open($"127.0.0.1:{relay.Port}");
+
+        Update(group, "a b");
+
+        await Patience.UntilAsync(() => Task.FromResult(lost < 2 ? "two lost answers" : null));
+        Update(group, "a b c");
+        await UntilAsync("a b c");
+        Assert.Equal("json.info_0000000003", (await server.AskAsync("nodes", _path))[2].Name);
+    }
+
+    [FactWithZooKeeper]
+    public async Task An_absence_is_told_once_and_the_masters_return_after_the_session_expired()
+    {
+        await using var relay = new Relay(server.Port);
+        await using var group = Open($"127.0.0.1:{relay.Port}", sessionSeconds: 1.5);
+        Update(group, "a b");
+        await UntilAsync("a b");
+
+        relay.IsDown = true;
+        await UntilAsync("");
+        await UntilLoggedAsync("is away");
+        var (told, connections) = (_log.Count("is away"), relay.Connections);
+        Update(group, "b c");
+        await Patience.UntilAsync(
+            () => Task.FromResult(relay.Connections < connections + 2 ? "more attempts" : null));
+
+        Assert.Equal(told, _log.Count("is away"));
+        relay.IsDown = false;
+        await UntilAsync("b c");
+        await UntilLoggedAsync("has expired");
+        await UntilLoggedAsync("is back");
+    }
+
+    [FactWithZooKeeper]
+    public async Task The_next_host_takes_over_the_session_with_its_nodes()
+    {
+        await using var first = new Relay(server.Port);
+        await using var group = Open($"127.0.0.1:{first.Port},127.0.0.1:{server.Port}");
+        Update(group, "a");
+        await UntilAsync("a");
+        var before = await server.AskAsync("nodes", _path);
+
+        first.IsDown = true;
+        Update(group, "a b");
+
+        await UntilAsync("a b");
+        Assert.Equal(before[0], (await server.AskAsync("nodes", _path))[0]);
+        Assert.Equal(0, _log.Count("is away"));
+    }
+
+    [FactWithZooKeeper]
+    public async Task The_node_of_another_is_told_and_stays_and_a_deleted_one_returns()
+    {
+        var foreign = await server.AskAsync("join", _path);
+        await using var group = Open($"127.0.0.1:{server.Port}");
+        Update(group, "a");
+        await UntilAsync("? a");
+
+        await server.AskAsync("delete", $"{_path}/json.info_0000000002");
+        Update(group, "a");
+        await UntilAsync("? a");
+        await group.DisposeAsync();
+
+        Assert.Equal("?", await MastersAsync());
+        Assert.Equal(1, _log.Count($"not of this mock: {foreign[0].Name}."));
+    }
+
+    [FactWithZooKeeper]
+    public async Task A_peer_that_is_no_ZooKeeper_counts_as_away()
+    {
+        byte[][] answers = ["HTTP/1.1 400 Bad Request"u8.ToArray(), [0, 0, 0, 1, 7]];
+        foreach (var (index, answer) in answers.Index())
+        {
+            await using var relay = new Relay(server.Port);
+            relay.OnAnswer = _ => Task.FromResult<byte[]?>(answer);
+
+            await using var group = Open($"127.0.0.1:{relay.Port}");
+
+            await UntilLoggedAsync("its answer is not one of ZooKeeper", index + 1);
+        }
+    }
+
+    [FactWithZooKeeper]
+    public async Task The_end_does_not_wait_for_a_server_that_has_fallen_silent()
+    {
+        await using var relay = new Relay(server.Port);
+        var group = Open($"127.0.0.1:{relay.Port}", sessionSeconds: 600);
+        Update(group, "a");
+        await UntilLoggedAsync("the masters register at");
+
+        relay.OnAnswer = _ => Task.FromResult<byte[]?>([]);
+        var end = group.DisposeAsync().AsTask();
+
+        await Patience.UntilAsync(() => Task.FromResult(end.IsCompleted ? null : "the end"));
+        Assert.True(end.IsCompletedSuccessfully);
+    }
+
+    private static MasterInfo Master(string id) => new() { Id = id, Ip = 16777343, Port = 5050 };
+
+    private static void Update(ZooKeeperGroup group, string ids) =>
+        group.Update([.. ids.Split(' ').Select(Master)]);
+
+    private ZooKeeperGroup Open(string servers, double sessionSeconds = 60) => new(
+        new()
+        {
+            ZooKeeper = $"zk://{servers}{_path}",
+            ZooKeeperSessionTimeout = TimeSpan.FromSeconds(sessionSeconds),
+        },
+        TimeProvider.System,
+        _log);
+
+    /// <summary>The ids in the order of the nodes' numbers.</summary>
+    private async Task<string> MastersAsync() => string.Join(
+        ' ',
+        from node in await server.AskAsync("nodes", _path)
+        where node.Name != "log_replicas"
+        select (string?)JsonNode.Parse(node.Data)?["id"] ?? "?");
+
+    private Task UntilAsync(string ids) => Patience.UntilAsync(async () =>
+        await MastersAsync() is var found && found == ids ? null : $"'{ids}', not '{found}'");
+
+    /// <summary>Waits until Kazoo's watch has found a leader at such a port.</summary>
+    private async Task<JsonNode> UntilLeaderAsync(Func<int?, bool> isWanted)
+    {
+        JsonNode? leader = null;
+        await Patience.UntilAsync(async () =>
+            await server.AskAsync("leader", _path) is [var node]
+            && isWanted((int?)(leader = JsonNode.Parse(node.Data))?["port"])
+                ? null
+                : $"another leader than {leader}");
+        return leader!; // It has a port.
+    }
+
+    private Task UntilLoggedAsync(string text, int times = 1) =>
+        Patience.UntilAsync(() => Task.FromResult(_log.Count(text) < times ? text : null));
+
+    private sealed class Lines : ILogger
+    {
+        private readonly ConcurrentQueue<string> _lines = new();
+
+        public int Count(string text) => _lines.Count(line => line.Contains(text));
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter) =>
+            _lines.Enqueue(formatter(state, exception));
+    }
+}

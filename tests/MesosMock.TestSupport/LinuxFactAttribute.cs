@@ -1,0 +1,28 @@
+namespace MesosMock.TestSupport;
+
+/// <summary>A test that other systems skip, with the reason.</summary>
+internal sealed class LinuxFactAttribute : FactAttribute
+{
+    /// <param name="need">What it needs of Linux: a text of <see cref="Linux"/>.</param>
+    public LinuxFactAttribute(string need) => Skip = Linux.Missing(need);
+}
+
+/// <inheritdoc cref="LinuxFactAttribute"/>
+internal sealed class LinuxTheoryAttribute : TheoryAttribute
+{
+    /// <param name="need">What it needs of Linux: a text of <see cref="Linux"/>.</param>
+    public LinuxTheoryAttribute(string need) => Skip = Linux.Missing(need);
+}
+
+/// <summary>What tests need of Linux.</summary>
+internal static class Linux
+{
+    public const string Addresses = "loopback addresses beside 127.0.0.1";
+    public const string Files = "devices such as /dev/full, file modes and links";
+    public const string Processes = "signals, sh and GNU env";
+    public const string Sockets = "its sizes of socket buffers, and reads after a reset";
+
+    /// <summary>Why a test is skipped; null on Linux.</summary>
+    public static string? Missing(string need) =>
+        OperatingSystem.IsLinux() ? null : $"needs Linux: {need}";
+}
