@@ -16,18 +16,17 @@ env:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 40
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-dotnet@v4
         with:
-          global-json-file: global.json
+          dotnet-version: "10.0.x"
       - uses: actions/setup-node@v4
         with:
           node-version: 22
-      # With these no test is skipped; where CI=true they would fail instead.
-      - run: sudo apt-get update && sudo apt-get install -y tmux prometheus chromium zsh fish
       - uses: mamba-org/setup-micromamba@v2
+      # It installs the rest by .ci/install.
       - run: .ci/run
 
   # The product is made on Linux; elsewhere this only tells how it does.
@@ -42,8 +41,8 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-dotnet@v4
         with:
-          global-json-file: global.json
-      - run: dotnet test tests/MesosMock.Tests
+          dotnet-version: "10.0.x"
+      - run: dotnet test
 
   image:
     runs-on: ubuntu-latest
@@ -69,7 +68,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-dotnet@v4
         with:
-          global-json-file: global.json
+          dotnet-version: "10.0.x"
       - run: packaging/make artifacts
       - uses: actions/upload-artifact@v4
         with:
@@ -86,7 +85,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-dotnet@v4
         with:
-          global-json-file: global.json
+          dotnet-version: "10.0.x"
       - uses: actions/download-artifact@v4
         with:
           name: packages
