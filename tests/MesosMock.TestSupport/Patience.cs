@@ -11,7 +11,7 @@ internal static class Patience
     /// </summary>
     public static readonly TimeSpan Max = TimeSpan.FromMinutes(2);
 
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(25);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Looks again and again.</summary>
     /// <param name="missing">What is missing; null once nothing is.</param>

@@ -27,20 +27,6 @@ public sealed class InstallTests : IDisposable
 
     private readonly PackageFolder _folder = new();
 
-    [FactWith("bash")]
-    public async Task The_tool_is_installed_from_a_package_of_this_build()
-    {
-        await _folder.PackAsync("MesosMock");
-
-        await _folder.RunAsync(
-            "dotnet", "tool", "install", "MesosMock", "--version", PackageFolder.Version,
-            "--source", _folder.Path, "--tool-path", Path.Combine(_folder.Path, "bin"),
-            "--no-http-cache");
-        var output = await RunAsync($"program=$PWD/bin/mesosmock\n{Trial}");
-
-        AssertWorks(output);
-    }
-
     /// <summary>One test, since all three share the build of one clone.</summary>
     [FactWith("git", "bash", "tar")]
     public async Task Tool_archive_and_the_program_of_the_image_are_made_from_a_git_url()

@@ -14,9 +14,6 @@ public sealed class PackedLibrary : IAsyncLifetime, IDisposable
     /// <summary>The package.</summary>
     public string File => Path.Combine(_folder.Path, $"MesosMock.Testing.{Version}.nupkg");
 
-    /// <summary>An empty folder for restored packages.</summary>
-    public string Cache => Path.Combine(_folder.Path, "cache");
-
     public Task InitializeAsync() => _folder.RunAsync(
         "dotnet", "pack", Path.Combine(Checkout.Root, "src", "MesosMock.Testing"), "--no-build",
         "-c", PackageFolder.Configuration, "-o", _folder.Path, $"-p:PackageVersion={Version}");
@@ -26,7 +23,16 @@ public sealed class PackedLibrary : IAsyncLifetime, IDisposable
 
     public Task DisposeAsync() => Task.CompletedTask;
 
-    public void Dispose() => _folder.Dispose();
+    /// <summary>Also takes it out of the machine's cache, where restores have put it.</summary>
+    public void Dispose()
+    {
+        _folder.Dispose();
+        var restored = Path.Combine(PackageFolder.MachineCache, "mesosmock.testing", Version);
+        if (Directory.Exists(restored))
+        {
+            Directory.Delete(restored, recursive: true);
+        }
+    }
 }
 
 [CollectionDefinition(PackedLibrary.Users)]

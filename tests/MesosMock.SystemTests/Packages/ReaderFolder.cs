@@ -63,13 +63,6 @@ internal sealed partial class ReaderFolder : IDisposable
         var start = _root.StartOf(words[0], words[1..]);
         start.WorkingDirectory = Current;
         start.Environment["DOTNET_CLI_UI_LANGUAGE"] = "en";
-        if (Library is not null)
-        {
-            // The machine's cache is only read: our package must not stay in it.
-            start.Environment["NUGET_PACKAGES"] = Library.Cache;
-            start.Environment["NUGET_FALLBACK_PACKAGES"] = PackageFolder.MachineCache;
-        }
-
         var (exitCode, output, errors) = await Programs.RunAsync(start);
         return (exitCode, output + errors);
     }

@@ -29,8 +29,9 @@ public sealed class ClientAccessTests : IDisposable
     public void All_mistakes_are_told_at_once_and_without_the_secret()
     {
         File.WriteAllText(_file.Path, """{"principal":"ann","secret":hush}""");
+        var path = _file.Path;
         var access =
-            new ClientAccess { Credential = _file.Path, CaFile = _file.Path, CertFile = "/no/such" };
+            new ClientAccess { Credential = path, CaFile = path, CertFile = "/no/such" };
 
         var problems = access.FindProblems();
 
