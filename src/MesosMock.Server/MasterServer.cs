@@ -189,7 +189,7 @@ public sealed class MasterServer : IAsyncDisposable
             await _zooKeeper.DisposeAsync().ConfigureAwait(false);
         }
 
-        // Before the web servers count their time, which a busy computer may need for this alone.
+        // First, so that a busy computer does not spend the web servers' half second on this.
         await _services.Hub.StopAsync().ConfigureAwait(false);
         await _stopping.CancelAsync().ConfigureAwait(false);
         await _web.StopAsync().ConfigureAwait(false);

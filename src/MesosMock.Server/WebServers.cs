@@ -7,8 +7,10 @@ namespace MesosMock.Server;
 /// <summary>The web servers of the masters, of the agents and of the control API.</summary>
 internal sealed class WebServers(EndpointServices services, ILoggerFactory loggers) : IDisposable
 {
-    // Streams end at once. After this time, responses to clients that do not read are aborted.
-    private static readonly TimeSpan StopTimeMax = TimeSpan.FromMilliseconds(500);
+    // Streams end at once. After half a second, responses to clients that do not read are aborted.
+    // The time is counted in pauses, so a process that was stalled has lost only one of them.
+    private const int StopPausesMax = 10;
+    private static readonly TimeSpan StopPause = TimeSpan.FromMilliseconds(50);
 
     private readonly List<KestrelServer> _servers = [];
     private readonly TlsServer? _tls = services.Options.Tls.IsEnabled
@@ -45,11 +47,15 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     /// <summary>Closes all connections.</summary>
     public async Task StopAsync()
     {
-        using var patience = new CancellationTokenSource(StopTimeMax);
-        foreach (var server in _servers)
+        using var abort = new CancellationTokenSource();
+        var stopped = Task.WhenAll(_servers.Select(server => server.StopAsync(abort.Token)));
+        for (var pauses = 0; pauses < StopPausesMax && !stopped.IsCompleted; pauses++)
         {
-            await server.StopAsync(patience.Token).ConfigureAwait(false);
+            await Task.WhenAny(stopped, Task.Delay(StopPause)).ConfigureAwait(false);
         }
+
+        await abort.CancelAsync().ConfigureAwait(false);
+        await stopped.ConfigureAwait(false);
     }
 
     public void Dispose() => _servers.ForEach(server => server.Dispose());

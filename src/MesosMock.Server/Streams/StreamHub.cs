@@ -71,7 +71,7 @@ internal sealed class StreamHub(ILogger logger)
         }
     }
 
-    /// <summary>Ends all streams properly, also those that are still added.</summary>
+    /// <summary>Ends all streams properly, also those that are added later.</summary>
     /// <returns>A task that completes when the streams have written their last events. It does not
     /// wait for a client, and so not for a stream that a fault has shaped.</returns>
     public Task StopAsync()
