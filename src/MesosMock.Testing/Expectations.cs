@@ -101,7 +101,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
         FailedExpectation failed, string? test, CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        stop.CancelAfter(GraceToTell);
+        stop.CancelAfter(Patience > GraceToTell ? Patience : GraceToTell);
         var state = await control.GetStateAsync(
             "seed,clock,agents,frameworks,tasks,faults,waits", cancellationToken: stop.Token)
             .ConfigureAwait(false);
