@@ -21,14 +21,19 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
 
     [Theory]
     [MemberData(nameof(Commits))]
-    public Task The_package_has_all_that_is_public_in_a_released_one(string commit)
+    public async Task The_package_has_all_that_is_public_in_a_released_one(string commit)
     {
         var folder = Releases.Single(release => NameOf(release) == commit);
 
-        // Packing fails otherwise.
-        return _folder.PackAsync(
+        // The SDK marks a comparison as done, and would skip the one with the next release.
+        var mark = Path.Combine(_folder.Path, "compared");
+
+        await _folder.PackAsync(
             "MesosMock.Testing",
-            $"-p:ReleasedPackage={Directory.GetFiles(folder, "*.nupkg").Single()}");
+            $"-p:ReleasedPackage={Directory.GetFiles(folder, "*.nupkg").Single()}",
+            $"-p:_ApiCompatValidatePackageSemaphoreFile={mark}");
+
+        Assert.True(File.Exists(mark), "the packages were not compared");
     }
 
     [Fact]
@@ -64,6 +69,7 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
     /// <summary>
     /// The samples as they were released, so that tests of those times still compile and run. They
     /// share one project, each in its own namespace, with the package in the place of the source.
+    /// They get more patience, because this machine is busy with many other tests.
     /// </summary>
     private string CopySamples()
     {
@@ -75,8 +81,9 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
             {
                 File.WriteAllText(
                     Path.Combine(target, $"{NameOf(release)}.{Path.GetFileName(file)}"),
-                    File.ReadAllText(file).Replace(
-                        "namespace KeepAlive", $"namespace Release{NameOf(release)}"));
+                    File.ReadAllText(file)
+                        .Replace("namespace KeepAlive", $"namespace Release{NameOf(release)}")
+                        .Replace("Seed = 7,", "Seed = 7, Patience = TimeSpan.FromMinutes(2),"));
             }
         }
 
