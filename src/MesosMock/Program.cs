@@ -4,7 +4,7 @@ if (AddressSpace.FindProblem() is { } problem)
     return ExitCodes.Usage;
 }
 
-using var signals = new ShutdownSignals();
+using var signals = new ShutdownSignals(TimeProvider.System);
 
 using var output = StandardStream.Output();
 using var errors = StandardStream.Error();

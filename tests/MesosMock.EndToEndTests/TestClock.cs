@@ -15,7 +15,9 @@ internal sealed class TestClock() : FakeTimeProvider(DateTimeOffset.UtcNow)
         return timer;
     }
 
-    /// <summary>Waits until the server has begun a delay of exactly this length.</summary>
+    /// <summary>
+    /// Waits until the server has begun a delay of exactly this length. Earlier ones count, too.
+    /// </summary>
     public Task UntilDelayAsync(TimeSpan length) => Patience.UntilAsync(() => Task.FromResult(
         _delays.ContainsKey(length)
             ? null

@@ -21,6 +21,7 @@ internal static class Linux
     public const string Files = "devices such as /dev/full, file modes and links";
     public const string Processes = "signals, sh and GNU env";
     public const string Sockets = "its sizes of socket buffers, and reads after a reset";
+    public const string Tls = "the versions and ciphers of OpenSSL";
 
     /// <summary>Why a test is skipped; null on Linux.</summary>
     public static string? Missing(string need) =>

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
-using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.InteropServices;
 
@@ -224,10 +223,12 @@ internal sealed class ShutdownSignals : IDisposable
 
     private readonly CancellationTokenSource _source = new();
     private readonly PosixSignalRegistration[] _registrations;
+    private readonly TimeProvider _time;
     private long _first;
 
-    public ShutdownSignals()
+    public ShutdownSignals(TimeProvider time)
     {
+        _time = time;
         _registrations =
         [
             PosixSignalRegistration.Create(PosixSignal.SIGINT, Handle),
@@ -248,11 +249,12 @@ internal sealed class ShutdownSignals : IDisposable
         _source.Dispose();
     }
 
-    private void Handle(PosixSignalContext context)
+    /// <summary>Takes a signal, and says in it whether the process goes on.</summary>
+    public void Handle(PosixSignalContext context)
     {
-        var now = Stopwatch.GetTimestamp();
+        var now = _time.GetTimestamp();
         var first = Interlocked.CompareExchange(ref _first, now, 0);
-        context.Cancel = first == 0 || Stopwatch.GetElapsedTime(first, now) < SameWish;
+        context.Cancel = first == 0 || _time.GetElapsedTime(first, now) < SameWish;
         _source.Cancel();
     }
 }

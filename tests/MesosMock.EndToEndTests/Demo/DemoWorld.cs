@@ -5,8 +5,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace MesosMock.EndToEndTests.Demo;
 
 /// <summary>
-/// The demo's cluster and its framework, over real sockets and on one clock. The clock goes on only
-/// when the framework has nothing left to do, so a slow machine takes no time from it.
+/// The demo's cluster and its framework, over real sockets and on one clock. While the framework
+/// recovers, the clock goes on only when it is idle, so a slow machine takes no time from it.
 /// </summary>
 internal sealed class DemoWorld : IAsyncDisposable
 {

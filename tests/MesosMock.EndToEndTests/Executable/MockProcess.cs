@@ -59,19 +59,12 @@ internal sealed class MockProcess : IAsyncDisposable
     public static Task<(int ExitCode, string Output, string Errors)> RunAsync(
         params string[] arguments) => Programs.RunAsync(StartOf(arguments));
 
-    public void Signal(string name, int times = 1)
-    {
-        for (var i = 0; i < times; i++)
-        {
-            _ = NativeTerminal.Kill(_process.Id, Signals[name]);
-        }
-    }
+    public void Signal(string name) => _ = NativeTerminal.Kill(_process.Id, Signals[name]);
 
     /// <summary>Asks it to stop as a service manager would.</summary>
-    public async Task<(int ExitCode, string Output, string Errors)> StopAsync(
-        string signal, int times = 1)
+    public async Task<(int ExitCode, string Output, string Errors)> StopAsync(string signal)
     {
-        Signal(signal, times);
+        Signal(signal);
         using var patience = new CancellationTokenSource(Patience.Max);
         var output = _process.StandardOutput.ReadToEndAsync(patience.Token);
         await _reading.WaitAsync(patience.Token);

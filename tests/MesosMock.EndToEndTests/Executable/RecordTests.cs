@@ -55,19 +55,6 @@ public sealed class RecordTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_signal_that_comes_twice_at_once_ends_it_in_good_order()
-    {
-        using var file = new TemporaryFile();
-        await using var mock = await MockProcess.StartAsync("--record", file.Path);
-
-        // As timeout(1) sends it: to the process, and to its group.
-        var (code, _, errors) = await mock.StopAsync("TERM", times: 2);
-
-        Assert.Equal(0, code);
-        Assert.Contains("ran ", errors);
-    }
-
-    [LinuxFact(Linux.Processes)]
     public async Task Killing_the_process_loses_nothing_that_was_answered()
     {
         using var file = new TemporaryFile();

@@ -26,8 +26,11 @@ public sealed class WireFaultTests
         await master.Control.DoAsync("fault add conn.silent --max 1");
 
         master.Clock.Advance(Heartbeats);
-        await master.Control.DoAsync("offers rescind all", "time step 2m");
+        await master.Control.DoAsync("offers rescind all", "time step 1m");
+        var isEarly = framework.Stream.HasUnread;
+        await master.Control.DoAsync("time step 1m");
 
+        Assert.False(isEarly);
         Assert.Contains("RESCIND", await framework.Stream.ReadChunkAsync());
     }
 

@@ -194,7 +194,7 @@ public sealed class TlsTests
         }
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Tls)]
     [Trait("Fact", "P-077")]
     [InlineData(false, Old | New, Old)]
     [InlineData(true, Old | New, New)]

@@ -14,8 +14,7 @@ public sealed class ManualTests : IDisposable
 
     private static readonly string[] PagesOfTests =
     [
-        "docs/CONFIGURATION.md", "docs/CONSOLE.md", "docs/PERFORMANCE.md", "docs/READERS.md",
-        "docs/WALKTHROUGH.md",
+        "docs/CONFIGURATION.md", "docs/CONSOLE.md", "docs/READERS.md", "docs/WALKTHROUGH.md",
     ];
 
     private readonly TemporaryFolder _folder = new();
@@ -99,19 +98,6 @@ public sealed class ManualTests : IDisposable
         await remote.WaitForAsync("1 framework");
         await remote.PressAsync("4");
         await remote.WaitForAsync("web-1");
-    }
-
-    [FactWith("bash")]
-    public async Task The_short_measurement_prints_its_row()
-    {
-        var block = BlocksOf("docs/PERFORMANCE.md", count: 1)[0];
-        var load = Path.Combine(AppContext.BaseDirectory, "MesosMock.Load");
-
-        var output = await RunAsync(
-            $"load='{load}'\n"
-            + block.Replace("out/mesosmock", $"'{MockProgram.Path}'", StringComparison.Ordinal));
-
-        Assert.Contains("| sequential-1 |", output);
     }
 
     private static bool IsOurs(CodeBlock block) => block.OtherTest == nameof(ManualTests);

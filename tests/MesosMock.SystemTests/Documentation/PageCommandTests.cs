@@ -20,7 +20,7 @@ public sealed class PageCommandTests
     public async Task The_commands_of_a_page_do_what_it_says(string page)
     {
         var blocks = Pages.Blocks.Where(block => block.Page == page && IsRunHere(block)).ToArray();
-        using var folder = new PageFolder();
+        using var folder = LikeCheckout();
         await using var mock = await MockProcess.StartAsync("--seed", "7", "-logLevel=error");
 
         var script = ScriptOf(blocks).Replace(Port, $"{mock.Port}", StringComparison.Ordinal);
@@ -42,6 +42,19 @@ public sealed class PageCommandTests
         }
     }
 
+    /// <summary>A folder that has links to all in the checkout, and keeps what is written.
+    /// </summary>
+    private static TemporaryFolder LikeCheckout()
+    {
+        var folder = new TemporaryFolder();
+        foreach (var entry in Directory.EnumerateFileSystemEntries(Checkout.Root))
+        {
+            File.CreateSymbolicLink(folder.PathOf(Path.GetFileName(entry)), entry);
+        }
+
+        return folder;
+    }
+
     private static bool IsRunHere(CodeBlock block) =>
         block is { IsCommand: true, Excuse: null, OtherTest: null };
 
@@ -60,37 +73,5 @@ public sealed class PageCommandTests
         var rest = output[output.IndexOf(TitleOf(block), StringComparison.Ordinal)..];
         var end = rest.IndexOf("\n== ", StringComparison.Ordinal);
         return end < 0 ? rest : rest[..end];
-    }
-}
-
-/// <summary>
-/// A folder that looks like the project's root to whoever reads, and keeps what is written.
-/// </summary>
-internal sealed class PageFolder : IDisposable
-{
-    public PageFolder()
-    {
-        Path = Directory.CreateTempSubdirectory("mesosmock-page-").FullName;
-        foreach (var entry in Directory.EnumerateFileSystemEntries(Checkout.Root))
-        {
-            File.CreateSymbolicLink(
-                System.IO.Path.Combine(Path, System.IO.Path.GetFileName(entry)), entry);
-        }
-    }
-
-    public string Path { get; }
-
-    public void Dispose()
-    {
-        // Links first: what they lead to must stay.
-        foreach (var entry in new DirectoryInfo(Path).EnumerateFileSystemInfos())
-        {
-            if (entry.LinkTarget is not null)
-            {
-                entry.Delete();
-            }
-        }
-
-        Directory.Delete(Path, recursive: true);
     }
 }

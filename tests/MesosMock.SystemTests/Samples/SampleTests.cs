@@ -104,10 +104,9 @@ public sealed class SampleTests
     private static string CommandOf(string start) =>
         Commands.Single(line => line.StartsWith(start + " ", StringComparison.Ordinal));
 
-    /// <summary>A build server would be shared with other tests, and end with this one.</summary>
+    /// <summary>A node of MSBuild would serve other tests, and end with this one.</summary>
     private static Dictionary<string, string> NoServers() => new()
     {
-        ["UseSharedCompilation"] = "false",
         ["MSBUILDDISABLENODEREUSE"] = "1",
     };
 

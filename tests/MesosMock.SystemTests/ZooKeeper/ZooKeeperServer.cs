@@ -72,7 +72,7 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
         """;
 
     private readonly SemaphoreSlim _turn = new(1);
-    private DirectoryInfo? _folder;
+    private TemporaryFolder? _folder;
     private Process? _server;
     private Process? _client;
 
@@ -95,12 +95,12 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
             Port = ((IPEndPoint)probe.LocalEndpoint).Port;
         }
 
-        _folder = Directory.CreateTempSubdirectory("zookeeper");
-        var configuration = Path.Combine(_folder.FullName, "zoo.cfg");
+        _folder = new();
+        var configuration = _folder.PathOf("zoo.cfg");
         await File.WriteAllLinesAsync(
             configuration,
             [
-                $"dataDir={_folder.FullName}", "clientPortAddress=127.0.0.1", $"clientPort={Port}",
+                $"dataDir={_folder.Path}", "clientPortAddress=127.0.0.1", $"clientPort={Port}",
                 "tickTime=100", "maxSessionTimeout=600000", "admin.enableServer=false",
                 "forceSync=no", "preAllocSize=64",
             ]);
@@ -145,7 +145,7 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
             process.Dispose();
         }
 
-        _folder?.Delete(recursive: true);
+        _folder?.Dispose();
     }
 
     public void Dispose() => _turn.Dispose();

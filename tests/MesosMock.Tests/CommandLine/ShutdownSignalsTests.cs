@@ -1,0 +1,26 @@
+using System.Runtime.InteropServices;
+
+namespace MesosMock.Tests.CommandLine;
+
+/// <summary>Which signals stop a run in good order, and which end the process at once.</summary>
+public sealed class ShutdownSignalsTests
+{
+    /// <summary>timeout(1) sends its signal twice: to the process, and to its group.</summary>
+    [Theory]
+    [InlineData(0.1, false)]
+    [InlineData(1, true)]
+    public void A_second_signal_ends_the_process_unless_it_comes_with_the_first(
+        double seconds, bool endsProcess)
+    {
+        var time = new FakeTimeProvider();
+        using var signals = new ShutdownSignals(time);
+        PosixSignalContext first = new(PosixSignal.SIGTERM), second = new(PosixSignal.SIGTERM);
+
+        signals.Handle(first);
+        time.Advance(TimeSpan.FromSeconds(seconds));
+        signals.Handle(second);
+
+        Assert.True(first.Cancel && signals.Token.IsCancellationRequested);
+        Assert.Equal(endsProcess, !second.Cancel);
+    }
+}
