@@ -25,14 +25,16 @@ internal sealed class DataTable : View
     private int _print;
     private int[] _rowPrints = [];
 
-    // The rows as last shown. A key may change the list before the library draws it.
+    // The columns and rows as last shown. A key may change the list before the library draws it.
+    private IReadOnlyList<TableColumn> _heads;
     private Row?[] _rows = [];
     private bool _isShowing;
 
     public DataTable(ITableModel model, Func<Look> look, bool hasTitles = true)
     {
         (_model, _look, _titleRows) = (model, look, hasTitles ? 1 : 0);
-        _widths = new int[model.Heads.Count];
+        _heads = model.Heads;
+        _widths = new int[_heads.Count];
         (Width, HotKeySpecifier) = (Dim.Fill(), KeyReader.NoHotKey);
         MouseBindings.Clear();
         ViewportSettings |= ViewportSettingsFlags.HasVerticalScrollBar;
@@ -61,7 +63,8 @@ internal sealed class DataTable : View
         // The scroll bar depends on the number of rows, and changes the available width meanwhile.
         _isShowing = true;
         _model.Settle();
-        _widths = ColumnLayout.Arrange(_model.Heads, _model.IsHidden, Viewport.Width - 2);
+        _heads = _model.Heads;
+        _widths = ColumnLayout.Arrange(_heads, _model.IsHidden, Viewport.Width - 2);
         SetContentHeight(_model.Count + _titleRows);
         var rows = Math.Max(1, Viewport.Height - _titleRows);
         _model.PageSize = rows;
@@ -233,7 +236,7 @@ internal sealed class DataTable : View
             var width = _line.Room = _widths[column];
             _model.Write(place, column, _line.Clear());
             var cell = _line.Finish();
-            var text = _model.Heads[column].IsId
+            var text = _heads[column].IsId
                 ? ToneDrawing.FitId(cell.Text, width)
                 : ToneDrawing.Fit(cell.Text, width);
             var runs = cell.Runs.Length > 0 ? cell.Runs : Plain;
@@ -258,7 +261,7 @@ internal sealed class DataTable : View
     {
         var query = _model.Query;
         return column == SignColumn ? ""
-            : _model.Heads[column - 1].Title + (column - 1 != query.SortColumn ? ""
+            : _heads[column - 1].Title + (column - 1 != query.SortColumn ? ""
                 : query.IsDescending ? "▼" : "▲");
     }
 
@@ -301,7 +304,7 @@ internal sealed class DataTable : View
     private (string Text, int Start) Pad(string text, int column, int width, int end)
     {
         var spaces = Math.Max(0, width - text.GetColumns());
-        return column > SignColumn && _model.Heads[column - 1].IsRight
+        return column > SignColumn && _heads[column - 1].IsRight
             ? ($"{new string(' ', spaces)}{text}{new string(' ', end)}", spaces)
             : ($"{text}{new string(' ', spaces + end)}", 0);
     }

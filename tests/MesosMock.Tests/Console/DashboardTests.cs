@@ -54,6 +54,22 @@ public sealed class DashboardTests
         Assert.DoesNotContain("S198", console.Screen());
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void A_list_may_get_other_columns_before_the_library_draws_it(int presses)
+    {
+        string[] keys = ["3", .. Enumerable.Repeat("M", presses)];
+        var wanted = With(120, 35).Press(keys).Screen();
+        var console = With(120, 35).Press(keys[..^1]);
+        _ = console.Screen();
+
+        console.App.Press("M");
+        console.DrawAnew();
+
+        Assert.Equal(wanted, console.Screen());
+    }
+
     [Fact]
     public void Zoom_gives_a_pane_all_of_it_and_escape_shows_the_others_again()
     {
