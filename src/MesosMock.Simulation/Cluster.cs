@@ -89,11 +89,13 @@ public sealed class Cluster
             timer.Fire(_simulator);
             _simulator.Linter?.Turn.End();
             _simulator.AgentProcesses.Report();
+            _simulator.Stories.EndTurn();
         }
 
         if (instant > _simulator.Now)
         {
             _simulator.Now = instant;
+            _simulator.Stories.EndTurn();
         }
     }
 
@@ -108,6 +110,7 @@ public sealed class Cluster
         var reply = Handle(command);
         turn?.End(command, entry, reply);
         _simulator.AgentProcesses.Report();
+        _simulator.Stories.EndTurn();
         return reply;
     }
 
@@ -190,7 +193,9 @@ public sealed class Cluster
     private CallReply Pass(Command.Scheduler command)
     {
         var (streamId, call) = command;
+        _simulator.Faults.Interference = null;
         var reply = SchedulerCalls.Handle(call, streamId, _simulator, command.Principal);
+        command.Interference = _simulator.Faults.Interference;
         if (!reply.IsSuccess)
         {
             _simulator.Journal.Refuse(call, reply);

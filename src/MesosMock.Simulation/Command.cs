@@ -56,6 +56,9 @@ public abstract record Command
     {
         /// <summary>Who was authenticated; null if nobody was.</summary>
         public string? Principal { get; init; }
+
+        /// <summary>What a fault did to the call, once it is applied; null for nothing.</summary>
+        internal Interference? Interference { get; set; }
     }
 
     /// <summary>

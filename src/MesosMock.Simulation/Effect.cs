@@ -17,7 +17,11 @@ public abstract record Effect
     public sealed record SendDamaged(string StreamId, Event Event, RecordDamage Damage) : Effect;
 
     /// <summary>Changes how an open stream is written from now on.</summary>
-    public sealed record Shape(string StreamId, StreamShape Form) : Effect;
+    public sealed record Shape(string StreamId, StreamShape Form) : Effect
+    {
+        /// <summary>The rule that changes the stream most; null for the usual shape.</summary>
+        internal FaultName? Rule { get; init; }
+    }
 
     /// <summary>
     /// Breaks a stream off. The simulator already treats its framework as disconnected.

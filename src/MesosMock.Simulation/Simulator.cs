@@ -57,6 +57,7 @@ internal sealed class Simulator
         Actions = new(this);
         Faults = new(this);
         Messages = new(this);
+        Stories = new(this);
     }
 
     /// <summary>The settings of the cluster; some may change at runtime.</summary>
@@ -170,6 +171,11 @@ internal sealed class Simulator
 
     /// <summary>Judges frameworks; null if nobody does.</summary>
     public Linter? Linter { get; set; }
+
+    public StoryRecorder Stories { get; }
+
+    /// <summary>Is shown the events that a fault keeps from a framework; null for nobody.</summary>
+    public Action<Framework, Event, Interference>? Intercepted { get; set; }
 
     /// <summary>Which master leads, and what it knows.</summary>
     public LeaderElection Masters { get; }

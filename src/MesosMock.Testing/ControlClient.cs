@@ -172,6 +172,12 @@ public sealed class ControlClient : IDisposable
         CancellationToken cancellationToken = default) =>
         Read<RuleList>(await GetAsync("lint/rules", cancellationToken).ConfigureAwait(false)).Rules;
 
+    /// <summary>What followed the last 200 actions, the oldest first.</summary>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    public async Task<IReadOnlyList<MockStory>> GetStoriesAsync(
+        CancellationToken cancellationToken = default) =>
+        Read<StoryList>(await GetAsync("stories", cancellationToken).ConfigureAwait(false)).Stories;
+
     /// <summary>Entries of the journal, oldest first.</summary>
     /// <param name="after">Only entries with a higher number.</param>
     /// <param name="limit">Maximum number of entries, up to 100000; null for 1000.</param>

@@ -25,6 +25,7 @@ internal sealed class ControlEndpoint
             services => new JournalHandlers(services).StreamAsync),
         new("/lint", HttpMethods.Get, services => new LintHandlers(services).FindingsAsync),
         new("/lint/rules", HttpMethods.Get, _ => LintHandlers.RulesAsync),
+        new("/stories", HttpMethods.Get, services => new StoryHandlers(services).ListAsync),
         new("/wait", HttpMethods.Post, services => new WaitHandler(services).WaitAsync),
         new("/openapi.json", HttpMethods.Get, _ => OpenApiDocument.SendAsync),
     ];

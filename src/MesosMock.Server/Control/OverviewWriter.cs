@@ -21,6 +21,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     private const int RowsMax = 50;
     private const int WaitsMax = 5;
     private const int FindingsMax = 5;
+    private const int StoriesMax = 4;
     private const int EventsMax = 50;
     private const int LettersMax = 300;
 
@@ -51,6 +52,11 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         WriteList("faults", faults.Take(RowsMax), faults.Length, state.Write);
         var findings = view.Lint.Findings;
         WriteList("findings", findings.Take(FindingsMax), findings.Count, Write);
+        WriteList(
+            "stories",
+            view.Stories.TakeLast(StoriesMax).Reverse(),
+            view.Stories.Count,
+            story => StoryHandlers.Write(story, json));
         WriteEvents(services.Journal);
         json.WriteEndObject();
     }

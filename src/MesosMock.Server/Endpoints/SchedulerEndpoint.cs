@@ -108,7 +108,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         {
             services.Traffic.End(
                 context, new TrafficMessage.OfScheduler(call), streamId, reply,
-                services.Hub.FrameworkOf(streamId));
+                services.Hub.FrameworkOf(streamId), (command as Command.Scheduler)?.Interference);
         }
 
         var answer = AnswerAsync(context, reply);

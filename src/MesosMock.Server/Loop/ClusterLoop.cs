@@ -58,6 +58,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         _fault = fault;
         _log = log;
         Masters = new(cluster);
+        cluster.Simulator.Intercepted = (framework, message, interference) =>
+            hub.ShowIntercepted(framework.StreamId, message, interference);
         _tick = Tick;
         _wakeUp = clock.CreateWakeUp(_tick);
     }

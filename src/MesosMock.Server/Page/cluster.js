@@ -11,6 +11,7 @@ const TONES = {
   registered: "good", partitioned: "warn", awaited: "warn", draining: "busy", deactivated: "busy",
   withheld: "busy", gone: "over", removed: "over", connected: "good",
   armed: "bad", spent: "over", disarmed: "over",
+  open: "busy", disturbed: "warn", recovered: "good", unharmed: "good",
   error: "bad", warning: "warn", hint: "busy", ignored: "over",
 };
 
@@ -51,6 +52,7 @@ function showCluster(overview) {
   showList(byId("tasks"), tasks.items, task => keyOf(task) + task.launched, taskRow);
   showList(byId("frameworks"), frameworks.items, keyOf, frameworkRow);
   showList(byId("waits"), withoutRepeatedAdvice(waits), wait => wait.place, waitRow);
+  showStories(overview);
   showFindings(overview);
   showFaults(overview);
   showList(byId("events"), events, event => `${overview.run} ${event.seq}`, eventRow);
@@ -178,6 +180,33 @@ function waitRow() {
     setText(text, wait.text);
     setText(advice, wait.advice);
   }];
+}
+
+function showStories({ stories, run }) {
+  byId("followed").hidden = stories.total === 0;
+  showList(byId("stories"), stories.items, story => `${run} ${story.seq}`, storyRow);
+  showCount("stories", stories.items.length, stories.total, "", ", the newest first");
+}
+
+function storyRow() {
+  const [effect, badge, steps] = [element("b"), element("span"), element("ol", "steps")];
+  const [end, note] = [element("p"), element("p", "hint")];
+  return [element("li", "", effect, badge, steps, end, note), story => {
+    setText(effect, `#${story.seq} ${story.effect}`);
+    setBadge(badge, toneOf(story.outcome), story.outcome);
+    showList(steps, story.steps.map((step, place) => ({ ...step, place })), one => one.place, stepRow);
+    setText(end, story.end);
+    setText(note, [
+      story.overlaps.length > 0 && `Overlaps with #${story.overlaps.join(", #")}.`,
+      story.no_effect && `But ${story.no_effect}. Try: ${story.suggested_action}`,
+    ].filter(Boolean).join(" "));
+    note.hidden = note.textContent === "";
+  }];
+}
+
+function stepRow() {
+  const row = element("li", "hint");
+  return [row, step => setText(row, `+${step.after.toFixed(1)} s ${step.caused ? "→" : "·"} ${step.text}`)];
 }
 
 function showFindings({ findings, run }) {

@@ -92,6 +92,9 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     /// <summary>Whether a fault has ever changed how its records are written.</summary>
     public bool IsShaped { get; private set; }
 
+    /// <summary>How faults change the record that is being encoded; null for not at all.</summary>
+    protected Effect.Shape? Shape { get; private set; }
+
     private bool IsBehind => _lateFlush is { IsCompleted: false };
 
     /// <summary>
@@ -136,10 +139,10 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     }
 
     /// <summary>Changes how records are written, including those held back.</summary>
-    public void Change(StreamShape shape)
+    public void Change(Effect.Shape change)
     {
         IsShaped = true;
-        _waiting.Enqueue(shape);
+        _waiting.Enqueue(change);
     }
 
     /// <summary>
@@ -261,11 +264,12 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     /// <returns>What must complete before the next entry is taken; null for nothing.</returns>
     private Task? Take(object? entry, RecordBuffer buffer)
     {
-        if (entry is StreamShape shape)
+        if (entry is Effect.Shape change)
         {
             Flush();
+            Shape = change;
             _shaped ??= new(_output, _context, Finish);
-            _shaped.Change(shape);
+            _shaped.Change(change.Form);
             return null;
         }
 

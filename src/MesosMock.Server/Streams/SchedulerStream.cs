@@ -45,6 +45,10 @@ internal sealed class SchedulerStream(
     public void Send(DamagedEvent damaged) =>
         Enqueue(damaged with { Event = Address?.Adapt(damaged.Event) ?? damaged.Event });
 
+    /// <summary>Keeps an event for consoles that is not sent, because a fault took it.</summary>
+    public void ShowIntercepted(Event @event, Interference interference) =>
+        TakeTraffic()?.Add(RecordOf(@event) with { Interference = interference });
+
     protected override ReadOnlyMemory<byte> Encode(object record, RecordBuffer buffer)
     {
         buffer.Clear();
@@ -53,15 +57,15 @@ internal sealed class SchedulerStream(
         var frame = damaged is null
             ? buffer.Frame()
             : RecordCorrupter.Spoil(buffer.Body, damaged.Damage, Format);
-        TakeTraffic()?.Add(new TrafficRecord
+        TakeTraffic()?.Add(RecordOf(EventOf(record)) with
         {
-            Path = Path,
-            StreamId = Id,
-            Framework = Framework,
-            Format = Format,
             Size = frame.Length,
             Body = damaged is null ? default : frame.ToArray(),
-            Message = new TrafficMessage.ToScheduler(EventOf(record)),
+            Interference = Shape is { } shape
+                && Interference.Of(shape.Form, shape.Rule, ReferenceEquals(record, Heartbeat))
+                    is { } ofShape ? ofShape
+                : damaged is null ? null
+                : new(InterferenceKind.Corrupted, null),
         });
         return frame;
     }
@@ -70,6 +74,15 @@ internal sealed class SchedulerStream(
 
     protected override bool IsFirst(object record) =>
         EventOf(record).Type == EventType.Subscribed;
+
+    private TrafficRecord RecordOf(Event @event) => new()
+    {
+        Path = Path,
+        StreamId = Id,
+        Framework = Framework,
+        Format = Format,
+        Message = new TrafficMessage.ToScheduler(@event),
+    };
 
     private static Event EventOf(object record) =>
         record is DamagedEvent damaged ? damaged.Event : (Event)record;

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using MesosMock.Protocol.V1.Scheduler;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.Streams;
@@ -106,7 +107,7 @@ internal sealed class StreamHub(ILogger logger)
                 Touch(stream);
                 break;
             case Effect.Shape shape when FindScheduler(shape.StreamId) is { } stream:
-                stream.Change(shape.Form);
+                stream.Change(shape);
                 Touch(stream);
                 break;
             case Effect.Cut cut:
@@ -129,6 +130,10 @@ internal sealed class StreamHub(ILogger logger)
                 break;
         }
     }
+
+    /// <summary>Shows consoles an event that a fault keeps from its framework.</summary>
+    public void ShowIntercepted(string? streamId, Event message, Interference interference) =>
+        FindScheduler(streamId ?? "")?.ShowIntercepted(message, interference);
 
     /// <summary>Starts to send what this turn has queued.</summary>
     /// <returns>The last piece of that work, which is left to the caller; null if there is

@@ -175,12 +175,14 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// <param name="streamId">The id of its stream; null or empty without one.</param>
     /// <param name="reply">The reply.</param>
     /// <param name="framework">The framework that made it; null if it is not known.</param>
+    /// <param name="interference">What a fault did to the call; null for nothing.</param>
     public void End(
         HttpContext context,
         TrafficMessage? message,
         string? streamId,
         CallReply reply,
-        string? framework)
+        string? framework,
+        Interference? interference = null)
     {
         if (!TryTakeCall(context, message?.UpdateUuid is not null)
             || context.Features.Get<PendingCall>() is not { } draft)
@@ -202,6 +204,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             Headers = [.. context.Request.Headers.Select(one => Show(one.Key, $"{one.Value}"))],
             Body = draft.Head,
             Message = message,
+            Interference = interference,
         });
     }
 

@@ -18,11 +18,13 @@ internal sealed class ActionRunner(Simulator simulator)
         }
 
         line = ActionFormatter.Of(parsed!); // not refused, so parsed
+        simulator.Stories.BeforeAction(parsed!.Action.Info);
         var sequence = simulator.Journal.Act(line);
-        var outcome = Run(parsed!, sequence);
+        var outcome = Run(parsed, sequence);
         if (outcome.Refusal is { } refusal)
         {
             simulator.Note(new ActionNote(refusal.Message, IsRefusal: true).For(line));
+            simulator.Stories.AfterAction(parsed, null);
             return Refuse(refusal);
         }
 
@@ -33,7 +35,7 @@ internal sealed class ActionRunner(Simulator simulator)
             outcome.Touched,
             outcome.Undo,
             outcome.UndoAction);
-        if (!parsed!.Action.Info.IsQuestion)
+        if (!parsed.Action.Info.IsQuestion)
         {
             History.Add(new(parsed.Action.Info, result)
             {
@@ -43,6 +45,7 @@ internal sealed class ActionRunner(Simulator simulator)
         }
 
         simulator.Note(new ActionNote(result.Effect, IsRefusal: false).For(line));
+        simulator.Stories.AfterAction(parsed, result);
         return new(200, result.Effect, new ReplyContent.Action(result));
     }
 

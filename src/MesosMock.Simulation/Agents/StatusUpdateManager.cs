@@ -31,7 +31,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     {
         if (task.Updates is { } updates)
         {
-            updates.Add(status);
+            updates.Add(status, simulator.Timers.Cause);
             updates.Resend?.Changed();
         }
         else
@@ -57,7 +57,11 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         Hold(task);
         if (updates.Next())
         {
+            // The acknowledgement only lets the update pass; something else made the agent send it.
+            var cause = simulator.Timers.Cause;
+            simulator.Timers.Cause = updates.Cause;
             (updates.Resend ??= new(task, updates)).SendFirst(simulator);
+            simulator.Timers.Cause = cause;
             return;
         }
 
@@ -182,7 +186,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
 /// </summary>
 internal sealed class StatusUpdateStream(TaskStatusInfo first)
 {
-    private Queue<TaskStatusInfo>? _waiting;
+    private Queue<(TaskStatusInfo Status, long Cause)>? _waiting;
 
     /// <summary>The oldest update that is not acknowledged.</summary>
     public TaskStatusInfo InFlight { get; private set; } = first;
@@ -190,14 +194,20 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
     /// <summary>When the update in flight was first sent; null before.</summary>
     public Time.Instant? SentAt { get; set; }
 
+    /// <summary>The entry of the journal that caused the update in flight, if it had to wait.
+    /// </summary>
+    public long Cause { get; private set; }
+
     public ResendTimer? Resend { get; set; }
 
     /// <summary>The updates that are not acknowledged, oldest first.</summary>
-    public IEnumerable<TaskStatusInfo> All => (_waiting ?? []).Prepend(InFlight);
+    public IEnumerable<TaskStatusInfo> All =>
+        (_waiting ?? []).Select(one => one.Status).Prepend(InFlight);
 
     public int WaitingCount => _waiting?.Count ?? 0;
 
-    public void Add(TaskStatusInfo status) => (_waiting ??= new()).Enqueue(status);
+    public void Add(TaskStatusInfo status, long cause) =>
+        (_waiting ??= new()).Enqueue((status, cause));
 
     /// <summary>Goes on to the next update; false if there is none, so that it is over.</summary>
     public bool Next()
@@ -207,7 +217,7 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
             return false;
         }
 
-        (InFlight, SentAt) = (_waiting.Dequeue(), null);
+        ((InFlight, Cause), SentAt) = (_waiting.Dequeue(), null);
         return true;
     }
 }

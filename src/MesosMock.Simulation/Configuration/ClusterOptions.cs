@@ -23,6 +23,13 @@ public sealed record ClusterOptions
     /// <value>Default false.</value>
     public bool HasFile { get; init; }
 
+    /// <summary>
+    /// The keys of the configuration that differ from their defaults, with their values as TOML, so
+    /// that any console can export them. Secrets, files and addresses have an empty value. Null if
+    /// the options do not come from a configuration.
+    /// </summary>
+    internal IReadOnlyList<KeyValuePair<string, string>>? ChangedKeys { get; init; }
+
     /// <summary>Host name that the master advertises. Mesos flag <c>--hostname</c>.</summary>
     /// <value>Not empty. Default <c>localhost</c>.</value>
     public string Hostname { get; init; } = "localhost";

@@ -156,7 +156,13 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
     private long Append(in JournalEntry entry)
     {
         var sequence = ++_sequence;
-        journal?.Add(entry with { Sequence = sequence, Time = simulator.Now, Cause = Cause });
+        var numbered = entry with { Sequence = sequence, Time = simulator.Now, Cause = Cause };
+        journal?.Add(numbered);
+        if (simulator.Stories.IsOn)
+        {
+            simulator.Stories.Observe(numbered);
+        }
+
         return sequence;
     }
 }

@@ -42,6 +42,9 @@ internal sealed partial class WorkCensus
         : _pieces.TrueForAll(piece => piece.Key.IsName) ? "task names"
         : "task ids";
 
+    /// <summary>Whether some tasks belong to no piece, so that only their number counts.</summary>
+    public bool HasNameless => _nameless.Count > 0;
+
     /// <summary>An id without a last part that only counts: <c>web-2</c> of <c>web-2.17</c>.
     /// </summary>
     public static string StemOf(string id) => Counter().Replace(id, "");

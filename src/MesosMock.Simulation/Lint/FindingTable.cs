@@ -46,6 +46,11 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
             Last = simulator.Now,
             LastEntry = simulator.Journal.Last,
         };
+        if (simulator.Stories.IsOn)
+        {
+            simulator.Stories.OnFinding(finding, claim.Evidence.Append(0).Max());
+        }
+
         if (known is null && !MakeRoom(finding, (rule.Id, owner)))
         {
             return;

@@ -86,12 +86,25 @@ internal abstract class FrameworkRule : LintRule
     {
     }
 
+    /// <summary>What it waits for now, and reports if that does not come; null for nothing.
+    /// </summary>
+    public virtual Owed? FindOwed(SeenStream stream) => null;
+
+    /// <summary>Such as <c>40 s of 2 min</c>.</summary>
+    protected static string Progress(TimeSpan passed, TimeSpan limit) =>
+        $"{passed.TotalSeconds:0} s of {SpanText.Exact(limit)}";
+
     protected void Report(Claim claim) =>
         Framework.Findings.Add(Info, Framework.Id.Value, Name, claim);
 
     protected void Report(string subject, string message, params long[] evidence) =>
         Report(new(subject, message, evidence));
 }
+
+/// <summary>Something that a framework still has time to do.</summary>
+/// <param name="Entry">The entry of the journal since which it is owed.</param>
+/// <param name="Text">What it is, with the time so far and the limit.</param>
+internal sealed record Owed(long Entry, string Text);
 
 /// <summary>
 /// A rule about attempts to subscribe. These may have no id, so each name has an instance.

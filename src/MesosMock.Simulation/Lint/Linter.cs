@@ -101,6 +101,9 @@ public sealed class Linter
     /// <summary>Takes the findings that the log and the journal have not been told yet.</summary>
     public IReadOnlyList<LintNews> TakeNews() => Findings.TakeNews();
 
+    /// <summary>What frameworks still have time to do before it becomes a finding.</summary>
+    internal IEnumerable<Owed> FindOwed() => _frameworks.Values.SelectMany(one => one.FindOwed());
+
     internal WatchedFramework? Find(FrameworkId id) => _frameworks.GetValueOrDefault(id);
 
     internal void OnRequest(SeenRequest request)

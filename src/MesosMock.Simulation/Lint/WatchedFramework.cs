@@ -130,6 +130,10 @@ internal sealed class WatchedFramework
         Offers.OnEvent(seen);
     }
 
+    public IEnumerable<Owed> FindOwed() => Stream is { } stream
+        ? _rules.Select(rule => rule.FindOwed(stream)).OfType<Owed>()
+        : [];
+
     public void OnRequest(SeenRequest request) =>
         Array.ForEach(_rules, rule => rule.OnRequest(request));
 

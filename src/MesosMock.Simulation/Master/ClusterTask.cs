@@ -88,6 +88,16 @@ internal sealed class ClusterTask
         set => Set(ref field, value);
     }
 
+    /// <summary>
+    /// Its history until it last returned with its agent. The master then takes the agent's
+    /// statuses, and forgets that it called the task unreachable.
+    /// </summary>
+    public ToldState[] Earlier
+    {
+        get;
+        set => Set(ref field, value);
+    } = [];
+
     /// <summary>Whether its resources are still counted as used.</summary>
     public bool HoldsResources
     {
@@ -145,6 +155,9 @@ internal sealed class ClusterTask
 
     /// <summary>How it differs from the usual lifecycle; null if it does not.</summary>
     public TaskPlan? Plan { get; set; }
+
+    /// <summary>Whether it came from a saved state, and no rule ends it.</summary>
+    public bool RunsForever { get; set; }
 
     public NextTaskStage LifeTimer { get; }
 

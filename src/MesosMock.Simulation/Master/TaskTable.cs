@@ -21,6 +21,7 @@ internal sealed class TaskTable(Simulator simulator)
         Hold(task);
         Track(task);
         Ends.Launched++;
+        simulator.Stories.OnLaunch(task);
         simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task), task);
     }
 
@@ -113,6 +114,7 @@ internal sealed class TaskTable(Simulator simulator)
         }
 
         TakeAgentStatuses(task);
+        task.Earlier = [.. task.Earlier.TakeLast(StatusesMax), new(status, simulator.Now)];
         Track(task);
         simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task), task);
         SendMasterUpdate(task, status);
@@ -312,6 +314,11 @@ internal sealed class TaskTable(Simulator simulator)
     private static void TakeAgentStatuses(ClusterTask task)
     {
         var known = task.Statuses;
+        if (known.Any(status => status.Uuid is null))
+        {
+            task.Earlier = [.. task.View.History.TakeLast(StatusesMax)];
+        }
+
         var statuses = new List<TaskStatusInfo>();
         var times = new List<double>();
         for (var i = 0; i < known.Count; i++)

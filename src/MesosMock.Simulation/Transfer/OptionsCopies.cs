@@ -53,6 +53,8 @@ internal static class OptionsCopies
         AllocatorRecoveryTimeout = codec.Number(source?.AllocatorRecoveryTimeout),
         RegexProgramSizeMax = codec.Number(source?.RegexProgramSizeMax),
         PublishPerFrameworkMetrics = codec.Flag(source?.PublishPerFrameworkMetrics),
+        ChangedKeys = codec.PartOrNull<IReadOnlyList<KeyValuePair<string, string>>>(
+            source?.ChangedKeys, (part, keys) => part.List(keys, RecordCopies.Of, "keys")),
     };
 
     public static TaskStateOptions Of(ViewCodec codec, TaskStateOptions? source) => new()

@@ -48,6 +48,10 @@ internal static class RecordCopies
         IsIgnored = codec.Flag(source?.IsIgnored),
     };
 
+    public static ToldState Of(ViewCodec codec, ToldState? source) => new(
+        codec.Message(source?.Status),
+        codec.Number(source?.Time));
+
     public static Drain Of(ViewCodec codec, Drain? source) => new()
     {
         StartedAt = codec.Number(source?.StartedAt),

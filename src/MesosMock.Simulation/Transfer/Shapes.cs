@@ -85,6 +85,8 @@ internal static class Shapes
 
     public static readonly Shape<LintView> Lint = new(34, RecordCopies.Of);
 
+    public static readonly Shape<ActionStory> Story = new(35, StoryCopies.Of);
+
     private static Shape<T> OfMessage<T>(byte number)
         where T : class, IWireMessage<T> => new(number, (codec, one) => codec.Message(one));
 

@@ -29,6 +29,7 @@ internal static class TrafficCopies
         Headers = codec.List(source?.Headers, RecordCopies.Of),
         Body = codec.Memory(source?.Body ?? default),
         Message = Of(codec, source?.Message),
+        Interference = codec.PartOrNull(source?.Interference, Of),
     };
 
     public static HeldMessageView Of(ViewCodec codec, HeldMessageView? source) => new(
@@ -38,6 +39,14 @@ internal static class TrafficCopies
         codec.Number(source?.Rule),
         codec.Number(source?.Since),
         Of(codec, source?.Message) ?? throw new FormatException("a held message is missing"));
+
+    private static Interference Of(ViewCodec codec, Interference? source) => new(
+        codec.Number(source?.Kind),
+        codec.PartOrNull(source?.Rule, Of));
+
+    private static FaultName Of(ViewCodec codec, FaultName? source) => new(
+        codec.Number(source?.Number),
+        codec.Text(source?.FaultId));
 
     private static TrafficMessage? Of(ViewCodec codec, TrafficMessage? source)
     {

@@ -9,8 +9,11 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial class AgentView : HolderView
 {
+    private readonly AgentOutageKind? _outage;
+
     internal AgentView(Agent agent)
     {
+        _outage = agent.Trouble?.Kind;
         Info = agent.Info;
         Id = agent.Id;
         Ip = agent.Ip;
@@ -61,6 +64,8 @@ public sealed partial class AgentView : HolderView
 
     /// <summary>Its status in the master.</summary>
     public AgentStatus Status { get; }
+
+    internal AgentCondition Condition => AgentConditions.Of(this, _outage);
 
     /// <summary>Whether the master lists it, connected or not.</summary>
     public bool IsRegistered => Status is AgentStatus.Registered or AgentStatus.Disconnected;

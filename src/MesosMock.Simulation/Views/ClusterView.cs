@@ -47,7 +47,18 @@ public sealed partial class ClusterView
         Unacknowledged = simulator.PendingStatuses.Views;
         HeldMessages = simulator.Messages.Views;
         Lint = simulator.Linter?.View ?? LintView.Off;
+        Stories = simulator.Stories.Views;
+        StartedAt = simulator.Started;
     }
+
+    /// <summary>What followed the last actions, the oldest first.</summary>
+    internal IReadOnlyList<ActionStory> Stories { get; }
+
+    /// <summary>All that keeps the cluster from being well. Collected on first use.</summary>
+    internal IReadOnlyList<InForce> InForce => field ??= Views.InForce.FindAll(this);
+
+    /// <summary>When the run began; a failover does not change it.</summary>
+    internal Instant StartedAt { get; }
 
     /// <summary>What the linter has found.</summary>
     public LintView Lint { get; }

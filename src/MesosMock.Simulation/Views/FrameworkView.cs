@@ -28,6 +28,8 @@ public sealed partial class FrameworkView : HolderView
             role => new FrameworkRoleView(role.Role, role.IsSuppressed))];
         Tasks = framework.Tasks.Views;
         LivingTasks = framework.TaskCounts.Living;
+        RunningTasks = framework.TaskCounts.Tracked(TaskState.Running);
+        OfferedAgainAt = framework.Starvation is { IsWaiting: true } end ? end.Due : null;
         UnreachableTasks = framework.UnreachableTasks.Views;
         CompletedTasks = framework.CompletedTasks.Views;
         Executors = ViewList<ExecutorView>.Of(
@@ -89,6 +91,12 @@ public sealed partial class FrameworkView : HolderView
 
     /// <summary>How many of <see cref="HolderView.Tasks"/> have not ended.</summary>
     public int LivingTasks { get; }
+
+    /// <summary>How many of them are in TASK_RUNNING.</summary>
+    internal int RunningTasks { get; }
+
+    /// <summary>When <see cref="IsStarved"/> ends by itself; null for never.</summary>
+    internal Instant? OfferedAgainAt { get; }
 
     /// <summary>Tasks that became unreachable with their agent; limited in number.</summary>
     public ViewList<TaskView> UnreachableTasks { get; }

@@ -11,6 +11,7 @@ namespace MesosMock.Simulation.Views;
 public sealed partial class TaskView
 {
     private readonly double[]? _firstTimes;
+    private readonly IReadOnlyList<ToldState> _earlier;
 
     internal TaskView(ClusterTask task)
     {
@@ -25,6 +26,7 @@ public sealed partial class TaskView
         State = task.State;
         Statuses = task.Statuses;
         _firstTimes = task.FirstTimes;
+        _earlier = task.Earlier;
         StatusUpdateState = task.StatusUpdateState;
         StatusUpdateUuid = task.StatusUpdateUuid;
         HoldsResources = task.HoldsResources;
@@ -72,6 +74,16 @@ public sealed partial class TaskView
     /// <summary>Whether its resources count as used.</summary>
     public bool HoldsResources { get; }
 
+    /// <summary>Its states, oldest first, with those that the master has forgotten.</summary>
+    internal IReadOnlyList<ToldState> History =>
+    [
+        .. _earlier,
+        .. Statuses.Select((status, place) => new ToldState(status, ReachedAt(place)))
+            .Where(one => _earlier is not [.., var last]
+                || (one.Time + ToldState.Rounding > last.Time
+                    && one.Status.State != last.Status.State)),
+    ];
+
     /// <summary>
     /// When the task reached the state of a status. The status itself may be a later one with the
     /// same state, such as the result of a health check.
@@ -85,6 +97,13 @@ public sealed partial class TaskView
     /// hundred thousand of them are too many to keep.
     /// </summary>
     public TaskRecord Record => TaskMessage.Of(this);
+}
+
+/// <summary>A state of a task, and when the task reached it.</summary>
+internal sealed record ToldState(TaskStatusInfo Status, Instant Time)
+{
+    /// <summary>The times of statuses are seconds in a double.</summary>
+    public static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(1);
 }
 
 /// <summary>A custom or default executor that the master lists. Immutable.</summary>

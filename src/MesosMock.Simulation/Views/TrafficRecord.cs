@@ -65,6 +65,9 @@ public sealed record TrafficRecord
 
     /// <summary>The message; null for a call that could not be read.</summary>
     public TrafficMessage? Message { get; init; }
+
+    /// <summary>What a fault did to it; null for nothing.</summary>
+    internal Interference? Interference { get; init; }
 }
 
 /// <summary>The number of messages since they are watched, kept or not.</summary>

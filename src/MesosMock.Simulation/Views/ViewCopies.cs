@@ -29,6 +29,9 @@ public sealed partial class ClusterView
         Unacknowledged = codec.Views(Shapes.Waits, source?.Unacknowledged);
         HeldMessages = codec.Views(Shapes.HeldMessages, source?.HeldMessages);
         Lint = codec.Shared(Shapes.Lint, source?.Lint);
+        Stories = codec.List(
+            source?.Stories, (part, one) => part.Shared(Shapes.Story, one, "story"));
+        StartedAt = codec.Number(source?.StartedAt);
     }
 }
 
@@ -57,6 +60,8 @@ public sealed partial class FrameworkView
         ExpiresAt = codec.NumberOrNull(source?.ExpiresAt);
         IsPhantom = codec.Flag(source?.IsPhantom);
         LivingTasks = codec.Number(source?.LivingTasks);
+        RunningTasks = codec.Number(source?.RunningTasks);
+        OfferedAgainAt = codec.NumberOrNull(source?.OfferedAgainAt);
     }
 }
 
@@ -85,6 +90,7 @@ public sealed partial class AgentView
         Operations = codec.Views(Shapes.Operations, source?.Operations);
         Offers = codec.Views(Shapes.Offers, source?.Offers);
         InverseOffers = codec.Views(Shapes.InverseOffers, source?.InverseOffers);
+        _outage = codec.NumberOrNull(source?._outage);
     }
 }
 
@@ -106,6 +112,7 @@ public sealed partial class TaskView
         StatusUpdateState = codec.NumberOrNull(source?.StatusUpdateState);
         StatusUpdateUuid = codec.BytesOrNull(source?.StatusUpdateUuid);
         HoldsResources = codec.Flag(source?.HoldsResources);
+        _earlier = codec.List(source?._earlier, RecordCopies.Of);
     }
 }
 

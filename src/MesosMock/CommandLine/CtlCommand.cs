@@ -195,6 +195,8 @@ internal sealed record CtlQuestion(
                 new("offset", "number of rows to skip in each part"),
             ]),
         new("faults", "The fault rules.", []),
+        new(CtlStories.Name, "What followed each action, and whether the frameworks recovered.",
+            [new("seq", "only the action with this number")]),
         new("journal", "The journal, one line per entry.",
             [
                 new("after", "only entries with a higher number"),

@@ -19,6 +19,8 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         request.IsAction ? PrintAction(answer)
         : request.IsWait ? PrintWait(answer)
         : request.IsLint ? PrintLint(request, answer)
+        : request.Path.StartsWith(CtlStories.Name, StringComparison.Ordinal)
+            ? Print(answer, root => CtlStories.LinesOf(root).ToList().ForEach(WriteLine))
         : PrintAnswer(answer);
 
     private int PrintLint(CtlRequest request, CtlAnswer answer)

@@ -49,7 +49,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             var deaf = noticed + Margin > DeafTime ? noticed + Margin : DeafTime;
             return
             [
-                ("prompt", Prompt + Subject.CalmTime), ("patience", Patience + Subject.CalmTime),
+                ("prompt", Prompt + Steadiness.CalmTime),
+                ("patience", Patience + Steadiness.CalmTime),
                 ("noticed", noticed), ("deaf", deaf), ("silence", deaf + (2 * Margin)),
             ];
         }

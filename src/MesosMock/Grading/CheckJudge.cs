@@ -225,7 +225,7 @@ internal sealed class CheckJudge(
     private string DescribeRecovery(StepResult step)
     {
         // An exit needs no calm time to be believed.
-        var calm = Framework.HasExited ? TimeSpan.Zero : Subject.CalmTime;
+        var calm = Framework.HasExited ? TimeSpan.Zero : Steadiness.CalmTime;
         if (IsJob)
         {
             var began = result.Timeline.Marks.First(mark => mark.Text != Step.Work).At;

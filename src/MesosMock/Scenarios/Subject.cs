@@ -10,16 +10,9 @@ namespace MesosMock.Scenarios;
 /// steady.</summary>
 internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenarioFacts
 {
-    /// <summary>How long its tasks must stay the same before it is steady.</summary>
-    public static readonly TimeSpan CalmTime = TimeSpan.FromSeconds(5);
-
     /// <summary>How long a job that stays must run no task before its work counts as over. A
     /// service that is slow to launch again is not to look like one.</summary>
     public static readonly TimeSpan JobEndTime = TimeSpan.FromSeconds(35);
-
-    // A framework that starts one task for each round of offers pauses for 5 s.
-    private static readonly TimeSpan LearningTime = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan AcknowledgementTime = TimeSpan.FromSeconds(10);
 
     // The end of a process and that of its stream are seen this far apart, in either order.
     private static readonly TimeSpan ExitTime = TimeSpan.FromSeconds(2);
@@ -83,7 +76,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     private IEnumerable<ClusterTask> Running =>
         Record?.Tasks.Where(task => task.State == TaskState.Running) ?? [];
 
-    private double CallRate => _calls.Count / CalmTime.TotalSeconds;
+    private double CallRate => _calls.Count / Steadiness.CalmTime.TotalSeconds;
 
     /// <summary>A scenario begins.</summary>
     public void Begin(Assumptions assumptions, Simulator simulator)
@@ -113,7 +106,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
             _simulator,
             [.. _simulator.FrameworkTable.Known.Where(one => one.Info.Name == Name)],
             KnownWork);
-        while (_calls.TryPeek(out var oldest) && now - oldest > CalmTime)
+        while (_calls.TryPeek(out var oldest) && now - oldest > Steadiness.CalmTime)
         {
             _calls.Dequeue();
         }
@@ -258,10 +251,10 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
 
         if (Level is null)
         {
-            return FindUnrest(LearningTime) ?? FindLateAcknowledgement();
+            return FindUnrest(Steadiness.LearningTime) ?? FindLateAcknowledgement();
         }
 
-        return FindUnrest(CalmTime) ?? FindLateAcknowledgement()
+        return FindUnrest(Steadiness.CalmTime) ?? FindLateAcknowledgement()
             ?? (hasTasks ? FindCopies() : null) ?? FindFlood();
     }
 
@@ -296,7 +289,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         }
 
         var isExitUnseen = hasLeft && (IsDetached || !IsStarted);
-        return isExitUnseen ? null : FindUnrest(usual is null ? JobEndTime : CalmTime);
+        return isExitUnseen ? null : FindUnrest(usual is null ? JobEndTime : Steadiness.CalmTime);
     }
 
     private Problem? FindWrongNumber()
@@ -317,8 +310,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
             : count);
     }
 
-    private Problem? FindBusyTask() => Record?.Tasks.FirstOrDefault(task => task.State
-        is TaskState.Staging or TaskState.Starting or TaskState.Killing) is { } busy
+    private Problem? FindBusyTask() => Record?.Tasks.FirstOrDefault(Steadiness.IsBusy) is { } busy
         ? new(Damage.Wrong, $"{busy.Id.Value} is {EnumNames<TaskState>.Name(busy.State)}")
         {
             IsPassing = true,
@@ -334,20 +326,16 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         }
         : null;
 
-    private Problem? FindLateAcknowledgement()
-    {
-        var limit = AcknowledgementTime * _simulator.Clock.Speed;
-        var late = _simulator.PendingStatuses.Views.FirstOrDefault(
-            wait => wait.FrameworkId == _id && _simulator.Now - wait.Since > limit);
-        var what = late?.TaskId?.Value ?? "an operation";
-        return late is null ? null : new(Damage.Wrong, $"an update of {what} is not acknowledged");
-    }
+    private Problem? FindLateAcknowledgement() =>
+        Steadiness.FindLateAcknowledgement(_id, _simulator) is { } late
+            ? new(Damage.Wrong, $"an update of {late} is not acknowledged")
+            : null;
 
     private Problem? FindCopies() => TakeCensus().FindCopies() is { Count: > 1 } copies
         ? new(Damage.Twice, $"{Problem.List(copies)} run for the same work")
         : null;
 
-    private Problem? FindFlood() => CallRate > (5 * _callRate) + 5
+    private Problem? FindFlood() => Steadiness.IsFlood(CallRate, _callRate)
         ? new(Damage.Wrong, $"it makes {CallRate:0} calls a second; before it made {_callRate:0}")
         : null;
 }

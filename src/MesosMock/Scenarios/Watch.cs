@@ -86,7 +86,7 @@ internal sealed class Watch(
 
         // What recovers just before the last limit is late, and has not failed.
         var isNearlyWell = problem?.IsPassing == true && step.Late is not null
-            && elapsed < limit + (2 * Subject.CalmTime);
+            && elapsed < limit + (2 * Steadiness.CalmTime);
         if ((elapsed < limit && !isHopeless) || isNearlyWell)
         {
             return null;

@@ -41,6 +41,10 @@ internal sealed class SimulatedRunner : IScenarioRunner, IStage
 
     public TimeSpan Now { get; private set; }
 
+    public Cluster Cluster => _cluster;
+
+    public KeptJournal Journal => _journal;
+
     public bool IsStarted => _framework is not null && !_traits.IsByHand;
 
     public int? ExitCode => IsStarted ? _framework!.ExitCode : null;
@@ -56,6 +60,15 @@ internal sealed class SimulatedRunner : IScenarioRunner, IStage
         }
 
         return Task.FromResult(story.Result);
+    }
+
+    /// <summary>Lets time pass without a scenario, as a user at a console does.</summary>
+    public void Wait(double seconds)
+    {
+        for (var end = Now + TimeSpan.FromSeconds(seconds); Now < end;)
+        {
+            Pass();
+        }
     }
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
@@ -137,6 +150,12 @@ internal sealed class SimulatedRunner : IScenarioRunner, IStage
         if (Now.Ticks % Linter.TickInterval.Ticks == 0)
         {
             _linter.Tick(_ => false);
+        }
+
+        foreach (var (finding, _) in _linter.TakeNews().Where(news => !news.IsRepetition))
+        {
+            _cluster.Apply(new Command.Report(
+                finding.Rule, finding.Severity, finding.Framework, finding.Message, 0));
         }
     }
 

@@ -22,6 +22,7 @@ public sealed class ControlClientTests
         await control.GetLintAsync();
         await control.GetLintRulesAsync();
         await control.GetJournalAsync();
+        await control.GetStoriesAsync();
         await control.WaitAsync("count(agent(*)) == 2");
         await control.GetOpenApiAsync();
         await foreach (var entry in control.StreamJournalAsync())

@@ -19,6 +19,8 @@ internal static class FaultInjector
             if (!verdict.IsPass)
             {
                 simulator.Linter?.Turn.OnIntercepted();
+                simulator.Faults.Interference =
+                    Interference.Of(((Fault)fault).Rule, isTaken: !verdict.IsApplied);
                 break;
             }
         }
@@ -49,6 +51,8 @@ internal static class FaultInjector
             if (verdict.Event is null)
             {
                 simulator.StatusUpdateManager.OnLost(framework, message);
+                simulator.Intercepted?.Invoke(
+                    framework, message, Interference.Of(((Fault)fault).Rule, isTaken: true));
                 return;
             }
         }

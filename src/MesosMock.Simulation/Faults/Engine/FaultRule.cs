@@ -316,6 +316,10 @@ internal sealed class FaultRule
         {
             Simulator.Faults.CountFiring(Definition.Id);
             Tell(FaultMoment.Fired, subject);
+            if (Fault is ICallFault or ILaunchFault or IKillFault)
+            {
+                Simulator.Faults.Interference ??= Interference.Of(this, isTaken: false);
+            }
         }
 
         if (Fired >= Options.Max)

@@ -28,6 +28,9 @@ internal sealed class FaultRules(Simulator simulator)
     /// <summary>How the rules change the streams.</summary>
     public StreamFaults Shapes { get; } = new(simulator);
 
+    /// <summary>What a fault did to the call that is being handled; null for nothing.</summary>
+    public Interference? Interference { get; set; }
+
     public ICallFault[]? Calls { get; private set; }
 
     public IEventFault[]? Events { get; private set; }

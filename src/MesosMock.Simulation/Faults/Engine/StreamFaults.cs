@@ -8,6 +8,13 @@ internal sealed class StreamFaults(Simulator simulator)
 {
     private readonly Dictionary<string, List<Change>> _changes = [];
 
+    /// <summary>Whether no rule changes any stream.</summary>
+    public bool IsEmpty => _changes.Count == 0;
+
+    /// <summary>Whether a stream is open and no event gets through.</summary>
+    public bool IsSilent(string? streamId) => streamId is not null
+        && _changes.TryGetValue(streamId, out var changes) && changes.Exists(Silences);
+
     /// <summary>Sets the change of a rule to a stream, which replaces its last one.</summary>
     public void Set(string streamId, FaultRule rule, Func<StreamShape, StreamShape> change)
     {
@@ -43,6 +50,8 @@ internal sealed class StreamFaults(Simulator simulator)
     /// <summary>Drops a stream that has ended.</summary>
     public void Forget(string streamId) => _changes.Remove(streamId);
 
+    private static bool Silences(Change change) => change.Apply(StreamShape.Usual).IsSilent;
+
     private void Send(string streamId, List<Change> changes)
     {
         if (changes.Count == 0)
@@ -56,7 +65,11 @@ internal sealed class StreamFaults(Simulator simulator)
             shape = change(shape);
         }
 
-        simulator.Emit(new Effect.Shape(streamId, shape));
+        var rule = (changes.Find(Silences) ?? changes.LastOrDefault())?.Rule;
+        simulator.Emit(new Effect.Shape(streamId, shape)
+        {
+            Rule = rule is null ? null : new(rule.Number, rule.Definition.Id),
+        });
     }
 
     private sealed record Change(FaultRule Rule, Func<StreamShape, StreamShape> Apply);

@@ -18,12 +18,20 @@ internal sealed class HbIgnored : FrameworkRule
 
     public override LintRuleInfo Info => Definition;
 
+    private TimeSpan Limit => (5 * Simulator.Options.HeartbeatInterval) + Seconds(5);
+
+    public override Owed? FindOwed(SeenStream stream) =>
+        Now - stream.SilentSince is { } silence && silence <= Limit
+            ? new(
+                stream.SilenceEntry,
+                $"{Name} has not noticed the silence yet, {Progress(silence, Limit)}")
+            : null;
+
     public override void OnTick(SeenStream stream)
     {
         var silence = Now - stream.SilentSince ?? TimeSpan.Zero;
-        var limit = (5 * Simulator.Options.HeartbeatInterval) + Seconds(5);
         var severity = silence > Seconds(90) ? Severity.Error : Severity.Warning;
-        if (silence <= limit || _reported == (stream.SilentSince, severity)
+        if (silence <= Limit || _reported == (stream.SilentSince, severity)
             || Framework.Caller.LastAttemptAt > stream.SilentSince)
         {
             return;

@@ -15,6 +15,8 @@ internal sealed class KillForgotten : FrameworkRule
         Source = "d2iq-archive/marathon#623",
     };
 
+    private static readonly TimeSpan Limit = Seconds(120);
+
     private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _lost = [];
 
     public override LintRuleInfo Info => Definition;
@@ -44,11 +46,18 @@ internal sealed class KillForgotten : FrameworkRule
         }
     }
 
+    public override Owed? FindOwed(SeenStream stream) => _lost
+        .Where(lost => Framework.Tasks.Find(lost.Key) is { State: TaskState.Running })
+        .Select(lost => new Owed(
+            lost.Value.Entry,
+            $"no second KILL yet, {Progress(Framework.Since(lost.Value.At), Limit)}"))
+        .FirstOrDefault();
+
     public override void OnTick(SeenStream stream)
     {
         foreach (var (id, (at, entry)) in _lost)
         {
-            if (Framework.Since(at) > Seconds(120)
+            if (Framework.Since(at) > Limit
                 && _lost.Remove(id)
                 && Framework.Tasks.Find(id) is { State: TaskState.Running } task
                 && Framework.Tasks.FindRunning(task) is not null)

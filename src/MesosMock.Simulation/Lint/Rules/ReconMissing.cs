@@ -13,6 +13,8 @@ internal sealed class ReconMissing : FrameworkRule
         Source = Reconciliation,
     };
 
+    private static readonly TimeSpan Limit = Seconds(120);
+
     private bool _isOwed;
 
     public override LintRuleInfo Info => Definition;
@@ -23,9 +25,16 @@ internal sealed class ReconMissing : FrameworkRule
 
     public override void OnCall(in SeenCall seen) => _isOwed &= seen.Reconcile is null;
 
+    public override Owed? FindOwed(SeenStream stream) =>
+        _isOwed && Framework.Record.TaskCounts.Living > 0
+            ? new(
+                stream.SubscribedEntry,
+                $"no RECONCILE yet, {Progress(Framework.Since(stream.SubscribedAt), Limit)}")
+            : null;
+
     public override void OnTick(SeenStream stream)
     {
-        if (!_isOwed || Framework.Since(stream.SubscribedAt) <= Seconds(120))
+        if (!_isOwed || Framework.Since(stream.SubscribedAt) <= Limit)
         {
             return;
         }

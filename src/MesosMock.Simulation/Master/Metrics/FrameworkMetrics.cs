@@ -21,6 +21,8 @@ internal sealed class FrameworkMetrics
 
     public long OffersRescinded { get; set; }
 
+    public long AllCalls => _calls.Sum();
+
     public long Calls(CallType type) => _calls[(int)type];
 
     public long Events(EventType type) => _events[(int)type];

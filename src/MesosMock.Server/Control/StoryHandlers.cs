@@ -1,0 +1,86 @@
+using System.Globalization;
+using System.Text.Json;
+using MesosMock.Simulation.Stories;
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Control;
+
+/// <summary><c>stories</c>: what followed each action.</summary>
+internal sealed class StoryHandlers(EndpointServices services)
+{
+    public static void Write(ActionStory story, Utf8JsonWriter json)
+    {
+        json.WriteNumber("seq"u8, story.Sequence);
+        json.WriteString("time"u8, JournalJson.TimeOf(story.Time));
+        json.WriteString("action"u8, story.Line);
+        json.WriteString("effect"u8, story.Effect);
+        json.WriteStartArray("steps"u8);
+        foreach (var step in story.Steps)
+        {
+            json.WriteStartObject();
+            json.WriteNumber("after"u8, SecondsOf(step.After));
+            json.WriteString("kind"u8, JournalJson.NameOf(step.Kind));
+            json.WriteString("text"u8, step.Text);
+            json.WriteBoolean("caused"u8, step.IsCaused);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+        json.WriteString("outcome"u8, JournalJson.NameOf(story.Outcome));
+        json.WriteString("end"u8, story.End);
+        json.WritePropertyName("recovered_after"u8);
+        if (story.RecoveredAfter is { } time)
+        {
+            json.WriteNumberValue(SecondsOf(time));
+        }
+        else
+        {
+            json.WriteNullValue();
+        }
+
+        json.WriteStartArray("overlaps"u8);
+        foreach (var sequence in story.Overlaps)
+        {
+            json.WriteNumberValue(sequence);
+        }
+
+        json.WriteEndArray();
+        json.WriteString("no_effect"u8, story.Suggestion?.Reason);
+        json.WriteString("suggested_action"u8, story.Suggestion?.Line);
+    }
+
+    public async Task<ControlAnswer?> ListAsync(HttpContext context)
+    {
+        var text = RequestQuery.Of(context)["seq"];
+        if (!long.TryParse(
+            text ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var seq))
+        {
+            return ControlAnswer.BadRequest("seq must be the number of an action");
+        }
+
+        var view = await services.Loop.TakeViewAsync().ConfigureAwait(false);
+        ActionStory[] stories = [.. view.Stories.Where(one => text is null || one.Sequence == seq)];
+        if (text is not null && stories.Length == 0)
+        {
+            return ControlAnswer.Refuse(
+                StatusCodes.Status404NotFound,
+                $"action {seq} has no story; the last {StoryRecorder.StoriesMax} actions have one, "
+                    + "except those on time and on files");
+        }
+
+        return ControlAnswer.Of(json =>
+        {
+            json.WriteStartArray("stories"u8);
+            foreach (var story in stories)
+            {
+                json.WriteStartObject();
+                Write(story, json);
+                json.WriteEndObject();
+            }
+
+            json.WriteEndArray();
+        });
+    }
+
+    private static double SecondsOf(TimeSpan span) => Math.Round(span.TotalSeconds, 3);
+}

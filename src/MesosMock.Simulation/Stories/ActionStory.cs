@@ -1,0 +1,89 @@
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>
+/// What followed an action: what frameworks were told, what they did, and how it ended. Immutable.
+/// The console, the web page, the control API and the export all show this record.
+/// </summary>
+/// <param name="Sequence">The number of the action in the journal.</param>
+/// <param name="Time">When the action ran.</param>
+/// <param name="Line">The action, with short ids; a long list of targets is cut.</param>
+/// <param name="Effect">What the action did, in the words of its answer.</param>
+internal sealed record ActionStory(long Sequence, Instant Time, string Line, string Effect)
+{
+    /// <summary>What followed, the oldest first.</summary>
+    public IReadOnlyList<StoryStep> Steps { get; init; } = [];
+
+    public StoryOutcome Outcome { get; init; }
+
+    /// <summary>The outcome in words, such as <c>recovered after 7.1 s, 8 of 8 running</c>.
+    /// </summary>
+    public string End { get; init; } = "";
+
+    /// <summary>When the frameworks first recovered; null if they have not.</summary>
+    public TimeSpan? RecoveredAfter { get; init; }
+
+    /// <summary>The other actions that were followed during the same trouble.</summary>
+    public IReadOnlyList<long> Overlaps { get; init; } = [];
+
+    /// <summary>Another action to try, because this one hits nothing; null for none.</summary>
+    public Suggestion? Suggestion { get; init; }
+
+    /// <summary>Trouble that lasted until the next action, or until now, although nothing kept the
+    /// framework from mending it; null for none.</summary>
+    public LastingTrouble? Unmended { get; init; }
+}
+
+/// <summary>One line of a story.</summary>
+/// <param name="After">Simulated time since the action.</param>
+/// <param name="Kind">Who acted.</param>
+/// <param name="Text">What happened.</param>
+/// <param name="IsCaused">Whether the journal names the action as its cause. Other steps only came
+/// after the action.</param>
+internal sealed record StoryStep(TimeSpan After, StoryStepKind Kind, string Text, bool IsCaused);
+
+internal enum StoryStepKind
+{
+    /// <summary>Something happened to an agent, a master or a fault.</summary>
+    Cluster,
+
+    /// <summary>A framework got an event.</summary>
+    Told,
+
+    /// <summary>A framework made a call.</summary>
+    Did,
+
+    /// <summary>The frameworks recovered, before more trouble came.</summary>
+    Recovered,
+
+    /// <summary>The linter found a mistake.</summary>
+    Finding,
+}
+
+internal enum StoryOutcome
+{
+    /// <summary>Nothing is wrong now, and more may follow.</summary>
+    Open,
+
+    /// <summary>A framework is not steady.</summary>
+    Disturbed,
+
+    Recovered,
+
+    /// <summary>The frameworks stayed steady.</summary>
+    Unharmed,
+
+    /// <summary>A framework did not recover, or the linter found a warning or an error.</summary>
+    Failed,
+}
+
+/// <summary>An action that would have an effect.</summary>
+/// <param name="Reason">Why the first action hits nothing.</param>
+/// <param name="Text">What this one does, such as <c>fails 30% of them now</c>.</param>
+/// <param name="Line">Its line.</param>
+internal sealed record Suggestion(string Reason, string Text, string Line);
+
+/// <summary>Trouble that a framework has not mended.</summary>
+/// <param name="From">Its start, as the time since the action.</param>
+/// <param name="Length">How long it was seen.</param>
+/// <param name="Text">What was wrong.</param>
+internal sealed record LastingTrouble(TimeSpan From, TimeSpan Length, string Text);

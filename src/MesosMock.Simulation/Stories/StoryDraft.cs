@@ -1,0 +1,222 @@
+using System.Globalization;
+
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>The story of one action while it is recorded.</summary>
+internal sealed class StoryDraft(ActionStory head)
+{
+    // Beyond this, an update that is sent again may be listed again.
+    private const int TasksMax = 20_000;
+
+    // The launches of jobs are compared with so many of them.
+    private const int ReplacedMax = 20;
+
+    private readonly Dictionary<string, string?> _states = [];
+    private readonly SortedSet<long> _overlaps = [];
+    private readonly HashSet<string> _rules = [];
+
+    private Instant _troubleSeenAt;
+    private Instant? _unforcedSince;
+    private Instant? _firstRecovery;
+    private Instant? _recovery;
+    private bool _isRecoveryFirm;
+    private string _running = "";
+    private Finding? _worst;
+    private Suggestion? _suggestion = head.Suggestion;
+    private (ActionStory Story, string? Owed, string? Delay)? _view;
+    private (LastingTrouble? Trouble, bool IsFixed) _unmended;
+
+    public ActionStory Head => head;
+
+    public StorySteps Steps { get; } = new(head.Time);
+
+    /// <summary>Says what has yet to happen before the action has an effect, or returns null.
+    /// </summary>
+    public Func<string?> FindDelay { get; init; } = () => null;
+
+    /// <summary>The ratios that it has set, with their values.</summary>
+    public IReadOnlyList<(EmulationSetting Key, RatioValue Value)> Ratios { get; init; } = [];
+
+    /// <summary>Whether what the frameworks do now belongs to it.</summary>
+    public bool IsFollowed { get; private set; }
+
+    /// <summary>When it last had an effect.</summary>
+    public Instant LastEffect { get; private set; }
+
+    /// <summary>The newest entry of the journal while it was followed.</summary>
+    public long LastEntry { get; private set; }
+
+    /// <summary>Why a framework was not steady at the last look; null if all were.</summary>
+    public Trouble? Trouble { get; private set; }
+
+    /// <summary>Since when nothing has happened, and nothing is wrong.</summary>
+    public Instant CalmSince => _recovery > LastEffect ? _recovery.Value : LastEffect;
+
+    /// <summary>The action has an effect, at once or much later.</summary>
+    public void Follow(Instant now)
+    {
+        (IsFollowed, LastEffect, LastEntry, _view) = (true, now, long.MaxValue, null);
+    }
+
+    public void StopFollowing(long lastEntry)
+    {
+        (IsFollowed, LastEntry, _view) = (false, lastEntry, null);
+        _isRecoveryFirm = _recovery is not null;
+        _unmended = (Unmended, _unmended.IsFixed || Trouble is not null);
+    }
+
+    /// <summary>Another action begins; it may mend what is wrong now.</summary>
+    public void OnNextAction() => (_unmended, _suggestion, _view) = ((Unmended, true), null, null);
+
+    public void Add(Instant time, StepText text, bool isCaused)
+    {
+        Steps.Add(time, text, isCaused);
+        _view = null;
+    }
+
+    public void Add(Finding finding, Instant now)
+    {
+        if (_rules.Add($"{finding.Rule} {finding.Severity}"))
+        {
+            Add(now, new(StoryStepKind.Finding, $"{TitleOf(finding)}: {finding.Message}"), false);
+            _worst = finding.Severity > (_worst?.Severity ?? Severity.Hint) ? finding : _worst;
+        }
+    }
+
+    /// <summary>Whether the story has named a task, or its framework has launched it.</summary>
+    public bool Knows(string task) => _states.ContainsKey(task);
+
+    /// <summary>Whether a new task may replace one that the story has named.</summary>
+    public bool Misses(ClusterTask task)
+    {
+        var work = WorkCensus.StemOf(task.Id.Value);
+        return _states.Keys.Take(ReplacedMax).Any(id => WorkCensus.StemOf(id) == work);
+    }
+
+    /// <summary>Remembers the state of a task; false if that is the one it had.</summary>
+    public bool TryChange(string task, string? state)
+    {
+        if (_states.TryGetValue(task, out var known) && known == state)
+        {
+            return false;
+        }
+
+        if (_states.Count >= TasksMax)
+        {
+            _states.Clear();
+        }
+
+        _states[task] = state;
+        return true;
+    }
+
+    /// <summary>A framework is not steady.</summary>
+    /// <param name="trouble">What is wrong.</param>
+    /// <param name="now">The time.</param>
+    /// <param name="followed">All stories that see this trouble.</param>
+    public void See(Trouble trouble, Instant now, IEnumerable<StoryDraft> followed)
+    {
+        if (_recovery is { } recovery && _isRecoveryFirm)
+        {
+            Steps.Add(recovery, new(StoryStepKind.Recovered, $"recovered{_running}"), false);
+            _firstRecovery ??= recovery;
+        }
+
+        (Trouble, _troubleSeenAt, _recovery, _isRecoveryFirm) = (trouble, now, null, false);
+        _unforcedSince = trouble.IsForced ? null : _unforcedSince ?? now;
+        _overlaps.UnionWith(
+            followed.Where(other => other != this).Select(other => other.Head.Sequence));
+    }
+
+    /// <summary>All frameworks are steady, but for the time that this must last.</summary>
+    /// <param name="since">When their tasks or streams last changed.</param>
+    /// <param name="running">The end of a sentence that counts their tasks.</param>
+    public void SeeSteady(Instant since, string running)
+    {
+        if (Trouble is not null)
+        {
+            _recovery = since > _troubleSeenAt ? since : _troubleSeenAt;
+        }
+
+        (Trouble, _unforcedSince, _running) = (null, null, running);
+    }
+
+    /// <param name="owed">What the linter waits for; null for nothing.</param>
+    /// <param name="now">The time.</param>
+    public ActionStory View(string? owed, Instant now)
+    {
+        var delay = FindDelay();
+        if (_view is { } known && (known.Owed, known.Delay) == (owed, delay) && !IsFollowed)
+        {
+            return known.Story;
+        }
+
+        var (outcome, end) = Conclude(owed, ConcludeFromTasks(delay, now));
+        var story = head with
+        {
+            Steps = Steps.ToList(),
+            Outcome = outcome,
+            End = StorySteps.Clip(end),
+            RecoveredAfter = (_firstRecovery ?? _recovery) - head.Time,
+            Overlaps = [.. _overlaps],
+            Suggestion = (Ratios.Count > 0 ? delay is not null : _states.Count == 0)
+                ? _suggestion
+                : null,
+            Unmended = Unmended,
+        };
+        _view = (story, owed, delay);
+        return story;
+    }
+
+    private LastingTrouble? Unmended => _unmended.IsFixed ? _unmended.Trouble
+        : Trouble is { } trouble && _unforcedSince is { } since
+            ? new(since - head.Time, _troubleSeenAt - since, trouble.Text)
+        : null;
+
+    private static string TitleOf(Finding finding) =>
+        $"lint {Severities.NameOf(finding.Severity)} {finding.Rule}";
+
+    private (StoryOutcome Outcome, string End) Conclude(
+        string? owed, (StoryOutcome Outcome, string End) ofTasks)
+    {
+        var (outcome, end) = ofTasks;
+        if (_worst is { } finding)
+        {
+            var found = $"{TitleOf(finding)} after {SpanText.Rough(finding.Last - head.Time)}";
+            return (StoryOutcome.Failed, outcome is StoryOutcome.Open or StoryOutcome.Unharmed
+                ? found
+                : $"{found}; {end}");
+        }
+
+        return owed is null ? (outcome, end)
+            : Trouble is { IsForced: false } ? (outcome, $"{end}; {owed}")
+            : outcome == StoryOutcome.Recovered ? (StoryOutcome.Open, $"{owed}; {end}")
+            : (Trouble is null ? StoryOutcome.Open : outcome, owed);
+    }
+
+    private (StoryOutcome Outcome, string End) ConcludeFromTasks(string? delay, Instant now)
+    {
+        if (Trouble is { } trouble)
+        {
+            var span = (IsFollowed ? now : _troubleSeenAt) - head.Time;
+            var time = trouble.IsFinal ? "" : $" after {SpanText.Rough(span)}";
+            return (
+                IsFollowed && !trouble.IsFinal ? StoryOutcome.Disturbed : StoryOutcome.Failed,
+                $"{trouble.Text}{time}{(trouble.Names.Length > 0 ? ": " : "")}{trouble.Names}");
+        }
+
+        if (_recovery is { } recovery)
+        {
+            var first = _firstRecovery is { } time ? $"{After(time)}, last " : "";
+            return (StoryOutcome.Recovered, $"recovered {first}{After(recovery)}{_running}");
+        }
+
+        return delay is not null && (Ratios.Count == 0 || Steps.Count == 0)
+                ? (StoryOutcome.Open, delay)
+            : IsFollowed ? (StoryOutcome.Open, $"no harm so far{_running}")
+            : (StoryOutcome.Unharmed, $"no harm{_running}");
+    }
+
+    private string After(Instant time) => string.Create(
+        CultureInfo.InvariantCulture, $"after {(time - head.Time).TotalSeconds:0.0} s");
+}

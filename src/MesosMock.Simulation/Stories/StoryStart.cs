@@ -1,0 +1,130 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>Begins the story of an action that has just run: says what it waits for, and suggests
+/// another action if this one will hit nothing.</summary>
+internal sealed class StoryStart(ParsedAction action, ActionResult result, Simulator simulator)
+{
+    private const string NextLaunch = "for the next launch of ";
+
+    // They need tasks on the agent to have an effect on a framework.
+    private static readonly string[] AgentFailures =
+        ["agents kill", "agents partition", "agents restart", "agents gone", "agents drain"];
+
+    /// <summary>Whether an action can disturb a framework, or help it.</summary>
+    public static bool HasStory(ActionInfo info) => !info.IsQuestion
+        && info.Name != "ratio save" && info.Name.Split(' ')[0] is not ("time" or "record");
+
+    /// <param name="rules">The fault rules that the action has added.</param>
+    public StoryDraft Begin(IReadOnlyList<FaultRule> rules)
+    {
+        var ratios = FindRatios();
+        var agents = FindAgents();
+        var head = new ActionStory(
+            result.Sequence,
+            simulator.Now,
+            StorySteps.Clip(result.Line),
+            StorySteps.Clip(result.Effect))
+        {
+            Suggestion = SuggestForRatio(ratios) ?? SuggestForAgent(agents) ?? SuggestForLaunch(),
+        };
+
+        // The story outlives the action, and must not keep its long lists.
+        var (cluster, first) = (simulator, agents.FirstOrDefault());
+        return new(head)
+        {
+            Ratios = ratios,
+            FindDelay = () => FindDelay(rules, first, ratios, cluster),
+        };
+    }
+
+    /// <summary>Whether a ratio still has the value that an action gave it.</summary>
+    public static bool Stands(
+        (EmulationSetting Key, RatioValue Value) ratio, Simulator simulator) =>
+        ratio.Key.Read(simulator.SettingOverrides.InForce) == ratio.Value;
+
+    private static string? FindDelay(
+        IReadOnlyList<FaultRule> rules,
+        Agent? agent,
+        (EmulationSetting Key, RatioValue Value)[] ratios,
+        Simulator simulator) =>
+        rules.FirstOrDefault(rule => rule is { IsOver: false, Fired: 0 }) is { } rule
+            ? $"fault {rule.Number} has not fired yet"
+        : agent is { Trouble.Detection.IsWaiting: true, IsPartitioned: true }
+            ? "the master has not noticed it yet"
+        : ratios.Any(ratio => Stands(ratio, simulator)) ? "nothing was hit yet"
+        : null;
+
+    private (EmulationSetting Key, RatioValue Value)[] FindRatios() => action.Action is SetRatios
+        ?
+        [
+            .. action.Pairs.Select(pair => EmulationSettings.Find(pair.Key))
+                .OfType<EmulationSetting>()
+                .Select(key => (key, Value: key.Read(simulator.SettingOverrides.InForce)))
+                .Where(ratio => ratio.Value is RatioValue.Share { Value: > 0 }),
+        ]
+        : [];
+
+    private List<Agent> FindAgents()
+    {
+        List<Agent> agents = [];
+        foreach (var target in result.Touched.Where(one => one.Kind == TargetKind.Agent))
+        {
+            if (simulator.AgentTable.TryFind(new(target.Id), out var agent))
+            {
+                agents.Add(agent);
+            }
+        }
+
+        return agents;
+    }
+
+    /// <summary>Ratios decide how tasks end by themselves, and services never do.</summary>
+    private Suggestion? SuggestForRatio((EmulationSetting Key, RatioValue Value)[] ratios)
+    {
+        var values = simulator.SettingOverrides.InForce;
+        if (ratios.Select(ratio => ratio.Key)
+            .Where(key => key is { IsShare: true, IsOfAgents: false })
+            .MaxBy(key => key.Share(values)) is not { } key)
+        {
+            return null;
+        }
+
+        var services = simulator.FrameworkTable.Known.SelectMany(framework => framework.Tasks)
+            .Where(task => task.State == TaskState.Running)
+            .Count(task => RecoveryCheck.IsService(task, simulator));
+        var percent = (int)Math.Clamp(Math.Round(key.Share(values) * 100), 1, 100);
+        var state = key.Name["task_".Length..].ToUpperInvariant();
+        return services == 0 ? null : new(
+            $"the ratio spares {Counts.Of(services, "task")} that run on for good",
+            $"makes {percent}% of all tasks {state} now",
+            $"tasks force task(state=RUNNING) {state} --mode {percent}%");
+    }
+
+    private Suggestion? SuggestForAgent(List<Agent> agents)
+    {
+        var name = action.Action.Info.Name;
+        if (!AgentFailures.Contains(name) || agents is not [var agent]
+            || !result.Effect.Contains("; 0 tasks", StringComparison.Ordinal)
+            || simulator.AgentTable.All.Where(one => one.IsReachable)
+                .MaxBy(one => one.Tasks.Count) is not { Tasks.Count: > 0 and var count } busiest)
+        {
+            return null;
+        }
+
+        var other = SelectorMatcher.ShortIdOf(busiest);
+        return new(
+            $"no task runs on {SelectorMatcher.ShortIdOf(agent)}",
+            $"does it to {other}, which has {Counts.Of(count, "task")}",
+            $"{name} agent({other})");
+    }
+
+    private Suggestion? SuggestForLaunch() =>
+        result.Effect.StartsWith(NextLaunch, StringComparison.Ordinal)
+            ? new(
+                "the fault waits for the next launch",
+                "fails the task, so that it is launched again",
+                $"tasks force {string.Join(' ', action.Selectors)} FAILED")
+            : null;
+}

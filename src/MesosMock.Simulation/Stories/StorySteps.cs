@@ -1,0 +1,166 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>The steps of one story. Steps of one kind that come close together share a line, so
+/// that an action on 100 agents reads like an action on one.</summary>
+internal sealed class StorySteps(Instant start)
+{
+    // A longer story keeps its beginning and its newest lines.
+    private const int LinesMax = 24;
+    private const int FirstLinesKept = 8;
+
+    private const int NamesMax = 3;
+    private const int LettersMax = 200;
+
+    private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(3);
+
+    private readonly List<Line> _lines = [];
+    private int _dropped;
+
+    public int Count => _lines.Count;
+
+    /// <summary>Makes a text of a user or a framework short enough for a line.</summary>
+    public static string Clip(string text)
+    {
+        var cut = text.Length <= 8 * LettersMax ? text : text[..(8 * LettersMax)];
+        var words = ShortId.Words(cut);
+        return words.Length <= LettersMax && cut.Length == text.Length
+            ? words
+            : $"{string.Concat(words.EnumerateRunes().Take(LettersMax - 1))}…";
+    }
+
+    public void Add(Instant time, StepText text, bool isCaused)
+    {
+        var line = _lines.FindLast(one => one.Text with { Name = text.Name } == text
+            && one.IsCaused == isCaused && time - one.Last <= FoldTime);
+        if (line is null)
+        {
+            _lines.Insert(
+                _lines.FindLastIndex(one => one.First <= time) + 1,
+                line = new(time, text, isCaused));
+        }
+
+        line.Add(time, text.Name);
+        if (_lines.Count > LinesMax)
+        {
+            _lines.RemoveAt(FirstLinesKept);
+            _dropped++;
+        }
+    }
+
+    public List<StoryStep> ToList()
+    {
+        var steps = _lines.ConvertAll(line =>
+            new StoryStep(line.First - start, line.Text.Kind, line.ToText(), line.IsCaused));
+        if (_dropped > 0)
+        {
+            var text = $"… {Counts.Of(_dropped, "more step")}; the journal has them";
+            steps.Insert(
+                FirstLinesKept,
+                new(steps[FirstLinesKept - 1].After, StoryStepKind.Cluster, text, false));
+        }
+
+        return steps;
+    }
+
+    private sealed class Line(Instant first, StepText text, bool isCaused)
+    {
+        private readonly List<string> _names = [];
+        private int _count;
+
+        public Instant First => first;
+
+        public Instant Last { get; private set; }
+
+        public StepText Text => text;
+
+        public bool IsCaused => isCaused;
+
+        public void Add(Instant time, string name)
+        {
+            (Last, _count) = (time, _count + 1);
+            if (name.Length > 0 && _names.Count < NamesMax)
+            {
+                _names.Add(ShortId.Words(name));
+            }
+        }
+
+        public string ToText()
+        {
+            var names = string.Join(", ", _names)
+                + (_count > _names.Count && _names.Count > 0
+                    ? $" and {_count - _names.Count:N0} more"
+                    : "");
+            var after = _count > 1 && text.After.StartsWith("is ", StringComparison.Ordinal)
+                ? $"are {text.After[3..]}"
+                : text.After;
+            var times = _names.Count == 0 && _count > 1 ? $"({_count:N0} times)" : "";
+            string[] parts = [text.Before, names, after, times];
+            return Clip(string.Join(' ', parts.Where(part => part.Length > 0)));
+        }
+    }
+}
+
+/// <summary>The words of a step. Steps that differ only in their name share a line.</summary>
+/// <param name="Kind">Who acted.</param>
+/// <param name="Before">The words before the name.</param>
+/// <param name="Name">A task, an agent or an offer; may be empty.</param>
+/// <param name="After">The words after the name.</param>
+internal sealed partial record StepText(
+    StoryStepKind Kind, string Before, string Name = "", string After = "")
+{
+    // The notes of the masters say more than this fault's own entries.
+    private const string Failover = "master.failover";
+
+    /// <summary>The step for an entry of the journal; null for routine.</summary>
+    /// <param name="entry">The entry.</param>
+    /// <param name="arrives">Whether events reach its framework now.</param>
+    public static StepText? Of(in JournalEntry entry, bool arrives)
+    {
+        var who = entry.Framework ?? "a framework";
+        return entry switch
+        {
+            { Kind: JournalKind.Event } => OfEvent(entry, arrives ? $"told {who}:" : "not told:"),
+            { Kind: JournalKind.Call, Type: "KILL" } => Did($"{who} killed", entry.Task ?? ""),
+            { Kind: JournalKind.Call, Type: "RECONCILE" or "TEARDOWN" or "SHUTDOWN" or "SUBSCRIBE" }
+                => Did($"{who} sent {entry.Type}"),
+            { Kind: JournalKind.Refusal } =>
+                Did($"{who} sent {entry.Type}, and got {entry.Detail}"),
+            { Kind: JournalKind.Stream, Type: "closed by client", Framework: not null } =>
+                Did($"{who} closed its stream"),
+            { Kind: JournalKind.End } => new(StoryStepKind.Told, $"the stream of {who} ended"),
+            { Kind: JournalKind.Fault, State: "FIRED", Type: not Failover } =>
+                new(StoryStepKind.Cluster, $"fault {entry.Count} {entry.Type} fired"),
+            { Kind: JournalKind.Fault, State: "EXPIRED", Type: not Failover } =>
+                new(StoryStepKind.Cluster, $"fault {entry.Count} {entry.Type} is over"),
+            { Kind: JournalKind.Note, Agent: { } agent, Detail: { } text } =>
+                new(StoryStepKind.Cluster, "", agent, WordsAfterAgent(text)),
+            { Kind: JournalKind.Note, Type: JournalEntry.OfMaster, Detail: { } text } =>
+                new(StoryStepKind.Cluster, MasterId().Replace(text, "$1")),
+            _ => null,
+        };
+    }
+
+    private static StepText Did(string words, string name = "") =>
+        new(StoryStepKind.Did, words, name);
+
+    private static StepText? OfEvent(in JournalEntry entry, string told) => entry switch
+    {
+        { Task: { } task, State: { } state } =>
+            new(StoryStepKind.Told, told, task, state["TASK_".Length..]),
+        { Type: "RESCIND" } => new(StoryStepKind.Told, $"{told} RESCIND of", entry.Detail ?? ""),
+        { Type: "FAILURE" } =>
+            new(StoryStepKind.Told, $"{told} FAILURE of", entry.Detail ?? entry.Agent ?? ""),
+        { Type: "ERROR" } => new(StoryStepKind.Told, $"{told} ERROR {entry.Detail}"),
+        { Type: "MESSAGE" or "INVERSE_OFFERS" } => new(StoryStepKind.Told, $"{told} {entry.Type}"),
+        _ => null,
+    };
+
+    /// <summary><c>is marked unreachable</c> of a note with the agent and the reason.</summary>
+    private static string WordsAfterAgent(string note) =>
+        note[(note.IndexOf(") ", StringComparison.Ordinal) + 2)..].Split(':')[0];
+
+    [GeneratedRegex("([0-9a-f]{8})(-[0-9a-f]{4}){3}-[0-9a-f]{12}")]
+    private static partial Regex MasterId();
+}

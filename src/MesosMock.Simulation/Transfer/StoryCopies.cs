@@ -1,0 +1,36 @@
+namespace MesosMock.Simulation.Transfer;
+
+/// <summary>Copies the stories of actions, property by property.</summary>
+internal static class StoryCopies
+{
+    public static ActionStory Of(ViewCodec codec, ActionStory? source) => new(
+        codec.Number(source?.Sequence),
+        codec.Number(source?.Time),
+        codec.Text(source?.Line),
+        codec.Text(source?.Effect))
+    {
+        Steps = codec.List(source?.Steps, Of),
+        Outcome = codec.Number(source?.Outcome),
+        End = codec.Text(source?.End),
+        RecoveredAfter = codec.NumberOrNull(source?.RecoveredAfter),
+        Overlaps = codec.List(source?.Overlaps, (part, one) => part.Number<long>(one, "action")),
+        Suggestion = codec.PartOrNull(source?.Suggestion, Of),
+        Unmended = codec.PartOrNull(source?.Unmended, Of),
+    };
+
+    private static StoryStep Of(ViewCodec codec, StoryStep? source) => new(
+        codec.Number(source?.After),
+        codec.Number(source?.Kind),
+        codec.Text(source?.Text),
+        codec.Flag(source?.IsCaused));
+
+    private static Suggestion Of(ViewCodec codec, Suggestion? source) => new(
+        codec.Text(source?.Reason),
+        codec.Text(source?.Text),
+        codec.Text(source?.Line));
+
+    private static LastingTrouble Of(ViewCodec codec, LastingTrouble? source) => new(
+        codec.Number(source?.From),
+        codec.Number(source?.Length),
+        codec.Text(source?.Text));
+}

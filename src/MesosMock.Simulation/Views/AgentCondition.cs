@@ -1,0 +1,47 @@
+namespace MesosMock.Simulation.Views;
+
+/// <summary>What is really the matter with an agent, the worst last. The master knows less: to it
+/// a dead agent and one that is cut off are both unreachable.</summary>
+internal enum AgentCondition
+{
+    Well,
+    Removed,
+    Gone,
+    Withheld,
+    Deactivated,
+    Drained,
+    Draining,
+
+    /// <summary>It has not registered with a new master yet.</summary>
+    Awaited,
+
+    Restarting,
+    Disconnected,
+    CutOff,
+    Dead,
+}
+
+internal static class AgentConditions
+{
+    public static AgentCondition Of(AgentView agent, AgentOutageKind? outage) => agent switch
+    {
+        { Status: AgentStatus.Removed } => AgentCondition.Removed,
+        { Status: AgentStatus.Gone } => AgentCondition.Gone,
+        _ when outage == AgentOutageKind.Killed => AgentCondition.Dead,
+        { IsPartitioned: true } => AgentCondition.CutOff,
+        _ when outage is AgentOutageKind.Restarting or AgentOutageKind.LosingId =>
+            AgentCondition.Restarting,
+        { Status: AgentStatus.Unreachable } => AgentCondition.CutOff,
+        { Status: AgentStatus.Disconnected } => AgentCondition.Disconnected,
+        { Status: AgentStatus.Awaited } => AgentCondition.Awaited,
+        { Drain.IsComplete: true } => AgentCondition.Drained,
+        { Drain: not null } => AgentCondition.Draining,
+        { IsDeactivated: true } => AgentCondition.Deactivated,
+        { IsWithheld: true } => AgentCondition.Withheld,
+        _ => AgentCondition.Well,
+    };
+
+    public static string WordOf(AgentCondition condition) => condition == AgentCondition.CutOff
+        ? "cut off"
+        : condition.ToString().ToLowerInvariant();
+}

@@ -1,0 +1,145 @@
+using System.Globalization;
+
+namespace MesosMock.Simulation.Views;
+
+/// <summary>Something that keeps the cluster from being well, until it is ended.</summary>
+/// <param name="Kind">What it is.</param>
+/// <param name="Text">A few words that name it, such as <c>S2 cut off</c>.</param>
+/// <param name="EndLine">The action that ends it.</param>
+internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
+{
+    private const int NamesMax = 3;
+
+    /// <summary>When it ends by itself; null for never.</summary>
+    public Instant? Until { get; init; }
+
+    /// <summary>More about it; may be empty.</summary>
+    public string Note { get; init; } = "";
+
+    /// <summary>The number of its fault rule; 0 for none.</summary>
+    public int Rule { get; init; }
+
+    /// <summary>Lists all that is in force. Agents that are alike share an entry.</summary>
+    public static IReadOnlyList<InForce> FindAll(ClusterView view) =>
+    [
+        .. OfAgents(view),
+        .. view.Frameworks.Where(one => one.IsStarved).Select(one => new InForce(
+            InForceKind.Framework,
+            $"no offers to {one.Info.Name}",
+            $"frameworks heal {SelectorWriter.Write(TargetKind.Framework, [one.Id.Value])}")
+        {
+            Until = one.OfferedAgainAt,
+        }),
+        .. view.Faults.Where(one => one.State is FaultState.Armed or FaultState.Spent
+            || one is { State: FaultState.Disarmed, Fired: > 0 }).Select(Of),
+        .. OfHeldMessages(view),
+        .. OfRatios(view),
+        .. OfClock(view.Clock),
+    ];
+
+    private static IEnumerable<InForce> OfAgents(ClusterView view) => view.AllAgents
+        .Where(agent => EndOf(agent.Condition) is not null)
+        .GroupBy(agent => (agent.Condition, agent.ReturnsAt is null))
+        .OrderByDescending(agents => agents.Key.Condition)
+        .Select(agents =>
+        {
+            var condition = agents.Key.Condition;
+            string[] ids = [.. agents.Select(agent => $"{ShortId.Of(agent.Id.Value)}")];
+            var who = ids.Length <= NamesMax ? string.Join(", ", ids) : $"{ids.Length:N0} agents";
+            return new InForce(
+                condition >= AgentCondition.Restarting ? InForceKind.AgentAway : InForceKind.Agent,
+                $"{who} {AgentConditions.WordOf(condition)}",
+                $"{EndOf(condition)} {SelectorWriter.Write(TargetKind.Agent, ids)}")
+            {
+                Until = agents.Max(agent => agent.ReturnsAt),
+            };
+        });
+
+    private static string? EndOf(AgentCondition condition) => condition switch
+    {
+        AgentCondition.Withheld => "offers release",
+        AgentCondition.Deactivated or AgentCondition.Drained or AgentCondition.Draining =>
+            "agents reactivate",
+        AgentCondition.Restarting or AgentCondition.Disconnected or AgentCondition.CutOff
+            or AgentCondition.Dead => "agents heal",
+        _ => null,
+    };
+
+    private static InForce Of(FaultView fault) => new(
+        InForceKind.Fault, $"fault {fault.Number} {fault.FaultId}", $"fault heal {fault.Number}")
+    {
+        Rule = fault.Number,
+        Until = fault.HealsAt,
+        Note = (fault.Target is { } target ? $"on {ShortId.Shorten(target)}, " : "")
+            + $"fired {fault.Fired:N0}",
+    };
+
+    private static IEnumerable<InForce> OfHeldMessages(ClusterView view) => view.HeldMessages
+        .CountBy(message => message.Rule)
+        .Select(held => new InForce(
+            InForceKind.Held,
+            $"{Counts.Of(held.Value, "message")} held",
+            $"fault heal {held.Key}"));
+
+    /// <summary>Ratios above 0, and delays and switches that differ from the configuration.
+    /// </summary>
+    private static IEnumerable<InForce> OfRatios(ClusterView view)
+    {
+        var configured = new EmulationValues(view.Options.TaskState, view.Options.Agent);
+        foreach (var (name, value) in view.RatioValues)
+        {
+            var usual = value is RatioValue.Share
+                ? new RatioValue.Share(0)
+                : EmulationSettings.Find(name)?.Read(configured) ?? value;
+            if (value.ToString() == usual.ToString())
+            {
+                continue;
+            }
+
+            var text = value is RatioValue.Share { Value: var share }
+                ? string.Create(CultureInfo.InvariantCulture, $"{NameOf(name)} {share * 100:0.##}%")
+                : $"{name} {value}";
+            var line = ActionRequest.ToLine("ratio set", null, [new(name, $"{usual}")]);
+            yield return new(InForceKind.Ratio, text, line)
+            {
+                Until = view.TemporaryRatios.Where(one => one.Name == name)
+                    .Max(one => (Instant?)one.Until),
+            };
+        }
+    }
+
+    /// <summary><c>FAILED</c> for <c>task_failed</c>.</summary>
+    private static string NameOf(string ratio) =>
+        ratio.StartsWith("task_", StringComparison.Ordinal)
+            ? ratio["task_".Length..].ToUpperInvariant()
+            : ratio;
+
+    private static IEnumerable<InForce> OfClock(ClockState clock)
+    {
+        if (clock.IsPaused)
+        {
+            yield return new(InForceKind.Clock, "paused", "time resume");
+        }
+
+        if (clock.Speed is not 1)
+        {
+            var speed = string.Create(CultureInfo.InvariantCulture, $"{clock.Speed:0.###}x");
+            yield return new(InForceKind.Clock, speed, "time speed 1");
+        }
+    }
+}
+
+internal enum InForceKind
+{
+    /// <summary>Agents that the master cannot reach.</summary>
+    AgentAway,
+
+    /// <summary>Agents that are not offered.</summary>
+    Agent,
+
+    Framework,
+    Fault,
+    Held,
+    Ratio,
+    Clock,
+}

@@ -1,0 +1,35 @@
+using System.Text.Json;
+
+namespace MesosMock.CommandLine;
+
+/// <summary><c>ctl stories</c>: what followed each action, as text.</summary>
+internal static class CtlStories
+{
+    public const string Name = "stories";
+
+    public static IEnumerable<string> LinesOf(JsonElement answer) =>
+        answer.GetProperty(Name).EnumerateArray().SelectMany(LinesOfStory)
+            .DefaultIfEmpty("no action has a story yet");
+
+    private static IEnumerable<string> LinesOfStory(JsonElement story)
+    {
+        yield return $"#{story.GetProperty("seq")} {story.GetProperty("effect")}";
+        foreach (var step in story.GetProperty("steps").EnumerateArray())
+        {
+            yield return $"{step.GetProperty("after").GetDouble(),9:+0.0s} "
+                + $"{(step.GetProperty("caused").GetBoolean() ? "->" : "  ")} "
+                + step.GetProperty("text");
+        }
+
+        yield return $"    {story.GetProperty("end")}";
+        if (story.GetProperty("overlaps") is var others && others.GetArrayLength() > 0)
+        {
+            yield return $"    overlaps with #{string.Join(", #", others.EnumerateArray())}";
+        }
+
+        if (story.GetProperty("no_effect").GetString() is { } reason)
+        {
+            yield return $"    {reason}; try: {story.GetProperty("suggested_action")}";
+        }
+    }
+}
