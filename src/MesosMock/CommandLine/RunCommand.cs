@@ -83,6 +83,7 @@ internal static class RunCommand
             ControlToken = settings.Server.ControlToken ?? MockAddress.Token,
             SaveRatios = ratios is null ? null : ratios.Save,
             LogFile = settings.Log.File,
+            Cluster = settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) },
         };
         options = production?.Complete(options) ?? options;
         await using var server = await MasterServer.StartAsync(options, loggers, time);

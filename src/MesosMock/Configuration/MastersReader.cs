@@ -14,7 +14,7 @@ internal static class MastersReader
 
     public static MasterServerOptions Read(SectionReader section, MasterServerOptions server)
     {
-        var count = section.Read(CountKey, 1, Count);
+        var count = section.Read(CountKey, 1 + server.Cluster.FollowerPorts.Count, Count);
         var ports = section.Read(PortsKey, [], Ports);
         if (ports.Count == 0)
         {

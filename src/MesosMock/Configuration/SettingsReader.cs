@@ -87,14 +87,17 @@ internal static class SettingsReader
     /// <param name="report">Collects the results.</param>
     /// <param name="table">The root table; null if there is no file.</param>
     /// <param name="agents">Agents of a saved state, which replace all others.</param>
+    /// <param name="defaults">The values of keys that are not given; null for the usual ones.
+    /// </param>
     /// <returns>The settings; only valid if the report has no problems.</returns>
     public static Settings Read(
         ConfigurationReport report,
         TomlTable? table,
-        IReadOnlyList<AgentGroupOptions>? agents)
+        IReadOnlyList<AgentGroupOptions>? agents,
+        MasterServerOptions? defaults = null)
     {
         var root = new SectionReader(report, "", table);
-        var server = ReadRoot(root, new());
+        var server = ReadRoot(root, defaults ?? new());
         var log = ReadLog(root.Section("log"));
         var master = root.Section("master");
         server = ReadMaster(master, server);

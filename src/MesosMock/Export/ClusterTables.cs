@@ -6,33 +6,20 @@ internal static class ClusterTables
 {
     private const string Root = "cluster";
 
-    // Keys that no snapshot has. Addresses, files and the token are never exported.
-    private static readonly string[] ServerKeys =
-    [
-        "master.lenient_content_type", "master.jsonp", "master.max_body_bytes",
-        "master.max_stream_backlog_bytes", "lint.ignore",
-    ];
-
-    /// <param name="view">The cluster.</param>
-    /// <param name="rows">Its configuration; null if that is in another process.</param>
-    public static IEnumerable<string> LinesOf(
-        ClusterView view, IReadOnlyList<ConfigurationRow>? rows)
+    public static IEnumerable<string> LinesOf(ClusterView view)
     {
-        var usual = ConfigurationLoader.Load(null, []);
-        var defaults = usual.Rows.Select(row => (row.Path, row.Value)).ToHashSet();
         var options = view.Options;
         var single = FindSingle(options);
+        var keys = ChangedKeys.Of(view).Concat(single ?? []).ToLookup(key => key.Value.Length > 0);
 
         // Each scenario has the rule of --keep-tasks-running anyway.
         var keeping = Of(new ClusterOptions().KeepingTasksRunning().TaskRules[0]);
-        var keys = KeysOf(options).Concat(single ?? [])
-            .Concat(rows?.Where(row => ServerKeys.Contains(row.Path)) ?? IgnoredOf(view.Lint))
-            .Append(Row("lint", "enabled", view.Lint.IsEnabled, OptionTypes.Boolean))
-            .Where(row => !defaults.Contains((row.Path, row.Value)));
-        return keys.GroupBy(row => row.Section)
-            .SelectMany(table => Table(
-                $"[{Root}{(table.Key.Length > 0 ? "." : "")}{table.Key}]",
-                table.Select(row => (row.Key, (string?)row.Value))))
+        return DescribeLeftOut([.. keys[false].Select(key => key.Key)], options)
+            .Concat(keys[true].GroupBy(key => key.Key[..(key.Key.LastIndexOf('.') + 1)])
+                .OrderBy(table => table.Key.Length > 0)
+                .SelectMany(table => Table(
+                    $"[{$"{Root}.{table.Key}".TrimEnd('.')}]",
+                    table.Select(key => (key.Key[table.Key.Length..], (string?)key.Value)))))
             .Concat(single is null ? options.Agents.SelectMany(Of) : [])
             .Concat(options.Faults.SelectMany(Of))
             .Concat(options.TaskRules.Select(Of).Where(rule => !rule.SequenceEqual(keeping))
@@ -40,41 +27,36 @@ internal static class ClusterTables
             .Concat(options.ExecutorRules.SelectMany(Of));
     }
 
-    private static IEnumerable<ConfigurationRow> KeysOf(ClusterOptions options)
+    private static IEnumerable<string> DescribeLeftOut(List<string> keys, ClusterOptions options)
     {
-        // The reader lists each key with its fallback, if there is no file.
-        var report = new ConfigurationReport(null, null, []);
-        MasterFlagsReader.Read(new(report, "master", null), options);
-        EmulationReader.Read(new(report, "emulation", null), options);
-        return
-        [
-            new("", "speed", TomlText.Format(options.Speed), ""),
-            Row("", "allow_task_directives", options.AllowTaskDirectives, OptionTypes.Boolean),
-            new("master", "version", Quote(options.Version), ""),
-            new("master", "region", Quote(options.Region ?? ""), ""),
-            new("master", "zone", Quote(options.Zone ?? ""), ""),
-            Row("master", "heartbeat_interval", options.HeartbeatInterval, OptionTypes.Interval),
-            Row("master", "allocation_interval", options.AllocationInterval, OptionTypes.Interval),
-            Row("master", "offer_timeout", options.OfferTimeout, OptionTypes.IntervalOrOff),
-            Row("master", "filter_gpu_resources", options.FilterGpuResources, OptionTypes.Boolean),
-            new("mesos", "capacity", Quote($"{options.Capacity}".ToLowerInvariant()), ""),
-            .. report.Rows,
-        ];
+        if (options.Agents.Any(group => group is not
+            { Ip: null, Port: null, AdvertiseIp: null, AdvertisePort: null, Ids: "" }))
+        {
+            keys.Add("the addresses and ids of [[agents]]");
+        }
+
+        if (keys.Count > 0)
+        {
+            yield return "";
+            yield return "# Left out, since they are secrets, files or addresses, or need such:";
+            yield return $"#   {string.Join(", ", keys)}";
+        }
+
+        if (options.ChangedKeys is null)
+        {
+            yield return "";
+            yield return "# The mock has not told its configuration. Its settings of HTTP, TLS and";
+            yield return "# authentication are left out, and ignored lint rules without findings.";
+        }
     }
 
     /// <summary>The key for agents that differ only in their number; null for others.</summary>
-    private static ConfigurationRow[]? FindSingle(ClusterOptions options)
+    private static KeyValuePair<string, string>[]? FindSingle(ClusterOptions options)
     {
         var usual = AgentGroupReader.ReadSingle(new(new(null, null, []), "mesos", null), options);
-        return options.Agents is [var only] && only == usual with { Count = only.Count }
-            ? [new("mesos", AgentGroupReader.SingleKeys[0], $"{only.Count}", "")]
-            : null;
-    }
-
-    private static IEnumerable<ConfigurationRow> IgnoredOf(LintView lint)
-    {
-        var rules = lint.Findings.Where(one => one.IsIgnored).Select(one => Quote(one.Rule));
-        return [new("lint", "ignore", $"[{string.Join(", ", rules.Distinct())}]", "")];
+        return options.Agents is not [var only] || only != usual with { Count = only.Count } ? null
+            : only.Count == new ClusterOptions().Agents[0].Count ? []
+            : [new($"mesos.{AgentGroupReader.SingleKeys[0]}", $"{only.Count}")];
     }
 
     private static IEnumerable<string> Of(AgentGroupOptions group)
@@ -142,9 +124,6 @@ internal static class ClusterTables
         var keys = pairs.Select(pair => $"{TomlText.FormatKey(pair.Key)} = {format(pair.Value)}");
         return pairs.Count == 0 ? null : $"{{ {string.Join(", ", keys)} }}";
     }
-
-    private static ConfigurationRow Row<T>(string table, string key, T value, OptionType<T> type) =>
-        new(table, key, type.Format(value), "");
 
     private static string? Unless(string? usual, string? text) =>
         text is null || text == usual ? null : Quote(text);

@@ -58,8 +58,10 @@ internal sealed partial class LastingNames
             change => change.Kind == ChangeKind.Subscribed)?.Entry.Sequence;
     }
 
-    /// <summary>The name of the framework under test; null without one.</summary>
-    public string? Framework => _tested?.Info.Name;
+    /// <summary>The framework under test; null without one.</summary>
+    public FrameworkView? Tested => _tested;
+
+    private string? Framework => _tested?.Info.Name;
 
     /// <summary>Gives a step its line, and what else its targets need.</summary>
     public void Write(WrittenStep step)

@@ -47,7 +47,7 @@ internal sealed class PastRun
     /// <summary>The actions that were not refused, the oldest first.</summary>
     public IReadOnlyList<DoneAction> Actions => _actions;
 
-    /// <summary>What frameworks were told and did wrong, the oldest first.</summary>
+    /// <summary>What frameworks were told, the oldest first.</summary>
     public IReadOnlyList<Change> Changes => _changes;
 
     /// <summary>Whether the journal has forgotten entries.</summary>
@@ -72,9 +72,6 @@ internal sealed class PastRun
                     _actions.Add(new(asked, parsed!, note.Text)); // not refused, so parsed
                 }
 
-                break;
-            case { Kind: JournalKind.Lint }:
-                Add(ChangeKind.Finding, entry);
                 break;
             case { Kind: JournalKind.Event, Type: "SUBSCRIBED" }:
                 Add(ChangeKind.Subscribed, entry);
@@ -131,5 +128,4 @@ internal enum ChangeKind
 
     /// <summary>A task began to run while a lost one was not yet made up for.</summary>
     RanAgain,
-    Finding,
 }

@@ -7,6 +7,7 @@ namespace MesosMock.Export;
 internal static class ScenarioWriter
 {
     private const string Within = "60s";
+    private const int SeenMax = 8;
     private const string Connected = "count(framework(state=connected)) > 0";
 
     // What a scenario needs besides its pauses.
@@ -14,20 +15,19 @@ internal static class ScenarioWriter
 
     /// <summary>Writes the text of a file.</summary>
     /// <param name="source">The cluster and its journal.</param>
-    /// <param name="rows">The configuration; null if the mock is in another process.</param>
     /// <returns>The text, or why there is none.</returns>
-    public static (ScenarioText? Scenario, string Problem) Write(
-        ScenarioSource source, IReadOnlyList<ConfigurationRow>? rows)
+    public static (ScenarioText? Scenario, string Problem) Write(ScenarioSource source)
     {
-        var run = new PastRun(source.Journal, source.View);
-        var story = new StepList(run, source.View, source.Marked);
-        var count = story.Steps.Count(step => step.Line is not null);
-        if (count == 0)
+        var (run, view) = (new PastRun(source.Journal, source.View), source.View);
+        var steps = new StepList(run, view, source.Marked);
+        var bugs = new SeenBugs(steps, run, view, isMarked: source.Marked.Count > 0);
+        var count = steps.Steps.Count(step => step.Line is not null);
+        if (count == 0 && (source.Marked.Count > 0 || !bugs.HasAny))
         {
-            return (null, story.Steps is [{ Notes: [var note, ..] }, ..] ? $"no step; {note}"
+            return (null, steps.Steps is [{ Notes: [var note, ..] }, ..] ? $"no step; {note}"
                 : source.Marked.Count > 0 ? "no marked row is an action; \\ clears the marks"
                 : run.HasGaps ? "the journal has no action any more; see [journal] keep"
-                : "nothing was done yet; break something first");
+                : "nothing was done or found yet; break something first");
         }
 
         var runLine = $"{CommandLineProgram.Name} scenario run {ShellWord(source.Path)} "
@@ -36,16 +36,17 @@ internal static class ScenarioWriter
         [
             "# Exported from the console. To run it ({url} is the address of the mock):",
             Comment($"  {runLine} {{url}}"),
-            .. WarningsOf(run, source.View, isRemote: rows is null).Select(Comment),
-            $"seed = {source.View.Options.Seed & long.MaxValue}",
-            .. TimeoutOf(story),
+            .. bugs.Describe().Concat(WarningsOf(run, view)).Select(Comment),
+            $"seed = {view.Options.Seed & long.MaxValue}",
+            .. TimeoutOf(steps.RealTime + bugs.RealTime),
             "",
             "step = [",
-            .. StepsOf(story, run, source.View).Select(line => $"  {line}"),
+            .. StepsOf(steps, bugs, run, view).Select(line => $"  {line}"),
             "]",
-            .. ClusterTables.LinesOf(source.View, rows),
+            .. ClusterTables.LinesOf(view),
         ];
-        var what = Counts.Of(count, source.Marked.Count > 0 ? "marked action" : "action");
+        var what = count == 0 ? "a run without actions"
+            : Counts.Of(count, source.Marked.Count > 0 ? "marked action" : "action");
         return (new($"{string.Join('\n', lines)}\n", what, runLine), "");
     }
 
@@ -66,7 +67,7 @@ internal static class ScenarioWriter
     public static string Seconds(TimeSpan span) =>
         string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.#}s");
 
-    private static IEnumerable<string> WarningsOf(PastRun run, ClusterView view, bool isRemote)
+    private static IEnumerable<string> WarningsOf(PastRun run, ClusterView view)
     {
         if (run.HasGaps)
         {
@@ -78,25 +79,20 @@ internal static class ScenarioWriter
             yield return "Tasks ended by themselves. In a scenario they run on, and ratios end";
             yield return "none, unless a [[cluster.task_rule]] gives them a run_for.";
         }
-
-        if (isRemote)
-        {
-            yield return "The mock ran in another process. Of [lint] ignore, only rules that had";
-            yield return "findings are here, and the HTTP settings of [master] are missing.";
-        }
     }
 
-    private static IEnumerable<string> TimeoutOf(StepList story) =>
-        story.RealTime + Margin is var needed && needed > ScenarioReader.TimeoutDefault
+    private static IEnumerable<string> TimeoutOf(TimeSpan pauses) =>
+        pauses + Margin is var needed && needed > ScenarioReader.TimeoutDefault
             ? [$"timeout = \"{Math.Ceiling(needed.TotalMinutes):0}m\""]
             : [];
 
-    private static IEnumerable<string> StepsOf(StepList story, PastRun run, ClusterView view)
+    private static IEnumerable<string> StepsOf(
+        StepList steps, SeenBugs bugs, PastRun run, ClusterView view)
     {
         var healthy = run.IsIdle ? Connected : "steady";
-        if (view.Lint.IsEnabled)
+        foreach (var rule in view.Lint.IsEnabled ? bugs.Rules.Prepend("error") : [])
         {
-            yield return """{ never = "lint(error)" },""";
+            yield return Table(("never", $"lint({rule})"));
         }
 
         if (run.IsIdle)
@@ -104,39 +100,65 @@ internal static class ScenarioWriter
             yield return Comment("The framework ran no task, so it cannot be steady.");
         }
 
-        yield return Table(("wait", healthy), ("within", Within));
-        foreach (var step in story.Steps)
+        // A framework that never got steady has failed; a wait would call the test broken.
+        var verb = bugs.IsFoundAtStart ? "expect" : "wait";
+        yield return Table(
+            ("after", PauseOf(bugs.FirstPause)), (verb, healthy), ("within", Within));
+        var waited = TimeSpan.Zero;
+        foreach (var step in steps.Steps)
         {
-            foreach (var note in step.Notes)
+            foreach (var line in step.Notes.Select(Comment).Concat(LinesOf(step, waited)))
             {
-                yield return Comment(note);
+                yield return line;
             }
 
-            if (step.Line is { } line)
+            waited = step.Line is null ? waited : TimeSpan.Zero;
+            if (bugs.FindUnmended(step) is { } trouble)
             {
+                // With the bug, the look takes all of its time.
+                waited = trouble.From + (trouble.Length * steps.Speed);
+                yield return Comment($"{trouble.Text}; delete the next step if that is meant");
                 yield return Table(
-                    ("after", PauseOf(step.After)),
-                    ("when", step.When),
-                    ("do", line),
-                    ("id", step.Id));
-            }
-
-            foreach (var seen in step.Seen)
-            {
-                yield return Comment($"seen: {seen.Text}");
-                if (seen.Expression is { } expression)
-                {
-                    var limit = TimeSpan.FromSeconds(Math.Ceiling(seen.After.TotalSeconds * 2) + 5);
-                    yield return Comment(Table(("expect", expression), ("within", Seconds(limit))));
-                }
+                    ("after", PauseOf(trouble.From)),
+                    ("expect", healthy),
+                    ("within", Seconds(trouble.Length)));
             }
         }
 
-        yield return Table(("after", PauseOf(story.Rest)), ("expect", healthy), ("within", Within));
+        if (steps.Steps.Any(step => step.Line is not null))
+        {
+            var pause = PauseOf(bugs.LastPause - waited);
+            yield return Table(("after", pause), ("expect", healthy), ("within", Within));
+        }
+    }
+
+    /// <param name="step">The step.</param>
+    /// <param name="waited">The part of its pause that the step before it has taken.</param>
+    private static IEnumerable<string> LinesOf(WrittenStep step, TimeSpan waited)
+    {
+        if (step.Line is not { } line)
+        {
+            yield break;
+        }
+
+        yield return Table(
+            ("after", PauseOf(step.After - waited)),
+            ("when", step.When),
+            ("do", line),
+            ("id", step.Id));
+        if (step.Story is { } story)
+        {
+            foreach (var seen in story.Steps.Take(SeenMax))
+            {
+                yield return Comment($"  +{Seconds(seen.After)} {seen.Text}");
+            }
+
+            yield return Comment($"  seen: {story.End}");
+        }
     }
 
     private static string? PauseOf(TimeSpan span) =>
-        Seconds(span) is not "0s" and var text ? text : null;
+        span > TimeSpan.Zero && Seconds(span) is not "0s" and var text ? text : null;
 
     private static string Table(params (string Key, string? Value)[] keys)
     {

@@ -7,10 +7,7 @@ namespace MesosMock.Export;
 internal sealed partial class StepList
 {
     private const string Jumps = "time jumps by ";
-    private const int FindingsMax = 3;
 
-    // The last step does not wait for trouble that lasts longer.
-    private static readonly TimeSpan RestMax = TimeSpan.FromMinutes(5);
     private static readonly string[] Lengths = ["for", "return-after", "down", "gap", "detect"];
 
     private readonly PastRun _run;
@@ -44,17 +41,35 @@ internal sealed partial class StepList
             Take(action, IsMeant(action));
         }
 
-        AddSeen();
+        var stories = view.Stories.ToDictionary(story => story.Sequence);
+        foreach (var (sequence, step) in _written)
+        {
+            step.Story = stories.GetValueOrDefault(sequence);
+        }
     }
 
     public IReadOnlyList<WrittenStep> Steps => _steps;
 
-    /// <summary>The pause before the last look, so that it does not come before the trouble.
+    /// <summary>The framework under test; null without one.</summary>
+    public FrameworkView? Framework => _names.Tested;
+
+    /// <summary>The time of the cluster at which the newest step is over; null without steps.
     /// </summary>
-    public TimeSpan Rest { get; private set; }
+    public Instant? End => _now;
+
+    /// <summary>The lowest speed of simulated time in the steps.</summary>
+    public double Speed => _speed;
 
     /// <summary>How long the pauses take.</summary>
     public TimeSpan RealTime { get; private set; }
+
+    /// <summary>When the trouble of a step comes and goes by itself.</summary>
+    public static IEnumerable<Instant> FindPlannedChanges(WrittenStep step) =>
+        LengthsOf(step.Action).Select(span => step.Action.Entry.Time + span);
+
+    /// <summary>Whether a later step ends the trouble of a step.</summary>
+    public bool IsEnded(WrittenStep step) => step.Id is not null || _steps.Exists(later =>
+        later.Action.Name == "panic" && later.Action.Entry.Sequence > step.Action.Entry.Sequence);
 
     private void Take(DoneAction action, bool isMeant)
     {
@@ -159,67 +174,8 @@ internal sealed partial class StepList
     private static TimeSpan SpanOf(string text) =>
         DurationText.TryParse(text, out TimeSpan span, out _) ? span : TimeSpan.Zero;
 
-    private void AddSeen()
-    {
-        if (_now is not { } now)
-        {
-            return;
-        }
-
-        // What followed belongs to the newest action, whether that is a step or was not marked.
-        var leftOut = _steps.Where(step => step.Line is null)
-            .Select(step => step.Action.Entry.Sequence).ToHashSet();
-        List<long> starts =
-        [
-            .. _run.Actions.Where(action => !action.Parsed.Action.Info.IsQuestion)
-                .Select(action => action.Entry.Sequence).Where(one => !leftOut.Contains(one)),
-        ];
-        var changes = _run.Changes.Where(change => change.Entry.Framework == _names.Framework)
-            .ToLookup(change => ~starts.BinarySearch(change.Entry.Sequence) is > 0 and var next
-                ? starts[next - 1]
-                : 0);
-        foreach (var (sequence, step) in _written)
-        {
-            step.Seen.AddRange(SeenOf([.. changes[sequence]], step.Action.Entry.Time));
-        }
-
-        var healed = _steps.FindLast(step => step.Action.Name == "panic")?.Action.Entry.Sequence;
-        var ends = _written.Values.Where(step => step.Id is null)
-            .Select(step => step.Action).Where(action => !(action.Entry.Sequence < healed))
-            .SelectMany(action => LengthsOf(action).Select(span => action.Entry.Time + span));
-        var noticed = changes[_written.Keys.Max()].Where(change => change.Kind == ChangeKind.Lost)
-            .Take(1).Select(change => change.Entry.Time);
-        Rest = ends.Concat(noticed).Select(end => end - now).Where(span => span <= RestMax)
-            .Append(TimeSpan.Zero).Max();
-        RealTime += Rest / _speed;
-    }
-
     private static IEnumerable<TimeSpan> LengthsOf(DoneAction action) =>
         Lengths.Select(action.Parsed.Arguments.Text).OfType<string>().Select(SpanOf);
-
-    private static IEnumerable<Seen> SeenOf(Change[] changes, Instant start)
-    {
-        var byKind = changes.ToLookup(change => change.Kind, change => change.Entry);
-        var seen = byKind[ChangeKind.Subscribed].Take(1)
-            .Select(entry => At(entry.Time, "the framework subscribed", "event(SUBSCRIBED)"))
-            .Concat(byKind[ChangeKind.Lost].GroupBy(entry => entry.State).Select(tasks => At(
-                tasks.Last().Time, $"{Counts.Of(tasks.Count(), "task")} became {tasks.Key}")))
-            .Concat(byKind[ChangeKind.RanAgain].GroupBy(_ => 0).Select(tasks => At(
-                tasks.Last().Time,
-                $"{Counts.Of(tasks.Count(), "task")} ran again",
-                $"event(UPDATE, state=RUNNING) >= {tasks.Count()}")))
-            .Concat(byKind[ChangeKind.Finding].DistinctBy(entry => (entry.State, entry.Type))
-                .Take(FindingsMax).Select(entry => At(
-                    entry.Time, $"lint {entry.State} {entry.Type}")));
-        return seen.OrderBy(one => one.After);
-
-        Seen At(Instant time, string text, string? expression = null) => new(
-            ScenarioWriter.Seconds(time - start) is not "0s" and var after
-                ? $"{text} after {after}"
-                : $"{text} at once",
-            time - start,
-            expression);
-    }
 
     [GeneratedRegex(@"\bfault ([0-9]{1,9}) added: ", RegexOptions.RightToLeft)]
     private static partial Regex AddedRule();
@@ -244,11 +200,6 @@ internal sealed class WrittenStep(DoneAction action)
     /// <summary>Comments that stand before it.</summary>
     public List<string> Notes { get; } = [];
 
-    public List<Seen> Seen { get; } = [];
+    /// <summary>What followed the action; null if that is not known.</summary>
+    public ActionStory? Story { get; set; }
 }
-
-/// <summary>Something that followed an action.</summary>
-/// <param name="Text">In words.</param>
-/// <param name="After">The time since the action.</param>
-/// <param name="Expression">Expects it; null if it is not the framework's doing.</param>
-internal sealed record Seen(string Text, TimeSpan After, string? Expression);

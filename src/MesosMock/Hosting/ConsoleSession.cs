@@ -21,16 +21,14 @@ internal static class ConsoleSession
             return null;
         }
 
-        return Open(settings.Console, FactsOf(settings), settings.Rows);
+        return Open(settings.Console, FactsOf(settings));
     }
 
     /// <summary>Opens a console on the terminal of this process.</summary>
     /// <param name="settings">Settings of the console.</param>
     /// <param name="facts">What its header shows.</param>
-    /// <param name="rows">The mock's configuration; null if it is in another process.</param>
     /// <exception cref="IOException">The theme file is missing or invalid.</exception>
-    public static ConsoleHost Open(
-        ConsoleSettings settings, ConsoleFacts facts, IReadOnlyList<ConfigurationRow>? rows = null)
+    public static ConsoleHost Open(ConsoleSettings settings, ConsoleFacts facts)
     {
         var themes = new ThemeFiles();
         var (theme, problem) = themes.Find(settings.Theme);
@@ -51,7 +49,7 @@ internal static class ConsoleSession
             FindTheme = themes.Find,
             ReloadTheme = themes.Reload,
             Copy = Clipboard.Copy,
-            Export = source => ScenarioWriter.Write(source, rows),
+            Export = ScenarioWriter.Write,
         };
         ITerminalKeeper terminal = OperatingSystem.IsLinux()
             ? new TerminalKeeper(settings.IsGuarded)

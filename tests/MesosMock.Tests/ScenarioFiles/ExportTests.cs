@@ -34,20 +34,26 @@ public sealed class ExportTests
               { never = "lint(error)" },
               { wait = "steady", within = "60s" },
               { do = "tasks force task(web-1) FAILED" },
-              # seen: 1 task became TASK_FAILED at once
-              # seen: 1 task ran again after 10s
-              # { expect = "event(UPDATE, state=RUNNING) >= 1", within = "25s" },
+              #   +0s told web: web-1.7 FAILED
+              #   +4s web launched web-1.8 on S0
+              #   +10s told web: web-1.8 RUNNING
+              #   seen: recovered after 10.0 s, 1 of 1 running
               { after = "14s", do = "agents partition agent(S1)", id = "partition" },
+              #   +1s S1 is marked unreachable
+              #   +1s told web: RESCIND of O1
+              #   +1s told web: FAILURE of S1
+              #   seen: no harm, 1 of 1 running
               { after = "3.4s", do = "undo {partition}" },
+              #   +0s S1 is back
+              #   seen: no harm, 1 of 1 running
               { after = "3s", do = "frameworks no-offers framework({framework}) --for 20s" },
-              { after = "20s", expect = "steady", within = "60s" },
+              #   seen: no harm so far, 1 of 1 running
+              { after = "21s", expect = "steady", within = "60s" },
             ]
             """,
             _text[_text.IndexOf("step = [", StringComparison.Ordinal)..(
                 _text.IndexOf("\n]", StringComparison.Ordinal) + 2)]);
         Assert.Contains("mesosmock scenario run 'my web.toml' -- YOUR-FRAMEWORK", _text);
-        Assert.Empty(ScenarioReader.Read(
-            "a.toml", _text.Replace("# { ", "{ "), ScenarioOverrides.None).Problems);
     }
 
     [Theory]
@@ -189,9 +195,9 @@ public sealed class ExportTests
     public void Without_actions_there_is_no_file_and_forgotten_entries_are_told()
     {
         _world.Subscribe();
-        Assert.Contains("nothing was done yet", Write([], []).Problem);
+        Assert.Contains("nothing was done or found yet", Write([]).Problem);
         _world.Act("agents add 1");
-        Assert.Contains("no marked row is an action", Write([1], []).Problem);
+        Assert.Contains("no marked row is an action", Write([1]).Problem);
 
         _world.Journal.Entries.RemoveAt(0);
         Export();
@@ -202,7 +208,7 @@ public sealed class ExportTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void The_cluster_is_configured_as_it_was(bool isRemote)
+    public void The_cluster_is_configured_as_it_was(bool hasKeys)
     {
         var loaded = ConfigurationLoader.Read("a.toml", """
             seed = 42
@@ -210,31 +216,50 @@ public sealed class ExportTests
             port = 1234
             control = { token = "secret" }
             lint = { ignore = ["OFFER-HELD"] }
-            master = { offer_timeout = "30s", region = "a", zone = "b\n" }
             mesos = { capacity = "finite" }
             agents = [{ count = 3, resources = "cpus:4", attributes = "rack:a" }, { count = 1 }]
             emulation.task_state = { ratio_task_failed = 0.25, follow_capabilities = true }
             fault = [{ fault = "update.duplicate", max = 2, parameters = { copies = 3 } }]
             task_rule = [{ match = "task({a})", run_for = "5s +- 1s", end = { FAILED = 0.5 } }]
             executor_rule = [{ match = "all", idle_timeout = "never", echo = true }]
+            [master]
+            offer_timeout = "30s"
+            region = "a"
+            zone = "b\n"
+            count = 3
+            roles = ["*", "web"]
+            root_submissions = false
+            acls = '{"permissive": true}'
+            jsonp = false
+            authenticate_http_readonly = true
+            credentials = '{"credentials": [{"principal": "a", "secret": "secret"}]}'
             """u8.ToArray(), []);
         Assert.Empty(loaded.Problems);
-        var options = loaded.Settings!.Cluster with { Speed = 2 };
+        var options = loaded.Settings!.Cluster with
+        {
+            Speed = 2,
+            ChangedKeys = hasKeys ? ChangedKeys.Of(loaded.Rows) : null,
+        };
         _world = new(options.KeepingTasksRunning());
         _world.Cluster.Cluster.StartLinter(new());
         _world.Act("panic");
 
-        var text = Write([], isRemote ? null : loaded.Rows).Scenario!.Text;
+        var text = Write([]).Scenario!.Text;
 
         var again = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None);
         Assert.Empty(again.Problems.Concat(again.Warnings));
         var table = TomlDocument.Parse(text).Root.Entries.Single(one => one.Key == "cluster").Value;
         var report = new ConfigurationReport(null, null, []);
         SettingsReader.Read(report, (TomlTable)table, null);
+        string[] named =
+            ["port", "master.authenticate_http_readonly", "master.credentials", "control.token"];
         Assert.Equal(
-            ["seed", "port", "control.token", .. isRemote ? (string[])["lint.ignore"] : []],
+            named.Append("seed").Concat(hasKeys ? [] : ["master.jsonp", "lint.ignore"]).Order(),
             loaded.Rows.Select(row => (row.Path, row.Value))
-                .Except(report.Rows.Select(row => (row.Path, row.Value))).Select(row => row.Path));
+                .Except(report.Rows.Select(row => (row.Path, row.Value))).Select(row => row.Path)
+                .Order());
+        Assert.Contains(hasKeys ? string.Join(", ", named) : "has not told its config", text);
+        Assert.DoesNotContain("\"secret\"", text);
         Assert.Equal(loaded.Rows.Count, report.Rows.Count);
         Assert.Equal(42UL, again.Scenario!.Server.Cluster.Seed);
     }
@@ -251,7 +276,7 @@ public sealed class ExportTests
         _world.Cluster.Cluster.StartLinter(new());
         _world.Act("panic");
 
-        Assert.DoesNotContain("[cluster", Write([], loaded.Rows).Scenario!.Text);
+        Assert.DoesNotContain("[cluster", Write([]).Scenario!.Text);
     }
 
     private void Refuse(string line) =>
@@ -259,7 +284,7 @@ public sealed class ExportTests
 
     private Scenario Export(params HashSet<long> marked)
     {
-        var (scenario, problem) = Write(marked, []);
+        var (scenario, problem) = Write(marked);
         Assert.Equal("", problem);
         _text = scenario!.Text;
         var loaded = ScenarioReader.Read("a.toml", _text, ScenarioOverrides.None);
@@ -267,9 +292,9 @@ public sealed class ExportTests
         return loaded.Scenario!;
     }
 
-    private (ScenarioText? Scenario, string Problem) Write(
-        HashSet<long> marked, IReadOnlyList<ConfigurationRow>? rows) => ScenarioWriter.Write(
-        new("my web.toml", _world.Cluster.Cluster.View, _world.Journal, marked), rows);
+    private (ScenarioText? Scenario, string Problem) Write(HashSet<long> marked) =>
+        ScenarioWriter.Write(
+            new("my web.toml", _world.Cluster.Cluster.View, _world.Journal, marked));
 
     private static IEnumerable<string> LinesOf(Scenario scenario) =>
         scenario.Steps.SelectMany(step => step.Lines);

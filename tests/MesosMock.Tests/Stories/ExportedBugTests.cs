@@ -1,0 +1,68 @@
+using MesosMock.Scenarios;
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Stories;
+
+/// <summary>A bug is seen in a story, and its export fails until the bug is mended.</summary>
+public sealed class ExportedBugTests
+{
+    private const string Fail = "tasks force task({task}) FAILED";
+    private const string Cut = "agents partition agent({agent})";
+    private const string Disconnect = "frameworks disconnect all";
+
+    /// <param name="bug">The framework's bug.</param>
+    /// <param name="lines">Actions, each with <c>@</c> and the seconds that then pass.</param>
+    /// <param name="seen">What the end of a story says.</param>
+    [Theory]
+    [InlineData(Bug.IgnoresHeartbeats, "frameworks silence all@95", "error HB-IGNORED")]
+    [InlineData(Bug.IgnoresHeartbeats, "frameworks silence all@83", "warning HB-IGNORED")]
+    [InlineData(Bug.NeverReconciles, "master failover@135", "warning RECON-MISSING")]
+    [InlineData(Bug.NeverReconciles, $"master failover@20;{Fail}@115", "warning RECON-MISSING")]
+    [InlineData(Bug.NeverResubscribes, $"{Disconnect}@20", "still not subscribed after 20 s")]
+    [InlineData(Bug.RelaunchesWhenSubscribed, $"{Disconnect}@20", "twice")]
+    [InlineData(Bug.HasNoFailoverTimeout, $"{Disconnect}@20", "has removed flawed")]
+    [InlineData(Bug.IgnoresFailed, $"{Fail}@5", "1 task still missing after 5 s")]
+    [InlineData(Bug.IgnoresFailed, $"{Fail}@30;master failover@30", "recovered after 44")]
+    [InlineData(Bug.GivesUpAtFailure, $"{Fail}@20", "flawed")]
+    [InlineData(Bug.IgnoresLost, "tasks force task({task}) LOST@20", "still missing")]
+    [InlineData(Bug.IgnoresDropped, "tasks force task({task}) DROPPED@20", "still missing")]
+    [InlineData(Bug.IgnoresGoneByOperator, "agents gone agent({agent})@20", "still missing")]
+    [InlineData(Bug.WaitsForUnreachable, $"{Cut}@40", "still missing after 40 s")]
+    [InlineData(Bug.WaitsForUnreachable, $"{Cut}@40;undo@1", "recovered after 0.0 s")]
+    [InlineData(Bug.KeepsReplacedTasks, $"{Cut}@70", "twice")]
+    [InlineData(Bug.KeepsReplacedTasks, $"{Cut}@15;undo@10", "twice")]
+    [InlineData(Bug.StaysOnItsAgent, "agents kill agent({agent})@30", "still missing")]
+    public async Task An_export_fails_with_the_bug_and_passes_without_it(
+        Bug bug, string lines, string seen)
+    {
+        var run = new HandRun(bug);
+        foreach (var parts in lines.Split(';').Select(line => line.Split('@')))
+        {
+            run.Act(parts[0], double.Parse(parts[1]));
+        }
+
+        Assert.Contains(seen, string.Join('\n', run.Stories.Select(story => story.End)));
+        await AssertTellsApartAsync(run.Export(), bug);
+    }
+
+    [Fact]
+    public async Task A_bug_that_needs_no_action_is_exported_too()
+    {
+        var run = new HandRun(new(Bug.NeverAcknowledges), seconds: 90);
+
+        var text = run.Export();
+
+        Assert.Contains("it should fail: lint error ACK-MISSING", text);
+        await AssertTellsApartAsync(text, Bug.NeverAcknowledges);
+    }
+
+    private static async Task AssertTellsApartAsync(string text, Bug bug)
+    {
+        var flawed = await HandRun.PlayAsync(text, bug);
+        var mended = await HandRun.PlayAsync(text, Bug.None);
+
+        Assert.True(
+            (flawed.Verdict, mended.Verdict) == (Verdict.Fail, Verdict.Pass),
+            $"{flawed.Verdict} with the bug, {mended.Verdict} without it:\n{text}");
+    }
+}

@@ -1,0 +1,74 @@
+using MesosMock.Export;
+using MesosMock.Scenarios;
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Stories;
+
+/// <summary>A user's run with the test framework, in a time that takes none.</summary>
+internal sealed class HandRun
+{
+    private readonly SimulatedRunner _runner;
+
+    /// <summary>Starts the framework, and lets its three tasks run for a while.</summary>
+    public HandRun(FrameworkTraits traits, int agents = 3, double seconds = 25)
+    {
+        var cluster = TestCluster.Options(agents).KeepingTasksRunning();
+        var options = new MasterServerOptions
+        {
+            Cluster = cluster with
+            {
+                TaskState = cluster.TaskState with { FollowCapabilities = true },
+            },
+        };
+        _runner = new(options, traits);
+        _runner.Invite();
+        _runner.Wait(seconds);
+    }
+
+    public HandRun(Bug bug = Bug.None)
+        : this(new FrameworkTraits(bug))
+    {
+    }
+
+    public Cluster Cluster => _runner.Cluster;
+
+    public KeptJournal Journal => _runner.Journal;
+
+    public IReadOnlyList<ActionStory> Stories => Cluster.View.Stories;
+
+    /// <summary>Runs a line, lets time pass, and returns the newest story.</summary>
+    /// <param name="line">In it, <c>{task}</c> and <c>{agent}</c> name a running task.</param>
+    /// <param name="seconds">The time to pass.</param>
+    public ActionStory Act(string line, double seconds)
+    {
+        var task = Cluster.View.Frameworks.SelectMany(one => one.Tasks).FirstOrDefault();
+        var reply = Cluster.Apply(new Command.Act(line
+            .Replace("{task}", task?.Id.Value)
+            .Replace("{agent}", $"{ShortId.Of(task?.AgentId.Value ?? "")}")));
+        Assert.True(reply.IsSuccess, $"{line}: {reply.Body}");
+        return Wait(seconds);
+    }
+
+    public ActionStory Wait(double seconds)
+    {
+        _runner.Wait(seconds);
+        return Stories is [.., var newest] ? newest : new(0, default, "", "");
+    }
+
+    public string Export()
+    {
+        var (scenario, problem) = ScenarioWriter.Write(
+            new("a.toml", Cluster.View, Journal, new HashSet<long>()));
+        Assert.Equal("", problem);
+        return scenario!.Text; // no problem, so there
+    }
+
+    /// <summary>Runs the text of a scenario file against a framework.</summary>
+    public static async Task<ScenarioResult> PlayAsync(string text, Bug bug)
+    {
+        var loaded = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None);
+        Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
+        var scenario = loaded.Scenario!; // no problem, so there
+        return await new SimulatedRunner(scenario.Server, new(bug)).PlayAsync(scenario, default);
+    }
+}

@@ -1,0 +1,161 @@
+using MesosMock.Scenarios;
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Stories;
+
+public sealed class StoryTests
+{
+    private const string Fail = "tasks force task({task}) FAILED";
+    private const string Cut = "agents partition agent({agent})";
+
+    [Fact]
+    public void A_partition_is_told_from_the_action_to_the_return_of_the_agent()
+    {
+        var run = new HandRun();
+
+        Assert.Equal("the master has not noticed it yet", run.Act(Cut, 0.5).End);
+        Assert.Equal(StoryOutcome.Disturbed, run.Wait(2).Outcome);
+        var story = run.Wait(70);
+
+        Golden.Verify("Stories/partition.txt", Describe(story));
+    }
+
+    [Theory]
+    [InlineData("failover", "master failover", 40)]
+    [InlineData("silence", "frameworks silence all", 100)]
+    [InlineData("drain", "agents drain agent({agent})", 20)]
+    public void Other_actions_are_told_as_they_were(string name, string line, double seconds) =>
+        Golden.Verify($"Stories/{name}.txt", Describe(new HandRun().Act(line, seconds)));
+
+    /// <summary>The story and a scenario look at the same run, 70 s after the action.</summary>
+    [Theory]
+    [InlineData(Fail)]
+    [InlineData("agents kill agent({agent})")]
+    [InlineData("agents partition agent({agent}) --return-after 20s")]
+    [InlineData("frameworks disconnect all")]
+    public async Task A_story_has_recovered_if_and_only_if_a_scenario_finds_it_steady(string line)
+    {
+        var text = $$"""
+            step = [
+              { wait = "steady", within = "60s" },
+              { do = "{{line}}" },
+              { after = "70s", expect = "steady", within = "1s" },
+            ]
+            [cluster.mesos]
+            agent_count = 3
+            """;
+        foreach (var bug in Enum.GetValues<Bug>().Except([Bug.NeverAcknowledges]))
+        {
+            var scenario = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None).Scenario!;
+            var runner = new SimulatedRunner(scenario.Server, new(bug));
+
+            var result = await runner.PlayAsync(scenario, default);
+
+            var story = runner.Cluster.View.Stories.Single();
+            var isSteady = story.End.Contains("recovered") || story.End.Contains("no harm");
+            Assert.True(
+                isSteady == (result.Verdict == Verdict.Pass),
+                $"{bug}: {result.Verdict}; {story.End}");
+        }
+    }
+
+    [Fact]
+    public void A_story_says_what_the_linter_waits_for()
+    {
+        var story = new HandRun(Bug.NeverReconciles).Act("master failover", 46);
+
+        Assert.Matches(@"^no RECONCILE yet, \d\d s of 2 min; recovered after", story.End);
+        Assert.Equal(StoryOutcome.Open, story.Outcome);
+    }
+
+    [Fact]
+    public void Events_in_a_silent_stream_are_not_called_told()
+    {
+        var run = new HandRun(Bug.IgnoresHeartbeats);
+        run.Act("frameworks silence all", 1);
+
+        var story = run.Act(Fail, 1);
+
+        Assert.StartsWith("not told: ", story.Steps[0].Text);
+        Assert.Contains("has not noticed the silence yet, 2 s of 80 s", run.Stories[0].End);
+    }
+
+    [Fact]
+    public void Actions_that_share_their_trouble_say_so_and_others_do_not()
+    {
+        var run = new HandRun();
+        var alone = run.Act(Fail, 9).Sequence;
+        var first = run.Act("agents kill agent({agent})", 2).Sequence;
+
+        var second = run.Act(Fail, 20);
+
+        Assert.Equal(
+            [(alone, ""), (first, $"{second.Sequence}"), (second.Sequence, $"{first}")],
+            run.Stories.Select(story => (story.Sequence, string.Join(',', story.Overlaps))));
+        Assert.All(
+            second.Steps.Where(step => step.IsCaused),
+            step => Assert.EndsWith("FAILED", step.Text));
+    }
+
+    [Fact]
+    public void An_action_on_a_hundred_agents_is_one_short_story()
+    {
+        var run = new HandRun(new(), agents: 200);
+
+        var story = run.Act("agents partition all --mode 100", 10);
+
+        Assert.Single(run.Stories);
+        Assert.EndsWith("and 97 more are marked unreachable", story.Steps[0].Text);
+        Assert.InRange(story.Steps.Count, 1, 8);
+    }
+
+    [Theory]
+    [InlineData("ratio set task_failed=0.3 for 1m", "spares 3 tasks")]
+    [InlineData("tasks stick task({task})", "waits for the next launch")]
+    [InlineData("agents partition agent(S7)", "no task runs on S7")]
+    public void An_action_that_hits_nothing_suggests_one_that_does(string line, string reason)
+    {
+        var run = new HandRun(new(), agents: 8);
+
+        var suggestion = run.Act(line, 6).Suggestion;
+
+        Assert.Contains(reason, suggestion?.Reason);
+        Assert.Equal(StoryOutcome.Disturbed, run.Act(suggestion!.Line, 2).Outcome);
+    }
+
+    [Fact]
+    public void Refused_actions_and_those_on_time_have_no_story()
+    {
+        var run = new HandRun();
+
+        run.Cluster.Apply(new Command.Act("agents kill agent(S9)"));
+        run.Act("time speed 2", 1);
+
+        Assert.Empty(run.Stories);
+    }
+
+    [Fact]
+    public void Jobs_that_finish_do_not_keep_a_story_from_its_end()
+    {
+        var days = DurationDistribution.Constant(TimeSpan.FromDays(9));
+        var world = new Journal.WorkWorld(TestCluster.Options(agents: 2) with
+        {
+            TaskRules = [new() { Match = "task(web*)", RunFor = days }],
+        });
+        world.Launch("web.1", "web");
+        world.Launch("batch-1.1", "batch-1");
+
+        world.Act("tasks force task(web.1) FAILED");
+        world.Launch("batch-2.1", "batch-2");
+        var before = world.Cluster.Cluster.View.Stories[0].End;
+        world.Launch("web.2", "web");
+
+        Assert.Equal("1 task still missing after 11 s: web", before);
+        Assert.StartsWith("recovered after 18.0 s", world.Cluster.Cluster.View.Stories[0].End);
+    }
+
+    private static string Describe(ActionStory story) => string.Join('\n', story.Steps
+        .Select(step => $"+{step.After.TotalSeconds:0.0} {step.Kind}"
+            + $"{(step.IsCaused ? ", caused" : "")}: {step.Text}")
+        .Prepend(story.Effect).Append($"{story.Outcome}: {story.End}\n"));
+}
