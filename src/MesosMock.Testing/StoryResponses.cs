@@ -21,7 +21,7 @@ public sealed record MockStory
     /// <summary>What followed, the oldest first.</summary>
     public IReadOnlyList<MockStoryStep> Steps { get; init; } = [];
 
-    /// <summary>One of open, disturbed, recovered, unharmed and failed.</summary>
+    /// <summary>One of open, disturbed, recovering, recovered, unharmed and failed.</summary>
     public string Outcome { get; init; } = "";
 
     /// <summary>The outcome in words, such as <c>recovered after 7.1 s, 8 of 8 running</c>.

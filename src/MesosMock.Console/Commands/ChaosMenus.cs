@@ -15,26 +15,46 @@ internal static class ChaosMenus
     // With more targets, a menu opens without checking what is possible.
     private const int ChecksMax = 100;
 
+    private const char More = '+';
+
     public static readonly IReadOnlyList<(char Letter, string State)> States =
     [
-        ('s', "STAGING"), ('t', "STARTING"), ('r', "RUNNING"), ('i', "KILLING"),
-        ('n', "FINISHED"), ('k', "KILLED"), ('f', "FAILED"), ('g', "GONE"),
-        ('o', "GONE_BY_OPERATOR"), ('u', "UNREACHABLE"), ('d', "DROPPED"), ('l', "LOST"),
-        ('e', "ERROR"), ('w', "UNKNOWN"),
+        ('f', "FAILED"), ('l', "LOST"), ('d', "DROPPED"), ('k', "KILLED"), ('n', "FINISHED"),
+        ('g', "GONE"), ('u', "UNREACHABLE"), ('e', "ERROR"), ('o', "GONE_BY_OPERATOR"),
+        ('s', "STAGING"), ('t', "STARTING"), ('r', "RUNNING"), ('i', "KILLING"), ('w', "UNKNOWN"),
     ];
+
+    // The states after these are under "more".
+    private const int UsualStates = 8;
+
+    // These are under "more": they are rare, or only end what undo and the list of all that is in
+    // force end, too.
+    private static readonly string[] RareActions =
+    [
+        "agents new-id", "agents deactivate", "agents reactivate", "agents remove",
+        "agents reconfigure", "agents oversubscribe", "offers release", "agents black-hole",
+        "tasks message", "tasks hold", "tasks flap-health", "frameworks error", "frameworks expire",
+        "frameworks throttle",
+    ];
+
+    public static ChaosRequest RequestOf(
+        string action, string kind, IReadOnlyList<TargetKey> ids, string arguments = "") =>
+        new(ActionCatalogue.Infos.Single(info => info.Name == action), kind, ids, arguments);
 
     public static Menu ForTargets(
         TargetKind kind, IReadOnlyList<TargetKey> ids, ConsoleContext context)
     {
         var noun = kind.ToString().ToLowerInvariant();
         var infos = ActionCatalogue.Infos.Where(info => info.Takes(kind)
-            && info.Key is not null).ToArray();
+            && info.Key is not null)
+            .OrderBy(info => RareActions.Contains(info.Name)).ToArray();
         var note = infos.Any(info => info.Danger == Danger.Final)
-            ? $"! is final and asks first · else {Note(ids)}"
+            ? $"! asks first · else {Note(ids)}"
             : Note(ids);
         MenuEntry[] entries = [.. infos.Select(info => EntryOf(info, noun, ids, context))];
         context.Check(entries);
-        return new($"chaos · {Describe(noun, ids)}", note, entries);
+        var usual = infos.Count(info => !RareActions.Contains(info.Name));
+        return Fold($"chaos · {Describe(noun, ids)}", note, entries, usual, 0, context);
     }
 
     public static Menu ForStates(IReadOnlyList<TargetKey> ids, ConsoleContext context)
@@ -45,23 +65,23 @@ internal static class ChaosMenus
         var last = context.LastRequest is { Action.Name: ForceName } forced
             ? forced.Arguments.Split(' ')[0]
             : "";
-        last = States.Any(one => one.State == last) ? last : "LOST";
+        last = States.Any(one => one.State == last) ? last : "FAILED";
         MenuEntry[] entries =
         [
             .. States.Select(one => new MenuEntry(
-                one.Letter, one.State, () => context.Act(RequestOf(one.State)))
+                one.Letter, one.State, () => context.Act(Force(one.State)))
             {
-                Check = ids.Count > ChecksMax ? "" : RequestOf(one.State).Line,
+                Check = ids.Count > ChecksMax ? "" : Force(one.State).Line,
                 Edit = () => context.Open(FormOf(info, "task", ids, context, one.State)),
             }),
         ];
         context.Check(entries);
-        return new($"force state · {Describe("task", ids)}", Note(ids), entries)
-        {
-            First = Array.FindIndex(entries, entry => entry.Title == last),
-        };
+        var first = Array.FindIndex(entries, entry => entry.Title == last);
+        return Fold(
+            $"force state · {Describe("task", ids)}",
+            Note(ids), entries, UsualStates, first, context);
 
-        ChaosRequest RequestOf(string state) => new(info, "task", ids, state);
+        ChaosRequest Force(string state) => new(info, "task", ids, state);
     }
 
     /// <summary>Actions without targets whose names begin with the given noun.</summary>
@@ -80,6 +100,28 @@ internal static class ChaosMenus
 
     public static Form FormOf(string name, ConsoleContext context) =>
         FormOf(ActionCatalogue.Infos.Single(info => info.Name == name), "", [], context, "");
+
+    /// <summary>A menu that shows its first entries, and the others on request.</summary>
+    private static Menu Fold(
+        string title, string note, MenuEntry[] entries, int shown, int first,
+        ConsoleContext context)
+    {
+        var whole = new Menu(title, note, entries) { First = Math.Max(first, shown) };
+        if (entries.Length - shown < 2 || first >= shown)
+        {
+            return new(title, note, entries) { First = first };
+        }
+
+        var more = new MenuEntry(More, "more…", () => context.Open(whole))
+        {
+            Help = string.Join(", ", entries[shown..].Select(one => $"{one.Letter} {one.Title}")),
+        };
+        return new(title, note, [.. entries[..shown], more])
+        {
+            Unlisted = entries[shown..],
+            First = first,
+        };
+    }
 
     private static MenuEntry EntryOf(
         ActionInfo info, string kind, IReadOnlyList<TargetKey> ids, ConsoleContext context)

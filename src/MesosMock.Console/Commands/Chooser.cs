@@ -22,10 +22,14 @@ internal abstract class Chooser : ListDialog
 
     public override bool Press(string key, ConsoleContext context)
     {
-        if (key == "Enter")
+        switch (key)
         {
-            Enter(context);
-            return true;
+            case "Enter":
+                Enter(context);
+                return true;
+            case "Ctrl-U":
+                Type("");
+                return true;
         }
 
         // Letters go into the text, not to the list; so do Home and End once there is text.
@@ -186,16 +190,15 @@ internal sealed record HelpLine(string Keys, string Text) : Choice
 {
     public bool IsTitle { get; init; }
 
-    /// <summary>Keys that Enter presses; empty for plain text.</summary>
-    public IReadOnlyList<string> Presses { get; init; } = [];
+    /// <summary>What Enter does; null for plain text.</summary>
+    public Action? Run { get; init; }
 }
 
 /// <summary>Searchable help: the keys of the pane, the global keys, and the actions on the selected
 /// row. Enter runs the selected line.</summary>
-internal sealed class Help(string title, IReadOnlyList<HelpLine> all, Action<string> press)
-    : Chooser
+internal sealed class Help(string title, IReadOnlyList<HelpLine> all) : Chooser
 {
-    private const int KeyColumns = 12;
+    private const int KeyColumns = 15;
 
     private static readonly (Tone Tone, string Word)[] Signs =
     [
@@ -210,31 +213,41 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, Action<str
 
     public override string Prompt => "search:";
 
-    public override string Detail => Selected < Count ? _found[Selected].Text : "";
+    public override string Detail =>
+        Selected < Count && !_found[Selected].IsTitle ? _found[Selected].Text : "";
 
     public override int Count => _found.Count;
 
-    public static Help For(Pane pane, ConsoleContext context, Action<string> press)
+    public static Help For(ConsoleApp app)
     {
-        List<HelpLine> lines = [TitleOf("THIS PANE"), .. pane.Hints.Select(LineOf)];
-        var selector = pane.SelectedSelector ?? "all";
-        HelpLine[] chaos = pane.Targets is null ? [] : [.. Simulation.Actions.ActionCatalogue.Infos
-            .Where(info => info.Takes(pane.Targets) && info.Key is not null)
-            .Select(info => new HelpLine($"x {info.Key}", $"{info.Title}: {info.Help}")
+        var (pane, context) = (app.Pane, app.Context);
+        IEnumerable<HelpLine> LinesOf(IEnumerable<KeyBinding> bindings) =>
+            from binding in bindings
+            let keys = context.Keys.KeysOf(binding, app.Bindings)
+                .Where(key => context.Keys.Find(key, app.Bindings) is not { } first
+                    || first == binding || !binding.Applies())
+            where keys.Any()
+            select new HelpLine(string.Join(' ', keys), binding.Help)
             {
-                Presses = ["x", $"{info.Key}"],
-                Check = $"{info.Name} {selector}",
-            })];
-        if (chaos.Length > 0)
-        {
-            lines.AddRange([TitleOf(""), TitleOf("ACTIONS ON THIS ROW"), .. chaos]);
-        }
+                Run = () => app.Run(binding.Name),
+            };
 
-        lines.AddRange([TitleOf(""), TitleOf("EVERYWHERE"), .. Hints.Everywhere.Select(LineOf)]);
-        var signs = Signs.Select(one => $"{context.Sources.Theme.MarkOf(one.Tone)} {one.Word}");
-        lines.Add(new("signs", string.Join("  ", signs)));
+        var chaos = ActionsOf(app);
         context.Check(chaos);
-        return new($"help · {pane.Number} {pane.Title}", lines, press);
+        var signs = Signs.Select(one => $"{context.Sources.Theme.MarkOf(one.Tone)} {one.Word}");
+        HelpLine[] lines =
+        [
+            .. Section("THIS PANE", LinesOf(pane.Bindings.Where(one => !one.IsRare))),
+            .. Section("ACTIONS ON WHAT IS SELECTED", chaos),
+            .. Section("EVERYWHERE", LinesOf(context.Everywhere.Where(one => !one.IsRare))),
+            .. Section("YOUR KEYS", context.Facts.Keys
+                .Where(one => KeyMap.NameIn(one.Value) is null)
+                .Select(one =>
+                    new HelpLine(one.Key, one.Value) { Run = () => app.Press(one.Key) })),
+            .. Section("MORE", LinesOf(app.Bindings.Where(one => one.IsRare))),
+            new("signs", string.Join("  ", signs)),
+        ];
+        return new($"help · {pane.Number} {pane.Title}", lines);
     }
 
     public override void Write(int place, TextLine line)
@@ -269,10 +282,7 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, Action<str
     {
         // Close everything first: the keys are for the pane, not for a text above it.
         context.Close(context.Dialogs[0]);
-        foreach (var key in Selected < Count ? _found[Selected].Presses : [])
-        {
-            press(key);
-        }
+        _found.ElementAtOrDefault(Selected)?.Run?.Invoke();
     }
 
     protected override void Search() => _found = Text.Length == 0 ? _all : [.. _all.Where(line =>
@@ -280,10 +290,27 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, Action<str
 
     private bool Has(string text) => text.Contains(Text, StringComparison.OrdinalIgnoreCase);
 
-    private static HelpLine TitleOf(string text) => new("", text) { IsTitle = true };
+    private static HelpLine[] Section(string title, IEnumerable<HelpLine> lines) =>
+        lines.ToArray() is [_, ..] all
+            ? [new("", title) { IsTitle = true }, .. all, new("", "") { IsTitle = true }]
+            : [];
 
-    private static HelpLine LineOf(Hint hint) => new(hint.Keys, hint.Help)
+    private static HelpLine[] ActionsOf(ConsoleApp app)
     {
-        Presses = hint.Key is { } key ? [key] : [],
-    };
+        var (menu, selector) = (app.KeyOf("chaos"), app.Pane.SelectedSelector ?? "all");
+        return
+        [
+            .. ActionCatalogue.Infos
+                .Where(info => info.Takes(app.Pane.Targets) && info.Key is not null)
+                .Select(info => new HelpLine($"{menu} {info.Key}", $"{info.Title}: {info.Help}")
+                {
+                    Check = $"{info.Name} {selector}",
+                    Run = () =>
+                    {
+                        app.Run("chaos");
+                        _ = app.Context.Dialog is Menu && app.Press($"{info.Key}");
+                    },
+                }),
+        ];
+    }
 }

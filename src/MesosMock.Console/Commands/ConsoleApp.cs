@@ -6,17 +6,21 @@ internal sealed class ConsoleApp
 {
     private static readonly TimeSpan SuspendTime = TimeSpan.FromSeconds(2);
 
-    private readonly ConsoleCommands _commands;
+    private readonly Dictionary<Pane, IReadOnlyList<KeyBinding>> _bindings = [];
     private long? _suspendAsked;
+
+    // The last action that can be undone and is not about time; null for none.
+    private long? _damage;
 
     public ConsoleApp(
         Func<ConsoleSources, IReadOnlyList<Pane>> createPanes, TimeProvider time)
     {
         Context = new ConsoleContext(time);
         Deck = new PaneDeck(createPanes(Context.Sources));
-        _commands = new ConsoleCommands(Context, Deck, Show);
-        Context.Goto = _commands.GoInto;
+        Commands = new ConsoleCommands(Context, Deck, Show);
+        Context.Goto = Commands.GoInto;
         Context.HiddenMarks = () => Pane.HiddenMarks;
+        Context.Everywhere = GlobalKeys.Of(this);
     }
 
     public ConsoleContext Context { get; }
@@ -25,20 +29,25 @@ internal sealed class ConsoleApp
 
     public Pane Pane => Deck.Focused;
 
-    public bool IsFiltering { get; private set; }
+    public ConsoleCommands Commands { get; }
+
+    /// <summary>The keys of the focused pane, and then those of all panes.</summary>
+    public IReadOnlyList<KeyBinding> Bindings => BindingsOf(Pane);
+
+    public bool IsFiltering => Context.IsFiltering;
 
     /// <summary>Whether the console handles mouse clicks, not the terminal.</summary>
     public bool IsMouseOn { get; private set; } = true;
 
     /// <summary>Whether rendering costs are shown.</summary>
-    public bool ShowsFigures { get; private set; }
+    public bool ShowsFigures { get; set; }
 
     /// <summary>Handles a key by name; false if a text field should handle it.</summary>
     public bool Press(string key)
     {
         Context.DropRefusal();
         if (key.StartsWith("Alt-", StringComparison.Ordinal) && KeyNames.IsLetter(key[4..])
-            && !Context.Facts.Keys.ContainsKey(key))
+            && !Context.Keys.Has(key))
         {
             // The terminal sends Esc and a quick next key as one Alt key.
             _ = Press("Esc");
@@ -60,25 +69,38 @@ internal sealed class ConsoleApp
             return PressInFilter(key);
         }
 
-        if (Context.Facts.Keys.TryGetValue(key, out var line))
+        var binding = Context.Keys.Find(key, Bindings);
+        Context.Suggestion = binding?.Name == GlobalKeys.Suggested ? Context.Suggestion : null;
+        if (Context.Keys.FindLine(key) is { } line)
         {
-            _commands.Run(_commands.Prepare(line));
+            Commands.Run(Commands.Prepare(line));
         }
-        else if (key == "Esc" && Deck.LeavesInside())
+        else
         {
-            Show(Pane);
-        }
-        else if (!Pane.Press(key, Context))
-        {
-            PressAnywhere(key);
+            binding?.Run(Context);
         }
 
         return true;
     }
 
+    public IReadOnlyList<KeyBinding> BindingsOf(Pane pane) =>
+        _bindings.TryGetValue(pane, out var all)
+        ? all
+        : _bindings[pane] = [.. pane.Bindings, .. Context.Everywhere];
+
+    /// <summary>Runs a binding by its name, as a click does.</summary>
+    public void Run(string name)
+    {
+        Context.DropRefusal();
+        Bindings.FirstOrDefault(one => one.Name == name && one.Applies())?.Run(Context);
+    }
+
+    /// <summary>The first key of a binding, for a text that names it.</summary>
+    public string KeyOf(string name) => Context.KeyOf(name, Bindings);
+
     public void Show(Pane pane)
     {
-        IsFiltering = false;
+        Context.IsFiltering = false;
         Context.DropNote();
         Deck.Show(pane);
         if (Context.View is { } view)
@@ -86,7 +108,7 @@ internal sealed class ConsoleApp
             pane.Update(view);
         }
 
-        pane.Enter();
+        pane.ReleaseRow();
     }
 
     public void TypeFilter(string text)
@@ -108,17 +130,7 @@ internal sealed class ConsoleApp
         switch (reply.Content)
         {
             case ReplyContent.Action { Result: var result }:
-                var undo = result.UndoAction is null ? ""
-                    : result.Undo == UndoKind.Exact ? "u undoes" : "u heals";
-                var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
-                var effect = $"✓ {remark}{ShortId.Words(result.Effect)}";
-                var done = result.Line.StartsWith("undo ", StringComparison.Ordinal)
-                    ? "undo"
-                    : ShortId.Shorten(result.Line);
-                Context.Show(new(done, effect, undo, false)
-                {
-                    UndoLine = undo.Length > 0 ? $"undo {result.Sequence} --if-last" : "undo",
-                });
+                Context.Show(EchoOf(result));
                 break;
             case ReplyContent.Refusal { Reason: var refusal }:
                 Context.Refuse(line, refusal.Message);
@@ -142,6 +154,96 @@ internal sealed class ConsoleApp
             () => Context.Send(write with { Replaces = true }))
         { IsFinal = true });
 
+    public void OpenHelp() => Context.Open(Help.For(this));
+
+    public void Back()
+    {
+        if (Deck.LeavesInside())
+        {
+            Show(Pane);
+        }
+        else if (!Pane.Back())
+        {
+            Deck.IsZoomed = false;
+        }
+    }
+
+    public void Step(int count)
+    {
+        Deck.Step(count);
+        Show(Pane);
+    }
+
+    public void ShowLastPane()
+    {
+        if (Deck.GoBack())
+        {
+            Show(Pane);
+        }
+        else
+        {
+            Context.Say("no previous pane", Tone.Lost);
+        }
+    }
+
+    public void ToggleMouse()
+    {
+        IsMouseOn = !IsMouseOn;
+        Context.Send(new Intent.UseMouse(IsMouseOn));
+        Context.Say(IsMouseOn
+            ? "mouse clicks go to the console"
+            : $"mouse clicks go to the terminal, to select text; {KeyOf("mouse")} switches back");
+    }
+
+    public void AskToSuspend()
+    {
+        var time = Context.Time;
+        if (!Context.Facts.CanSuspend)
+        {
+            Context.Say(
+                $"no shell could continue this process, so it goes on; {KeyOf(GlobalKeys.Undo)} "
+                    + "undoes an action",
+                Tone.Lost);
+        }
+        else if (Context.Facts.IsRemote
+            || (_suspendAsked is { } asked && time.GetElapsedTime(asked) <= SuspendTime))
+        {
+            _suspendAsked = null;
+            Context.Send(new Intent.Suspend());
+        }
+        else
+        {
+            _suspendAsked = time.GetTimestamp();
+            Context.Say(
+                $"this also stops the mock master; press {KeyOf("suspend")} again to confirm",
+                Tone.Lost);
+        }
+    }
+
+    private LastAction EchoOf(ActionResult result)
+    {
+        var key = KeyOf(GlobalKeys.Undo);
+        var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
+        var echo = new LastAction(
+            result.Line.StartsWith("undo ", StringComparison.Ordinal)
+                ? "undo"
+                : ShortId.Shorten(result.Line),
+            $"✓ {remark}{ShortId.Words(result.Effect)}",
+            result.UndoAction is null ? ""
+                : result.Undo == UndoKind.Exact ? $"{key} undoes" : $"{key} heals",
+            IsRefused: false)
+        {
+            UndoLine = result.UndoAction is null ? "undo" : $"undo {result.Sequence} --if-last",
+        };
+
+        // A user who steps through the effects of an action wants to undo that, not the steps.
+        var isOfTime = result.Line.StartsWith("time ", StringComparison.Ordinal);
+        _damage = isOfTime ? _damage : result.UndoAction is null ? null : result.Sequence;
+        return isOfTime && _damage is { } damage
+            ? echo with { Undo = $"{key} undoes #{damage}", UndoLine = $"undo {damage}" }
+            : echo;
+    }
+
     private bool PressIn(IDialog dialog, string key)
     {
         if (dialog is Page { IsSearching: true } page)
@@ -149,7 +251,7 @@ internal sealed class ConsoleApp
             return page.PressInSearch(key);
         }
 
-        if (key == "?" && dialog is Page)
+        if (dialog is Page && Context.Keys.Find(key, Context.Everywhere)?.Name == GlobalKeys.Help)
         {
             OpenHelp();
             return true;
@@ -165,157 +267,25 @@ internal sealed class ConsoleApp
         return true;
     }
 
-    private void OpenHelp() => Context.Open(Help.For(Pane, Context, one => _ = Press(one)));
-
     private bool PressInFilter(string key)
     {
         switch (key)
         {
             case "Enter":
-                IsFiltering = false;
+                Context.IsFiltering = false;
                 return true;
             case "Esc" or "Ctrl-C":
                 Pane.UseFilter("");
-                IsFiltering = false;
+                Context.IsFiltering = false;
                 return true;
             case "Tab":
                 Pane.UseFilter(Pane.CompleteFilter());
                 return true;
             case "Up" or "Down" or "PgUp" or "PgDn":
-                return Pane.Press(key, Context);
+                Context.Keys.Find(key, Pane.Bindings)?.Run(Context);
+                return true;
             default:
                 return false;
         }
-    }
-
-    private void PressAnywhere(string key)
-    {
-        switch (key)
-        {
-            case "/" when Pane.Filter is not null:
-                IsFiltering = true;
-                break;
-            case ":" or "Ctrl-K" or "Ctrl-P":
-                _commands.OpenPalette();
-                break;
-            case "?":
-                OpenHelp();
-                break;
-            case "u":
-                Context.Act(Context.UndoLine);
-                break;
-            case "!":
-                Context.Act("panic");
-                break;
-            case "D" when Context.View?.Frameworks.Count > 0:
-                // A slip of the finger must not disturb the framework under test.
-                Context.Say("there is a framework already; :demo starts the demo beside it");
-                break;
-            case "D":
-                _commands.Run("demo");
-                break;
-            case "F":
-                FaultMenus.Open(Context);
-                break;
-            case "m":
-                Context.Open(ChaosMenus.ForNoun("master", "master", Context));
-                break;
-            case "T":
-                Context.Open(ChaosMenus.ForNoun("time", "time", Context));
-                break;
-            case "q" or "Ctrl-C":
-                _commands.AskToQuit();
-                break;
-            default:
-                PressForScreen(key);
-                break;
-        }
-    }
-
-    private void PressForScreen(string key)
-    {
-        switch (key)
-        {
-            case "Tab" or "Shift-Tab":
-                Deck.Step(key == "Tab" ? 1 : -1);
-                Show(Pane);
-                break;
-            case "Backspace":
-                GoBack();
-                break;
-            case "Esc":
-                Deck.IsZoomed = false;
-                break;
-            case "z":
-                Zoom();
-                break;
-            case "F12":
-                ShowsFigures = !ShowsFigures;
-                break;
-            case "Ctrl-L":
-                Context.Send(new Intent.Repaint());
-                break;
-            case "Ctrl-Z":
-                AskToSuspend();
-                break;
-            case "%":
-                IsMouseOn = !IsMouseOn;
-                Context.Send(new Intent.UseMouse(IsMouseOn));
-                Context.Say(IsMouseOn
-                    ? "mouse clicks go to the console"
-                    : "mouse clicks go to the terminal, to select text; % switches back");
-                break;
-            default:
-                if (Deck.Panes.FirstOrDefault(pane => key == $"{pane.Number}") is { } pane)
-                {
-                    Show(pane);
-                }
-
-                break;
-        }
-    }
-
-    private void Zoom()
-    {
-        if (Deck.HasRoom)
-        {
-            Deck.IsZoomed = !Deck.IsZoomed;
-        }
-        else
-        {
-            Context.Say("this pane already fills the terminal");
-        }
-    }
-
-    private void GoBack()
-    {
-        if (Deck.GoBack())
-        {
-            Show(Pane);
-        }
-        else
-        {
-            Context.Say("no previous pane", Tone.Lost);
-        }
-    }
-
-    private void AskToSuspend()
-    {
-        if (Context.Facts.IsRemote)
-        {
-            Context.Send(new Intent.Suspend());
-            return;
-        }
-
-        var time = Context.Time;
-        if (_suspendAsked is { } asked && time.GetElapsedTime(asked) <= SuspendTime)
-        {
-            _suspendAsked = null;
-            Context.Send(new Intent.Suspend());
-            return;
-        }
-
-        _suspendAsked = time.GetTimestamp();
-        Context.Say("this also stops the mock master; press Ctrl-Z again to confirm", Tone.Lost);
     }
 }

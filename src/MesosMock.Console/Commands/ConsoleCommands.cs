@@ -53,6 +53,9 @@ internal sealed class ConsoleCommands(
             case "theme":
                 UseTheme(rest);
                 break;
+            case "readonly" when context.Facts.IsReadOnly:
+                context.Say("--read-only holds until the console is started again", Tone.Lost);
+                break;
             case "readonly":
                 context.IsReadOnly = rest != "off";
                 context.Say(context.IsReadOnly ? "actions are disabled" : "actions are enabled");
@@ -96,7 +99,7 @@ internal sealed class ConsoleCommands(
                 : $"{connected} connected frameworks lose their master",
             () => context.Send(new Intent.Quit()))
         {
-            Insists = ["q", "Ctrl-C"],
+            Insists = [KeyOf("quit"), "Ctrl-C"],
         });
     }
 
@@ -113,7 +116,7 @@ internal sealed class ConsoleCommands(
 
     private void RunElse(string first, string rest, string line)
     {
-        var isPane = deck.Panes.Any(pane => IsNamed(pane, first));
+        var isPane = deck.Panes.Any(pane => pane.IsCalled(first));
         if (isPane && (rest.Length == 0 || rest[0] == '/'))
         {
             _ = ShowPane(line);
@@ -124,14 +127,10 @@ internal sealed class ConsoleCommands(
         }
     }
 
-    private static bool IsNamed(Pane pane, string name) =>
-        pane.Title.Equals(name, StringComparison.OrdinalIgnoreCase)
-        || (name.Length == 1 && pane.Number == name[0]);
-
     private bool ShowPane(string text)
     {
         var words = text.Split('/', 2, StringSplitOptions.TrimEntries);
-        if (deck.Panes.FirstOrDefault(pane => IsNamed(pane, words[0])) is not { } found)
+        if (deck.Panes.FirstOrDefault(pane => pane.IsCalled(words[0])) is not { } found)
         {
             var names = deck.Panes.Select(pane => pane.Title.ToLowerInvariant());
             context.Say($"unknown pane {words[0]}{NearestName.Suggest(words[0], names)}",
@@ -157,7 +156,7 @@ internal sealed class ConsoleCommands(
         else if (!context.RefusesChanges())
         {
             start();
-            context.Say("the demo framework runs; 4 shows its tasks, then f f fails one");
+            context.Say("the demo framework runs; its tasks appear on the board");
         }
     }
 
@@ -187,17 +186,19 @@ internal sealed class ConsoleCommands(
             .. context.Facts.Themes.Select(name =>
                 new PaletteEntry($"theme {name}", "use this theme")),
             new("theme", "a theme by its name or file") { NeedsMore = true },
-            new("demo", "starts the demo framework", "D"),
-            new(ScenarioExport.Command, "writes the actions so far into a scenario file", "8 E")
+            new("demo", "starts the demo framework", KeyOf(GlobalKeys.Demo)),
+            new(ScenarioExport.Command, "writes the run as a test", KeyOf(GlobalKeys.Export))
             {
                 Synonyms = "save test regression",
             },
             new("log", "shows the log of the process"),
-            new("readonly on", "disables actions"),
-            new("readonly off", "enables actions"),
-            new("quit", "ends the run", "q"),
+            .. context.Facts.IsReadOnly ? [] : (PaletteEntry[])
+                [new("readonly on", "disables actions"), new("readonly off", "enables actions")],
+            new("quit", "ends the run", KeyOf("quit")),
         ];
     }
+
+    private string KeyOf(string name) => context.KeyOf(name, context.Everywhere);
 
     private PaletteEntry EntryOf(ActionInfo info, string? selector)
     {

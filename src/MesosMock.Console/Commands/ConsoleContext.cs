@@ -15,6 +15,9 @@ internal sealed class ConsoleContext(TimeProvider time)
     private TypedDialog? _sent;
     private long? _ignoresSince;
 
+    // A snapshot may still have the suggestion that was just run.
+    private Suggestion? _followed;
+
     public static readonly TimeSpan ToastTime = TimeSpan.FromSeconds(8);
 
     /// <summary>How long letters are ignored after a refused key.</summary>
@@ -25,7 +28,19 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public ConsoleFacts Facts { get; set; } = new();
 
+    public KeyMap Keys => new(Facts.Keys);
+
+    /// <summary>Whether keys go into the filter of the focused pane.</summary>
+    public bool IsFiltering { get; set; }
+
+    /// <summary>What the console itself has suggested, until the next key; null for nothing.
+    /// </summary>
+    public Suggestion? Suggestion { get; set; }
+
     public ConsoleSources Sources { get; } = new() { Time = time };
+
+    /// <summary>The keys that work in every pane.</summary>
+    public IReadOnlyList<KeyBinding> Everywhere { get; set; } = [];
 
     public bool IsReadOnly { get; set; }
 
@@ -117,6 +132,34 @@ internal sealed class ConsoleContext(TimeProvider time)
     {
         Note = _refused is null ? Note : null;
         (_refused, _sent, Remark) = (null, null, "");
+    }
+
+    /// <summary>The first key of a binding; a way without a key if it has none.</summary>
+    public string KeyOf(string name, IReadOnlyList<KeyBinding> bindings) =>
+        bindings.Where(one => one.Name == name).SelectMany(one => Keys.KeysOf(one, bindings))
+            .FirstOrDefault($"({name}, which has no key)");
+
+    /// <summary>Says that a key has hit nothing, and what would.</summary>
+    public void Suggest(Suggestion suggestion)
+    {
+        Suggestion = suggestion;
+        Say($"{suggestion.Reason}; {KeyOf(GlobalKeys.Suggested, Everywhere)} {suggestion.Text}",
+            Tone.Changing);
+    }
+
+    /// <summary>The suggestion on the screen was the question, so this asks no other.</summary>
+    public void RunSuggestion()
+    {
+        var shown = Suggestion ?? (View?.Stories is [.., var newest] ? newest.Suggestion : null);
+        Suggestion = null;
+        if (shown is null || ReferenceEquals(shown, _followed))
+        {
+            Say("no action is suggested", Tone.Lost);
+            return;
+        }
+
+        _followed = shown;
+        Do(shown.Line);
     }
 
     public void DropNote() => Note = null;
@@ -237,7 +280,8 @@ internal sealed class ConsoleContext(TimeProvider time)
     {
         if (IsReadOnly)
         {
-            Say("the console is read-only; :readonly off enables actions", Tone.Lost);
+            var way = Facts.IsReadOnly ? "" : "; :readonly off enables actions";
+            Say($"the console is read-only{way}", Tone.Lost);
         }
 
         return IsReadOnly;

@@ -41,6 +41,9 @@ internal sealed record ConsoleFacts
     /// closes.</summary>
     public bool IsRemote { get; init; }
 
+    /// <summary>Whether a shell could continue the process after Ctrl-Z has stopped it.</summary>
+    public bool CanSuspend { get; init; } = true;
+
     public IReadOnlyList<string> Themes { get; init; } = [];
 
     /// <summary>Configured lines by the key that runs them.</summary>

@@ -27,6 +27,12 @@ internal sealed record MenuEntry(char Letter, string Title, Action Run) : Choice
     /// <summary>Defaults that apply, such as times; may be empty.</summary>
     public string Note { get; init; } = "";
 
+    /// <summary>A note that changes while the menu is open; null for none.</summary>
+    public Func<string>? LiveNote { get; init; }
+
+    /// <summary>What Enter does instead of the letter; null for the same.</summary>
+    public Action? Enter { get; init; }
+
     /// <summary>Help in one sentence, shown while the entry is selected; may be empty.</summary>
     public string Help { get; init; } = "";
 
@@ -50,6 +56,9 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
 
     public override int Count => entries.Count;
 
+    /// <summary>Entries that are not shown, and whose letters work all the same.</summary>
+    public IReadOnlyList<MenuEntry> Unlisted { get; init; } = [];
+
     /// <summary>The entry that is selected at first.</summary>
     public int First
     {
@@ -61,7 +70,8 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
         var entry = entries[place];
         var isPossible = entry.Reason.Length == 0;
         _ = line.Add(isPossible ? entry.Tone : Tone.Dim, $"{entry.Letter}  {entry.Title}");
-        var (end, text) = (line.Room - 1, isPossible ? entry.Note : entry.Reason);
+        var end = line.Room - 1;
+        var text = isPossible ? entry.LiveNote?.Invoke() ?? entry.Note : entry.Reason;
         var room = Math.Max(0, end - line.Span.Length - 3);
         text = text.Length <= room ? text : $"{text[..room]}…";
         _ = line.PadTo(end - text.Length).Add(text);
@@ -71,14 +81,16 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
     /// reason.</summary>
     public override bool Press(string key, ConsoleContext context)
     {
-        var run = entries.FirstOrDefault(entry => key == $"{entry.Letter}")?.Run;
-        if (run is null && entries.FirstOrDefault(
+        var all = entries.Concat(Unlisted);
+        var run = all.FirstOrDefault(entry => key == $"{entry.Letter}")?.Run;
+        if (run is null && all.FirstOrDefault(
             entry => key == $"{char.ToUpperInvariant(entry.Letter)}") is { } edited)
         {
             run = edited.Edit ?? edited.Run;
         }
 
-        run ??= key is "Enter" or "Space" ? entries[Selected].Run : null;
+        var chosen = entries[Selected];
+        run ??= key is "Enter" or "Space" ? chosen.Enter ?? chosen.Run : null;
         if (run is null)
         {
             return !KeyNames.IsLetter(key)

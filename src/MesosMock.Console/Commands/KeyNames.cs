@@ -87,16 +87,4 @@ internal static class KeyNames
         "End" or "G" => count,
         _ => null,
     };
-
-    /// <summary>Tenths of a percent or of a second by which a key changes a value.</summary>
-    public static int TenthsOf(string key) => key switch
-    {
-        "Left" or "h" => -10,
-        "Right" or "l" => 10,
-        "Shift-Left" => -100,
-        "Shift-Right" => 100,
-        "<" => -1,
-        ">" => 1,
-        _ => 0,
-    };
 }

@@ -4,8 +4,17 @@ namespace MesosMock.Console.Commands;
 /// go to the next and previous match.</summary>
 internal abstract class Page : ListDialog
 {
-    /// <summary>Keys of the page, besides scrolling and searching.</summary>
-    public virtual string Keys => "";
+    public IReadOnlyList<KeyBinding> Bindings => field ??=
+    [
+        .. CreateOwnBindings(),
+        new("filter", "/", "search", "searches the page", _ => IsSearching = true),
+        new("close", "Esc q Enter", "closes", "closes the page", context => context.Close(this)),
+        KeyBinding.Rare("next-match", "n", "goes to the next match of the last filter or search",
+            _ => Find(Selected + 1, 1)),
+        KeyBinding.Rare("previous-match", "N", "goes to the previous match",
+            _ => Find(Selected - 1, -1)),
+        .. KeyBinding.OfMoves(() => this, (place, _) => Select(place)),
+    ];
 
     public string Wanted { get; private set; } = "";
 
@@ -20,26 +29,9 @@ internal abstract class Page : ListDialog
 
     public override bool Press(string key, ConsoleContext context)
     {
-        switch (key)
-        {
-            case "/":
-                IsSearching = true;
-                return true;
-            case "n" or "N" when Wanted.Length > 0:
-                Find(Selected + (key == "n" ? 1 : -1), key == "n" ? 1 : -1);
-                return true;
-            case "q" or "Enter":
-                context.Close(this);
-                return true;
-            default:
-                if (KeyNames.PlaceOf(key, Selected, PageSize, Count) is { } place)
-                {
-                    Select(place);
-                    return true;
-                }
-
-                return false;
-        }
+        var binding = context.Keys.Find(key, Bindings);
+        binding?.Run(context);
+        return binding is not null;
     }
 
     /// <summary>Handles a key during a search; false if the text field should handle it.</summary>
@@ -55,6 +47,9 @@ internal abstract class Page : ListDialog
         Wanted = words;
         Find(Selected, 1);
     }
+
+    /// <summary>Keys of the page, besides scrolling and searching.</summary>
+    protected virtual IEnumerable<KeyBinding> CreateOwnBindings() => [];
 
     private void Find(int from, int step)
     {
@@ -86,20 +81,6 @@ internal sealed class TextPage(string title, string text) : Page
     /// <summary>Leaves the page for the findings that it lists; null without any.</summary>
     public Action? ShowFindings { get; init; }
 
-    public override string Keys => ShowFindings is null ? "" : "l evidence";
-
-    public override bool Press(string key, ConsoleContext context)
-    {
-        if (key != "l" || ShowFindings is not { } show)
-        {
-            return base.Press(key, context);
-        }
-
-        context.Close(this);
-        show();
-        return true;
-    }
-
     public override void Write(int place, TextLine line) => line.Add(_lines[place]);
 
     public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
@@ -110,26 +91,36 @@ internal sealed class TextPage(string title, string text) : Page
             _lines = [.. text.Split('\n').SelectMany(line => wrap(line, width))];
         }
     }
+
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        new("findings", "l", "evidence", "shows the linter's findings about it", context =>
+        {
+            context.Close(this);
+            ShowFindings?.Invoke();
+        })
+        {
+            Applies = () => ShowFindings is not null,
+        },
+    ];
 }
 
 /// <summary>The log of the process, which cannot go to the terminal while the console runs. It
 /// follows new lines until another line is selected.</summary>
 internal sealed class LogPage(ConsoleContext context) : Page
 {
+    private readonly List<(long Entry, ToneText Text)> _rows = [];
     private bool _isFollowing = true;
-    private int _dropped = context.LogLinesDropped;
+    private int _width;
+
+    // The number of entries that have their rows, including dropped ones.
+    private long _wrapped;
 
     public override string Title => _isFollowing ? "log · following ▼" : "log · End follows";
 
-    public override int Count => context.LogLines.Count;
+    public override int Count => _rows.Count;
 
-    public override string Keys => "Enter reads all of a line";
-
-    public override void Write(int place, TextLine line)
-    {
-        var entry = context.LogLines[place];
-        _ = line.In(Tone.Dim).Add(entry.Time, "HH:mm:ss.fff").Add(' ').Add(entry.Tone, entry.Text);
-    }
+    public override void Write(int place, TextLine line) => line.Add(_rows[place].Text);
 
     public override void Select(int place)
     {
@@ -137,21 +128,21 @@ internal sealed class LogPage(ConsoleContext context) : Page
         base.Select(place);
     }
 
-    public override bool Press(string key, ConsoleContext context)
+    public override void Settle() => base.Select(_isFollowing ? Count : Selected);
+
+    public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
-        if (key != "Enter" || Count == 0)
+        var dropped = context.LogLinesDropped;
+        var gone = _rows.RemoveAll(row => row.Entry < dropped || width != _width);
+        (_wrapped, _width) = (Math.Max(dropped, width == _width ? _wrapped : 0), width);
+        for (; _wrapped < dropped + context.LogLines.Count; _wrapped++)
         {
-            return base.Press(key, context);
+            var entry = context.LogLines[(int)(_wrapped - dropped)];
+            var line = new TextLine().In(Tone.Dim).Add(entry.Time, "HH:mm:ss.fff").Add(' ')
+                .Add(entry.Tone, entry.Text);
+            _rows.AddRange(line.Finish().Wrap(width, wrap).Select(text => (_wrapped, text)));
         }
 
-        context.Open(new TextPage("log", context.LogLines[Selected].Text));
-        return true;
-    }
-
-    public override void Settle()
-    {
-        var gone = context.LogLinesDropped - _dropped;
-        _dropped += gone;
-        base.Select(_isFollowing ? Count : Selected - gone);
+        base.Select(Selected - gone);
     }
 }

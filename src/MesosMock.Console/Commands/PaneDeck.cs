@@ -2,28 +2,13 @@ using System.Drawing;
 
 namespace MesosMock.Console.Commands;
 
-internal readonly record struct PanePlace(Pane Pane, Rectangle Area);
-
-/// <summary>The panes: which one has the focus, and where each is shown. In a large terminal the
-/// focused pane is the largest, the others are in a column beside it, and those with new rows in a
-/// strip below.</summary>
+/// <summary>The panes: which one has the focus, which are shown, and the way back.</summary>
+/// <param name="panes">The board, and then the lists.</param>
 internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 {
-    // Minimum width for more than one pane.
-    private const int WidthMin = 110;
-
-    // Minimum height for more than one pane.
-    private const int HeightMin = 26;
-
-    private const int SideWidthMin = 38;
-    private const int SideWidthMax = 54;
-    private const int StripHeightMin = 8;
-    private const int StripHeightMax = 18;
-    private const int StripWidthMin = 64;
     private const int VisitsMax = 50;
 
     private readonly List<(Pane Pane, string? Filter)> _visits = [];
-    private List<PanePlace> _places = [];
 
     // The pane and filter that Enter opened; Esc leaves them.
     private (Pane Pane, string? Filter)? _inside;
@@ -35,10 +20,12 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
     /// <summary>Whether the focused pane fills the terminal, however large it is.</summary>
     public bool IsZoomed { get; set; }
 
-    public bool HasRoom { get; private set; }
+    public Pane Board => panes[0];
 
-    /// <summary>The visible panes, the focused one first.</summary>
-    public IReadOnlyList<PanePlace> Places => _places;
+    /// <summary>The list that was opened last; at first, one that follows what happens.</summary>
+    public ListPane List { get; private set; } = panes.OfType<ListPane>().First(one => one.Follows);
+
+    public ScreenLayout Layout { get; private set; }
 
     public void Show(Pane pane)
     {
@@ -46,7 +33,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
         {
             _visits.Add((Focused, Focused.Filter));
             _visits.RemoveRange(0, Math.Max(0, _visits.Count - VisitsMax));
-            Focused = pane;
+            Focus(pane);
         }
     }
 
@@ -55,7 +42,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
     /// <summary>Leaves what Enter opened, if pane and filter are still the same.</summary>
     public bool LeavesInside()
     {
-        if (_inside is not null && Focused.IsDetailed)
+        if (_inside is not null && Focused is ListPane { IsDetailed: true })
         {
             return false;
         }
@@ -84,7 +71,8 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
             return false;
         }
 
-        (Focused, var filter) = _visits[^1];
+        var (pane, filter) = _visits[^1];
+        Focus(pane);
         _visits.RemoveAt(_visits.Count - 1);
         Focused.UseFilter(filter ?? "");
         return true;
@@ -98,81 +86,34 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
         foreach (var pane in panes)
         {
             pane.Watch(view);
-            if (pane == Focused || IsShown(_places, pane))
+            if (pane == Focused || IsShown(pane))
             {
                 cost += pane.TakeCost();
                 pane.Update(view);
             }
         }
 
+        if (List != Focused)
+        {
+            List.ReleaseRow();
+        }
+
         return cost;
     }
 
-    /// <summary>Lays out the visible panes and updates those that were hidden before.</summary>
+    /// <summary>Lays out the screen, and updates a pane that was hidden before.</summary>
     public void Arrange(Rectangle body, ClusterView? view)
     {
-        var before = _places;
-        HasRoom = body.Width >= WidthMin && body.Height >= HeightMin;
-        _places = HasRoom && !IsZoomed
-            ? ArrangeAll(body)
-            : [new(Focused, body)];
-        foreach (var (pane, _) in _places)
+        Pane[] hidden = [.. panes.Where(pane => pane != Focused && !IsShown(pane))];
+        Layout = ScreenLayout.Of(body, Focused == Board, IsZoomed, view?.Stories.Count > 0);
+        foreach (var pane in hidden.Where(pane => view is not null && IsShown(pane)))
         {
-            if (view is not null && !IsShown(before, pane))
-            {
-                pane.Update(view);
-            }
+            pane.Update(view!); // just checked
         }
     }
 
-    private List<PanePlace> ArrangeAll(Rectangle body)
-    {
-        var side = Math.Clamp(body.Width * 3 / 10, SideWidthMin, SideWidthMax);
-        var strip = Math.Clamp(body.Height * 3 / 10, StripHeightMin, StripHeightMax);
-        var right = body with { X = body.X + side, Width = body.Width - side };
-        return
-        [
-            new(Focused, right with { Height = right.Height - strip }),
-            .. ArrangeSide(body with { Width = side }),
-            .. ArrangeStrip(right with { Y = right.Bottom - strip, Height = strip }),
-        ];
-    }
+    private bool IsShown(Pane pane) =>
+        pane == Board ? !Layout.Board.IsEmpty : pane == List && !Layout.List.IsEmpty;
 
-    private IEnumerable<PanePlace> ArrangeSide(Rectangle area)
-    {
-        var left = area.Height;
-        List<Pane> fitting = [];
-        foreach (var pane in panes)
-        {
-            if (pane != Focused && pane.SideRows > 0 && pane.SideRows <= left)
-            {
-                left -= pane.SideRows;
-                fitting.Add(pane);
-            }
-        }
-
-        var (y, weights) = (area.Y, fitting.Sum(pane => pane.SideWeight));
-        foreach (var pane in fitting)
-        {
-            var more = pane == fitting[^1] ? left : left * pane.SideWeight / Math.Max(1, weights);
-            weights -= pane.SideWeight;
-            left -= more;
-            yield return new(pane, area with { Y = y, Height = pane.SideRows + more });
-            y += pane.SideRows + more;
-        }
-    }
-
-    private IEnumerable<PanePlace> ArrangeStrip(Rectangle area)
-    {
-        Pane[] shown = [.. panes.Where(pane => pane != Focused && pane.IsStrip)
-            .Take(area.Width / StripWidthMin)];
-        for (var i = 0; i < shown.Length; i++)
-        {
-            var (start, end) = (area.Width * i / shown.Length, area.Width * (i + 1) / shown.Length);
-            yield return new(shown[i], area with { X = area.X + start, Width = end - start });
-        }
-    }
-
-    private static bool IsShown(List<PanePlace> places, Pane pane) =>
-        places.Exists(place => place.Pane == pane);
+    private void Focus(Pane pane) => (Focused, List) = (pane, pane as ListPane ?? List);
 }

@@ -21,9 +21,11 @@ internal static class TableNote
         bool isFollowing,
         long newer)
     {
-        _ = model.Count == model.Total
+        var count = model.Count - (model.IsKeeping ? 1 : 0);
+        _ = count == model.Total
             ? line.AddCount(model.Total)
-            : line.AddCount(model.Count).Add(" of ").AddCount(model.Total);
+            : line.AddCount(count).Add(" of ").AddCount(model.Total);
+        _ = model.IsKeeping ? line.Add(" · the selected row has left") : line;
         _ = absent.Length > 0 && line.Room >= AbsentRoomMin ? line.Add(", ").Add(absent) : line;
         _ = model.Marks > 0 ? line.Add(" · marks ").AddCount(model.Marks) : line;
 

@@ -4,9 +4,8 @@ namespace MesosMock.Console.Commands;
 
 /// <summary>A pane with a list. A subclass defines rows and columns; this class adds selection,
 /// marks, filter, sorting, details and the menu of actions.</summary>
-internal abstract class TablePane<TRow>(
-    char number, string title, TargetKind? targets, TimeProvider time)
-    : Pane(number, title, targets)
+internal abstract class TablePane<TRow>(char number, string title, TargetKind? targets)
+    : ListPane(number, title)
 {
     /// <summary>Text of a list before the first snapshot; the title says why none comes.</summary>
     protected const string NothingYet = "no data from the server yet";
@@ -17,9 +16,11 @@ internal abstract class TablePane<TRow>(
 
     public override ITableModel Table => Model;
 
+    public override TargetKind? Targets => targets;
+
     public override string? Filter => IsPlain ? null : Model.Query.Filter;
 
-    public override string FilterProblem => Model.FilterProblem;
+    public override string FilterProblem => Model.Count > 0 ? "" : Model.FilterProblem;
 
     public override int HiddenMarks => Model.HiddenMarks;
 
@@ -42,7 +43,11 @@ internal abstract class TablePane<TRow>(
 
     protected ClusterView? View { get; private set; }
 
-    protected TableModel<TRow> Model => _model ??= new(Columns, KeyOf, time);
+    protected TableModel<TRow> Model => _model ??= new(Columns, KeyOf)
+    {
+        FindNewest = FindNewest,
+        FindTrouble = TroubleOf,
+    };
 
     /// <summary>Describes rows that are missing in the list; empty if there are none.</summary>
     protected virtual string Absent => "";
@@ -71,7 +76,7 @@ internal abstract class TablePane<TRow>(
 
     public override TimeSpan TakeCost() => Model.TakeCost();
 
-    public override void Enter() => Model.ForgetLost();
+    public override void ReleaseRow() => Model.Release();
 
     public override void UseFilter(string filter)
     {
@@ -97,25 +102,27 @@ internal abstract class TablePane<TRow>(
     public override bool WriteDetail(int index, TextLine line) =>
         Model.TrySelected(out var row) && WriteDetail(row, index, line);
 
-    public override bool Press(string key, ConsoleContext context)
+    /// <summary>Closes the detail, or clears the filter or the marks, one per call.</summary>
+    public override bool Back()
     {
-        if (IsPlain)
+        if (IsDetailed)
         {
-            return PressPlain(key, context);
+            IsDetailed = false;
+        }
+        else if (Model.Query.Filter.Length > 0)
+        {
+            UseFilter("");
+        }
+        else if (Model.Marks > 0)
+        {
+            Model.ClearMarks();
+        }
+        else
+        {
+            return false;
         }
 
-        // Going to the newest row ends the pause.
-        _isPaused &= !(Follows && key is "End" or "G");
-        if (TableKeys.Move(key, Model))
-        {
-            context.DropNote();
-            return true;
-        }
-
-        return TableKeys.TellLost(key, Model, Targets, IdOf, context)
-            || PressOwn(key, context)
-            || PressList(key, context)
-            || PressRows(key, context);
+        return true;
     }
 
     public override void SortBy(int column)
@@ -159,7 +166,7 @@ internal abstract class TablePane<TRow>(
 
     protected abstract bool WriteDetail(TRow row, int index, TextLine line);
 
-    protected virtual void WriteTitle(TRow row, TextLine line) => line.Add(IdOf(row));
+    protected virtual void WriteTitle(TRow row, TextLine line) => line.Add(ShortId.Of(IdOf(row)));
 
     /// <summary>The whole row as JSON for files; null if the columns contain everything.</summary>
     protected virtual string? JsonOf(TRow row) => null;
@@ -170,9 +177,70 @@ internal abstract class TablePane<TRow>(
     /// <summary>What the linter has found about a row.</summary>
     protected virtual IEnumerable<Finding> FindingsOf(TRow row, ClusterView view) => [];
 
-    protected virtual void Open(TRow row, ConsoleContext context) => IsDetailed = !IsDetailed;
+    /// <summary>What has become of a row that has left the list.</summary>
+    protected virtual TRow FindNewest(TRow row) => row;
 
-    protected virtual bool PressOwn(string key, ConsoleContext context) => false;
+    /// <summary>The tone of a row that is in trouble; <see cref="Tone.Text"/> for others.</summary>
+    protected virtual Tone TroubleOf(TRow row) => Tone.Text;
+
+    /// <summary>The keys of this pane alone. They come before those of all lists.</summary>
+    protected abstract IEnumerable<KeyBinding> CreateOwnBindings();
+
+    protected virtual void Explain(TRow row, ClusterView view, ConsoleContext context) =>
+        Explanations.Of(ExplainedBy(row), FindingsOf(row, view), view, context);
+
+    protected virtual void OpenCopyMenu(ConsoleContext context)
+    {
+        var rows = Model.Targets();
+        var selector = Targets is null ? null : ChaosRequest.SelectorOf(Noun, Name(rows));
+        context.Open(TextOf(rows).CopyMenuOf(selector, context));
+    }
+
+    protected virtual void Select(int place, ConsoleContext context)
+    {
+        // Going to the newest row ends the pause.
+        _isPaused &= !(Follows && place == int.MaxValue);
+        Model.Select(place);
+        context.DropNote();
+    }
+
+    protected sealed override IEnumerable<KeyBinding> CreateBindings() =>
+    [
+        .. Targets is { } kind ? (KeyBinding[])[OpenMenuOf(kind)] : [],
+        .. CreateOwnBindings(),
+        .. Targets is null ? [] : CreateTargetBindings(),
+        .. IsPlain ? [] : CreateListBindings().Concat(CreateRareBindings()),
+        .. KeyBinding.OfMoves(() => Model, Select),
+    ];
+
+    /// <summary>Runs with the selected row; does nothing in an empty list.</summary>
+    protected Action<ConsoleContext> OnRow(Action<TRow, ConsoleContext> run) => context =>
+    {
+        if (Model.TrySelected(out var row))
+        {
+            run(row, context);
+        }
+    };
+
+    /// <summary>Runs with the marked rows, or else with the selected one.</summary>
+    protected Action<ConsoleContext> OnTargets(
+        Action<IReadOnlyList<TargetKey>, ConsoleContext> run) => context =>
+    {
+        if (Model.HasLostMarks)
+        {
+            Model.HasLostMarks = false;
+            context.Say("the marked rows are no longer listed; nothing was done", Tone.Lost);
+            context.IgnoreLetters();
+        }
+        else if (TargetKeys() is [_, ..] keys)
+        {
+            run(keys, context);
+        }
+        else
+        {
+            context.Say($"no {Noun} selected", Tone.Lost);
+        }
+    };
 
     protected virtual TargetKey KeyOf(TRow row) => new(IdOf(row));
 
@@ -189,159 +257,115 @@ internal abstract class TablePane<TRow>(
         Follow();
     }
 
-    protected bool HasTargets(ConsoleContext context, out IReadOnlyList<TargetKey> keys)
-    {
-        keys = TargetKeys();
-        if (keys.Count == 0)
-        {
-            context.Say($"no {Noun} selected", Tone.Lost);
-        }
-
-        return keys.Count > 0;
-    }
-
-    /// <summary>Opens an explanation, with the findings about its row first.</summary>
-    protected void Explain(TRow row, string question, string answer, ConsoleContext context)
-    {
-        Finding[] findings = View is { } view ? [.. FindingsOf(row, view)] : [];
-        context.Open(new TextPage(question, FindingText.ListOf(findings) + answer)
-        {
-            ShowFindings = findings.Length > 0 ? () => ShowFindings(findings, context) : null,
-        });
-    }
-
-    /// <summary>Opens the Lint pane with a filter for findings of one framework.</summary>
-    protected void ShowFindings(IReadOnlyList<Finding> findings, ConsoleContext context) =>
-        context.Goto($"lint /{FindingText.FilterOf(findings, View?.Lint ?? LintView.Off)}");
-
     private TableText<TRow> TextOf(IReadOnlyList<TRow> rows) => new(Columns, rows, IdOf, JsonOf);
 
     private void Follow()
     {
         if (IsFollowing)
         {
+            Model.Release();
             Model.Select(Model.Count);
         }
     }
 
-    private bool PressPlain(string key, ConsoleContext context)
+    private KeyBinding OpenMenuOf(TargetKind kind) => new(
+        "chaos", "x", "chaos", "opens the menu of actions",
+        OnTargets((keys, context) => context.Open(ChaosMenus.ForTargets(kind, keys, context))));
+
+    private KeyBinding[] CreateTargetBindings() =>
+    [
+        new("explain", "e", "", "says why it is as it is: action, fault, draw or call",
+            OnRow((row, context) => Explain(row, View!, context))), // rows come with a snapshot
+        new("repeat", ".", "", "repeats the last action on this row or the marked ones",
+            OnTargets(Repeat)),
+    ];
+
+    private KeyBinding[] CreateListBindings() =>
+    [
+        new("filter", "/", "filter", "shows only what matches: words, !word, column:word",
+            context => context.IsFiltering = true),
+        new("mark", "Space", Targets is null ? "" : "mark", "marks the row", _ =>
+        {
+            Model.ToggleMark();
+            Model.Select(Model.Selected + 1);
+        }),
+        new("mark-all", "*", "", "marks all rows that are shown", _ => Model.MarkShown()),
+        new("sort", "s", "", "sorts by the next column",
+            _ => Sort(
+                Model.Query.SortColumn + 1 == Columns.Count ? -1 : Model.Query.SortColumn + 1)),
+        new("detail", "d Enter", "", "makes the detail larger; again: smaller",
+            _ => IsDetailed = !IsDetailed),
+        new("freeze", "p", "", "pauses the list, not the cluster", _ => _isPaused = !_isPaused),
+        new("write", "w", "", "writes the shown or marked rows to a file: .csv or .jsonl",
+            OnRow((_, context) => context.Open(TextOf(RowsToWrite()).FileFormOf(Title, context)))),
+        new("copy", "y", "", "copies the row, in a form to choose",
+            OnRow((_, context) => OpenCopyMenu(context))),
+    ];
+
+    private KeyBinding[] CreateRareBindings() =>
+    [
+        KeyBinding.Rare("unmark", "\\", "removes all marks", _ => Model.ClearMarks()),
+        KeyBinding.Rare("mark-range", "v", "marks all rows back to the one that was marked last",
+            _ => Model.MarkRange()),
+        KeyBinding.Rare("reverse", "S", "reverses the order",
+            _ => Model.Ask(Model.Query with { IsDescending = !Model.Query.IsDescending })),
+        KeyBinding.Rare(
+            "columns", "o", "chooses the columns", context => ChooseColumns(0, context)),
+        KeyBinding.Rare("next-match", "n", "goes to the next match of the last filter or search",
+            context => FindNext(1, context)),
+        KeyBinding.Rare("previous-match", "N", "goes to the previous match",
+            context => FindNext(-1, context)),
+    ];
+
+    private IReadOnlyList<TRow> RowsToWrite() => Model.Marks > 0
+        ? Model.Targets()
+        : [.. Enumerable.Range(0, Model.Count).Select(Model.RowAt)];
+
+    private void Repeat(IReadOnlyList<TargetKey> keys, ConsoleContext context)
     {
-        if (PressOwn(key, context))
+        if (context.LastRequest is { } last && last.Kind == Noun)
         {
-            return true;
-        }
-
-        if (KeyNames.PlaceOf(key, Model.Selected, Model.PageSize, Model.Count) is { } place)
-        {
-            Model.Select(place);
-            return true;
-        }
-
-        if (key == "Enter" && Model.TrySelected(out var row))
-        {
-            Open(row, context);
-            return true;
-        }
-
-        return false;
-    }
-
-    private bool PressList(string key, ConsoleContext context)
-    {
-        switch (key)
-        {
-            case "Enter" when Model.TrySelected(out var row):
-                Open(row, context);
-                return true;
-            case "d" or "Enter":
-                IsDetailed = !IsDetailed;
-                return true;
-            case "Esc":
-                return Back();
-            case "s":
-                Sort(Model.Query.SortColumn + 1 == Columns.Count
-                    ? -1
-                    : Model.Query.SortColumn + 1);
-                return true;
-            case "S":
-                Model.Ask(Model.Query with { IsDescending = !Model.Query.IsDescending });
-                return true;
-            case "p":
-                _isPaused = !_isPaused;
-                return true;
-            case "o":
-                context.Open(TableKeys.ColumnsOf(Model, context));
-                return true;
-            case "n" or "N":
-                TableKeys.FindNext(Model, _lastFilter, key == "n" ? 1 : -1, context);
-                return true;
-            case "w" when Model.Count > 0:
-                IReadOnlyList<TRow> written = Model.Marks > 0
-                    ? Model.Targets()
-                    : [.. Enumerable.Range(0, Model.Count).Select(Model.RowAt)];
-                context.Open(TextOf(written).FileFormOf(Title, context));
-                return true;
-            default:
-                return false;
-        }
-    }
-
-    private bool PressRows(string key, ConsoleContext context)
-    {
-        switch (key)
-        {
-            case "x" when Targets is { } kind:
-                if (HasTargets(context, out var hit))
-                {
-                    context.Open(ChaosMenus.ForTargets(kind, hit, context));
-                }
-
-                return true;
-            case "y" when Model.Targets() is { Count: > 0 } rows:
-                var selector = Targets is null ? null : ChaosRequest.SelectorOf(Noun, Name(rows));
-                context.Open(TextOf(rows).CopyMenuOf(selector, context));
-                return true;
-            case "e" when Targets is not null && Model.TrySelected(out var explained):
-                var (question, answer) = JournalTrail.Explain(
-                    ExplainedBy(explained), context.Sources.Journal);
-                Explain(explained, question, answer, context);
-                return true;
-            case "." when Targets is not null:
-                if (context.LastRequest is not { } last || last.Kind != Noun)
-                {
-                    context.Say($"no {Noun} action to repeat yet", Tone.Lost);
-                }
-                else if (HasTargets(context, out var again))
-                {
-                    context.Repeat(last with { Targets = again });
-                }
-
-                return true;
-            default:
-                return false;
-        }
-    }
-
-    /// <summary>Closes the detail, or clears the filter or the marks, one per call.</summary>
-    private bool Back()
-    {
-        if (IsDetailed)
-        {
-            IsDetailed = false;
-        }
-        else if (Model.Query.Filter.Length > 0)
-        {
-            UseFilter("");
-        }
-        else if (Model.Marks > 0)
-        {
-            Model.ClearMarks();
+            context.Repeat(last with { Targets = keys });
         }
         else
         {
-            return false;
+            context.Say($"no {Noun} action to repeat yet", Tone.Lost);
+        }
+    }
+
+    /// <summary>Opens a menu to show and hide columns; it stays open until Esc.</summary>
+    private void ChooseColumns(int selected, ConsoleContext context)
+    {
+        var entries = Columns.Select((column, place) => new MenuEntry(
+            (char)('a' + place), $"[{(Model.IsHidden(place) ? ' ' : 'x')}] {column.Title}", () =>
+            {
+                Model.ToggleHidden(place);
+                ChooseColumns(place, context);
+            })
+        {
+            Note = place == 0 && !column.IsHiddenAtFirst ? "always shown" : "",
+        });
+        context.Open(
+            new Menu("columns", "letters show and hide columns, if there is room", [.. entries])
+            {
+                First = selected,
+            });
+    }
+
+    /// <summary>Selects the next or the previous match of the last filter, around the ends.
+    /// </summary>
+    private void FindNext(int step, ConsoleContext context)
+    {
+        var wanted = new TableFilter<TRow>(Columns, _lastFilter);
+        var found = Enumerable.Range(1, wanted.IsEmpty ? 0 : Model.Count)
+            .Select(i => (Model.Selected + Model.Count + (i * step)) % Model.Count)
+            .FirstOrDefault(place => wanted.Matches(Model.RowAt(place)), -1);
+        if (found >= 0)
+        {
+            Model.Select(found);
+            return;
         }
 
-        return true;
+        context.Say(wanted.IsEmpty ? "no filter yet" : $"no row matches {_lastFilter}", Tone.Lost);
     }
 }

@@ -72,16 +72,18 @@ internal sealed class AgentHistory
         _ = count > room ? line.Add(Tone.Dim, " +").AddCount(count - room) : line;
     }
 
-    private static void WriteCell(Tone tone, TextLine line) => _ = line.Add(tone, tone switch
-    {
-        Tone.Text => " ",
-        Tone.Dim => "·",
-        Tone.Failed => "✖",
-        Tone.Lost or Tone.Unreachable => "?",
-        Tone.Changing => "▒",
-        Tone.Away => "◌",
-        _ => "█",
-    });
+    /// <summary>A cell keeps its colour in the selected row.</summary>
+    private static void WriteCell(Tone tone, TextLine line) =>
+        _ = line.In(tone, RowLook.Normal).Add(tone switch
+        {
+            Tone.Text => " ",
+            Tone.Dim => "·",
+            Tone.Failed => "✖",
+            Tone.Lost or Tone.Unreachable => "?",
+            Tone.Changing => "▒",
+            Tone.Away => "◌",
+            _ => "█",
+        });
 
     private Tone ToneOf(AgentView agent)
     {

@@ -42,12 +42,22 @@ internal static class Graphs
         for (var i = 0; i < width; i++)
         {
             var part = Math.Clamp(eighths - (8 * i), 0, 8);
-            _ = i == marked ? line.In(Tone.Title).Add('┃')
-                : part == 0 ? line.In(Tone.Dim).Add('·')
-                : line.In(tone).Add(Eighths[part]);
+            _ = i == marked ? line.In(Tone.Title, RowLook.Normal).Add('┃')
+                : part == 0 ? line.In(Tone.Dim, RowLook.Normal).Add('·')
+                : line.In(tone, RowLook.Normal).Add(Eighths[part]);
         }
 
         return line;
+    }
+
+    /// <summary>Adds a bar whose colour says how full it is.</summary>
+    public static TextLine AddHeatBar(this TextLine line, int width, double share)
+    {
+        var full = (int)Math.Ceiling(Math.Clamp(share, 0, 1) * width);
+
+        // Only a bar that is nearly full gets the colour of trouble.
+        return line.InHeat(Math.Pow(share, 6)).Add(new string('■', full))
+            .Add(Tone.Dim, new string('·', width - full));
     }
 
     public static TextLine AddSparkline(
@@ -61,7 +71,7 @@ internal static class Graphs
             var older = isBraille ? history.Back((2 * steps) + 1) / max : 0;
             var dots = Left[Level(older, 4)] | Right[Level(share, 4)];
             var block = Blocks[Level(share, 8)];
-            _ = line.InHeat(share).Add(
+            _ = line.In(Tone.Graph).Add(
                 isBraille ? dots == 0 ? ' ' : (char)(0x2800 + dots)
                 : symbols == GraphSymbols.Ascii && block > '~' ? AsciiTwins.Of(new Rune(block))
                 : block);

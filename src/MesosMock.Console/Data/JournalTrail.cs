@@ -101,7 +101,7 @@ internal static class JournalTrail
     public static string LineOf(JournalEntry entry)
     {
         var line = new TextLine();
-        WriteLine(entry, entry.Text, line);
+        WriteLine(entry, StorySteps.Clip(entry.Text), line);
         return line.ToString();
     }
 
@@ -117,10 +117,11 @@ internal static class JournalTrail
         JournalKind.Operator => Tone.Key,
         JournalKind.Draw => Tone.Changing,
         JournalKind.End or JournalKind.Stream => Tone.Lost,
+        JournalKind.Event => TaskStateText.TroubleOf(entry.State),
         _ => Tone.Text,
     };
 
-    /// <summary>Leaves out reconciliation updates, which only repeat known states.</summary>
+    /// <summary>Leaves out the answers to RECONCILE, which only repeat known states.</summary>
     private static bool IsAbout(in JournalEntry entry, string name) =>
         entry.Reason != Reconciliation
         && (entry.Task == name || entry.Agent == name || entry.Framework == name

@@ -4,24 +4,17 @@ namespace MesosMock.Console.Data;
 internal static class MasterText
 {
     /// <summary>For the header: nothing while a single master leads.</summary>
-    public static void WriteLeader(ClusterView view, TextLine line)
+    public static ToneText DescribeLeader(ClusterView view)
     {
         var all = view.Master.All;
-        if (all.FirstOrDefault(master => master.State == MasterState.Leading) is not { } leader)
-        {
-            _ = line.Add(Tone.Failed, "  no master leads");
-        }
-        else if (all.Any(master => master.State == MasterState.Deposed))
-        {
-            _ = line.Add(Tone.Failed, "  split brain");
-        }
-        else if (all.Count > 1)
-        {
-            _ = line.Add(Tone.Dim, "  leader ").Add(Tone.Running, $":{leader.Info.Port}");
-        }
+        return all.FirstOrDefault(master => master.State == MasterState.Leading) is not { } leader
+                ? ToneText.Of(Tone.Failed, "no master leads")
+            : all.Any(master => master.State == MasterState.Deposed)
+                ? ToneText.Of(Tone.Failed, "split brain")
+            : ToneText.Of(Tone.Running, all.Count > 1 ? $"leader :{leader.Info.Port}" : "");
     }
 
-    /// <summary>What a master does, and its id.</summary>
+    /// <summary>What a master does, and its port.</summary>
     public static void WriteState(MasterStatus master, TextLine line)
     {
         var (tone, words) = master switch
@@ -33,6 +26,6 @@ internal static class MasterText
             { Leader: { } leader } => (Tone.Text, $"follows {leader}"),
             _ => (Tone.Unreachable, "knows no leader"),
         };
-        _ = line.Add(tone, words).Add(Tone.Dim, $"  {master.Info.Id.AsSpan(0, 8)}");
+        _ = line.Add(tone, words).Add(Tone.Dim, $" :{master.Info.Port}");
     }
 }

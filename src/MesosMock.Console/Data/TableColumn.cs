@@ -18,6 +18,9 @@ internal abstract record TableColumn(string Title, int Width)
     /// <summary>Whether this is the ID: shortened in its middle, but complete in files.</summary>
     public bool IsId { get; init; }
 
+    /// <summary>Whether it is only shown once the user has asked for it.</summary>
+    public bool IsHiddenAtFirst { get; init; }
+
     /// <summary>Columns with the highest number are dropped first; 0 is never dropped.</summary>
     public int Priority { get; init; }
 

@@ -146,7 +146,18 @@ internal sealed class TableFilter<TRow>
     private bool Is(TableColumn<TRow> column, TRow row, ReadOnlySpan<char> text)
     {
         column.Write(row, _line.Clear());
-        return _line.Words.TrimEnd().Equals(text, StringComparison.OrdinalIgnoreCase);
+
+        // A cell may name several things, such as "dead · unreachable".
+        var words = _line.Words.TrimEnd();
+        foreach (var part in words.Split(" · "))
+        {
+            if (words[part].Equals(text, StringComparison.OrdinalIgnoreCase))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private static bool TryNumber(string text, bool isDuration, out double number)

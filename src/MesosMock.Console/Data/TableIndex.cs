@@ -17,9 +17,18 @@ internal sealed class TableIndex<TRow>
 
     public TableQuery Query { get; }
 
-    public int Count => _order?.Length ?? Rows.Count;
+    /// <summary>A row that is no longer among them, and its place; null for none.</summary>
+    public (TRow Row, int Place)? Kept { get; private init; }
 
-    public TRow this[int place] => Rows[_order?[place] ?? place];
+    public int Count => (_order?.Length ?? Rows.Count) + (Kept is null ? 0 : 1);
+
+    public TRow this[int place] => Kept is not { } kept || place < kept.Place ? Listed(place)
+        : place == kept.Place ? kept.Row
+        : Listed(place - 1);
+
+    /// <summary>The same rows with another one that is kept; null for none.</summary>
+    public TableIndex<TRow> With((TRow Row, int Place)? kept) =>
+        new(Rows, Query, _order) { Kept = kept };
 
     public static TableIndex<TRow> Build(
         IReadOnlyList<TRow> rows, IReadOnlyList<TableColumn<TRow>> columns, TableQuery query)
@@ -63,6 +72,8 @@ internal sealed class TableIndex<TRow>
 
         return -1;
     }
+
+    private TRow Listed(int place) => Rows[_order?[place] ?? place];
 
     private static void Sort(
         int[] order, IReadOnlyList<TRow> rows, TableColumn<TRow> column, bool isDescending)

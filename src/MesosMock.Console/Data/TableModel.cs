@@ -23,6 +23,9 @@ internal interface ITableModel
 
     bool IsMarked(int place);
 
+    /// <summary>The tone of a row that is in trouble; <see cref="Tone.Text"/> for others.</summary>
+    Tone TroubleOf(int place) => Tone.Text;
+
     void Write(int place, int column, TextLine line);
 
     void Select(int place);
@@ -34,28 +37,22 @@ internal interface ITableModel
 /// <summary>Rows, selection and marks of a table. Large tables are filtered and sorted in the
 /// background; the old rows stay until that is done.</summary>
 internal sealed class TableModel<TRow>(
-    IReadOnlyList<TableColumn<TRow>> columns, Func<TRow, TargetKey> keyOf, TimeProvider time)
-    : ITableModel
+    IReadOnlyList<TableColumn<TRow>> columns, Func<TRow, TargetKey> keyOf) : ITableModel
 {
-    /// <summary>After this time, the user is assumed to know which row is selected.</summary>
-    public static readonly TimeSpan NoticeTime = TimeSpan.FromSeconds(2);
-
     /// <summary>Tables with more rows are filtered and sorted in the background.</summary>
     public const int RowsAtOnceMax = 5_000;
 
     private readonly HashSet<TargetKey> _marks = [];
-    private readonly HashSet<int> _hidden = [];
+    private readonly HashSet<int> _hidden =
+        [.. Enumerable.Range(0, columns.Count).Where(place => columns[place].IsHiddenAtFirst)];
+
     private IReadOnlyList<TRow> _rows = [];
     private TableIndex<TRow> _index = TableIndex<TRow>.Build([], columns, new TableQuery());
     private Task<Outcome>? _work;
     private bool _isStale;
     private TargetKey? _selectedKey;
     private TargetKey? _markedLast;
-    private TargetKey? _lost;
     private TimeSpan _cost;
-
-    // When the selection last moved to another row by itself; null if marked rows disappeared.
-    private long? _lostAt;
 
     public IReadOnlyList<TableColumn<TRow>> Columns => columns;
 
@@ -71,16 +68,23 @@ internal sealed class TableModel<TRow>(
 
     public int Total => _rows.Count;
 
+    /// <summary>Whether the selected row is only there because it is selected.</summary>
+    public bool IsKeeping => _index.Kept is not null;
+
+    /// <summary>Finds what has become of a row that has left the list.</summary>
+    public Func<TRow, TRow> FindNewest { get; init; } = row => row;
+
+    public Func<TRow, Tone> FindTrouble { get; init; } = _ => Tone.Text;
+
     public int Selected { get; private set; }
 
     /// <summary>Whether the user last selected the last row, as at the start. Changes of the rows
     /// do not matter.</summary>
     public bool IsAtEnd { get; private set; } = true;
 
-    /// <summary>A selected or marked row that disappeared, until the user has selected another row
-    /// or has had time to see the new selection; null for none.</summary>
-    public TargetKey? Lost =>
-        _lostAt is { } since && time.GetElapsedTime(since) > NoticeTime ? null : _lost;
+    /// <summary>Whether all marked rows have disappeared, and the user has not been told. An action
+    /// that was meant for them would then hit the selected row.</summary>
+    public bool HasLostMarks { get; set; }
 
     public int Top { get; set; }
 
@@ -105,12 +109,14 @@ internal sealed class TableModel<TRow>(
 
     public bool IsMarked(int place) => IsMarked(_index[place]);
 
+    public Tone TroubleOf(int place) => FindTrouble(_index[place]);
+
     public void Write(int place, int column, TextLine line) =>
         (Picture ?? columns)[column].Write(_index[place], line);
 
     public void ToggleHidden(int column)
     {
-        if (column > 0 && !_hidden.Remove(column))
+        if ((column > 0 || columns[0].IsHiddenAtFirst) && !_hidden.Remove(column))
         {
             _ = _hidden.Add(column);
         }
@@ -177,13 +183,26 @@ internal sealed class TableModel<TRow>(
     {
         if (Count > 0)
         {
-            (IsAtEnd, _lost) = (place >= Count - 1, null);
+            place = Math.Clamp(place, 0, Count - 1);
+            (IsAtEnd, HasLostMarks) = (place == Count - 1, false);
+            if (_index.Kept is { Place: var kept } && kept != place)
+            {
+                (_index, place) = (_index.With(null), place > kept ? place - 1 : place);
+            }
+
             Put(place);
         }
     }
 
-    /// <summary>The user knows which row is selected now.</summary>
-    public void ForgetLost() => _lost = null;
+    /// <summary>Lets go of a row that has only stayed because it is selected.</summary>
+    public void Release()
+    {
+        if (IsKeeping)
+        {
+            _index = _index.With(null);
+            Put(Selected);
+        }
+    }
 
     public void ToggleMark()
     {
@@ -255,14 +274,12 @@ internal sealed class TableModel<TRow>(
     private void Accept(Outcome outcome)
     {
         var (index, wanted, place, named, unmarked, _) = outcome;
-        var wasListed = Count > 0 && index.Query == _index.Query;
+        var before = _index;
         _index = index;
         if (_marks.Overlaps(unmarked))
         {
             _marks.ExceptWith(unmarked);
-            (_lost, _lostAt) = _marks.Count == 0
-                ? (Lost ?? unmarked.First(), null)
-                : (_lost, _lostAt);
+            HasLostMarks = _marks.Count == 0;
         }
 
         if (_selectedKey is not { } key)
@@ -285,16 +302,27 @@ internal sealed class TableModel<TRow>(
         {
             Top += place - Selected;
             Selected = place;
-            _lost = _lost == key ? null : _lost;
             return;
         }
 
-        if (wasListed)
+        Put(before.Count > 0 && before.Query == index.Query ? Keep(before[Selected]) : Selected);
+    }
+
+    /// <summary>Keeps the selected row, which has left the list, unless it has a successor there.
+    /// </summary>
+    /// <returns>Its place.</returns>
+    private int Keep(TRow row)
+    {
+        var newest = FindNewest(row);
+        var key = keyOf(newest);
+        var place = key == keyOf(row) ? Selected : PlaceOf(_index, key, Selected);
+        if (!IsAt(_index, place, key))
         {
-            (_lost, _lostAt) = (Lost ?? key, time.GetTimestamp());
+            place = Math.Min(Selected, Count);
+            _index = _index.With((newest, place));
         }
 
-        Put(Selected);
+        return place;
     }
 
     /// <summary>Moves the selection. Without rows it remembers the selected one, which may

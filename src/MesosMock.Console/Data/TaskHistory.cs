@@ -10,43 +10,44 @@ internal static class TaskHistory
     public static void WriteLine(TaskView task, Instant now, TextLine line)
     {
         _ = line.Add(Tone.Dim, "history ");
-        var statuses = task.Statuses;
+        var statuses = task.History;
         var first = Math.Max(0, statuses.Count - StatesMax);
 
         // The master has no status for the launch, but some clusters send TASK_STAGING.
-        var isStaged = statuses.Count == 0 || statuses[0].State != TaskState.Staging;
+        var isStaged = statuses.Count == 0 || statuses[0].Status.State != TaskState.Staging;
         if (first > 0)
         {
             _ = line.Add("…");
         }
         else if (isStaged)
         {
-            var end = statuses.Count > 0 ? task.ReachedAt(0) : now;
+            var end = statuses.Count > 0 ? statuses[0].Time : now;
             WriteHeld(TaskState.Staging, end - task.LaunchedAt, line);
         }
 
         for (var i = first; i < statuses.Count; i++)
         {
             _ = i > 0 || isStaged ? line.Add(Tone.Dim, " → ") : line;
-            var state = statuses[i].State;
+            var state = statuses[i].Status.State;
             var isLast = i == statuses.Count - 1;
-            var end = isLast ? now : task.ReachedAt(i + 1);
-            WriteHeld(state, isLast && IsOver(state) ? null : end - task.ReachedAt(i), line);
+            var end = isLast ? now : statuses[i + 1].Time;
+            WriteHeld(state, isLast && IsOver(state) ? null : end - statuses[i].Time, line);
         }
     }
 
     /// <summary>Writes one state with its time and reason, counted from the newest.</summary>
     public static bool WriteState(TaskView task, int index, TextLine line)
     {
-        var place = task.Statuses.Count - 1 - index;
+        var history = task.History;
+        var place = history.Count - 1 - index;
         if (place < 0)
         {
             return false;
         }
 
-        var status = task.Statuses[place];
+        var (status, time) = history[place];
         var start = line.In(Tone.Dim)
-            .Add(JournalTrail.TimeOf(task.ReachedAt(place)), "HH:mm:ss.fff").Add("  ").Span.Length;
+            .Add(JournalTrail.TimeOf(time), "HH:mm:ss.fff").Add("  ").Span.Length;
         TaskStateText.WriteState(status.State, line);
         _ = line.PadTo(start + 14).Add(Tone.Text, " ").Add(FirstLineOf(status.Message));
         if (status.Reason is { } reason)

@@ -16,6 +16,39 @@ internal sealed class TaskRows(TimeProvider time)
     /// <summary>The key of a task. Task IDs are only unique within a framework.</summary>
     public static TargetKey KeyOf(TaskView task) => new(task.Id.Value, task.FrameworkId.Value);
 
+    public static IEnumerable<TaskView> AllOf(ClusterView view) =>
+        view.Frameworks.SelectMany(one => one.Tasks.Concat(one.UnreachableTasks));
+
+    /// <summary>A task as it is now; the given one if the master has forgotten it.</summary>
+    public static TaskView FindNewest(TaskView task, ClusterView view)
+    {
+        var framework = view.FindFramework(task.FrameworkId);
+        return (view.FindAgent(task.AgentId)?.Tasks ?? default)
+            .Concat(view.FindUnreachableTasks(task.AgentId))
+            .Concat(framework?.CompletedTasks ?? default)
+            .FirstOrDefault(one => KeyOf(one) == KeyOf(task), task);
+    }
+
+    /// <summary>The keys of tasks for selectors. They name the framework only if the ID alone would
+    /// also select another task, by its ID or its name.</summary>
+    public static IReadOnlyList<TargetKey> NamesOf(
+        IReadOnlyList<TaskView> tasks, IEnumerable<TaskView> all)
+    {
+        var owners = tasks.DistinctBy(task => task.Id)
+            .ToDictionary(task => task.Id.Value, task => task.FrameworkId, StringComparer.Ordinal);
+        HashSet<string> shared = [];
+        foreach (var other in all.Concat(tasks))
+        {
+            var (id, name) = (other.Id.Value, other.Info.Name);
+            _ = owners.TryGetValue(id, out var owner) && owner != other.FrameworkId
+                && shared.Add(id);
+            _ = name != id && owners.ContainsKey(name) && shared.Add(name);
+        }
+
+        return [.. tasks.Select(
+            one => shared.Contains(one.Id.Value) ? KeyOf(one) : new(one.Id.Value))];
+    }
+
     /// <summary>The tasks; the same list object if nothing has changed.</summary>
     public IReadOnlyList<TaskView> Of(ClusterView view, bool withEnded)
     {

@@ -15,6 +15,29 @@ internal static class TaskStateText
         _ => Tone.Failed,
     };
 
+    /// <summary>The tone of a state as the journal has it; plain for a state without trouble.
+    /// </summary>
+    public static Tone TroubleOf(string? state) =>
+        state is not null && EnumNames<TaskState>.TryParse(state, out var known) && IsTrouble(known)
+            ? ToneOf(known)
+            : Tone.Text;
+
+    public static bool IsTrouble(TaskState state) =>
+        ToneOf(state) is Tone.Failed or Tone.Lost or Tone.Unreachable;
+
+    public static bool IsUnhealthy(TaskView task) =>
+        task is { State: TaskState.Running, Statuses: [.., { Healthy: false }] };
+
+    public static string SignOf(Tone tone) => tone switch
+    {
+        Tone.Failed => "✖",
+        Tone.Lost => "!",
+        Tone.Unreachable => "?",
+        Tone.Changing => "◐",
+        Tone.Away => "◌",
+        _ => "●",
+    };
+
     /// <summary>Writes a state. Healthy states have no symbol.</summary>
     public static void WriteState(TaskState state, TextLine line) =>
         _ = line.In(ToneOf(state)).Add(MarkOf(state)).Add(WordOf(state));
@@ -37,14 +60,8 @@ internal static class TaskStateText
     public static string WordOf(TaskStatusReason reason) =>
         EnumNames<TaskStatusReason>.ShortName(reason);
 
-    private static string MarkOf(TaskState state) => ToneOf(state) switch
-    {
-        Tone.Failed => "✖ ",
-        Tone.Lost => "! ",
-        Tone.Unreachable => "? ",
-        Tone.Changing => "◐ ",
-        _ => "",
-    };
+    private static string MarkOf(TaskState state) =>
+        ToneOf(state) is not (Tone.Running or Tone.Away) and var tone ? $"{SignOf(tone)} " : "";
 }
 
 internal static class ResourceWords

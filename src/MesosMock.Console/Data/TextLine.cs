@@ -5,11 +5,39 @@ namespace MesosMock.Console.Data;
 
 /// <summary>Start and style of a part of a line. The heat is the height of a graph, from 0 to 1;
 /// below 0 if this is no graph.</summary>
-internal readonly record struct TextRun(int Start, Tone Tone, float Heat = -1);
+internal readonly record struct TextRun(int Start, Tone Tone, float Heat = -1)
+{
+    /// <summary>Its own look, whatever that of its row is; null for none.</summary>
+    public RowLook? RowLook { get; init; }
+}
 
 /// <summary>A finished line that can be kept.</summary>
 internal sealed record ToneText(string Text, TextRun[] Runs)
 {
+    public static ToneText Of(Tone tone, string text) => new TextLine().Add(tone, text).Finish();
+
+    /// <summary>Breaks it into lines with the same tones. Later lines are indented.</summary>
+    public IEnumerable<ToneText> Wrap(int width, Func<string, int, IReadOnlyList<string>> wrap)
+    {
+        const string Indent = "    ";
+        var first = wrap(Text, width)[0];
+        var start = 0;
+        foreach (var part in first.Length == Text.Length ? [first]
+            : wrap(Text[first.Length..].TrimStart(), width - Indent.Length).Prepend(first))
+        {
+            var indent = start > 0 ? Indent : "";
+            var from = start = Text.IndexOf(part, start, StringComparison.Ordinal);
+            start += part.Length;
+            yield return new(indent + part,
+            [
+                .. Runs.Select(run => run with
+                {
+                    Start = run.Start <= from ? 0 : run.Start - from + indent.Length,
+                }),
+            ]);
+        }
+    }
+
     public override string ToString() => Text;
 }
 
@@ -20,7 +48,7 @@ internal sealed class TextLine
     /// <summary>Maximum number of characters; longer lines are cut.</summary>
     public const int LengthMax = 16_384;
 
-    private const string Signs = "●◐◌✖!?→←▏▎▍▌▋▊▉█·";
+    private const string Signs = "●◐◌✖✓!?→←▏▎▍▌▋▊▉█·";
 
     // Enough room for any formatted number.
     private const int RoomMin = 64;
@@ -55,6 +83,9 @@ internal sealed class TextLine
 
     public TextLine In(Tone tone) => In(new TextRun(_length, tone));
 
+    public TextLine In(Tone tone, RowLook look) =>
+        In(new TextRun(_length, tone) { RowLook = look });
+
     /// <summary>Colours the following text like a graph at a height from 0 to 1.</summary>
     public TextLine InHeat(double share) => In(new TextRun(_length, Tone.Graph, (float)share));
 
@@ -71,6 +102,19 @@ internal sealed class TextLine
     }
 
     public TextLine Add(Tone tone, ReadOnlySpan<char> text) => In(tone).Add(text);
+
+    public TextLine Add(ToneText text)
+    {
+        foreach (var (place, run) in text.Runs.Index())
+        {
+            var end = place + 1 < text.Runs.Length ? text.Runs[place + 1].Start : int.MaxValue;
+            var start = Math.Min(run.Start, text.Text.Length);
+            _ = In(run with { Start = _length })
+                .Copy(text.Text.AsSpan(start, Math.Min(end, text.Text.Length) - start));
+        }
+
+        return this;
+    }
 
     public TextLine Add(char sign) => Copy([sign]);
 

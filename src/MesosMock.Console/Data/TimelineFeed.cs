@@ -2,8 +2,8 @@ namespace MesosMock.Console.Data;
 
 /// <summary>
 /// Selects the journal entries for the timeline: actions, faults, findings, and changes of
-/// frameworks, agents and tasks. Equal status updates are counted in one row until something else
-/// happens.
+/// frameworks, agents and tasks. Equal status updates, and equal notes about agents, are counted in
+/// one row until something else happens.
 /// </summary>
 /// <param name="rowsMax">Maximum number of rows; the oldest are dropped.</param>
 internal sealed class TimelineFeed(int rowsMax)
@@ -12,6 +12,9 @@ internal sealed class TimelineFeed(int rowsMax)
 
     // Maximum number of remembered task states; beyond it, some updates appear twice.
     private const int ToldMax = 20_000;
+
+    // Notes about agents share a row if they come this close together.
+    private static readonly TimeSpan NotesTimeMax = TimeSpan.FromSeconds(3);
 
     private readonly List<TimelineRow> _rows = [];
     private readonly Dictionary<(string? Framework, string? State, string? Reason), TimelineRow>
@@ -82,7 +85,7 @@ internal sealed class TimelineFeed(int rowsMax)
             return;
         }
 
-        if (!IsAll && IsNews(entry))
+        if (!IsAll && (IsNews(entry) || entry is { Kind: JournalKind.Note, Agent: not null }))
         {
             Count(entry);
         }
@@ -103,8 +106,10 @@ internal sealed class TimelineFeed(int rowsMax)
 
     private void Count(in JournalEntry entry)
     {
-        var kind = (entry.Framework, entry.State, entry.Reason);
-        if (_counted.TryGetValue(kind, out var row))
+        var isOfAgent = entry.Kind == JournalKind.Note;
+        var kind = (entry.Framework, entry.State ?? TimelineRow.WordsOfNote(entry), entry.Reason);
+        if (_counted.TryGetValue(kind, out var row)
+            && (!isOfAgent || entry.Time - row.Entry.Time < NotesTimeMax))
         {
             row.Add(entry);
             return;

@@ -21,10 +21,15 @@ internal sealed class TimelineRow(JournalEntry entry)
 
     public string Text => _text ??= _count == 1
         ? ShortId.Shorten(entry.Text + _effect)
+        : entry.Kind == JournalKind.Note ? $"{_count:N0} agents: each {WordsOfNote(entry)}"
         : $"{entry.Type} ×{_count:N0} {entry.State} of {entry.Framework}";
 
     /// <summary>The subject of the entry; the framework if there are several entries.</summary>
     public string Subject => _count == 1 ? entry.Subject : entry.Framework ?? "";
+
+    /// <summary>What a note says after the name of its agent.</summary>
+    public static string? WordsOfNote(in JournalEntry note) =>
+        note.Detail?[(note.Detail.IndexOf(") ", StringComparison.Ordinal) + 2)..];
 
     /// <summary>Adds the result of an action, if the note contains it.</summary>
     public bool TakeEffect(in JournalEntry note)

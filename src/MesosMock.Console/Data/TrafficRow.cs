@@ -30,6 +30,12 @@ internal sealed class TrafficRow(TrafficRecord record, string? sender = null)
     /// yet.</summary>
     public TimeSpan? Delay { get; set; } = record.IsCall ? record.Latency : null;
 
+    /// <summary>Whether it is an acknowledgement that the row of its update shows.</summary>
+    public bool IsFolded { get; set; }
+
+    /// <summary>Whether it was neither refused nor hit by a fault.</summary>
+    public bool IsUndisturbed => record is { Interference: null, Status: < 300 };
+
     private Words Said => _words ??= Read();
 
     private Words Read()

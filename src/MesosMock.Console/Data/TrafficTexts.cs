@@ -28,6 +28,7 @@ internal static class TrafficTexts
 
         _ = row.Framework.Length > 0 ? line.Add(' ').Add(row.Framework) : line;
 
+        _ = record.Interference is { } fault ? line.Add(Tone.Lost, $" ({fault})") : line;
         if (record.Status > 0)
         {
             _ = line.Add(' ').Add(record.Status >= 400 ? Tone.Failed : Tone.Dim, "")

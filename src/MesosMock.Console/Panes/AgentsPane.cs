@@ -17,8 +17,8 @@ internal sealed class AgentsPane : TablePane<AgentView>
     private readonly ArmedFaults<AgentView> _faults =
         new(TargetKind.Agent, (fault, agent, view) => fault.Selector!.IsFor(agent, view));
 
-    public AgentsPane(ConsoleSources sources)
-        : base('3', "Agents", TargetKind.Agent, sources.Time)
+    public AgentsPane()
+        : base('3', "Agents", TargetKind.Agent)
     {
         Columns =
         [
@@ -29,7 +29,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
                 GrowthMax = 30,
                 Priority = 1,
             },
-            new("STATE", 20, (agent, line) =>
+            new("STATE", 23, (agent, line) =>
             {
                 WriteState(agent, line);
                 _faults.WriteMark(agent, line);
@@ -49,6 +49,10 @@ internal sealed class AgentsPane : TablePane<AgentView>
             },
             OfNumber("TASKS", 6, row => row.Tasks.Count),
             OfNumber("OFFERS", 6, row => row.Offers.Count, priority: 1),
+            new("ATTRIBUTES", 16, (agent, line) => line.Add(AgentFacts.AttributesOf(agent)))
+            {
+                Priority = 2,
+            },
         ];
         _map =
         [
@@ -64,32 +68,12 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
     protected override IReadOnlyList<TableColumn<AgentView>> Columns { get; }
 
-    public override IReadOnlyList<Hint> Hints { get; } =
-        Commands.Hints.OfList(
-            TargetKind.Agent,
-            new("Enter", "tasks", "shows its tasks; Esc comes back"),
-            new("M", "map", "shows tasks as cells, and how it went on each agent; again: the list"),
-            new("+", "add", "adds agents"));
-
-    protected override bool PressOwn(string key, ConsoleContext context)
+    public override bool Back()
     {
-        switch (key)
-        {
-            case "+":
-                context.Open(ChaosMenus.FormOf("agents add", context));
-                return true;
-            case "M":
-                Model.Picture = IsMap ? null : _map;
-                return true;
-            case "Esc" when IsMap:
-                Model.Picture = null;
-                return true;
-            default:
-                return false;
-        }
+        var wasMap = IsMap;
+        Model.Picture = null;
+        return wasMap || base.Back();
     }
-
-    public override int SideRows => 7;
 
     public override void WriteNote(TextLine line)
     {
@@ -111,15 +95,10 @@ internal sealed class AgentsPane : TablePane<AgentView>
     protected override IReadOnlyList<AgentView> RowsOf(ClusterView view)
     {
         _faults.Update(view);
-        return [.. view.AllAgents.Where(IsListed)];
+        return [.. view.AllAgents.Where(AgentFacts.IsListed)];
     }
 
-    private static bool IsListed(AgentView agent) => agent.Status != AgentStatus.Removed;
-
     protected override string IdOf(AgentView row) => row.Id.Value;
-
-    /// <summary>Number of listed agents, including unreachable ones.</summary>
-    public static int CountOf(ClusterView view) => view.AllAgents.Count(IsListed);
 
     protected override bool WriteDetail(AgentView row, int index, TextLine line)
     {
@@ -138,6 +117,9 @@ internal sealed class AgentsPane : TablePane<AgentView>
                 return true;
             case 2:
                 _ = line.Add(Tone.Dim, "used  ").Add(Tone.Text, ResourceWords.Of(row.Used));
+                _ = AgentFacts.AttributesOf(row) is [_, ..] attributes
+                    ? line.Add(Tone.Dim, "  attributes ").Add(Tone.Text, attributes)
+                    : line;
                 return true;
             case 3:
                 _ = line.Add(Tone.Dim, "tasks ").In(Tone.Text).AddCount(row.Tasks.Count)
@@ -156,8 +138,22 @@ internal sealed class AgentsPane : TablePane<AgentView>
         }
     }
 
-    protected override void Open(AgentView row, ConsoleContext context) =>
-        context.Goto($"tasks /agent:={ShortId.Of(row.Id.Value)}");
+    protected override Tone TroubleOf(AgentView row) =>
+        InForceText.ToneOf(row.Condition) is (Tone.Failed or Tone.Unreachable) and var tone
+            ? tone
+            : Tone.Text;
+
+    protected override AgentView FindNewest(AgentView row) => View?.FindAgent(row.Id) ?? row;
+
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        new("open", "Enter", "tasks", "shows its tasks; Esc comes back",
+            OnRow((row, context) => context.Goto($"tasks /agent:={ShortId.Of(row.Id.Value)}"))),
+        new("map", "M", "map", "shows how it went on each agent; again: the list",
+            _ => Model.Picture = IsMap ? null : _map),
+        new("add", "+", "add", "adds agents",
+            context => context.Open(ChaosMenus.FormOf("agents add", context))),
+    ];
 
     private bool WriteTask(AgentView agent, int index, TextLine line)
     {
@@ -193,7 +189,11 @@ internal sealed class AgentsPane : TablePane<AgentView>
             { IsWithheld: true } => (Tone.Changing, "◐ ", "registered · withheld"),
             _ => (Tone.Running, "● ", "registered"),
         };
-        _ = line.In(tone).Add(mark).Add(word);
+        var isDead = agent.Condition == AgentCondition.Dead;
+        _ = line.In(isDead ? Tone.Failed : tone).Add(isDead ? "✖ dead · " : mark).Add(word);
+        _ = agent is { Status: AgentStatus.Unreachable, Condition: AgentCondition.CutOff }
+            ? line.Add(" · cut off")
+            : line;
     }
 
     private static void WriteShare(TextLine line, double used, double total)

@@ -8,7 +8,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
     private readonly ConsoleSources _sources;
 
     public FrameworksPane(ConsoleSources sources)
-        : base('2', "Frameworks", TargetKind.Framework, sources.Time)
+        : base('2', "Frameworks", TargetKind.Framework)
     {
         _sources = sources;
         Columns =
@@ -32,13 +32,6 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
     }
 
     protected override IReadOnlyList<TableColumn<FrameworkView>> Columns { get; }
-
-    public override IReadOnlyList<Hint> Hints { get; } = Commands.Hints.OfList(
-        TargetKind.Framework, new Hint("Enter", "tasks", "shows its tasks; Esc comes back"));
-
-    public override int SideRows => 5;
-
-    public override int SideWeight => 1;
 
     protected override string NothingThere =>
         $"no frameworks; subscribe one at {_sources.Url}/api/v1/scheduler";
@@ -95,7 +88,15 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         }
     }
 
-    protected override void Open(FrameworkView row, ConsoleContext context)
+    protected override Tone TroubleOf(FrameworkView row) => row.IsConnected ? Tone.Text : Tone.Lost;
+
+    protected override FrameworkView FindNewest(FrameworkView row) =>
+        View?.FindFramework(row.Id) ?? row;
+
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+        [new("open", "Enter", "tasks", "shows its tasks; Esc comes back", OnRow(Open))];
+
+    private static void Open(FrameworkView row, ConsoleContext context)
     {
         var words = SafeText.Of(row.Info.Name).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var column = words.Length == 1 ? "framework:=" : "framework:";
@@ -106,7 +107,8 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
     {
         if (!framework.IsConnected)
         {
-            _ = line.Add(Tone.Away, "◌ disconnected");
+            _ = line.Add(
+                Tone.Lost, framework.UnregisteredAt is null ? "! disconnected" : "◌ removed");
         }
         else if (framework.IsStarved)
         {

@@ -6,11 +6,11 @@ internal sealed class HeldPage(ConsoleContext context) : Page
 
     public override string Title => $"held messages · {Held.Count:N0}";
 
-    public override string Keys => $"Enter reads · {HeldKeys.Words}";
-
     public override int Count => Math.Max(1, Held.Count);
 
     private ViewList<HeldMessageView> Held => context.View?.HeldMessages ?? default;
+
+    private HeldMessageView? Chosen => Held.FirstOrDefault(one => one.Number == _number);
 
     public static void Open(ConsoleContext context)
     {
@@ -53,21 +53,15 @@ internal sealed class HeldPage(ConsoleContext context) : Page
     public override void Settle() =>
         Select(Held.TakeWhile(held => held.Number < _number).Count());
 
-    public override bool Press(string key, ConsoleContext context)
-    {
-        if (Held.FirstOrDefault(one => one.Number == _number) is not { } held)
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        .. HeldKeys.Of(() => Chosen, _ => { }).Prepend(new(
+            "open", "Enter", "reads", "shows the message",
+            _ => context.Open(new HeldMessagePage(Chosen!))) // else it does not apply
         {
-            return base.Press(key, context);
-        }
-
-        if (key != "Enter")
-        {
-            return HeldKeys.Press(key, held, context) || base.Press(key, context);
-        }
-
-        context.Open(new HeldMessagePage(held));
-        return true;
-    }
+            Applies = () => Chosen is not null,
+        }),
+    ];
 }
 
 internal sealed class HeldMessagePage(HeldMessageView held) : Page
@@ -76,59 +70,53 @@ internal sealed class HeldMessagePage(HeldMessageView held) : Page
 
     public override string Title => $"held {held.Number} · {held.Text} {held.Way}";
 
-    public override string Keys => $"{HeldKeys.Words} · Enter folds";
-
     public override int Count => _tree?.Count ?? 1;
 
     public override void Write(int place, TextLine line) =>
         line.Add(_tree?.LineAt(place) ?? held.ToJson());
 
-    public override bool Press(string key, ConsoleContext context)
-    {
-        if (key is "Enter" or "Space")
-        {
-            _tree?.Toggle(Selected);
-            return true;
-        }
-
-        if (!HeldKeys.Has(key))
-        {
-            return base.Press(key, context);
-        }
-
-        // The key sends, changes or drops the message, so its page closes.
-        context.Close(this);
-        return HeldKeys.Press(key, held, context);
-    }
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        // These keys send, change or drop the message, so its page closes.
+        .. HeldKeys.Of(() => held, context => context.Close(this)),
+        new("fold", "Enter Space", "folds", "folds or unfolds the JSON object",
+            _ => _tree?.Toggle(Selected)),
+    ];
 }
 
 internal static class HeldKeys
 {
-    public const string Words = "s sends on · c changes · d drops · D drops retries, too";
-
-    public static bool Has(string key) => key is "s" or "c" or "d" or "D";
-
-    public static bool Press(string key, HeldMessageView held, ConsoleContext context)
+    /// <param name="find">Finds the message; null if there is none.</param>
+    /// <param name="before">Runs before each key.</param>
+    public static KeyBinding[] Of(Func<HeldMessageView?> find, Action<ConsoleContext> before)
     {
-        switch (key)
-        {
-            case "s":
-                context.Act($"messages send {held.Number}");
-                return true;
-            case "d":
-                context.Act($"messages drop {held.Number}");
-                return true;
-            case "D":
-                context.Act($"messages drop {held.Number} --for-good");
-                return true;
-            case "c":
-                context.Open(new Draft(
-                    $"change {held.Number} · {held.Text} {held.Way}",
-                    JsonTree.Indent(held.ToJson()),
-                    json => context.Act($"messages send {held.Number} {json}")));
-                return true;
-            default:
-                return false;
-        }
+        KeyBinding Bind(
+            string name, string key, string word, string help,
+            Action<HeldMessageView, ConsoleContext> run) =>
+            new(name, key, word, help, context =>
+            {
+                before(context);
+                run(find()!, context); // else it does not apply
+            })
+            {
+                Applies = () => find() is not null,
+            };
+
+        return
+        [
+            Bind("send", "s", "sends on", "sends the message on",
+                (held, context) => context.Act($"messages send {held.Number}")),
+            Bind("change", "c", "changes", "edits its JSON; Ctrl-S sends it", Change),
+            Bind("discard", "d", "drops", "drops the message",
+                (held, context) => context.Act($"messages drop {held.Number}")),
+            Bind("discard-all", "D", "drops retries, too", "drops it and the agent's retries",
+                (held, context) => context.Act($"messages drop {held.Number} --for-good")),
+        ];
     }
+
+    private static void Change(HeldMessageView held, ConsoleContext context) => context.Open(
+        new Draft(
+            $"change {held.Number} · {held.Text} {held.Way}",
+            JsonTree.Indent(held.ToJson()),
+            json => context.Act($"messages send {held.Number} {json}")));
 }

@@ -2,26 +2,26 @@ namespace MesosMock.Console.Panes;
 
 /// <summary>What frameworks did wrong, the worst first.</summary>
 internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
-    : TablePane<Finding>('9', "Lint", null, sources.Time)
+    : TablePane<Finding>('9', "Lint", null)
 {
     private Func<string, IReadOnlyList<string>> _wrap = text => [text];
     private int _width;
     private (Finding? Finding, long End, int Width) _written;
     private (Tone Tone, string Text)[] _detail = [];
 
-    public override IReadOnlyList<Hint> Hints { get; } = Commands.Hints.OfList(
-        null,
-        new("Enter", "open", "shows message, remedy, source and evidence"),
-        new("c", "timeline", "goes to the last entry of the evidence; Esc comes back"));
+    // The number of findings of each rule and framework.
+    private Dictionary<(string Rule, string Framework), int> _siblings = [];
+
+    private (LintView? Lint, IReadOnlyList<Finding> Rows) _folded = (null, []);
 
     public override int DetailRows => 9;
 
-    protected override IReadOnlyList<TableColumn<Finding>> Columns { get; } =
+    protected override IReadOnlyList<TableColumn<Finding>> Columns => field ??=
     [
         new("SEVERITY", 9, WriteSeverity) { Compare = (one, two) => RankOf(two) - RankOf(one) },
         new("RULE", 23, (row, line) => line.Add(row.Rule)) { WidthMin = 14 },
         new("FRAMEWORK", 12, (row, line) => line.Add(row.Framework)) { Priority = 1 },
-        new("SUBJECT", 12, (row, line) => line.Add(ShortId.Shorten(row.Subject))) { Priority = 1 },
+        new("SUBJECT", 12, WriteSubject) { Priority = 1 },
         OfNumber("COUNT", 6, row => row.Count, priority: 2),
         new("LAST", 8, (row, line) =>
             line.In(Tone.Dim).Add(JournalTrail.TimeOf(row.Last), "HH:mm:ss"))
@@ -60,7 +60,28 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         }
     }
 
-    protected override IReadOnlyList<Finding> RowsOf(ClusterView view) => view.Lint.Findings;
+    public override void UseFilter(string filter)
+    {
+        base.UseFilter(filter);
+        if (View is { } view)
+        {
+            Show(RowsOf(view));
+            ReleaseRow();
+        }
+    }
+
+    /// <summary>One row for each rule and framework; with a filter, all findings.</summary>
+    protected override IReadOnlyList<Finding> RowsOf(ClusterView view)
+    {
+        var findings = view.Lint.Findings;
+        if (!ReferenceEquals(_folded.Lint, view.Lint))
+        {
+            _siblings = findings.CountBy(KindOf).ToDictionary();
+            _folded = (view.Lint, [.. findings.DistinctBy(KindOf)]);
+        }
+
+        return Filter is [_, ..] ? findings : _folded.Rows;
+    }
 
     protected override string IdOf(Finding row) => $"{row.Number}";
 
@@ -81,17 +102,32 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         return index < _detail.Length;
     }
 
-    protected override void Open(Finding row, ConsoleContext context) => context.Open(new TextPage(
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        new("open", "Enter", "open", "shows message, remedy, source and evidence", OnRow(Open)),
+        new("all", "a", "all", "lists all findings of this rule; Esc comes back",
+            OnRow((row, _) => UseFilter($"rule:={row.Rule}"))),
+        new("cause", "c", "timeline", "goes to the last entry of the evidence; Esc comes back",
+            OnRow(ShowEvidence)),
+    ];
+
+    private static (string Rule, string Framework) KindOf(Finding finding) =>
+        (finding.Rule, finding.Framework);
+
+    private void WriteSubject(Finding row, TextLine line)
+    {
+        var more = Filter is [_, ..] ? 0 : _siblings.GetValueOrDefault(KindOf(row)) - 1;
+        _ = more > 0
+            ? line.AddCount(more + 1).Add(" subjects")
+            : line.Add(ShortId.Shorten(row.Subject));
+    }
+
+    private void Open(Finding row, ConsoleContext context) => context.Open(new TextPage(
         FindingText.TitleOf(row),
         string.Join('\n', FindingText.LinesOf(row, sources.Journal).Select(one => one.Text))));
 
-    protected override bool PressOwn(string key, ConsoleContext context)
+    private void ShowEvidence(Finding row, ConsoleContext context)
     {
-        if (key != "c" || !Model.TrySelected(out var row))
-        {
-            return false;
-        }
-
         // The finding's own entry stays in the timeline longer than calls and events.
         if ((row.Evidence is [.., var last] && timeline.Reveal(entry => entry.Sequence == last))
             || timeline.Reveal(entry => entry.Kind == JournalKind.Lint && entry.Type == row.Rule
@@ -103,8 +139,6 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         {
             context.Say("the timeline has no entry of this finding", Tone.Lost);
         }
-
-        return true;
     }
 
     private static int RankOf(Finding finding) => finding.IsIgnored ? -1 : (int)finding.Severity;

@@ -17,8 +17,6 @@ internal sealed class MessagePage(
     public override string Title => $"{row.Id} {(row.Record.IsCall ? '→' : '←')} {row.Type}  "
         + string.Join(' ', Views.Select((view, i) => i == _view ? $"[{view}]" : view));
 
-    public override string Keys => "Tab other view · Enter folds · b full body · y copies";
-
     public override int Count
     {
         get
@@ -48,34 +46,28 @@ internal sealed class MessagePage(
 
     public override void Write(int place, TextLine line) => line.Add(LineAt(place));
 
-    public override bool Press(string key, ConsoleContext context)
-    {
-        switch (key)
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        new("next-view", "Tab Right", "other view",
+            "shows JSON, headers, bytes, conversation, curl",
+            _ => Show((_view + 1) % Views.Length)),
+        KeyBinding.Rare("previous-view", "Shift-Tab Left", "shows the view before",
+            _ => Show((_view + Views.Length - 1) % Views.Length)),
+        new("fold", "Enter Space", "folds", "folds or unfolds the JSON object", context =>
         {
-            case "Tab" or "Right":
-                Show((_view + 1) % Views.Length);
-                return true;
-            case "Shift-Tab" or "Left":
-                Show((_view + Views.Length - 1) % Views.Length);
-                return true;
-            case "b":
-                _isWhole = true;
-                Show(_view);
-                return true;
-            case "y":
-                context.Open(CopyMenuOf(row, context));
-                return true;
-            case "Enter" or "Space":
-                if (_tree?.Toggle(Selected) != true && Selected < Count)
-                {
-                    context.Open(new TextPage(row.Type, LineAt(Selected).Trim()));
-                }
-
-                return true;
-            default:
-                return base.Press(key, context);
-        }
-    }
+            if (_tree?.Toggle(Selected) != true && Selected < Count)
+            {
+                context.Open(new TextPage(row.Type, LineAt(Selected).Trim()));
+            }
+        }),
+        new("whole", "b", "full body", "shows all of a large message", _ =>
+        {
+            _isWhole = true;
+            Show(_view);
+        }),
+        new("copy", "y", "copies", "copies the row, in a form to choose",
+            context => context.Open(CopyMenuOf(row, context))),
+    ];
 
     private string LineAt(int place)
     {

@@ -6,8 +6,8 @@ internal sealed class OffersPane : TablePane<OfferView>
 
     private string _nothing = "no offers";
 
-    public OffersPane(ConsoleSources sources)
-        : base('5', "Offers", TargetKind.Offer, sources.Time)
+    public OffersPane()
+        : base('5', "Offers", TargetKind.Offer)
     {
         Columns =
         [
@@ -51,6 +51,13 @@ internal sealed class OffersPane : TablePane<OfferView>
                 + (quiet.Length > NamesMax ? $" and {quiet.Length - NamesMax:N0} others" : "")
                 + (quiet.Length == 1 ? " has" : " have") + " suppressed all roles";
     }
+
+    /// <summary>Offers change all the time, so the cursor stays with the agent.</summary>
+    protected override OfferView FindNewest(OfferView row) =>
+        (View?.FindAgent(row.AgentId)?.Offers ?? default)
+            .FirstOrDefault(offer => offer.FrameworkId == row.FrameworkId, row);
+
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() => [];
 
     protected override string IdOf(OfferView row) => row.Id.Value;
 

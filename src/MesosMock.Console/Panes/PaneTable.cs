@@ -5,15 +5,15 @@ internal static class PaneTable
 {
     public static IReadOnlyList<Pane> Create(ConsoleSources sources)
     {
-        var timeline = new TimelinePane(sources);
+        var (ratios, timeline) = (new RatiosPane(sources), new TimelinePane(sources));
         return
         [
-            new OverviewPane(sources),
+            new BoardPane(sources, ratios),
             new FrameworksPane(sources),
-            new AgentsPane(sources),
+            new AgentsPane(),
             new TasksPane(sources),
-            new OffersPane(sources),
-            new RatiosPane(sources),
+            new OffersPane(),
+            ratios,
             new TrafficPane(sources),
             timeline,
             new LintPane(sources, timeline),

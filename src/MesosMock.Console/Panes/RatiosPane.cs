@@ -10,7 +10,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     private readonly ObservedOutcomes _seen = new();
 
     public RatiosPane(ConsoleSources sources)
-        : base('6', "Ratios", null, sources.Time)
+        : base('6', "Ratios", null)
     {
         _values = new(sources.Time);
         Columns =
@@ -30,28 +30,6 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         ];
     }
 
-    public override IReadOnlyList<Hint> Hints { get; } =
-    [
-        new("←→", "±1", "one percent less or more; a second for a delay, off or on for a switch"),
-        new("⇧←→", "±10", "ten percent less or more, or ten seconds"),
-        new("< >", "±0.1", "a tenth of a percent less or more, or of a second"),
-        new("Enter", "type", "types a value, permanent or for a time"),
-        new("t", "for a time", "how long the value holds before it goes back to what it was"),
-        new("P", "presets", "calm, flaky or storm: all shares at once"),
-        new("o", "only", "this ratio takes everything that is not locked"),
-        new("=", "even", "makes all unlocked ratios equal, including FINISHED"),
-        new("+", "", "one percent more; at 100% the other unlocked ratios shrink"),
-        new("L", "", "locks the ratio against =, o and + of others; again: unlocks it"),
-        new("Delete", "", "sets it to 0 or off"),
-        new("r", "reset", "resets all to the configuration"),
-        new("w", "save", "saves the permanent values to the configuration file"),
-        new("↑↓ j k", "", "chooses a row; Home, End, g and G, too"),
-    ];
-
-    public override int SideRows => 10;
-
-    public override int SideWeight => 0;
-
     public override int DetailRows => 0;
 
     protected override bool IsPlain => true;
@@ -64,7 +42,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     public override void WriteNote(TextLine line) => _ = line
         .Add(_values.Shares.Sum() / (double)RatioShares.Percent, "0.##")
-        .Add("% used · seen ┃ of ")
+        .Add("% set · ┃ marks the ")
         .AddCount(_seen.Total).Add(_seen.Total == 1 ? " outcome drawn" : " outcomes drawn");
 
     public override void Point(int place, int column, double share, ConsoleContext context)
@@ -73,6 +51,16 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         if (column == BarColumn && row != RatioRow.Rest && _values.ShareOf(row) is not null)
         {
             _values.Set(row, (int)Math.Round(share * 100) * RatioShares.Percent, context);
+        }
+    }
+
+    /// <summary>Opens the form for the share of tasks that fail, from another pane.</summary>
+    public void AskForFailures(ConsoleContext context)
+    {
+        if (context.View is { } view)
+        {
+            Update(view);
+            Ask(RatioRow.Shares[0], 0, context);
         }
     }
 
@@ -86,99 +74,97 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     protected override bool WriteDetail(RatioRow row, int index, TextLine line) => false;
 
-    protected override void Open(RatioRow row, ConsoleContext context) => Ask(row, 0, context);
-
-    protected override bool PressOwn(string key, ConsoleContext context)
+    protected override void Select(int place, ConsoleContext context)
     {
-        if (!Model.TrySelected(out var row))
-        {
-            return false;
-        }
+        _values.Leave();
+        Model.Select(place);
+    }
 
-        if (KeyNames.PlaceOf(key, 0, 1, 2) is not null)
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        new("open", "Enter", "type", "types a value, permanent or for a time",
+            OnRow((row, context) => Ask(row, 0, context))),
+        new("less", "Left h", "-1", "one percent or second less; turns a switch off", Step(-10)),
+        new("more", "Right l", "+1", "one percent or second more; turns a switch on", Step(10)),
+        new("presets", "P", "presets", "calm, flaky or storm: all shares at once", OpenPresets),
+        new("zero", "Delete", "", "sets it to 0 or off", OnValue(_values.Clear)),
+        new("reset", "r", "reset", "resets all to the configuration", context =>
         {
             _values.Leave();
-            return false;
-        }
+            context.Act("ratio reset");
+        }),
+        new("write", "w", "save", "saves the permanent values to the configuration file",
+            context => context.Act("ratio save")),
+        KeyBinding.Rare("much-less", "Shift-Left", "ten less", Step(-100)),
+        KeyBinding.Rare("much-more", "Shift-Right", "ten more", Step(100)),
+        KeyBinding.Rare("little-less", "<", "a tenth less", Step(-1)),
+        KeyBinding.Rare("little-more", ">", "a tenth more", Step(1)),
+        KeyBinding.Rare("for-a-time", "t", "asks how long the value holds",
+            OnRow((row, context) => Ask(row, 1, context))),
+        KeyBinding.Rare("only", "o", "gives this ratio all that is not locked", OnShare(GiveAll)),
+        KeyBinding.Rare("even", "=", "makes all unlocked ratios equal, including FINISHED",
+            OnShare((_, context) => Set(RatioShares.Even(_values.Shares, _values.Locks), context))),
+        KeyBinding.Rare("raise", "+", "one percent more; at 100% the other ratios shrink",
+            OnShare((_, context) => Set(
+                RatioShares.Raise(
+                    _values.Shares, _values.Locks, Model.Selected, RatioShares.Percent),
+                context))),
+        KeyBinding.Rare("lock", "L",
+            "locks the ratio against changes by the others; again: unlocks",
+            OnShare((row, _) => _values.ToggleLock(row))),
+    ];
 
-        switch (key)
+    private Action<ConsoleContext> Step(int tenths) =>
+        OnValue((row, context) => _values.Step(row, tenths, context));
+
+    private Action<ConsoleContext> OnValue(Action<RatioRow, ConsoleContext> run) =>
+        OnRow((row, context) =>
         {
-            case "t":
-                Ask(row, 1, context);
-                return true;
-            case "P":
-                context.Open(new Menu("presets", "sets all ratios at once; u undoes",
-                    [.. RatioPreset.All.Select(one => new MenuEntry(
-                        one.Letter, one.Name, () => _values.Set(one.Values, context))
-                    {
-                        Note = one.Note,
-                    })]));
-                return true;
-            case "r":
-                _values.Leave();
-                context.Act("ratio reset");
-                return true;
-            case "w":
-                context.Act("ratio save");
-                return true;
-            case "o" or "=" or "+" or "L":
-                PressSum(key, row, context);
-                return true;
-            default:
-                return PressValue(key, row, context);
+            if (row == RatioRow.Rest)
+            {
+                SayRest(context);
+                return;
+            }
+
+            run(row, context);
+        });
+
+    private Action<ConsoleContext> OnShare(Action<RatioRow, ConsoleContext> run) =>
+        OnRow((row, context) =>
+        {
+            if (!row.IsShare)
+            {
+                context.Say("only the six ratios of task outcomes share 100%", Tone.Lost);
+                return;
+            }
+
+            run(row, context);
+        });
+
+    private void OpenPresets(ConsoleContext context)
+    {
+        if (View is not null)
+        {
+            context.Open(new Menu("presets", "sets all ratios at once; u undoes",
+                [.. RatioPreset.All.Select(one => new MenuEntry(
+                    one.Letter, one.Name, () => _values.Set(one.Values, context))
+                {
+                    Note = one.Note,
+                })]));
         }
     }
 
-    private bool PressValue(string key, RatioRow row, ConsoleContext context)
+    private void GiveAll(RatioRow row, ConsoleContext context)
     {
-        var tenths = KeyNames.TenthsOf(key);
-        if (tenths == 0 && key != "Delete")
-        {
-            return false;
-        }
-
-        if (row == RatioRow.Rest)
-        {
-            SayRest(context);
-        }
-        else if (tenths != 0)
-        {
-            _values.Step(row, tenths, context);
-        }
-        else
-        {
-            _values.Clear(row, context);
-        }
-
-        return true;
-    }
-
-    private void PressSum(string key, RatioRow row, ConsoleContext context)
-    {
-        if (!row.IsShare)
-        {
-            context.Say("only the six ratios of task outcomes share 100%", Tone.Lost);
-            return;
-        }
-
-        if (key == "L")
-        {
-            _values.ToggleLock(row);
-            return;
-        }
-
-        var (shares, locks, place) = (_values.Shares, _values.Locks, Model.Selected);
-        var next = key switch
-        {
-            "o" => RatioShares.Only(shares, locks, place),
-            "=" => RatioShares.Even(shares, locks),
-            _ => RatioShares.Raise(shares, locks, place, RatioShares.Percent),
-        };
-        context.Remark = key != "o" ? ""
-            : next[place] == RatioShares.Whole ? $"all tasks end {row.Name} now"
+        var next = RatioShares.Only(_values.Shares, _values.Locks, Model.Selected);
+        context.Remark = next[Model.Selected] == RatioShares.Whole
+            ? $"all tasks end {row.Name} now"
             : $"{row.Name} takes everything that is not locked";
-        _values.Set(RatioRow.Shares.Zip(next), context);
+        Set(next, context);
     }
+
+    private void Set(int[] shares, ConsoleContext context) =>
+        _values.Set(RatioRow.Shares.Zip(shares), context);
 
     private static void SayRest(ConsoleContext context) =>
         context.Say("FINISHED gets what the others leave", Tone.Lost);

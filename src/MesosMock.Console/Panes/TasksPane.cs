@@ -1,5 +1,3 @@
-using MesosMock.Protocol.V1;
-
 namespace MesosMock.Console.Panes;
 
 /// <summary>Active, unreachable and recently ended tasks.</summary>
@@ -17,7 +15,7 @@ internal sealed class TasksPane : TablePane<TaskView>
     private (ClusterView? View, string Filter, string Text) _unmatched = (null, "", "");
 
     public TasksPane(ConsoleSources sources)
-        : base('4', "Tasks", TargetKind.Task, sources.Time)
+        : base('4', "Tasks", TargetKind.Task)
     {
         _rows = new(sources.Time);
         Columns =
@@ -30,7 +28,7 @@ internal sealed class TasksPane : TablePane<TaskView>
             new("ID", 14, (task, line) => line.Add(task.Id.Value)) { IsId = true, Priority = 1 },
             new("STATE", 18, (task, line) =>
             {
-                TaskStateText.WriteAligned(task.State, line, IsUnhealthy(task));
+                TaskStateText.WriteAligned(task.State, line, TaskStateText.IsUnhealthy(task));
                 _findings.WriteMark(task, View, line);
                 _faults.WriteMark(task, line);
             })
@@ -61,16 +59,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         ];
     }
 
-    public override IReadOnlyList<Hint> Hints { get; } = Commands.Hints.OfList(
-        TargetKind.Task,
-        new("f", "force", "sends any state, by letters"),
-        new("Enter", "why", "explains the state and shows the whole history"),
-        new("a", "ended", "shows tasks that ended, too, after the others; again: without them"),
-        new("l", "", "shows the linter's findings about it, with evidence; Esc comes back"));
-
     protected override IReadOnlyList<TableColumn<TaskView>> Columns { get; }
-
-    public override int SideRows => 8;
 
     protected override string NothingThere => View is { AwaitedAgents.Count: > 0 and var count }
         ? $"no tasks until agents re-register with the new master; {count:N0} are missing"
@@ -102,17 +91,19 @@ internal sealed class TasksPane : TablePane<TaskView>
         if (View is { } view)
         {
             Show(RowsOf(view));
+            ReleaseRow();
         }
     }
 
-    protected override void Open(TaskView row, ConsoleContext context)
-    {
-        if (View is { } view)
-        {
-            var (question, answer) = TaskStory.Of(row, view, context.Sources.Journal);
-            Explain(row, question, answer, context);
-        }
-    }
+    protected override void Explain(TaskView row, ClusterView view, ConsoleContext context) =>
+        Explanations.OfTask(row, view, context);
+
+    protected override TaskView FindNewest(TaskView row) =>
+        View is { } view ? TaskRows.FindNewest(row, view) : row;
+
+    protected override Tone TroubleOf(TaskView row) => TaskStateText.IsUnhealthy(row) ? Tone.Failed
+        : TaskStateText.IsTrouble(row.State) ? TaskStateText.ToneOf(row.State)
+        : Tone.Text;
 
     protected override IEnumerable<Finding> FindingsOf(TaskView row, ClusterView view) =>
         FindingText.About(row, view);
@@ -138,65 +129,34 @@ internal sealed class TasksPane : TablePane<TaskView>
 
     protected override TargetKey KeyOf(TaskView row) => TaskRows.KeyOf(row);
 
-    /// <summary>Names the framework if the ID alone would also select another task, by its ID or
-    /// its name.</summary>
-    protected override IReadOnlyList<TargetKey> Name(IReadOnlyList<TaskView> rows)
+    protected override IReadOnlyList<TargetKey> Name(IReadOnlyList<TaskView> rows) =>
+        TaskRows.NamesOf(rows, View is { } view ? RowsOf(view) : []);
+
+    // A list with a row has a snapshot.
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        new("force", "f", "force", "sends any state, by letters",
+            OnTargets((keys, context) => context.Open(ChaosMenus.ForStates(keys, context)))),
+        new("open", "Enter", "why", "explains the state and shows the whole history",
+            OnRow((row, context) => Explain(row, View!, context))),
+        new("all", "a", "ended", "shows tasks that ended, too; again: without them", ToggleEnded),
+        new("findings", "l", "", "shows the linter's findings about it",
+            OnRow((row, context) => ShowFindings(row, View!, context))),
+    ];
+
+    private void ToggleEnded(ConsoleContext context)
     {
-        var seen = rows.Select(row => row.Id.Value).Distinct()
-            .ToDictionary(id => id, _ => 0, StringComparer.Ordinal);
-        foreach (var task in View is { } view ? RowsOf(view) : [])
-        {
-            Count(task.Id.Value);
-            if (task.Info.Name != task.Id.Value)
-            {
-                Count(task.Info.Name);
-            }
-        }
-
-        return [.. rows.Select(row => seen[row.Id.Value] > 1 ? KeyOf(row) : new(row.Id.Value))];
-
-        void Count(string word)
-        {
-            if (seen.TryGetValue(word, out var count))
-            {
-                seen[word] = count + 1;
-            }
-        }
-    }
-
-    protected override bool PressOwn(string key, ConsoleContext context)
-    {
-        if (key == "a")
-        {
-            _withEnded = !_withEnded;
-            Show(View is { } view ? RowsOf(view) : []);
-            context.Say(
-                _withEnded ? "ended tasks are shown, too" : "ended tasks are hidden");
-        }
-        else if (key == "f")
-        {
-            if (HasTargets(context, out var keys))
-            {
-                context.Open(ChaosMenus.ForStates(keys, context));
-            }
-        }
-        else if (key == "l" && View is { } view && Model.TrySelected(out var row))
-        {
-            ShowFindings(row, view, context);
-        }
-        else
-        {
-            return false;
-        }
-
-        return true;
+        _withEnded = !_withEnded;
+        Show(View is { } view ? RowsOf(view) : []);
+        ReleaseRow();
+        context.Say(_withEnded ? "ended tasks are shown, too" : "ended tasks are hidden");
     }
 
     private void ShowFindings(TaskView row, ClusterView view, ConsoleContext context)
     {
         if (FindingsOf(row, view).ToArray() is [_, ..] findings)
         {
-            ShowFindings(findings, context);
+            Explanations.ShowFindings(findings, view, context);
             return;
         }
 
@@ -238,7 +198,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         {
             case 0:
                 TaskStateText.WriteState(row.State, line);
-                _ = IsUnhealthy(row) ? line.Add(Tone.Failed, " unhealthy") : line;
+                _ = TaskStateText.IsUnhealthy(row) ? line.Add(Tone.Failed, " unhealthy") : line;
                 _ = line.Add(Tone.Dim, "  for ").In(Tone.Text).AddTime(SinceOf(row))
                     .Add(Tone.Dim, "  agent ").Add(Tone.Text, ShortId.Of(row.AgentId.Value))
                     .Add(' ').Add(View?.FindAgent(row.AgentId)?.Hostname ?? "")
@@ -280,9 +240,6 @@ internal sealed class TasksPane : TablePane<TaskView>
 
         return true;
     }
-
-    private static bool IsUnhealthy(TaskView task) => task.State == TaskState.Running
-        && task.Statuses.Count > 0 && task.Statuses[task.Statuses.Count - 1].Healthy == false;
 
     private TimeSpan SinceOf(TaskView task)
     {

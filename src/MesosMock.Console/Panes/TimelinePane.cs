@@ -2,7 +2,7 @@ namespace MesosMock.Console.Panes;
 
 /// <summary>Actions and their consequences, with the newest at the end.</summary>
 internal sealed class TimelinePane(ConsoleSources sources)
-    : TablePane<TimelineRow>('8', "Timeline", null, sources.Time)
+    : TablePane<TimelineRow>('8', "Timeline", null)
 {
     public const int RowsMax = 4_096;
 
@@ -28,22 +28,13 @@ internal sealed class TimelinePane(ConsoleSources sources)
     private readonly TimelineFeed _next = new(RowsMax);
     private (long After, long Last) _counted = (-1, 0);
 
-    public override IReadOnlyList<Hint> Hints { get; } =
-    [
-        new("a", "all", "shows every call, event and timer; again: only what matters"),
-        new("c", "cause", "goes to the cause"),
-        new("E", "export", "writes all actions, or the marked ones, into a scenario file"),
-        .. Commands.Hints.OfList(null),
-        new("End", "", "follows the newest entry"),
-        new("kind:fault", "", "in a filter: a kind; subject:S2, what:partition"),
-    ];
-
     protected override IReadOnlyList<TableColumn<TimelineRow>> Columns { get; } =
     [
         new("SEQ", 8, (row, line) => line.In(Tone.Dim).Add(row.Entry.Sequence))
         {
             IsRight = true,
             IsId = true,
+            IsHiddenAtFirst = true,
             Priority = 2,
             Number = row => row.Entry.Sequence,
         },
@@ -56,7 +47,9 @@ internal sealed class TimelinePane(ConsoleSources sources)
         new("KIND", 8, (row, line) =>
             line.In(JournalTrail.ToneOf(row.Entry)).Add(JournalTrail.WordOf(row.Entry.Kind))),
         new("WHAT", 45, (row, line) => line.Add(
-            row.Entry.Kind == JournalKind.Lint ? JournalTrail.ToneOf(row.Entry) : Tone.Text,
+            row.Entry.Kind is JournalKind.Lint or JournalKind.Event
+                ? JournalTrail.ToneOf(row.Entry)
+                : Tone.Text,
             row.Text))
         {
             IsWide = true,
@@ -69,11 +62,10 @@ internal sealed class TimelinePane(ConsoleSources sources)
             _ = row.Entry.Cause > 0 ? line.In(Tone.Dim).Add(row.Entry.Cause) : line)
         {
             IsRight = true,
+            IsHiddenAtFirst = true,
             Priority = 4,
         },
     ];
-
-    public override bool IsStrip => true;
 
     public override IEnumerable<long> MarkedEntries =>
         Model.Marks > 0 ? Model.Targets().Select(row => row.Entry.Sequence) : [];
@@ -141,6 +133,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
         }
 
         UseFilter("");
+        ReleaseRow();
         Model.Select(Enumerable.Range(0, Model.Count).Last(place => Has(Model.RowAt(place))));
         return true;
     }
@@ -209,31 +202,22 @@ internal sealed class TimelinePane(ConsoleSources sources)
         return true;
     }
 
-    protected override bool PressOwn(string key, ConsoleContext context)
-    {
-        if (key == "a")
-        {
-            _feed.Begin(!_feed.IsAll);
-            Read(_feed, 0, _last);
-            Show(_shown = [.. _feed.Rows]);
-            context.Say(_feed.IsAll
-                ? "every entry of the journal"
-                : "actions, faults, findings, and changes of frameworks, agents and tasks");
-        }
-        else if (key == "c" && Model.TrySelected(out var row))
-        {
-            ShowCause(row, context);
-        }
-        else if (key == "E")
-        {
-            context.Open(ScenarioExport.FormOf(MarkedEntries.ToHashSet(), context));
-        }
-        else
-        {
-            return false;
-        }
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        new("all", "a", "all", "shows every call, event and timer; again: only what matters",
+            ToggleAll),
+        new("cause", "c", "cause", "goes to the cause", OnRow(ShowCause)),
+    ];
 
-        return true;
+    private void ToggleAll(ConsoleContext context)
+    {
+        _feed.Begin(!_feed.IsAll);
+        Read(_feed, 0, _last);
+        Show(_shown = [.. _feed.Rows]);
+        ReleaseRow();
+        context.Say(_feed.IsAll
+            ? "every entry of the journal"
+            : "actions, faults, findings, and changes of frameworks, agents and tasks");
     }
 
     /// <summary>Selects the nearest visible cause.</summary>

@@ -4,8 +4,12 @@ namespace MesosMock.Console.Panes;
 
 /// <summary>Calls and events, with the newest at the end.</summary>
 internal sealed class TrafficPane(ConsoleSources sources)
-    : TablePane<TrafficRow>('7', "Traffic", null, sources.Time)
+    : TablePane<TrafficRow>('7', "Traffic", null)
 {
+    // The room in the title for the time that an acknowledgement took.
+    private const int DelayRoom = 34;
+
+    private readonly TrafficMeter _meter = new(sources);
     private readonly List<TrafficRow> _rows = [];
     private readonly Dictionary<Bytes, TrafficRow> _unacknowledged = [];
     private IReadOnlyList<TrafficRow> _shown = [];
@@ -15,17 +19,8 @@ internal sealed class TrafficPane(ConsoleSources sources)
     private long _last;
     private long _seen;
     private int _held;
-
-    public override IReadOnlyList<Hint> Hints { get; } =
-    [
-        new("Enter", "open", "opens the message: JSON, headers, bytes, conversation, curl"),
-        new("[  ]", "same task", "goes to the previous or next message of the same task"),
-        new("y", "copy…", "copies it as curl, JSON or a line"),
-        new("h", "", "messages that are held on their way: read, change, send on, drop"),
-        .. Commands.Hints.OfList(null).Where(hint => hint.Keys is not "y"),
-        new("End", "", "follows the newest message"),
-        new("size:>10k", "", "in a filter: greater; latency:>50ms, code:4, type:UPDATE"),
-    ];
+    private bool _hidesRoutine;
+    private TrafficRow? _acknowledged;
 
     protected override IReadOnlyList<TableColumn<TrafficRow>> Columns { get; } =
     [
@@ -33,32 +28,32 @@ internal sealed class TrafficPane(ConsoleSources sources)
         {
             IsRight = true,
             IsId = true,
+            IsHiddenAtFirst = true,
             Priority = 3,
             Number = row => row.Record.Sequence,
         },
-        new("TIME", 12, (row, line) => line.Add(row.Record.Time, "HH:mm:ss.fff"))
-        {
-            Priority = 1,
-        },
+        new("TIME", 12, (row, line) => line.Add(row.Record.Time, "HH:mm:ss.fff")),
         new("DIR", 5, (row, line) => line.Add(row.Record.IsCall ? "→ in" : "← out")),
-        new("TYPE", 18, (row, line) => line.In(ToneOf(row)).Add(row.Type)),
-        new("FRAMEWORK", 14, (row, line) => line.Add(row.Framework)) { Priority = 2 },
-        new("TASK", 14, WriteTasks) { IsWide = true },
-        new("STATE", 12, (row, line) => line.Add(row.State)),
+        new("TYPE", 12, (row, line) => line.In(ToneOf(row)).Add(row.Type)),
+        new("FRAMEWORK", 12, (row, line) => line.Add(row.Framework)) { Priority = 3 },
+        new("TASK", 14, WriteTasks) { WidthMin = 11 },
+        new("STATE", 11, (row, line) => line.Add(TaskStateText.TroubleOf(row.State), row.State)),
         new("CODE", 4, (row, line) =>
-            _ = row.Record.Status > 0 ? line.In(ToneOf(row)).Add(row.Record.Status) : line),
-        OfNumber("SIZE", 8, row => row.Record.Size, priority: 3),
+            _ = row.Record.Status > 0 ? line.In(ToneOf(row)).Add(row.Record.Status) : line)
+        {
+            Priority = 2,
+        },
+        new("RESULT", 35, WriteResult) { IsWide = true },
+        OfNumber("SIZE", 8, row => row.Record.Size, priority: 4),
         new("LATENCY", 9, WriteDelay)
         {
             IsRight = true,
-            Priority = 3,
+            Priority = 4,
             FileTitle = "latency_ms",
             IsDuration = true,
             Number = row => row.Delay?.TotalMilliseconds ?? double.NaN,
         },
     ];
-
-    public override bool IsStrip => true;
 
     protected override string NothingThere => sources.Traffic?.Totals.Messages > 0
         ? "messages are recorded from now on; earlier ones are not available"
@@ -74,6 +69,25 @@ internal sealed class TrafficPane(ConsoleSources sources)
         : "";
 
     protected override long Newer => (sources.Traffic?.Totals.Messages ?? _seen) - _seen;
+
+    public override void Watch(ClusterView view) => _meter.Update();
+
+    public override void WriteNote(TextLine line)
+    {
+        base.WriteNote(line);
+        var figures = (_hidesRoutine ? " · without routine" : "") + _meter.Describe();
+        _ = line.Span.Length + figures.Length <= line.Room ? line.Add(figures) : line;
+        if (_acknowledged is { } update && line.Span.Length + DelayRoom <= line.Room)
+        {
+            WriteDelay(update, line.Add(" · last acknowledged in "));
+        }
+    }
+
+    public override void UseFilter(string filter)
+    {
+        base.UseFilter(filter);
+        ShowAgain();
+    }
 
     protected override IReadOnlyList<TrafficRow> RowsOf(ClusterView view)
     {
@@ -93,7 +107,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
         _last = records[^1].Sequence;
         Forget(traffic.First);
-        return _shown = [.. _rows];
+        return Choose();
     }
 
     protected override string IdOf(TrafficRow row) => row.Id;
@@ -133,37 +147,53 @@ internal sealed class TrafficPane(ConsoleSources sources)
         return place < others.Count;
     }
 
-    protected override bool PressOwn(string key, ConsoleContext context)
+    protected override Tone TroubleOf(TrafficRow row) =>
+        row.Record.Interference is { KeepsBack: true } ? Tone.Lost : Tone.Text;
+
+    protected override void OpenCopyMenu(ConsoleContext context) =>
+        OnRow((row, _) => context.Open(MessagePage.CopyMenuOf(row, context)))(context);
+
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        new("open", "Enter", "open", "opens the message: JSON, headers, bytes, conversation, curl",
+            OnRow((row, context) =>
+                context.Open(new MessagePage(row, Conversation(row), context.Sources.Url)))),
+        new("routine", "r", "routine", "hides heartbeats, offers and declines; again: shows them",
+            context =>
+            {
+                _hidesRoutine = !_hidesRoutine;
+                ShowAgain();
+                context.Say($"routine messages are {(_hidesRoutine ? "hidden" : "shown")}");
+            }),
+        new("held", "h", "held", "lists the messages that are held on their way", HeldPage.Open),
+        new("next-of-task", "]", "", "goes to the next message of the same task",
+            OnRow((row, _) => Walk(row, 1))),
+        new("previous-of-task", "[", "", "goes to the previous message of the same task",
+            OnRow((row, _) => Walk(row, -1))),
+    ];
+
+    /// <summary>Whether it is routine. A message that was refused or hit by a fault never is.
+    /// </summary>
+    private static bool IsRoutine(TrafficRow row) =>
+        row.IsUndisturbed
+        && row.Type is "HEARTBEAT" or "OFFERS" or "DECLINE" or "SUPPRESS" or "REVIVE";
+
+    /// <summary>Acknowledgements are shown in their updates, unless a filter asks for them.
+    /// </summary>
+    private IReadOnlyList<TrafficRow> Choose()
     {
-        if (key == "h")
-        {
-            HeldPage.Open(context);
-            return true;
-        }
+        var wantsAll = Filter?.Contains("ack", StringComparison.OrdinalIgnoreCase) == true;
+        return _shown =
+        [
+            .. _rows.Where(row =>
+                (wantsAll || !row.IsFolded) && !(_hidesRoutine && IsRoutine(row))),
+        ];
+    }
 
-        if (!Model.TrySelected(out var row))
-        {
-            return false;
-        }
-
-        if (key == "Enter")
-        {
-            context.Open(new MessagePage(row, Conversation(row), context.Sources.Url));
-        }
-        else if (key == "y")
-        {
-            context.Open(MessagePage.CopyMenuOf(row, context));
-        }
-        else if (key == "[" || key == "]")
-        {
-            Walk(row, key == "[" ? -1 : 1);
-        }
-        else
-        {
-            return false;
-        }
-
-        return true;
+    private void ShowAgain()
+    {
+        Show(Choose());
+        ReleaseRow();
     }
 
     /// <summary>All messages about the same task; without a task only the message itself.</summary>
@@ -181,7 +211,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
     {
         // A RECONCILE call may contain every task.
         var ids = row.TaskIds.ToHashSet(StringComparer.Ordinal);
-        return ids.Count > 0 ? [.. _shown.Where(one => one.TaskIds.Any(ids.Contains))] : [row];
+        return ids.Count > 0 ? [.. _rows.Where(one => one.TaskIds.Any(ids.Contains))] : [row];
     }
 
     private void Walk(TrafficRow from, int step)
@@ -205,13 +235,16 @@ internal sealed class TrafficPane(ConsoleSources sources)
             return;
         }
 
-        if (!row.Record.IsCall)
+        if (!row.Record.IsCall && row.Record.Interference?.Kind
+            is not (InterferenceKind.Lost or InterferenceKind.Swallowed))
         {
             _unacknowledged[uuid] = row;
         }
-        else if (_unacknowledged.Remove(uuid, out var update))
+        else if (row is { Record.IsCall: true, IsUndisturbed: true }
+            && _unacknowledged.Remove(uuid, out var update))
         {
-            update.Delay = row.Record.Time - update.Record.Time;
+            (update.Delay, row.IsFolded) = (row.Record.Time - update.Record.Time, true);
+            _acknowledged = update;
         }
     }
 
@@ -235,7 +268,35 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     private static Tone ToneOf(TrafficRow row) => row.Record.Status >= 400 || row.Type == "ERROR"
         ? Tone.Failed
-        : row.Record.IsCall ? Tone.Accent : Tone.Text;
+        : row.Type is "HEARTBEAT" or "OFFERS" or "DECLINE" or "ACKNOWLEDGE" ? Tone.Dim
+        : row.Record.IsCall ? Tone.Accent
+        : Tone.Text;
+
+    /// <summary>What became of a message: what a fault did, a refusal, or its acknowledgement.
+    /// </summary>
+    private static void WriteResult(TrafficRow row, TextLine line)
+    {
+        var record = row.Record;
+        if (record.Interference is { } fault)
+        {
+            _ = fault.KeepsBack
+                ? line.Add(Tone.Lost, $"✖ {fault} ")
+                : line.Add(Tone.Changing, $"◐ {fault} ");
+        }
+
+        if (record.Status >= 400)
+        {
+            _ = line.Add(Tone.Failed, $"✖ {record.Status} {record.Answer}");
+        }
+        else if (row is { Record.IsCall: false, Delay: not null })
+        {
+            WriteDelay(row, line.Add(Tone.Running, "✓ ").Add(Tone.Dim, "acknowledged in "));
+        }
+        else if (record is { IsCall: false, Interference: null, Message.UpdateUuid: not null })
+        {
+            _ = line.Add(Tone.Changing, "◐ not acknowledged");
+        }
+    }
 
     private static void WriteTasks(TrafficRow row, TextLine line)
     {

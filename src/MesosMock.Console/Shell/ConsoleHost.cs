@@ -154,7 +154,13 @@ internal sealed class ConsoleHost : IDisposable
     }
 
     /// <summary>Suspends the process, and redraws the screen afterwards.</summary>
-    public void Suspend() => Post(() => Leave(isSuspended: true));
+    public void Suspend() => Post(() =>
+    {
+        if (_options.Facts.CanSuspend)
+        {
+            Leave(isSuspended: true);
+        }
+    });
 
     /// <summary>Takes the terminal again after a signal had stopped the process.</summary>
     public void Resume()

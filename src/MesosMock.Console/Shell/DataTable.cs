@@ -62,6 +62,11 @@ internal sealed class DataTable : View
     {
         // The scroll bar depends on the number of rows, and changes the available width meanwhile.
         _isShowing = true;
+        if (VerticalScrollBar.GetScheme() != _look().Border)
+        {
+            _ = VerticalScrollBar.SetScheme(_look().Border);
+        }
+
         _model.Settle();
         _heads = _model.Heads;
         _widths = ColumnLayout.Arrange(_heads, _model.IsHidden, Viewport.Width - 2);
@@ -211,6 +216,7 @@ internal sealed class DataTable : View
     {
         var print = default(HashCode);
         print.Add(LookOf(place));
+        print.Add(_model.TroubleOf(place));
         print.Add(_model.IsMarked(place));
         for (var column = 0; column < _widths.Length; column++)
         {
@@ -230,7 +236,8 @@ internal sealed class DataTable : View
         var look = LookOf(place);
         var sign = look == RowLook.Normal ? " " : _model.IsMarked(place) ? "*" : "▸";
         var cells = new ToneText[_widths.Length + 1];
-        cells[SignColumn] = new(sign, Plain);
+        var trouble = _model.TroubleOf(place);
+        cells[SignColumn] = new(sign, Colour(Plain, trouble));
         for (var column = 0; column < _widths.Length; column++)
         {
             var width = _line.Room = _widths[column];
@@ -240,11 +247,16 @@ internal sealed class DataTable : View
                 ? ToneDrawing.FitId(cell.Text, width)
                 : ToneDrawing.Fit(cell.Text, width);
             var runs = cell.Runs.Length > 0 ? cell.Runs : Plain;
-            cells[column + 1] = new(text, runs);
+            cells[column + 1] = new(text, Colour(runs, trouble));
         }
 
         return new(look, cells);
     }
+
+    /// <summary>A row in trouble has its colour all along, except for bars.</summary>
+    private static TextRun[] Colour(TextRun[] runs, Tone trouble) => trouble == Tone.Text
+        ? runs
+        : Array.ConvertAll(runs, run => run.RowLook is null ? run with { Tone = trouble } : run);
 
     private void DrawTitles()
     {
@@ -310,7 +322,8 @@ internal sealed class DataTable : View
     }
 
     private RowLook LookOf(int place) =>
-        IsActive && place == _model.Selected ? RowLook.Selected
+        IsActive && place == _model.Selected
+            ? _model.TroubleOf(place) == Tone.Text ? RowLook.Selected : RowLook.Alarm
         : _model.IsMarked(place) ? RowLook.Marked
         : RowLook.Normal;
 

@@ -40,7 +40,7 @@ internal abstract class DialogView : Dialog
         Form form => new FormView(form, look),
         Draft draft => new DraftView(draft, look),
         Chooser chooser => new ChooserView(chooser, app, look),
-        Page page => new PageView(page, look),
+        Page page => new PageView(page, app.Context, look),
         _ => throw new ArgumentException($"{dialog.GetType()} has no view", nameof(dialog)),
     };
 
@@ -289,14 +289,15 @@ internal sealed class ChooserView : DialogView
 internal sealed class PageView : DialogView
 {
     private readonly Page _page;
+    private readonly ConsoleContext _context;
     private readonly DataTable _list;
     private readonly TextField _search;
     private readonly LineView _keys;
 
-    public PageView(Page page, Func<Look> look)
+    public PageView(Page page, ConsoleContext context, Func<Look> look)
         : base(page, look)
     {
-        _page = page;
+        (_page, _context) = (page, context);
         _list = new DataTable(page, look, hasTitles: false) { Height = Dim.Fill(1) };
         _keys = new LineView(look, WriteKeys)
         {
@@ -338,8 +339,10 @@ internal sealed class PageView : DialogView
             return index == 0;
         }
 
-        _ = line.Add(Tone.Dim, _page.Keys.Length > 0 ? $"{_page.Keys} · " : "")
-            .Add("/ search · Esc closes");
+        var all = _page.Bindings;
+        _ = line.Add(Tone.Dim, string.Join(" · ", all
+            .Where(one => one.Word.Length > 0 && one.Applies())
+            .Select(one => $"{_context.KeyOf(one.Name, all)} {one.Word}")));
         if (_page.Wanted.Length > 0)
         {
             _ = line.Add(" · /").Add(_page.Wanted).Add(

@@ -4,12 +4,6 @@ namespace MesosMock.Console.Shell;
 /// important keys.</summary>
 internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
 {
-    // From this width on, the first line uses whole words.
-    private const int WordsWidth = 110;
-
-    // Below this width, the address is left out.
-    private const int UrlWidth = 60;
-
     // The shortest titles that still differ.
     private const int LettersFew = 3;
     private const int LettersMin = 2;
@@ -19,21 +13,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
     private readonly List<(int End, Action Click)> _keys = [];
     private int _undoStart = int.MaxValue;
 
-    public bool WriteFacts(TextLine line)
-    {
-        WriteFacts(line, hasSeed: true);
-        if (line.Span.Length > line.Room)
-        {
-            WriteFacts(line.Clear(), hasSeed: false);
-        }
-
-        if (app.Context.IsReadOnly && line.Span.Length + 5 < line.Room)
-        {
-            _ = line.PadTo(line.Room - 5).Add(Tone.Danger, " RO ");
-        }
-
-        return true;
-    }
+    public bool WriteFacts(TextLine line) => StatusLine.Write(app, line);
 
     public bool WriteTabs(TextLine line)
     {
@@ -69,21 +49,24 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         _keys.Clear();
         if (app.Context.Dialog is not null)
         {
-            WriteKey(Hints.Close, line);
+            WriteKey("Esc", "close", () => app.Press("Esc"), line);
             return true;
         }
 
-        var help = Hints.Everywhere.First(hint => hint.Keys == "?");
-        foreach (var hint in app.Pane.Hints.Concat(Hints.Everywhere))
+        var (map, all) = (app.Context.Keys, app.Bindings);
+        var shown = all.Where(one => one.Word.Length > 0 && one.Applies())
+            .Select(one => (Binding: one, Key: map.KeysOf(one, all).FirstOrDefault("")))
+            .Where(one => one.Key.Length > 0).ToLookup(one => one.Binding.Name == GlobalKeys.Help);
+        var end = line.Room - shown[true].Sum(one => WidthOf(one.Key, one.Binding.Word));
+        foreach (var (binding, key) in shown[false].Concat(shown[true]))
         {
-            if (hint.Word.Length > 0 && hint != help
-                && line.Span.Length + WidthOf(hint) + WidthOf(help) <= line.Room)
+            if (binding.Name == GlobalKeys.Help
+                || line.Span.Length + WidthOf(key, binding.Word) <= end)
             {
-                WriteKey(hint, line);
+                WriteKey(key, binding.Word, () => app.Run(binding.Name), line);
             }
         }
 
-        WriteKey(help, line);
         return true;
     }
 
@@ -130,28 +113,16 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
     {
         if (x >= _undoStart)
         {
-            _ = app.Press("u");
+            app.Run(GlobalKeys.Undo);
         }
     }
 
-    private static int WidthOf(Hint hint) => $" {hint.Keys} {hint.Word}  ".Length;
+    private static int WidthOf(string key, string word) => $" {key} {word} ".Length;
 
-    private static void WriteLint(LintView lint, TextLine line)
+    private void WriteKey(string key, string word, Action click, TextLine line)
     {
-        var label = "  lint";
-        foreach (var (severity, count) in lint.From(Severity.Warning).CountBy(one => one.Severity))
-        {
-            _ = line.Add(FindingText.ToneOf(severity), label).Add(' ')
-                .Add(FindingText.SignOf(severity)).AddCount(count);
-            label = "";
-        }
-    }
-
-    private void WriteKey(Hint hint, TextLine line)
-    {
-        _ = line.Add(Tone.Text, " ").Add(Tone.Key, hint.Keys)
-            .Add(Tone.Text, " ").Add(hint.Word).Add("  ");
-        _keys.Add((line.Span.Length, () => _ = hint.Key is { } key && app.Press(key)));
+        _ = line.Add(Tone.Text, " ").Add(Tone.Key, key).Add(Tone.Text, " ").Add(word).Add(' ');
+        _keys.Add((line.Span.Length, click));
     }
 
     private void WriteEcho(LastAction echo, TextLine line)
@@ -168,45 +139,5 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
             _undoStart = line.Room - echo.Undo.Length - 1;
             _ = line.PadTo(_undoStart).Add(Tone.Key, echo.Undo);
         }
-    }
-
-    private void WriteFacts(TextLine line, bool hasSeed)
-    {
-        var context = app.Context;
-        var isNarrow = line.Room < UrlWidth;
-        _ = line.Add(Tone.Title, isNarrow ? " " : " MesosMock  ");
-        _ = context.Sources.Url.Length == 0 ? line.Add(Tone.Changing, "starting…")
-            : isNarrow || context.Sources.Problem.Length > 0 ? line
-            : line.Add(Tone.Accent, context.Sources.Url);
-        if (context.Sources.Problem.Length > 0)
-        {
-            _ = line.Add("  ").Add(Tone.Failed, context.Sources.Problem);
-            return;
-        }
-
-        if (context.View is not { } view)
-        {
-            return;
-        }
-
-        _ = line.Add(Tone.Dim, "  up ").In(Tone.Text).AddTime(view.Now - view.Master.StartedAt);
-        _ = view.Clock.IsPaused ? line.Add(Tone.Changing, "  ‖ paused")
-            : view.Clock.Speed is not 1 and var speed
-                ? line.Add(Tone.Changing, "  ").Add(speed, "0.###").Add("x")
-            : line;
-        MasterText.WriteLeader(view, line);
-        var armed = view.Faults.Count(fault => fault.State is FaultState.Armed or FaultState.Spent);
-        _ = armed > 0 ? line.Add(Tone.Failed, "  faults ").AddCount(armed) : line;
-        WriteLint(view.Lint, line);
-        _ = hasSeed ? line.Add(Tone.Dim, "  seed ").In(Tone.Text).Add(context.Facts.Seed) : line;
-
-        var (frameworks, agents) = (view.Frameworks.Count, view.Agents.Count);
-        var listed = AgentsPane.CountOf(view);
-        var isShort = line.Room < WordsWidth;
-        _ = line.Add(Tone.Dim, "  ").In(Tone.Text).AddCount(frameworks)
-            .Add(Tone.Dim, isShort ? " fw " : frameworks == 1 ? " framework  " : " frameworks  ")
-            .In(Tone.Text).AddCount(agents);
-        _ = agents < listed ? line.Add('/').AddCount(listed) : line;
-        _ = line.Add(Tone.Dim, isShort ? " ag" : listed == 1 ? " agent" : " agents");
     }
 }

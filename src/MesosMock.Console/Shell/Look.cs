@@ -28,7 +28,9 @@ internal sealed class Look
         var (text, key) = (this[Tone.Text], this[Tone.Key]);
         var selected = this[Tone.Text, RowLook.Selected];
         Window = SchemeOf(text, key, selected, text);
-        Border = SchemeOf(this[Tone.Border], this[Tone.Border], this[Tone.BorderFocus], text);
+        var (border, focus) = (this[Tone.Border], this[Tone.BorderFocus]);
+        Border = SchemeOf(border, border, border, text);
+        FocusedBorder = SchemeOf(focus, focus, focus, text);
         Dialog = SchemeOf(text, key, selected, this[Tone.Key]);
     }
 
@@ -46,14 +48,16 @@ internal sealed class Look
 
     public Scheme Border { get; }
 
+    public Scheme FocusedBorder { get; }
+
     public Scheme Dialog { get; }
 
     public Attribute this[Tone tone, RowLook look = RowLook.Normal] =>
         _attributes[(int)tone, (int)look];
 
     public Attribute AttributeOf(TextRun run, RowLook look) =>
-        run.Heat < 0 || look == RowLook.Selected
-            ? this[run.Tone, look]
+        run.Heat < 0
+            ? this[run.Tone, run.RowLook ?? look]
             : _gradient[Math.Clamp((int)(run.Heat * _gradient.Length), 0, _gradient.Length - 1)];
 
     private static bool IsOfTerminal(ThemeColor color) => color.Kind == ThemeColorKind.Default
@@ -85,6 +89,12 @@ internal sealed class Look
             case RowLook.Selected:
                 var selected = Plain(Tone.Selected);
                 return selected with { Attributes = selected.Attributes | own.Attributes };
+            case RowLook.Alarm or RowLook.SelectedAlarm:
+                var cursor = look == RowLook.Alarm ? TextAttributes.None : TextAttributes.Underline;
+                return own with
+                {
+                    Attributes = TextAttributes.Reverse | TextAttributes.Bold | cursor,
+                };
             case RowLook.Marked when tone == Tone.Text:
                 return Plain(Tone.Marked).Over(Plain(Tone.Text));
             default:

@@ -16,7 +16,11 @@ internal sealed class MainWindow : Runnable
     private readonly ConsoleApp _app;
     private readonly Func<Look> _look;
     private readonly Header _header;
-    private readonly PaneView[] _panes;
+    private readonly SidePanels _panels;
+    private readonly BoardView _board;
+    private readonly Dictionary<ListPane, PaneView> _lists;
+    private readonly PanelView _stories;
+    private readonly PanelView _inForce;
     private readonly LineView[] _lines;
     private readonly LineView _echo;
     private readonly TextField _filter;
@@ -29,7 +33,12 @@ internal sealed class MainWindow : Runnable
         BorderStyle = LineStyle.None;
         KeyBindings.Clear();
         _header = new Header(app, figures);
-        _panes = [.. app.Deck.Panes.Select(pane => new PaneView(pane, app, look))];
+        _panels = new(app, ToneDrawing.Wrap);
+        _board = new(app.Deck.Panes.OfType<BoardPane>().Single(), app, look);
+        _lists = app.Deck.Panes.OfType<ListPane>()
+            .ToDictionary(pane => pane, pane => new PaneView(pane, app, look));
+        _stories = new(look, () => app.Run(GlobalKeys.Stories));
+        _inForce = new(look, () => app.Run(GlobalKeys.InForce));
         _lines =
         [
             new LineView(look, (_, line) => IsTiny ? WriteSize(line) : _header.WriteFacts(line)),
@@ -51,7 +60,7 @@ internal sealed class MainWindow : Runnable
             Visible = false,
         };
         _filter.TextChanged += (_, _) => _app.TypeFilter(_filter.Text);
-        Add([.. _lines, .. _panes, _echo, _filter]);
+        Add([.. _lines, _board, .. _lists.Values, _stories, _inForce, _echo, _filter]);
     }
 
     private bool IsTiny => Frame.Width < WidthMin || Frame.Height < HeightMin;
@@ -65,16 +74,7 @@ internal sealed class MainWindow : Runnable
         var rows = Math.Clamp(_header.EchoRows(width), 1, rowsMax);
         var body = new Rectangle(0, 2, width, Math.Max(0, height - RowsAround - rows + 1));
         _app.Deck.Arrange(body, _app.Context.View);
-        for (var i = 0; i < _panes.Length; i++)
-        {
-            var place = _app.Deck.Places.FirstOrDefault(place => place.Pane == _app.Deck.Panes[i]);
-            _panes[i].Visible = place.Pane is not null && !IsTiny;
-            if (_panes[i].Visible)
-            {
-                _panes[i].Show(place.Area);
-            }
-        }
-
+        ShowPanes(IsTiny ? default : _app.Deck.Layout);
         ShowFilter(look);
         if (_rows != rows)
         {
@@ -89,10 +89,35 @@ internal sealed class MainWindow : Runnable
         }
     }
 
-    public void ForgetScreen() => Array.ForEach(_panes, pane => pane.ForgetScreen());
+    public void ForgetScreen() => _lists[_app.Deck.List].ForgetScreen();
 
     /// <summary>Not needed: lines and panes cover the whole window.</summary>
     protected override bool OnClearingViewport() => !IsTiny;
+
+    private void ShowPanes(ScreenLayout layout)
+    {
+        _board.Visible = !layout.Board.IsEmpty;
+        if (_board.Visible)
+        {
+            _board.Show(layout.Board);
+        }
+
+        foreach (var (pane, view) in _lists)
+        {
+            view.Visible = pane == _app.Deck.List && !layout.List.IsEmpty;
+            if (view.Visible)
+            {
+                view.Show(layout.List);
+            }
+        }
+
+        var (stories, inForce) = (_app.KeyOf(GlobalKeys.Stories), _app.KeyOf(GlobalKeys.InForce));
+        _stories.Show(
+            layout.Stories,
+            $"What followed ─ {stories} all · {_app.KeyOf(GlobalKeys.Export)} keep as a test",
+            _panels.WriteStories);
+        _inForce.Show(layout.InForce, $"In force ─ {inForce} ends", _panels.WriteInForce);
+    }
 
     private bool WriteSize(TextLine line)
     {

@@ -6,32 +6,29 @@ namespace MesosMock.Console.Shell;
 
 /// <summary>A pane on the screen: a list in a frame, and the detail of the selected row
 /// below.</summary>
-internal sealed class PaneView : View
+internal sealed class PaneView : FramedView
 {
     private const int DetailHeightMin = 14;
     private const int DetailRowsMax = 12;
 
-    private readonly Pane _pane;
+    private readonly ListPane _pane;
     private readonly ConsoleApp _app;
-    private readonly Func<Look> _look;
     private readonly TextLine _line = new();
     private readonly DataTable _table;
     private readonly LineView _nothing;
     private readonly LineView _detail;
-    private (Rectangle Area, Look? Look, int Detail, bool IsFocused) _arranged;
+    private int _detailRows = -1;
 
-    public PaneView(Pane pane, ConsoleApp app, Func<Look> look)
+    public PaneView(ListPane pane, ConsoleApp app, Func<Look> look)
+        : base(look)
     {
-        (_pane, _app, _look) = (pane, app, look);
-        CanFocus = false;
-        HotKeySpecifier = KeyReader.NoHotKey;
-        BorderStyle = LineStyle.Rounded;
+        (_pane, _app) = (pane, app);
         _table = new DataTable(pane.Table, look)
         {
             TitleClicked = column => Click(() => pane.SortBy(column)),
             RowPointed = (place, column, share) =>
                 Click(() => pane.Point(place, column, share, app.Context)),
-            MenuWanted = () => Click(() => _ = app.Press("x")),
+            MenuWanted = () => Click(() => app.Run("chaos")),
         };
         _nothing = new LineView(look, WriteNothing) { X = 3, Y = 2 };
         _detail = new LineView(look, (index, line) => pane.WriteDetail(index, line.Add(' ')))
@@ -46,11 +43,10 @@ internal sealed class PaneView : View
 
     public void Show(Rectangle area)
     {
-        var look = _look();
         var detail = area.Height < DetailHeightMin || !IsFocused || _pane.DetailRows == 0 ? 0
             : _pane.IsDetailed ? area.Height - DetailHeightMin + _pane.DetailRows
             : Math.Clamp(area.Height / 4, _pane.DetailRows, DetailRowsMax);
-        Arrange(area, look, detail);
+        Arrange(area, detail);
         if (detail > 0)
         {
             _pane.WriteDetailTitle(_line.Clear());
@@ -70,44 +66,28 @@ internal sealed class PaneView : View
         }
 
         // Set the title last: it makes the library redraw the pane, but the list has not changed.
-        Title = Caption(area.Width);
+        Title = Caption(_pane, _line, area.Width);
     }
 
     /// <summary>The list covers everything above the detail.</summary>
     protected override bool OnClearingViewport() => _table.Visible;
 
-    /// <summary>Arranges the parts after a change only, because every change triggers a
-    /// redraw.</summary>
-    private void Arrange(Rectangle area, Look look, int detail)
+    private void Arrange(Rectangle area, int detail)
     {
-        var wanted = (area, look, detail, IsFocused);
-        if (_arranged == wanted)
+        if (!Arrange(area, IsFocused) && _detailRows == detail)
         {
             return;
         }
 
-        _arranged = wanted;
-        (X, Y, Width, Height) = (area.X, area.Y, area.Width, area.Height);
-        BorderStyle = IsFocused ? LineStyle.Double : LineStyle.Rounded;
-        _ = Border.View?.SetScheme(look.Border);
-        _ = SetScheme(look.Window);
+        _detailRows = detail;
         _table.Height = Dim.Fill(detail);
         _detail.Visible = detail > 0;
         (_detail.Y, _detail.Height) = (Pos.AnchorEnd(detail), detail);
-        _ = _detail.Border.View?.SetScheme(look.Border);
+        _ = _detail.Border.View?.SetScheme(CurrentLook().Border);
         SetNeedsDraw();
     }
 
     public void ForgetScreen() => _table.ForgetScreen();
-
-    private string Caption(int width)
-    {
-        var caption = $"{_pane.Number} {_pane.Title}";
-        _line.Room = Math.Max(0, width - caption.Length - 8);
-        _pane.WriteNote(_line.Clear());
-        var note = ToneDrawing.Fit(_line.ToString(), _line.Room);
-        return note.Length > 0 ? $"{caption} ─ {note}" : caption;
-    }
 
     private bool WriteNothing(int index, TextLine line)
     {

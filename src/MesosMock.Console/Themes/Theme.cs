@@ -155,4 +155,9 @@ internal enum RowLook
     Normal,
     Selected,
     Marked,
+
+    /// <summary>The colour of the tone fills the row.</summary>
+    Alarm,
+
+    SelectedAlarm,
 }

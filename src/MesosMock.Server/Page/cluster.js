@@ -11,7 +11,7 @@ const TONES = {
   registered: "good", partitioned: "warn", awaited: "warn", draining: "busy", deactivated: "busy",
   withheld: "busy", gone: "over", removed: "over", connected: "good",
   armed: "bad", spent: "over", disarmed: "over",
-  open: "busy", disturbed: "warn", recovered: "good", unharmed: "good",
+  open: "busy", disturbed: "warn", recovering: "busy", recovered: "good", unharmed: "good",
   error: "bad", warning: "warn", hint: "busy", ignored: "over",
 };
 
@@ -194,7 +194,8 @@ function storyRow() {
   return [element("li", "", effect, badge, steps, end, note), story => {
     setText(effect, `#${story.seq} ${story.effect}`);
     setBadge(badge, toneOf(story.outcome), story.outcome);
-    showList(steps, story.steps.map((step, place) => ({ ...step, place })), one => one.place, stepRow);
+    const placed = story.steps.map((step, place) => ({ ...step, place }));
+    showList(steps, placed, step => step.place, stepRow);
     setText(end, story.end);
     setText(note, [
       story.overlaps.length > 0 && `Overlaps with #${story.overlaps.join(", #")}.`,
@@ -206,7 +207,8 @@ function storyRow() {
 
 function stepRow() {
   const row = element("li", "hint");
-  return [row, step => setText(row, `+${step.after.toFixed(1)} s ${step.caused ? "→" : "·"} ${step.text}`)];
+  return [row, ({ after, caused, text }) =>
+    setText(row, `+${after.toFixed(1)} s ${caused ? "→" : "·"} ${text}`)];
 }
 
 function showFindings({ findings, run }) {

@@ -39,7 +39,11 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
 /// <param name="Text">What happened.</param>
 /// <param name="IsCaused">Whether the journal names the action as its cause. Other steps only came
 /// after the action.</param>
-internal sealed record StoryStep(TimeSpan After, StoryStepKind Kind, string Text, bool IsCaused);
+internal sealed record StoryStep(TimeSpan After, StoryStepKind Kind, string Text, bool IsCaused)
+{
+    /// <summary>Whether it is the first to go where there is little room.</summary>
+    public bool IsMinor { get; init; }
+}
 
 internal enum StoryStepKind
 {
@@ -66,6 +70,9 @@ internal enum StoryOutcome
 
     /// <summary>A framework is not steady.</summary>
     Disturbed,
+
+    /// <summary>All that is left is tasks that are starting or being killed.</summary>
+    Recovering,
 
     Recovered,
 

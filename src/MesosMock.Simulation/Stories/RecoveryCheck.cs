@@ -89,7 +89,10 @@ internal sealed class RecoveryCheck
         + (names.Count > NamesMax ? ", …" : "");
 
     private static Trouble Busy(ClusterTask task) =>
-        new($"{ShortId.Words(task.Id.Value)} still {EnumNames<TaskState>.ShortName(task.State)}");
+        new($"{ShortId.Words(task.Id.Value)} still {EnumNames<TaskState>.ShortName(task.State)}")
+        {
+            IsPassing = true,
+        };
 
     private static Trouble Missing(int count, IReadOnlyList<string> names) =>
         new($"{Counts.Of(count, "task")} still missing", List(names));
@@ -206,6 +209,9 @@ internal sealed record Trouble(string Text, string Names = "")
 {
     /// <summary>Whether the framework can no longer recover.</summary>
     public bool IsFinal { get; init; }
+
+    /// <summary>Whether it usually ends without the framework doing anything more.</summary>
+    public bool IsPassing { get; init; }
 
     /// <summary>Whether the mock keeps the framework from recovering.</summary>
     public bool IsForced { get; init; }

@@ -201,7 +201,9 @@ internal sealed class StoryDraft(ActionStory head)
             var span = (IsFollowed ? now : _troubleSeenAt) - head.Time;
             var time = trouble.IsFinal ? "" : $" after {SpanText.Rough(span)}";
             return (
-                IsFollowed && !trouble.IsFinal ? StoryOutcome.Disturbed : StoryOutcome.Failed,
+                !IsFollowed || trouble.IsFinal ? StoryOutcome.Failed
+                    : trouble.IsPassing ? StoryOutcome.Recovering
+                    : StoryOutcome.Disturbed,
                 $"{trouble.Text}{time}{(trouble.Names.Length > 0 ? ": " : "")}{trouble.Names}");
         }
 

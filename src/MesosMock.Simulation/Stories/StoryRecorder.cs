@@ -301,7 +301,10 @@ internal sealed class StoryRecorder(Simulator simulator)
             return;
         }
 
-        foreach (var story in _followed)
+        // An update that is repeated belongs to the story that has told it.
+        var isOfOne = task is not null
+            && _stories.TakeLast(FollowedMax).Any(one => one.Knows(task));
+        foreach (var story in _followed.Where(story => !isOfOne || story.Knows(task ?? "")))
         {
             var isNews = task is null
                 ? text.Kind != StoryStepKind.Cluster && entry.Type != "RESCIND"

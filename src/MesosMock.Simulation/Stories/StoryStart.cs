@@ -97,8 +97,8 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         var percent = (int)Math.Clamp(Math.Round(key.Share(values) * 100), 1, 100);
         var state = key.Name["task_".Length..].ToUpperInvariant();
         return services == 0 ? null : new(
-            $"the ratio spares {Counts.Of(services, "task")} that run on for good",
-            $"makes {percent}% of all tasks {state} now",
+            $"the ratio spares {Counts.Of(services, "task")} without an end",
+            $"makes {percent}% {state} now",
             $"tasks force task(state=RUNNING) {state} --mode {percent}%");
     }
 

@@ -52,7 +52,10 @@ internal sealed class StorySteps(Instant start)
     public List<StoryStep> ToList()
     {
         var steps = _lines.ConvertAll(line =>
-            new StoryStep(line.First - start, line.Text.Kind, line.ToText(), line.IsCaused));
+            new StoryStep(line.First - start, line.Text.Kind, line.ToText(), line.IsCaused)
+            {
+                IsMinor = line.Text.IsMinor,
+            });
         if (_dropped > 0)
         {
             var text = $"… {Counts.Of(_dropped, "more step")}; the journal has them";
@@ -112,6 +115,12 @@ internal sealed partial record StepText(
 {
     // The notes of the masters say more than this fault's own entries.
     private const string Failover = "master.failover";
+
+    /// <summary>Whether it says less than the states of tasks and the calls of frameworks.
+    /// </summary>
+    public bool IsMinor => Kind == StoryStepKind.Cluster
+        || (Kind == StoryStepKind.Told && After.Length == 0)
+        || Before.EndsWith("RECONCILE", StringComparison.Ordinal);
 
     /// <summary>The step for an entry of the journal; null for routine.</summary>
     /// <param name="entry">The entry.</param>

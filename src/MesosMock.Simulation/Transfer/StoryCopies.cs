@@ -22,7 +22,10 @@ internal static class StoryCopies
         codec.Number(source?.After),
         codec.Number(source?.Kind),
         codec.Text(source?.Text),
-        codec.Flag(source?.IsCaused));
+        codec.Flag(source?.IsCaused))
+    {
+        IsMinor = codec.Flag(source?.IsMinor),
+    };
 
     private static Suggestion Of(ViewCodec codec, Suggestion? source) => new(
         codec.Text(source?.Reason),

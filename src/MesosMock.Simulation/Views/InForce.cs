@@ -16,6 +16,9 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
     /// <summary>More about it; may be empty.</summary>
     public string Note { get; init; } = "";
 
+    /// <summary>What is the matter with its agents, if it is about agents.</summary>
+    public AgentCondition Condition { get; init; }
+
     /// <summary>The number of its fault rule; 0 for none.</summary>
     public int Rule { get; init; }
 
@@ -47,10 +50,11 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
             string[] ids = [.. agents.Select(agent => $"{ShortId.Of(agent.Id.Value)}")];
             var who = ids.Length <= NamesMax ? string.Join(", ", ids) : $"{ids.Length:N0} agents";
             return new InForce(
-                condition >= AgentCondition.Restarting ? InForceKind.AgentAway : InForceKind.Agent,
+                InForceKind.Agent,
                 $"{who} {AgentConditions.WordOf(condition)}",
                 $"{EndOf(condition)} {SelectorWriter.Write(TargetKind.Agent, ids)}")
             {
+                Condition = condition,
                 Until = agents.Max(agent => agent.ReturnsAt),
             };
         });
@@ -131,12 +135,7 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
 
 internal enum InForceKind
 {
-    /// <summary>Agents that the master cannot reach.</summary>
-    AgentAway,
-
-    /// <summary>Agents that are not offered.</summary>
     Agent,
-
     Framework,
     Fault,
     Held,

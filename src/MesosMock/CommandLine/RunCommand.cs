@@ -115,7 +115,13 @@ internal static class RunCommand
 
         console?.OfferDemo(demo.Start);
         console?.Attach(server.Console, server.Traffic, server.Journal, announcement.Url);
-        if (await WaitForEndAsync(server, console, stop.Token) is { } fault)
+        var quit = console is null ? null : ConsoleSession.WaitForQuitAsync(console, error =>
+        {
+            (signals as IDisposable)?.Dispose();
+            sink?.Redirect(output);
+            loggers.CreateLogger("MesosMock").ConsoleBroke(error, announcement.Url);
+        });
+        if (await WaitForEndAsync(server, quit, stop.Token) is { } fault)
         {
             return (ExitCodes.Internal, $"stopped by an internal error: {fault.GetType().Name}: "
                 + fault.Message.ReplaceLineEndings(" "));
@@ -145,12 +151,11 @@ internal static class RunCommand
 
     /// <returns>The internal error; null if the user ended the run.</returns>
     private static async Task<Exception?> WaitForEndAsync(
-        MasterServer server, ConsoleHost? console, CancellationToken cancellationToken)
+        MasterServer server, Task? quit, CancellationToken cancellationToken)
     {
         var stopped = Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
-        var quit = console?.Ended ?? stopped;
-        var first = await Task.WhenAny(stopped, server.Fault, quit);
-        return first == server.Fault ? await server.Fault : quit.Exception?.InnerException;
+        var first = await Task.WhenAny(stopped, server.Fault, quit ?? stopped);
+        return first == server.Fault ? await server.Fault : null;
     }
 
     /// <returns>Watches the configuration file; null if there is none.</returns>

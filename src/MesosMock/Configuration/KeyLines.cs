@@ -11,14 +11,21 @@ internal static class KeyLines
     private static readonly string[] ConsoleWords =
         ["quit", "q", "log", "demo", "theme", "readonly", "pane", "scenario"];
 
-    private static readonly string[] Panes =
-        [.. PaneTable.Create(new()).Select(pane => pane.Title.ToLowerInvariant())];
+    private static readonly IReadOnlyList<Pane> Panes = PaneTable.Create(new());
 
     /// <summary>Why the cluster would always refuse a line; null if it may accept it.</summary>
     public static string? FindProblem(string line)
     {
+        if (KeyMap.NameIn(line) is { } name)
+        {
+            string[] known = [KeyMap.None, .. KeyTable.Rows().Select(row => row.Binding.Name)];
+            return known.Contains(name)
+                ? null
+                : $"unknown name {name}{NearestName.Suggest(name, known.Distinct())}";
+        }
+
         if (ConsoleWords.Contains(line.Split(' ')[0])
-            || Panes.Contains(line.Split('/')[0].Trim().ToLowerInvariant()))
+            || Panes.Any(pane => pane.IsCalled(line.Split('/')[0].Trim())))
         {
             return null;
         }

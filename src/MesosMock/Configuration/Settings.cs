@@ -54,7 +54,7 @@ internal sealed record Settings
 internal sealed record ConsoleSettings
 {
     /// <summary>Name or path of the theme. Flag <c>--theme</c>.</summary>
-    public string Theme { get; init; } = "dark";
+    public string Theme { get; init; } = "terminal";
 
     /// <summary>Maximum frames per second; keys are handled at once.</summary>
     public int FramesPerSecondMax { get; init; } = 10;

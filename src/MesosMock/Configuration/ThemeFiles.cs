@@ -14,7 +14,7 @@ internal sealed class ThemeFiles
 
     /// <summary>Names of the built-in themes, the default one first.</summary>
     public static IReadOnlyList<string> Names { get; } =
-        ["dark", "light", "high-contrast", "deuteranopia", "mono", "paper"];
+        ["terminal", "dark", "light", "high-contrast", "deuteranopia", "mono", "paper"];
 
     /// <summary>Whether a name is a path. The file may be missing.</summary>
     public static bool IsPath(string name) =>

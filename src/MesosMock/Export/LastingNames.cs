@@ -117,6 +117,12 @@ internal sealed partial class LastingNames
             return new(TargetKind.Agent, [new(AgentOf(agent.Groups[1].Value))], []);
         }
 
+        if (kind == TargetKind.Offer && !selector.Names.Any())
+        {
+            // Offers come and go, so the step waits for one.
+            found.Awaited = TextOf(selector);
+        }
+
         return new(
             kind,
             [.. Rename(selector.Names, name => NameOf(kind, name, found))],

@@ -10,7 +10,6 @@ internal sealed partial class StepList
 
     private static readonly string[] Lengths = ["for", "return-after", "down", "gap", "detect"];
 
-    private readonly PastRun _run;
     private readonly LastingNames _names;
     private readonly List<WrittenStep> _steps = [];
     private readonly List<DoneAction> _standing = [];
@@ -29,7 +28,7 @@ internal sealed partial class StepList
     {
         bool IsMeant(DoneAction action) => !action.Parsed.Action.Info.IsQuestion
             && (marked.Count == 0 || marked.Contains(action.Entry.Sequence));
-        (_run, _speed, _lastRule) = (run, view.Options.Speed, view.Options.Faults.Count);
+        (_speed, _lastRule) = (view.Options.Speed, view.Options.Faults.Count);
         _names = new(run, view, run.Actions.FirstOrDefault(IsMeant)?.Entry ?? default);
         foreach (var number in Enumerable.Range(1, _lastRule))
         {

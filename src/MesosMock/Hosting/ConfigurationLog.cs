@@ -20,6 +20,12 @@ internal static partial class ConfigurationLog
             + "cluster; set [control] token, or [control] ip = \"127.0.0.1\"")]
     public static partial void ControlIsOpen(this ILogger logger);
 
+    [LoggerMessage(
+        Level = LogLevel.Critical,
+        Message = "The console has failed, and the mock goes on without it. Ctrl-C stops the mock; "
+            + "mesosmock console {Url:l} opens another console")]
+    public static partial void ConsoleBroke(this ILogger logger, Exception error, string url);
+
     [LoggerMessage(Level = LogLevel.Information, Message = "{Line:l}")]
     public static partial void Announce(this ILogger logger, string line);
 

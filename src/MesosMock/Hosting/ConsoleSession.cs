@@ -39,7 +39,7 @@ internal static class ConsoleSession
 
         var options = new ConsoleOptions
         {
-            Facts = facts,
+            Facts = facts with { CanSuspend = OperatingSystem.IsLinux() && JobControl.HasShell() },
             Theme = theme ?? Theme.Plain,
             Colors = settings.Color
                 ?? TerminalCapabilities.ColorsOf(Environment.GetEnvironmentVariable),
@@ -57,6 +57,22 @@ internal static class ConsoleSession
         var host = new ConsoleHost(options, terminal, TimeProvider.System);
         host.Start();
         return host;
+    }
+
+    /// <summary>
+    /// Completes when the user quits. After a fault of the console it does not complete: the mock
+    /// goes on without one, since a framework may be in the middle of a test.
+    /// </summary>
+    /// <param name="console">The console.</param>
+    /// <param name="onFault">Called after a fault, when the terminal is restored.</param>
+    public static async Task WaitForQuitAsync(ConsoleHost console, Action<Exception> onFault)
+    {
+        await console.Ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (console.Ended.Exception?.InnerException is { } fault)
+        {
+            onFault(fault);
+            await Task.Delay(Timeout.InfiniteTimeSpan);
+        }
     }
 
     private static ConsoleFacts FactsOf(Settings settings) => new()

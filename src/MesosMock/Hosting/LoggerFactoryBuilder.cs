@@ -4,6 +4,7 @@ using Serilog;
 using Serilog.Core;
 using Serilog.Events;
 using Serilog.Extensions.Logging;
+using Serilog.Formatting.Display;
 
 namespace MesosMock.Hosting;
 
@@ -13,7 +14,7 @@ internal static class LoggerFactoryBuilder
     private const long FileBytesMax = 100 << 20;
     private const int FilesMax = 31;
 
-    private const string LineTemplate =
+    public const string LineTemplate =
         "{Timestamp:HH:mm:ss.fff} {Level:u4} {Message:lj}{NewLine}{Exception}";
 
     private const string FileTemplate =
@@ -171,9 +172,29 @@ internal sealed class LogFileWatch(Serilog.ILogger screen, string path) : ILoggi
 /// <summary>Sends log entries to the log of the console.</summary>
 internal sealed class ConsoleLogSink(ConsoleHost host) : ILogEventSink
 {
+    // The letter l writes texts without quotes.
+    private static readonly MessageTemplateTextFormatter Message =
+        new("{Message:lj}", CultureInfo.InvariantCulture);
+
+    private static readonly MessageTemplateTextFormatter Line =
+        new(LoggerFactoryBuilder.LineTemplate, CultureInfo.InvariantCulture);
+
+    private volatile TextWriter? _output;
+
+    /// <summary>Writes to a stream from now on, because the console is gone.</summary>
+    public void Redirect(TextWriter output) => _output = output;
+
     public void Emit(LogEvent logEvent)
     {
-        var text = logEvent.RenderMessage(CultureInfo.InvariantCulture);
+        using var text = new StringWriter(CultureInfo.InvariantCulture);
+        if (_output is { } output)
+        {
+            Line.Format(logEvent, text);
+            output.Write(text.ToString());
+            return;
+        }
+
+        Message.Format(logEvent, text);
         var error = logEvent.Exception is { } exception
             ? $": {exception.GetType().Name}: {exception.Message}"
             : "";
@@ -186,6 +207,6 @@ internal sealed class ConsoleLogSink(ConsoleHost host) : ILogEventSink
                 LogEventLevel.Information => Tone.Text,
                 _ => Tone.Dim,
             },
-            (text + error).ReplaceLineEndings(" ")));
+            $"{text}{error}".ReplaceLineEndings(" ")));
     }
 }

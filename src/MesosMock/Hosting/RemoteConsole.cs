@@ -60,8 +60,8 @@ internal static class RemoteConsole
                 return ExitCodes.Good;
             }
 
-            errors.WriteLine($"stopped by an internal error: {fault.GetType().Name}: "
-                + fault.Message.ReplaceLineEndings(" "));
+            errors.WriteLine(
+                $"the console stopped by an internal error; the mock goes on: {fault}");
             return ExitCodes.Internal;
         }
         catch (HttpRequestException error)

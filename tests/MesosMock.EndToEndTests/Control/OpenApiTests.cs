@@ -36,6 +36,8 @@ public sealed class OpenApiTests : IDisposable
     [Theory]
     [InlineData("GET state?only=agnts", 400, null)]
     [InlineData("GET journal?kind=none", 400, null)]
+    [InlineData("GET stories?seq=x", 400, null)]
+    [InlineData("GET stories?seq=7", 404, null)]
     [InlineData("GET journal/stream?kind=none", 400, null)]
     [InlineData("POST actions", 400, """{"action":"agents kil"}""")]
     [InlineData("POST actions", 404, """{"action":"agents kill agent(S99)"}""")]

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using MesosMock.Console.Data;
 
 namespace MesosMock.EndToEndTests.Control;
 
@@ -49,7 +50,36 @@ public sealed class RemoteClusterTests
         Assert.Contains("S7", reasons[1]);
         Assert.Contains("S0", forecasts[0]);
         Assert.Null(forecasts[1]);
-        await looker.UntilAsync(view => view.AllAgents[1].IsPartitioned);
+        var view = await looker.UntilAsync(view => view.AllAgents[1].IsPartitioned);
+        Assert.Equal(result.Sequence, Assert.Single(view.Stories).Sequence);
+        Assert.Equal("S1 cut off", Assert.Single(view.InForce).Text);
+    }
+
+    [Theory]
+    [InlineData("conn.silent events=discard", "RESCIND", "swallowed by fault 1 conn.silent")]
+    [InlineData("conn.silent", "RESCIND", "held by fault 1 conn.silent")]
+    [InlineData("update.lost", "UPDATE", "lost by fault 1 update.lost")]
+    [InlineData("kill.lost", "KILL", "lost by fault 1 kill.lost")]
+    public async Task Traffic_marks_what_a_fault_kept_back(string fault, string type, string mark)
+    {
+        await using var master = await OwnMaster.StartInRealTimeAsync(OwnMaster.WithShortLives);
+        await using var looker = Looker.At(master.Port);
+        using var framework = await Subscriber.SubscribeAsync(master.Port);
+        var view = await looker.UntilAsync(one => one.AllAgents[0].Offers.Count > 0);
+        var offer = view.AllAgents[0].Offers[0];
+
+        await master.Control.DoAsync($"fault add {fault}", "offers rescind offer(agent=S1)");
+        await framework.CallAsync($$$"""
+            "type":"ACCEPT","accept":{"offer_ids":[{"value":"{{{offer.Id.Value}}}"}],"operations":[
+            {"type":"LAUNCH","launch":{"task_infos":[{"name":"t","task_id":{"value":"t"},
+            "agent_id":{"value":"{{{offer.AgentId.Value}}}"},"command":{"value":"true"},
+            "resources":[{"name":"cpus","type":"SCALAR","scalar":{"value":1}}]}]}}]}
+            """);
+        await framework.CallAsync("""  "type":"KILL","kill":{"task_id":{"value":"t"}}""");
+
+        await looker.UntilAsync(_ => looker.Cluster.Traffic.Read(0).Any(record =>
+            record.Message is not null && new TrafficRow(record, null).Type == type
+            && $"{record.Interference}" == mark));
     }
 
     [Fact]

@@ -15,6 +15,7 @@ public sealed class CtlTests
         var (table, agents, _) = await MockProcess.RunAsync(
             "ctl", "--port", $"{mock.Port}", "state", "--only", "agents");
         var (json, raw, _) = await MockProcess.RunAsync("ctl", url, "--json", "undo");
+        var (_, stories, _) = await MockProcess.RunAsync("ctl", url, "stories");
         var (refused, _, _) = await MockProcess.RunAsync("ctl", url, "agents kill agent:S9");
         var (senseless, _, error) = await MockProcess.RunAsync("ctl", url, "agents kil all");
         var (late, _, misses) = await MockProcess.RunAsync(
@@ -27,6 +28,7 @@ public sealed class CtlTests
         Assert.Contains("undo (healing): agents heal agent:S1", output);
         Assert.Contains("mesos-agent-1", agents);
         Assert.StartsWith("{\"seq\":", raw);
+        Assert.Matches(@"(?s)^#\d+ agent S1 partitioned.*\n#\d+ undid", stories);
         Assert.Contains("did you mean \"kill\"?", error);
         Assert.Contains("count(task:*) is 0, not == 1", misses);
     }

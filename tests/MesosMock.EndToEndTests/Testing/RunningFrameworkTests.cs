@@ -25,6 +25,21 @@ public sealed class RunningFrameworkTests : IDisposable
     }
 
     [Fact]
+    public async Task The_story_of_an_action_tells_how_the_framework_recovered()
+    {
+        await using var cluster = await StartAsync();
+        cluster.StartDemoFramework();
+        await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
+
+        await cluster.Tasks("web-1").ForceAsync(TaskState.Failed);
+
+        await Patience.UntilAsync(async () => await cluster.Control.GetStoriesAsync()
+            is [{ Outcome: "recovered", RecoveredAfter: > 0, Steps: [{ IsCaused: true }, ..] }]
+            ? null
+            : "no story tells a recovery");
+    }
+
+    [Fact]
     public async Task A_program_that_is_missing_is_named()
     {
         await using var cluster = await StartAsync();

@@ -5,32 +5,34 @@ using MesosMock.Load.Targets;
 namespace MesosMock.Load.Commands;
 
 /// <summary>
-/// Moves through a long list in the console and tells how soon the screen shows it; by turns with
-/// the console of another version, if one is given.
+/// Moves through the list of tasks, or over the board, and tells how soon the screen shows it; by
+/// turns with the console of another version, if one is given.
 /// </summary>
 internal static class KeysCommand
 {
-    private const int Agents = 100;
-    private const string TasksPane = "4";
+    private const int Agents = 10_000;
 
-    private static readonly string[] Moves = ["j", "j", "k", "NPage", "PPage"];
+    private static readonly string[] ListMoves = ["j", "j", "k", "NPage", "PPage"];
+    private static readonly string[] BoardMoves = ["l", "j", "l", "k", "h"];
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(5);
 
     public static async Task<int> RunAsync(IReadOnlyList<string> words, CancellationToken ending)
     {
-        var arguments = new Arguments(words, "--server", "--beside", "--tasks", "--keys");
+        var arguments = new Arguments(
+            words, "--server", "--beside", "--tasks", "--keys", "--board");
+        var (pane, moves) = arguments.Flag("--board") ? ("1", BoardMoves) : ("4", ListMoves);
         var tasks = arguments.Count("--tasks", 200_000);
         var keys = arguments.Count("--keys", 300);
-        await using var own = await Side.StartAsync(arguments.Server, tasks, ending);
+        await using var own = await Side.StartAsync(arguments.Server, tasks, pane, ending);
         await using var beside = arguments.Text("--beside", "") is { Length: > 0 } path
-            ? await Side.StartAsync(path, tasks, ending)
+            ? await Side.StartAsync(path, tasks, pane, ending)
             : null;
         await Task.Delay(SettleTime, ending);
 
         var chance = new Random(1);
         for (var i = 0; i < keys; i++)
         {
-            var key = Moves[i % Moves.Length];
+            var key = moves[i % moves.Length];
             foreach (var side in new[] { own, beside }.OfType<Side>())
             {
                 await Task.Delay(chance.Next(100, 300), ending);
@@ -55,12 +57,12 @@ internal static class KeysCommand
         public Latencies Times { get; } = new();
 
         public static async Task<Side> StartAsync(
-            string path, int tasks, CancellationToken ending)
+            string path, int tasks, string pane, CancellationToken ending)
         {
             var options = new TargetOptions { Agents = Agents, FramesPerSecondMax = 30 };
             var mock = await ConsoleProcess.StartAsync(path, options, isHeadless: false);
             var session = await Filling.RunAsync(mock, tasks, ending);
-            mock.Press(TasksPane);
+            mock.Press(pane);
             return new(mock, session, mock.Attach());
         }
 

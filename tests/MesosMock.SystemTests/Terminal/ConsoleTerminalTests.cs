@@ -72,6 +72,20 @@ public sealed class ConsoleTerminalTests
         await ComeBackAsync(screen);
     }
 
+    [FactWith("tmux")]
+    public async Task Without_a_shell_that_could_continue_it_keys_do_not_stop_it()
+    {
+        await using var screen = await TmuxScreen.OpenAsync();
+        await screen.EnterAsync($"exec {MockProgram.Path} --port 0");
+        await screen.WaitForAsync("MesosMock  http");
+
+        await screen.PressAsync("C-z", "C-z");
+        await screen.WaitForAsync("no shell");
+        await screen.PressAsync("3");
+
+        await screen.WaitForAsync("[3 Agents]");
+    }
+
     [TheoryWith("tmux")]
     [InlineData("")]
     [InlineData("--no-guard")]

@@ -24,7 +24,7 @@ public sealed class LintTerminalTests
         call.Send("POST", Scheduler, $$"""{"type":"REVIVE",{{id}}}""", Json);
 
         Assert.Equal(400, (await call.ReadResponseAsync()).Status);
-        _ = await screen.WaitForMatchAsync("(?s)lint ✖1.*lint +1 error");
+        await screen.WaitForAsync("lint ✖1");
         await screen.PressAsync("9");
         _ = await screen.WaitForMatchAsync(
             @"(?s)error +CALL-STREAM-ID +a·\[2Jb +REVIVE.*remedy: Take Mesos-Stream-Id");

@@ -4,19 +4,19 @@ namespace MesosMock.SystemTests.Terminal;
 public sealed class MastersTerminalTests
 {
     [FactWith("tmux")]
-    public async Task The_overview_tells_who_leads_before_and_after_a_failover_by_key()
+    public async Task The_board_tells_who_leads_before_and_after_a_failover_by_key()
     {
         using var configuration = new TemporaryFile("speed = 10\n[master]\ncount = 3");
         await using var screen = await TmuxScreen.OpenAsync(width: 100, height: 24);
         await screen.StartMockAsync($"-c {configuration.Path}");
         _ = await screen.WaitForMatchAsync(
-            $"(?s)leader :{screen.Url.Port}.*master 1 +:{screen.Url.Port} leads.*follows 1");
+            $"(?s)leader :{screen.Url.Port}.*master 1 leads :{screen.Url.Port}.*follows 1");
 
         await screen.PressAsync("m");
         _ = await screen.WaitForMatchAsync("f +failover");
         await screen.PressAsync("f");
 
         _ = await screen.WaitForMatchAsync(
-            @"(?s)leader :(\d+).*master 1 +:\d+ follows 2.*master 2 +:\1 leads");
+            @"(?s)leader :(\d+).*master 1 follows 2.*master 2 leads :\1");
     }
 }

@@ -14,15 +14,15 @@ public sealed class PictureTests
     [FactWith("tmux")]
     public async Task The_first_command_of_the_readme_shows_what_its_picture_shows()
     {
-        await using var screen = await TmuxScreen.OpenAsync(width: 116, height: 30);
+        await using var screen = await TmuxScreen.OpenAsync(width: 116, height: 26);
         var command = Pages.Blocks.Single(block => block.OtherTest == nameof(PictureTests))
             .Lines[0].Replace(" -- ", $" --no-build -c {PackageFolder.Configuration} -- ");
         await screen.EnterAsync($"cd {Checkout.Root}; {command} --port 0 --seed 7 --color true");
         var port = await screen.WaitForMatchAsync(@"MesosMock  http://127\.0\.0\.1:(\d+)\s");
         using var control = new ControlClient(int.Parse(port.Groups[1].Value));
 
-        await FailTaskAsync(screen, control);
-        await PartitionAgentAsync(screen, control);
+        await WaitAsync(control, "count(task(web-*,api,db,state=RUNNING)) == 5");
+        await CutOffAgentAsync(screen);
         await screen.PressAsync("q");
         await screen.WaitForAsync("loses its master");
         await screen.PressAsync("y");
@@ -56,37 +56,21 @@ public sealed class PictureTests
         Assert.True(status == 200, $"{expression}: {body}");
     }
 
-    private async Task FailTaskAsync(TmuxScreen screen, ControlClient control)
+    /// <summary>The cursor is on the oldest task, wherever the framework has put that.</summary>
+    private async Task CutOffAgentAsync(TmuxScreen screen)
     {
-        await WaitAsync(control, "count(task(web-*,api,db,state=RUNNING)) == 5");
-        await screen.PressAsync("4", "/");
-        await screen.TypeAsync("!batch !db");
-        await screen.PressAsync("Enter");
+        await ShootAsync(
+            screen, @"(?s)▸● (web|api|db).*offer \d", "Five agents, with their tasks and offers");
+        await screen.PressAsync("c");
         await ShootAsync(
             screen,
-            @"/!batch !db.*\n.*(\n.*\.1 +RUNNING.*){4}",
-            "4: the demo framework's tasks run");
-        await screen.PressAsync("f");
-        await ShootAsync(screen, "Esc close", "f: force a task into a state");
-        await screen.PressAsync("f");
-        await ShootAsync(screen, "FAILED +✓ task", "f: it fails");
-        await ShootAsync(screen, @"\.2 +RUNNING", "The framework replaces it");
-    }
-
-    private async Task PartitionAgentAsync(TmuxScreen screen, ControlClient control)
-    {
-        await screen.PressAsync("3", "M", "x");
-        await ShootAsync(screen, "kills S0 for good", "3 x: what can happen to an agent");
-        await screen.PressAsync("p");
-        await ShootAsync(screen, @"▸ S0 .*unreachable", "p: its network is cut");
-
-        // Not always db.2: the framework may use the lost agent's offer just before its RESCIND.
-        await WaitAsync(control, "count(task(db,state=RUNNING)) == 1");
-        await screen.PressAsync("u", "8");
-        await WaitAsync(control, "event(UPDATE, task=db.1, state=KILLED)");
+            "(?s)CUT OFF.*told demo: .*UNREACHABLE.*demo launched",
+            "c: the agent is cut off, and the framework launches its tasks elsewhere");
+        await ShootAsync(screen, "✓ recovered after", "The framework has recovered");
+        await screen.PressAsync("u");
         await ShootAsync(
             screen,
-            "(?s)╡8 Timeline.*KILLED",
+            "(?s)undid.*demo killed.*✓ recovered after",
             "u: the agent is back, and the framework kills the old copies");
     }
 

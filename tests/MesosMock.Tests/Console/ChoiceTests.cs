@@ -6,7 +6,7 @@ public sealed class ChoiceTests
     [Fact]
     public void A_menu_says_why_something_is_not_possible_now()
     {
-        var screen = new DrivenConsole().Press("3", "x").Screen();
+        var screen = new DrivenConsole().Press("3", "x", "+").Screen();
 
         Assert.Matches("a  reactivate +.*is active already", screen);
         Assert.DoesNotMatch("p  partition.*already", screen);
@@ -19,7 +19,7 @@ public sealed class ChoiceTests
         console.Framework.Acknowledges = false;
         _ = console.Press("4", "f", "f");
 
-        Assert.Matches("r  RUNNING .*is over", console.Press("f").Screen());
+        Assert.Matches("r  RUNNING .*is over", console.Press("f", "+").Screen());
     }
 
     [Fact]

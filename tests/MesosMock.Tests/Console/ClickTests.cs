@@ -40,7 +40,7 @@ public sealed class ClickTests
 
         _ = ClickOn(console, "SHARE OF TASKS");
 
-        Assert.Equal(-1, console.App.Pane.Table.Query.SortColumn);
+        Assert.Equal(-1, console.App.Deck.List.Table.Query.SortColumn);
     }
 
     [Fact]

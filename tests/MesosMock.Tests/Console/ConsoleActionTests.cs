@@ -6,9 +6,6 @@ namespace MesosMock.Tests.Console;
 /// </summary>
 public sealed class ConsoleActionTests
 {
-    public static TheoryData<string> Names =>
-        [.. ActionCatalogue.Infos.Select(info => info.Name)];
-
     public static TheoryData<string> NamesInMenus => [.. ActionCatalogue.Infos
         .Where(info => info is { Targets: not null, Key: not null }).Select(info => info.Name)];
 
@@ -17,14 +14,14 @@ public sealed class ConsoleActionTests
 
     public static TheoryData<char> Letters => [.. ChaosMenus.States.Select(one => one.Letter)];
 
-    [Theory]
-    [MemberData(nameof(Names))]
-    public void The_palette_has_every_action(string name)
+    [Fact]
+    public void The_palette_has_every_action()
     {
-        using var console = new DrivenConsole().Press(":").Type(name);
+        using var console = new DrivenConsole().Press(":");
 
-        var rows = console.Screen().Split('\n').Skip(4);
-        Assert.Contains(rows, row => row.Contains($" {name}  ", StringComparison.Ordinal));
+        Assert.All(ActionCatalogue.Infos, info => Assert.Contains(
+            console.Press("Ctrl-U").Type(info.Name).DialogRows(),
+            row => row.StartsWith($"{info.Name}  ", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -46,7 +43,7 @@ public sealed class ConsoleActionTests
     {
         var info = InfoOf(name);
         using var console = new DrivenConsole().Press(PaneOf(info.Targets), "x");
-        Assert.Contains($"{info.Key}  {info.Title.TrimEnd('…')}", console.Screen());
+        IsListed(console, $"{info.Key}  {info.Title.TrimEnd('…')}", "x");
 
         _ = console.Press($"{info.Key}");
         FillForm(console, info);
@@ -84,7 +81,7 @@ public sealed class ConsoleActionTests
     {
         var state = ChaosMenus.States.Single(one => one.Letter == letter).State;
         using var console = new DrivenConsole().Press("4", "f");
-        Assert.Contains($"{letter}  {state}", console.Screen(), StringComparison.Ordinal);
+        IsListed(console, $"{letter}  {state}", "f");
 
         var before = console.Framework.Updates.Count();
         _ = console.Press($"{letter}");
@@ -142,7 +139,7 @@ public sealed class ConsoleActionTests
         var screen = new DrivenConsole(80, 24).Press("3", "x").Screen();
 
         Assert.Contains("k  kill for good !", screen);
-        Assert.Contains("! is final and asks first · else acts at once", screen);
+        Assert.Contains("! asks first · else acts at once", screen);
         Assert.Contains("Esc close", screen);
     }
 
@@ -218,15 +215,8 @@ public sealed class ConsoleActionTests
         _ = console.Press("4");
         End(console, "web-1");
 
-        Assert.Contains(
-            "web-1 is no longer listed; web-2 is selected now", console.Press(key).Screen());
-        _ = console.Press(letter, letter);
-        Assert.Null(console.App.Context.Dialog);
-        Assert.Empty(console.Answers);
-
-        console.Time.Advance(TimeSpan.FromSeconds(1));
-        _ = console.Press(key, letter);
-        Assert.Contains("task(web-2)", Assert.Single(console.Answers).Line);
+        Assert.Contains("task(web-1)", Assert.Single(console.Press(key, letter).Answers).Line);
+        Assert.Contains("task(web-2)", console.Press("Down", key, letter).Answers[^1].Line);
     }
 
     [Fact]
@@ -246,11 +236,9 @@ public sealed class ConsoleActionTests
     [Fact]
     public void Nothing_is_repeated_on_nothing()
     {
-        using var console = new DrivenConsole().Press("4", "f", "f");
-        console.Time.Advance(TimeSpan.FromSeconds(11));
-        console.Refresh();
+        using var console = new DrivenConsole().Press("4", "f", "f", "/").Type("none");
 
-        Assert.Contains("no task selected", console.Press(".").Screen());
+        Assert.Contains("no task selected", console.Press("Enter", ".").Screen());
         Assert.Single(console.Answers);
     }
 
@@ -260,9 +248,9 @@ public sealed class ConsoleActionTests
         using var console = new DrivenConsole();
         End(console, "web-1");
         _ = console.Press("4", "p");
-        Assert.DoesNotContain("web-1", console.Screen());
+        Assert.DoesNotContain("▸ web-1", console.Screen());
 
-        Assert.Contains("web-1", console.Press("a").Screen());
+        Assert.Contains("▸ web-1", console.Press("a").Screen());
     }
 
     [Fact]
@@ -275,6 +263,18 @@ public sealed class ConsoleActionTests
 
         Assert.Contains("1/2 ag", console.Screen().Split('\n')[0]);
         Assert.Contains("unreachable for 00:0", console.Press("3").Screen());
+    }
+
+    /// <summary>A rare entry is listed under "more". The menu is left on its first level, where
+    /// every letter works.</summary>
+    private static void IsListed(DrivenConsole console, string entry, string menuKey)
+    {
+        bool IsEntry(string row) => row.Contains(entry, StringComparison.Ordinal);
+        if (!console.DialogRows().Any(IsEntry))
+        {
+            Assert.Contains(console.Press("+").DialogRows(), IsEntry);
+            _ = console.Press("Esc", menuKey);
+        }
     }
 
     private static void End(DrivenConsole console, string task)

@@ -9,7 +9,7 @@ public sealed class ConsoleAppTests
         var screen = new HeadlessConsole().Screen();
 
         Assert.Contains("MesosMock  starting", screen);
-        Assert.Contains("[1 Overview]", screen);
+        Assert.Contains("[1 Board]", screen);
         Assert.Contains("? help", screen);
     }
 
@@ -261,7 +261,7 @@ public sealed class ConsoleAppTests
     [Fact]
     public void A_menu_scrolls_where_not_all_of_it_has_room()
     {
-        using var console = new DrivenConsole(60, 15).Press("3", "x");
+        using var console = new DrivenConsole(60, 15).Press("3", "x", "+", "Home");
         Assert.DoesNotContain("black hole", console.Screen());
 
         _ = console.Press([.. Enumerable.Repeat("Down", 14)]);

@@ -17,6 +17,30 @@ public sealed class ConsoleHostTests
     }
 
     [Fact]
+    public async Task A_console_that_breaks_is_logged_with_its_stack_and_does_not_end_the_run()
+    {
+        var terminal = new NotedTerminal { Breaks = true };
+        using var host = new ConsoleHost(new ConsoleOptions(), terminal, TimeProvider.System);
+        using var output = new StringWriter();
+        var sink = new ConsoleLogSink(host);
+        using var loggers = LoggerFactoryBuilder.Create(new(), new(), sink);
+        var told = new TaskCompletionSource();
+
+        var quit = ConsoleSession.WaitForQuitAsync(host, error =>
+        {
+            sink.Redirect(output);
+            loggers.CreateLogger("").ConsoleBroke(error, "http://mock");
+            told.SetResult();
+        });
+        host.Start();
+        await told.Task.WaitAsync(Patience.Max);
+
+        Assert.False(quit.IsCompleted);
+        Assert.Matches(
+            "(?s)the mock goes on.*console http://mock opens.*broken.* at .*Take", $"{output}");
+    }
+
+    [Fact]
     public async Task A_stop_gives_the_terminal_back_before_and_takes_it_after()
     {
         var terminal = new NotedTerminal();

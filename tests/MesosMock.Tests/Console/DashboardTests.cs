@@ -1,29 +1,26 @@
+using System.Text.RegularExpressions;
+
 namespace MesosMock.Tests.Console;
 
 /// <summary>Which panes are shown, and where.</summary>
 public sealed class DashboardTests
 {
-    [Fact]
-    public void A_large_terminal_shows_the_important_panes_together()
+    [Theory]
+    [InlineData(120, 35, "What followed|In force")]
+    [InlineData(200, 50, "1 Board|What followed|In force")]
+    public void Panes_keep_their_places_when_the_focus_moves(int width, int height, string titles)
     {
-        var screen = With(200, 60).Press("4").Screen();
+        var console = With(width, height);
+        string PlacesIn(string screen) => string.Join(' ', titles.Split('|')
+            .Select(title => Regex.Match(screen, $"[╡┤]{title}").Index)
+            .Select(at => (screen.AsSpan(0, at).Count('\n'), at - screen.LastIndexOf('\n', at))));
+        var places = PlacesIn(console.Screen());
 
-        Assert.Contains("╔╡4 Tasks", screen);
-        foreach (var other in (string[])
-            ["1 Overview", "2 Frameworks", "3 Agents", "6 Ratios", "7 Traffic", "8 Timeline"])
+        foreach (var key in (string[])["4", "7", "6", "1"])
         {
-            Assert.Contains($"╭┤{other}", screen);
+            Assert.Equal(places, PlacesIn(console.Press(key).Screen()));
+            Assert.Contains($"╔╡{key} ", console.Screen());
         }
-    }
-
-    [Fact]
-    public void The_pane_with_the_keys_is_the_large_one_and_the_others_make_room()
-    {
-        var screen = With(120, 35).Press("3").Screen();
-
-        Assert.Contains("╔╡3 Agents", screen);
-        Assert.DoesNotContain("╭┤3 Agents", screen);
-        Assert.Contains("╭┤4 Tasks", screen);
     }
 
     [Fact]
@@ -73,11 +70,11 @@ public sealed class DashboardTests
     [Fact]
     public void Zoom_gives_a_pane_all_of_it_and_escape_shows_the_others_again()
     {
-        var console = With(120, 35).Press("3");
-        Assert.Contains("╭┤1 Overview", console.Screen());
+        var console = With(200, 50).Press("3");
+        Assert.Contains("╭┤1 Board", console.Screen());
 
-        Assert.DoesNotContain("╭┤1 Overview", console.Press("z").Screen());
-        Assert.Contains("╭┤1 Overview", console.Press("Escape").Screen());
+        Assert.DoesNotContain("╭┤1 Board", console.Press("z").Screen());
+        Assert.Contains("╭┤1 Board", console.Press("Escape").Screen());
     }
 
     [Fact]
@@ -86,11 +83,10 @@ public sealed class DashboardTests
         var screen = With(80, 24).Press("4").Screen();
 
         Assert.Contains("╔╡4 Tasks", screen);
-        Assert.DoesNotContain("╭┤1 Overview", screen);
+        Assert.DoesNotContain("╭┤1 Board", screen);
         Assert.Contains(
-            " 1Overview 2Frameworks 3Agents[4Tasks]5Offers 6Ratios 7Traffic 8Timeline 9Lint\n",
+            " 1Board 2Frameworks 3Agents[4Tasks]5Offers 6Ratios 7Traffic 8Timeline 9Lint\n",
             screen);
-        Assert.Contains("already fills the terminal", With(80, 24).Press("z").Screen());
     }
 
     [Theory]
@@ -103,7 +99,7 @@ public sealed class DashboardTests
     public void At_the_smallest_size_every_pane_can_be_told_and_clicked()
     {
         var console = With(40, 10).Press("4");
-        Assert.Contains(" 1Ov 2Fr 3Ag[4Ta]5Of 6Ra 7Tr 8Ti 9Li\n", console.Screen());
+        Assert.Contains(" 1Bo 2Fr 3Ag[4Ta]5Of 6Ra 7Tr 8Ti 9Li\n", console.Screen());
 
         Assert.Equal("Traffic", console.Click(26, 1).App.Pane.Title);
     }
@@ -111,7 +107,7 @@ public sealed class DashboardTests
     [Fact]
     public void A_click_beside_the_large_pane_gives_the_keys_to_what_is_there()
     {
-        var console = With(120, 35).Press("4");
+        var console = With(200, 50).Press("3", "1");
         var rows = console.Screen().Split('\n');
         var y = Array.FindIndex(
             rows, row => row.Contains("3 Agents ─", StringComparison.Ordinal));
@@ -125,7 +121,7 @@ public sealed class DashboardTests
         var console = With(100, 30).Press("3", "/").Type("agent-1").Press("Enter", "5");
 
         Assert.Contains("/agent-1", console.Press("Backspace").Screen());
-        Assert.Equal("Overview", console.Press("Backspace").App.Pane.Title);
+        Assert.Equal("Board", console.Press("Backspace").App.Pane.Title);
     }
 
     [Fact]
@@ -155,53 +151,23 @@ public sealed class DashboardTests
     }
 
     [Fact]
-    public void Enter_on_a_figure_opens_the_pane_behind_it_with_its_filter()
+    public void The_title_of_the_traffic_counts_calls_and_says_how_long_an_acknowledgement_took()
     {
-        var console = With(100, 30).Press("Down", "Down", "Down", "Down", "Enter");
-
-        Assert.Equal("Traffic", console.App.Pane.Title);
-        Assert.Equal("type:ACKNOWLEDGE", console.App.Pane.Filter);
-    }
-
-    [Fact]
-    public void The_overview_counts_calls_and_how_long_acknowledgements_took()
-    {
-        var console = With(100, 30);
+        var console = With(120, 30).Press("7");
         var traffic = new FakeTraffic();
         console.App.Context.Sources.Traffic = traffic;
         Update(console);
-        traffic.Add(new TrafficRecord { IsCall = true });
-        traffic.Add(new TrafficRecord { IsCall = true });
-        console.Time.Advance(TimeSpan.FromSeconds(2));
-        Update(console);
-
-        var screen = console.Screen();
-        Assert.Matches("calls/s +1 ", screen);
-        Assert.Contains("25 ms 99% within 25ms", screen);
-    }
-
-    [Fact]
-    public void The_overview_counts_messages_that_were_forgotten()
-    {
-        var console = With(100, 30);
-        var traffic = new FakeTraffic();
-        console.App.Context.Sources.Traffic = traffic;
-        traffic.Add(traffic.Read(1)[0]); // sent again, and not acknowledged again
-        Update(console);
-        console.Time.Advance(TimeSpan.FromSeconds(2));
-        Update(console);
-
         for (var i = 0; i < 8; i++)
         {
             traffic.Add(new TrafficRecord { IsCall = true });
         }
 
+        // Messages that are no longer kept count, too.
         traffic.Forget();
-        traffic.Add(new TrafficRecord());
         console.Time.Advance(TimeSpan.FromSeconds(2));
         Update(console);
 
-        Assert.Matches("calls/s +4 ", console.Screen());
+        Assert.Contains("4 calls/s, 0 events/s · last acknowledged in 25.0 ms", console.Screen());
     }
 
     private static HeadlessConsole With(int width, int height)

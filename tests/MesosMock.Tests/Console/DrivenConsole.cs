@@ -35,6 +35,18 @@ internal sealed class DrivenConsole : IDisposable
 
     public string Screen() => _console.Screen();
 
+    /// <summary>The rows of the open menu or palette. Drawing them would take far longer.</summary>
+    public string[] DialogRows()
+    {
+        var dialog = Assert.IsAssignableFrom<ListDialog>(App.Context.Dialog);
+        return [.. Enumerable.Range(0, dialog.Count).Select(place =>
+        {
+            var line = new TextLine { Room = 100 };
+            dialog.Write(place, line);
+            return line.ToString();
+        })];
+    }
+
     public void Dispose() => _console.Dispose();
 
     public DrivenConsole Press(params string[] names)
@@ -42,7 +54,7 @@ internal sealed class DrivenConsole : IDisposable
         foreach (var name in names)
         {
             _ = _console.Press(name);
-            Obey();
+            Answers.AddRange(_console.Obey(command => Cluster.Apply(command)));
         }
 
         return this;
@@ -65,31 +77,4 @@ internal sealed class DrivenConsole : IDisposable
 
     /// <summary>Shows the cluster as it is now.</summary>
     public void Refresh() => App.Update(Cluster.Cluster.View);
-
-    private void Obey()
-    {
-        foreach (var intent in _console.Intents())
-        {
-            if (intent is Intent.Check check)
-            {
-                var checks = (ReplyContent.Checks)Cluster.Apply(new Command.Check(check.Lines))
-                    .Content!; // what it is answered with
-                check.TakeReasons(checks.Reasons);
-                var foretold = Cluster.Apply(new Command.Foretell(check.Lines));
-                var forecasts = (ReplyContent.Forecasts)foretold.Content!; // and with this
-                check.TakeEffects?.Invoke(forecasts.Texts);
-            }
-
-            if (intent is not Intent.Act act)
-            {
-                continue;
-            }
-
-            var reply = Cluster.Apply(new Command.Act(act.Line));
-            Answers.Add((act.Line, reply));
-            App.Complete(act.Line, reply);
-        }
-
-        Refresh();
-    }
 }

@@ -25,17 +25,16 @@ public sealed class FaultMarkTests
     public void F_lists_the_faults_with_their_targets_and_heals_them()
     {
         using var console = new DrivenConsole().Press("F");
-        Assert.Contains("no faults; add one", console.Screen());
+        Assert.Contains("nothing is in force", console.Screen());
 
         _ = console.Press("3", "x", "b", "F");
-        Assert.Matches(
-            "1  #1 agent.black-hole agent:S0 .* in effect, fired 1", console.Screen());
+        Assert.Matches("a  fault 1 agent.black-hole .*S0", console.Screen());
 
         _ = console.Press("1", "h");
 
         Assert.Equal("fault heal 1", console.Answers[^1].Line);
         Assert.True(console.Answers[^1].Reply.IsSuccess);
-        Assert.Contains("no faults; add one", console.Press("F").Screen());
+        Assert.Contains("nothing is in force", console.Press("F").Screen());
     }
 
     [Fact]
@@ -45,7 +44,7 @@ public sealed class FaultMarkTests
 
         Assert.Contains("◐ connected · no offers", console.Press("2", "x", "o").Screen());
         Assert.Contains("back in 01:00", console.Press("3", "x", "p").Screen());
-        Assert.Contains("outages that were made by hand", console.Press("F").Screen());
+        Assert.Matches(@"a  \? S0 cut off .*1:00", console.Press("F").Screen());
     }
 
     [Fact]
@@ -60,8 +59,8 @@ public sealed class FaultMarkTests
         console.Refresh();
         var screen = console.Press("F").Screen();
 
-        Assert.Contains("the newest 35 of 40", screen);
-        Assert.Contains("z  #40 update.duplicate", screen);
+        Assert.Contains("26 of 40; ! heals all", screen);
+        Assert.Contains("z  fault 26 update.duplicate", screen);
     }
 
     [Fact]

@@ -7,6 +7,7 @@ using Terminal.Gui.Drivers;
 using Terminal.Gui.Input;
 using Terminal.Gui.Testing;
 using Terminal.Gui.Time;
+using Command = MesosMock.Simulation.Command;
 
 namespace MesosMock.Tests.Console;
 
@@ -18,7 +19,7 @@ internal sealed class HeadlessConsole : IDisposable
 {
     private readonly IApplication _gui;
     private readonly ConsoleScreen _screen;
-    private readonly (int Width, int Height) _size;
+    private (int Width, int Height) _size;
 
     public HeadlessConsole(
         int width = 100, int height = 30, bool isAscii = false, Theme? theme = null)
@@ -79,6 +80,41 @@ internal sealed class HeadlessConsole : IDisposable
     {
         _gui.ClearScreenNextIteration = true;
         _gui.LayoutAndDraw();
+    }
+
+    public void Resize(int width, int height)
+    {
+        _size = (width, height);
+        _gui.Driver!.SetScreenSize(width, height);
+    }
+
+    /// <summary>Presses a key, and lets no frame follow.</summary>
+    public void PressFast(string name) => _gui.InjectKey(KeyOf(name));
+
+    /// <summary>Lets a cluster do and answer what was asked for, and shows it.</summary>
+    /// <returns>The lines that were run, with their answers.</returns>
+    public List<(string Line, CallReply Reply)> Obey(Func<Command, CallReply> apply)
+    {
+        List<(string Line, CallReply Reply)> answers = [];
+        foreach (var intent in Intents())
+        {
+            // Each command has its kind of reply.
+            if (intent is Intent.Check check)
+            {
+                var checks = apply(new Command.Check(check.Lines)).Content!;
+                check.TakeReasons(((ReplyContent.Checks)checks).Reasons);
+                var forecasts = apply(new Command.Foretell(check.Lines)).Content!;
+                check.TakeEffects?.Invoke(((ReplyContent.Forecasts)forecasts).Texts);
+            }
+            else if (intent is Intent.Act act)
+            {
+                answers.Add((act.Line, apply(new Command.Act(act.Line))));
+                App.Complete(act.Line, answers[^1].Reply);
+            }
+        }
+
+        App.Update(((ReplyContent.View)apply(new Command.View()).Content!).Cluster);
+        return answers;
     }
 
     /// <summary>What was asked for since the last time.</summary>

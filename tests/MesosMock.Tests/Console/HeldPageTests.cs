@@ -33,7 +33,7 @@ public sealed class HeldPageTests : IDisposable
 
         Assert.Empty(_console.Answers);
         Assert.Null(_console.App.Context.Dialog);
-        Assert.True(_console.App.Pane.IsDetailed);
+        Assert.True(_console.App.Deck.List.IsDetailed);
     }
 
     [Fact]

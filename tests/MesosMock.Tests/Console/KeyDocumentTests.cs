@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace MesosMock.Tests.Console;
 
 /// <summary>docs/CONSOLE.md lists the keys as they are.</summary>
@@ -24,34 +22,41 @@ public sealed class KeyDocumentTests
         Assert.Equal(expected, File.ReadAllText(path).ReplaceLineEndings("\n"));
     }
 
+    /// <summary>One row for each meaning, with all places that have it; then the menus.</summary>
     private static string Table()
     {
-        var table = new StringBuilder("| where | key | what it does |\n|---|---|---|\n");
-        foreach (var hint in Hints.Everywhere)
-        {
-            Add(table, "everywhere", hint.Keys, hint.Help);
-        }
-
-        foreach (var pane in PaneTable.Create(new ConsoleSources()))
-        {
-            foreach (var hint in pane.Hints)
-            {
-                Add(table, $"{pane.Number} {pane.Title}", hint.Keys, hint.Help);
-            }
-        }
-
-        foreach (var info in ActionCatalogue.Infos.Where(info => info.Key is not null))
-        {
-            var first = info.Targets is null ? info.Name.Split(' ')[0] : "x";
-            Add(table, first, $"{info.Key}", $"{info.Name}: {info.Title}");
-        }
-
-        return table.ToString();
+        var lists = PaneTable.Create(new()).OfType<ListPane>().Select(pane => pane.Title).ToArray();
+        var keys =
+            from row in KeyTable.Rows()
+            where !row.Binding.Name.StartsWith("pane-", StringComparison.Ordinal)
+            group row.Place by (row.Binding.Name, row.Binding.Keys, row.Binding.Help) into places
+            select
+                $"| {PlacesOf([.. places.Distinct()], lists)} | {Code(places.Key.Keys.Split(' '))} "
+                + $"| {places.Key.Name} | {places.Key.Help} |\n";
+        var menus =
+            from info in ActionCatalogue.Infos
+            where info.Key is not null && info.Name.Contains(' ') && info.Name != "agents add"
+            group $"`{info.Key}` {info.Title.TrimEnd('…')}"
+                by info.Targets is { } kind ? $"`x` on {kind}s".ToLowerInvariant()
+                    : info.Name.StartsWith("time", StringComparison.Ordinal) ? "`T`" : "`m`"
+                into entries
+            select $"| {entries.Key} | {string.Join(" · ", entries)} |\n";
+        return $"| where | keys | name | what it does |\n|---|---|---|---|\n{string.Concat(keys)}"
+            + $"\n| menu | letters |\n|---|---|\n{string.Concat(menus)}";
     }
 
-    private static void Add(StringBuilder table, string where, string key, string help) =>
-        table.Append("| ").Append(where)
-            .Append(" | `").Append(key.Replace("|", "\\|", StringComparison.Ordinal))
-            .Append("` | ").Append(help.Replace("|", "\\|", StringComparison.Ordinal))
-            .Append(" |\n");
+    private static string PlacesOf(string[] places, string[] lists)
+    {
+        // Every page has the keys of the plain one, and only Ratios lacks those of a list.
+        var isOfPages = places.Contains("a page");
+        var isOfLists = lists.Except(places).Count() <= 1;
+        return string.Join(", ", places
+            .Select(place => lists.Contains(place) ? isOfLists ? "lists" : place
+                : isOfPages && place != "Board" ? "pages"
+                : place)
+            .Distinct());
+    }
+
+    private static string Code(IEnumerable<string> keys) =>
+        string.Join(' ', keys.Select(key => $"`{key}`"));
 }

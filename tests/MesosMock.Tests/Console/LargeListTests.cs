@@ -32,7 +32,7 @@ public sealed class LargeListTests
         {
             _ = Interlocked.Increment(ref _named);
             return new($"{row}");
-        }, TimeProvider.System);
+        });
     }
 
     [Fact]
@@ -42,7 +42,8 @@ public sealed class LargeListTests
         foreach (var key in (string[])["PgDn", "End", "Up"])
         {
             (_written, _named) = (0, 0);
-            Assert.True(TableKeys.Move(key, _model));
+            var moves = KeyBinding.OfMoves(() => _model, (place, _) => _model.Select(place));
+            moves.Single(move => move.Keys.Split(' ').Contains(key)).Run(new(TimeProvider.System));
             Draw();
 
             Assert.InRange(_written, 1, ScreenRows);

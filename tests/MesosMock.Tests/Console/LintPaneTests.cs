@@ -97,7 +97,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void Header_and_overview_count_new_findings_and_lead_to_the_pane()
+    public void The_status_line_counts_new_findings()
     {
         var console = Open();
         _ = console.Screen();
@@ -106,8 +106,6 @@ public sealed class LintPaneTests : IDisposable
         Refresh(console);
 
         Assert.Contains("lint ✖1 !1", console.Screen());
-        Assert.Matches("lint +1 error, 1 warning, 1 ignored", console.Screen());
-        Assert.Equal("Lint", console.Press("Home", "Enter").App.Pane.Title);
     }
 
     [Fact]
@@ -182,7 +180,7 @@ public sealed class LintPaneTests : IDisposable
 
         Assert.Contains("✖ lint", console.Screen());
         Assert.Equal("Lint", console.Press("l").App.Pane.Title);
-        Assert.Equal(1, console.App.Pane.Table.Count);
+        Assert.Equal(1, console.App.Deck.List.Table.Count);
     }
 
     [Fact]
@@ -206,9 +204,10 @@ public sealed class LintPaneTests : IDisposable
 
         var console = Open(40, 10).Press("9");
 
-        Assert.Contains($"1,000 · {_linter.View.Dropped} dropped", console.Screen());
+        Assert.Contains($"1 · {_linter.View.Dropped} dropped", console.Screen());
         Assert.Matches("✖ error +LAUNCH-SAME-ID", console.Screen());
         Assert.Contains("t-0 is in use", console.Press("Enter").Screen());
+        Assert.Contains("1,000", console.Press("Esc", "a").Screen().Split('\n')[2]);
     }
 
     [Theory]

@@ -10,13 +10,12 @@ public sealed class PaneGoldenTests
     [Theory]
     [InlineData("color-80x24", 80, 24)]
     [InlineData("color-120x35", 120, 35)]
-    [InlineData("color-200x60", 200, 60)]
     [InlineData("mono-80x24", 80, 24)]
     public void Every_pane_looks_as_it_did(string name, int width, int height)
     {
         var isColored = name.StartsWith("color", StringComparison.Ordinal);
         using var console = new HeadlessConsole(
-            width, height, theme: isColored ? new ThemeFiles().Find("dark").Theme : null);
+            width, height, theme: isColored ? new ThemeFiles().Find("terminal").Theme : null);
         Verify(name, console, isColored);
     }
 

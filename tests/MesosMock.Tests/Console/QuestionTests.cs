@@ -139,7 +139,7 @@ public sealed class QuestionTests
         new DrivenConsole().Press(":").Type(line).Press("Enter").Screen());
 
     [Theory]
-    [InlineData("u", "LOST")]
+    [InlineData("u", "FAILED")]
     [InlineData("f", "RUNNING")]
     public void The_menu_of_states_begins_with_the_last_one_that_was_forced(
         string last, string expected)

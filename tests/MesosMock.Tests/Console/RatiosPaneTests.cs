@@ -89,13 +89,13 @@ public sealed class RatiosPaneTests
         using var console = new DrivenConsole().Press("6", "o", "4", "f", "l", "6");
         console.Cluster.Advance(0.1);
         console.Refresh();
-        Assert.Contains("of 0 outcomes drawn", console.Screen());
+        Assert.Contains("the 0 outcomes drawn", console.Screen());
 
         _ = console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
         console.Cluster.Advance(15);
         console.Refresh();
 
-        Assert.Contains("of 1 outcome drawn", console.Screen());
+        Assert.Contains("the 1 outcome drawn", console.Screen());
         var row = console.Screen().Split('\n').First(one => one.Contains("▸ FAILED"));
         Assert.Matches("100.00 +100.00", row);
         Assert.Equal(TaskState.Failed, console.Framework.Updates.Last().State);

@@ -23,7 +23,7 @@ public sealed class SearchTests
         var console = new HeadlessConsole(100, 30);
         console.App.Context.Sources.Traffic = new FakeTraffic();
         console.App.Update(new Cluster(new ClusterOptions(), Instant.Epoch).View);
-        _ = console.Press("7", "End", "Enter").Screen();
+        _ = console.Press("7", "/").Type("ack").Press("Enter", "End", "Enter").Screen();
         _ = console.Press("/").Type("value").Press("Enter");
         var first = SelectedLine(console);
         Assert.Contains("value", first);

@@ -13,9 +13,9 @@ public sealed class TableFileTests
 
         Assert.Equal(("agents.csv", "1 row", false), (write.Path, write.What, write.Replaces));
         var lines = write.Text.Split('\n');
-        Assert.Equal("id,host,state,cpu,mem,tasks,offers", lines[0]);
+        Assert.Equal("id,host,state,cpu,mem,tasks,offers,attributes", lines[0]);
         Assert.Matches(
-            @"^[0-9a-f-]{36}-S1,mesos-agent-1,registered,[0-9.]+%,[0-9.]+%,\d+,\d+$", lines[1]);
+            @"^[0-9a-f-]{36}-S1,mesos-agent-1,registered,[0-9.]+%,[0-9.]+%,\d+,\d+,$", lines[1]);
     }
 
     [Fact]

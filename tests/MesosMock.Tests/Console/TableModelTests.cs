@@ -12,10 +12,9 @@ public sealed class TableModelTests
         },
     ];
 
-    private readonly FakeTimeProvider _time = new();
     private readonly TableModel<int> _table;
 
-    public TableModelTests() => _table = new(Columns, row => new($"{row}"), _time);
+    public TableModelTests() => _table = new(Columns, row => new($"{row}"));
 
     [Fact]
     public void The_selected_row_stays_selected_when_others_come_before_it()
@@ -84,31 +83,31 @@ public sealed class TableModelTests
     }
 
     [Fact]
-    public void A_row_that_takes_the_place_of_the_selected_one_is_told_until_one_is_chosen()
+    public void A_selected_row_that_leaves_the_list_stays_until_the_cursor_leaves_it()
     {
         _table.Update([7, 8, 9]);
-
-        _table.Update([8, 9]);
-        Assert.Equal("7", _table.Lost?.Id);
-        Assert.Equal([8], _table.Targets());
-
         _table.Select(1);
-        Assert.Null(_table.Lost);
+
+        _table.Update([7, 9]);
+        _table.Update([6, 7, 9]);
+        Assert.Equal([8], _table.Targets());
+        Assert.Equal([6, 7, 8, 9], Shown().Order());
+
+        _table.Select(_table.Count - 1);
+        Assert.Equal([9], _table.Targets());
+        Assert.Equal([6, 7, 9], Shown());
     }
 
     [Fact]
-    public void A_row_that_has_been_selected_for_a_while_needs_no_telling()
+    public void A_kept_row_that_returns_is_listed_once()
     {
         _table.Update([7, 8, 9]);
         _table.Update([8, 9]);
-        _time.Advance(TimeSpan.FromSeconds(1.5));
-        _table.Update([9]);
 
-        _time.Advance(TimeSpan.FromSeconds(1.5));
-        Assert.Equal("7", _table.Lost?.Id);
+        _table.Update([8, 7, 9]);
 
-        _time.Advance(TimeSpan.FromSeconds(1));
-        Assert.Null(_table.Lost);
+        Assert.Equal([8, 7, 9], Shown());
+        Assert.Equal([7], _table.Targets());
     }
 
     [Fact]
@@ -120,7 +119,7 @@ public sealed class TableModelTests
 
         _table.Update([2, 3]);
 
-        Assert.Equal((0, "1"), (_table.Marks, _table.Lost?.Id));
+        Assert.Equal((0, true), (_table.Marks, _table.HasLostMarks));
     }
 
     [Fact]
@@ -147,7 +146,6 @@ public sealed class TableModelTests
         _table.Ask(new TableQuery());
 
         Assert.Equal([3], _table.Targets());
-        Assert.Null(_table.Lost);
     }
 
     [Theory]
@@ -168,20 +166,6 @@ public sealed class TableModelTests
     }
 
     [Fact]
-    public void What_comes_into_an_empty_list_takes_the_place_of_nothing_but_what_was_there()
-    {
-        _table.Update([1, 2]);
-        _table.Ask(new TableQuery("row-3"));
-
-        _table.Update([2, 3]);
-        Assert.Null(_table.Lost);
-
-        _table.Update([2]);
-        _table.Update([2, 33]);
-        Assert.Equal("3", _table.Lost?.Id);
-    }
-
-    [Fact]
     public async Task A_row_that_is_selected_while_others_are_sorted_stays_selected()
     {
         _table.Update([.. Enumerable.Range(0, 10_000)]);
@@ -194,18 +178,6 @@ public sealed class TableModelTests
         _table.Settle();
 
         Assert.Equal([20], _table.Targets());
-    }
-
-    [Fact]
-    public void A_page_up_always_moves()
-    {
-        _table.Update([.. Enumerable.Range(0, 20)]);
-        _table.Select(8);
-
-        _table.PageSize = 10;
-        Assert.True(TableKeys.Move("PgUp", _table));
-
-        Assert.Equal(0, _table.Selected);
     }
 
     private IEnumerable<int> Shown() => Enumerable.Range(0, _table.Count).Select(_table.RowAt);

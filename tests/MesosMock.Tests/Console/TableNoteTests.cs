@@ -12,8 +12,7 @@ public sealed class TableNoteTests
     {
         var model = new TableModel<int>(
             [new("ID", 8, (row, line) => line.Add("row-").Add(row))],
-            row => new($"{row}"),
-            TimeProvider.System);
+            row => new($"{row}"));
         model.Update([.. Enumerable.Range(0, 100)]);
         model.Ask(new TableQuery("row-1 !row-2"));
 

@@ -10,7 +10,7 @@ public sealed class TasksPaneTests
         _ = console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
         console.Refresh();
 
-        _ = console.Press("4", "f", "f");
+        _ = console.Press("4", "f", "f", "Down");
         Pass(console, 9);
         Assert.Matches("(?s)web-1 .*✖ FAILED.*web-2 ", console.Screen());
 
@@ -28,13 +28,13 @@ public sealed class TasksPaneTests
             .Press("4", "f", "f").Type($":{line}").Press("Enter");
 
         Pass(console, 9, speed);
-        Assert.Matches("web-1 .*FAILED", console.Screen());
+        Assert.DoesNotContain("has left", console.Screen());
 
         Pass(console, 2, speed);
-        Assert.Contains("no tasks", console.Screen());
+        Assert.Contains("0 · the selected row has left", console.Screen());
 
         _ = console.Type(":time speed 100").Press("Enter");
-        Assert.Contains("no tasks", console.Screen());
+        Assert.Contains("0 · the selected row has left", console.Screen());
     }
 
     [Fact]

@@ -5,8 +5,16 @@ public sealed class ThemeTests
 {
     private const double ContrastMin = 4.5;
 
+    // The web's limit for frames and signs. No colour has more against both dark grey and white
+    // than 4.1, so the theme for all terminals has this limit, too.
+    private const double ContrastOfSignsMin = 3;
+
     private static readonly ThemeColor Black = new(ThemeColorKind.Rgb);
     private static readonly ThemeColor White = new(ThemeColorKind.Rgb, 255, 255, 255);
+
+    // The usual backgrounds of terminals.
+    private static readonly ThemeColor[] Dark = [Black, new(ThemeColorKind.Rgb, 30, 30, 30)];
+    private static readonly ThemeColor[] Light = [White, new(ThemeColorKind.Rgb, 253, 246, 227)];
 
     public static TheoryData<string> Names => [.. ThemeFiles.Names];
 
@@ -18,19 +26,36 @@ public sealed class ThemeTests
 
         Assert.Equal("", problem);
         Assert.Equal(name, theme!.Name);
-        foreach (var tone in Enum.GetValues<Tone>().Except([Tone.Border]))
+        foreach (var tone in Enum.GetValues<Tone>())
         {
+            // A row in trouble swaps these two colours, so it has the same contrast.
             var style = theme.StyleOf(tone).Over(theme.StyleOf(Tone.Text));
             if (style.Foreground.Kind == ThemeColorKind.Default)
             {
+                Assert.Equal(ThemeColorKind.Default, style.Background.Kind);
                 continue;
             }
 
-            // A terminal's own background is taken for black: themes for white bring theirs.
-            var below = style.Background.Kind == ThemeColorKind.Default ? Black : style.Background;
-            var contrast = Contrast(style.Foreground, below);
-            Assert.True(contrast >= ContrastMin, $"{name}, {tone}: {contrast:0.00}");
+            var isOnOwn = style.Background.Kind != ThemeColorKind.Default;
+            var fitsAll = name == "terminal" && !isOnOwn;
+            var least = fitsAll || tone == Tone.Border ? ContrastOfSignsMin : ContrastMin;
+            foreach (var below in
+                isOnOwn ? [style.Background] : fitsAll ? [.. Dark, .. Light] : Dark)
+            {
+                var contrast = Contrast(style.Foreground, below);
+                Assert.True(contrast >= least, $"{name}, {tone} on {below}: {contrast:0.00}");
+            }
         }
+    }
+
+    [Fact]
+    public void The_default_theme_leaves_text_to_the_terminal()
+    {
+        var theme = new ThemeFiles().Find(new ConsoleSettings().Theme).Theme!; // it is ours
+
+        Assert.Equal(default, theme.StyleOf(Tone.Text));
+        Assert.Equal(default, theme.StyleOf(Tone.Title).Foreground);
+        Assert.NotEqual(theme.StyleOf(Tone.Failed), theme.StyleOf(Tone.Unreachable));
     }
 
     [Fact]

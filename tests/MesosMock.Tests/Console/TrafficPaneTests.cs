@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Console;
 public sealed class TrafficPaneTests : IDisposable
 {
     private readonly FakeTraffic _traffic = new();
-    private readonly HeadlessConsole _console = new(120, 35);
+    private readonly HeadlessConsole _console = new(160, 35);
 
     public TrafficPaneTests()
     {
@@ -27,8 +27,8 @@ public sealed class TrafficPaneTests : IDisposable
 
         Assert.Contains("UPDATE", screen);
         Assert.Matches("web-2 +FAILED", screen);
-        Assert.Matches("ACKNOWLEDGE +marathon +web-2 +202", screen);
         Assert.Contains("following", screen);
+        Assert.Matches("ACKNOWLEDGE +marathon +web-2 +202", ShowAcknowledgement().Screen());
     }
 
     [Theory]
@@ -57,7 +57,7 @@ public sealed class TrafficPaneTests : IDisposable
 
     [Fact]
     public void An_update_shows_how_long_its_acknowledgement_took() =>
-        Assert.Matches("FAILED +418 +25.0 ms", _console.Screen());
+        Assert.Matches("FAILED +✓ acknowledged in 25.0 ms +418 +25.0 ms", _console.Screen());
 
     [Fact]
     public void A_call_stands_before_what_came_of_it()
@@ -71,10 +71,10 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Theory]
-    [InlineData("type:UPDATE", "1 of 3")]
-    [InlineData("code:400", "1 of 3")]
-    [InlineData("size:>100", "2 of 3")]
-    [InlineData("latency:>20ms", "1 of 3")]
+    [InlineData("type:UPDATE", "1 of 2")]
+    [InlineData("code:400", "1 of 2")]
+    [InlineData("size:>100", "1 of 2")]
+    [InlineData("latency:>20ms", "1 of 2")]
     [InlineData("size:<0.4k !type:ACK", "1 of 3")]
     public void Filters_know_columns_and_numbers(string filter, string count)
     {
@@ -96,7 +96,7 @@ public sealed class TrafficPaneTests : IDisposable
         _ = _console.Press("/").Type("code:400").Press("Enter", "Escape");
 
         Assert.DoesNotContain("following", _console.Screen());
-        Assert.Matches("▸ +1 ", _console.Screen());
+        Assert.Matches("▸ .*✖ 400 ", _console.Screen());
     }
 
     [Fact]
@@ -114,13 +114,13 @@ public sealed class TrafficPaneTests : IDisposable
     {
         _traffic.Missed = 9;
 
-        Assert.Contains(" 3, some were dropped · following", _console.Screen());
+        Assert.Contains(" 2, some were dropped · following", _console.Screen());
     }
 
     [Fact]
     public void Json_folds()
     {
-        _ = _console.Press("k", "Enter");
+        _ = _console.Press("Enter");
         Assert.Contains("\"state\": \"TASK_FAILED\"", _console.Screen());
 
         var folded = _console.Press("Enter").Screen();
@@ -132,7 +132,7 @@ public sealed class TrafficPaneTests : IDisposable
     [Fact]
     public void A_message_tells_its_keys()
     {
-        _ = _console.Press("k", "Enter");
+        _ = _console.Press("Enter");
         Assert.Contains("Tab other view · Enter folds · b full body", _console.Screen());
 
         Assert.Contains("[headers]", _console.Press("Tab").Screen());
@@ -171,7 +171,7 @@ public sealed class TrafficPaneTests : IDisposable
     [Fact]
     public void A_copied_call_has_its_stream_and_not_the_headers_of_one_hop()
     {
-        var intents = _console.Press("y", "c").Intents();
+        var intents = ShowAcknowledgement().Press("y", "c").Intents();
 
         var copy = Assert.IsType<Intent.Copy>(Assert.Single(intents));
         Assert.Contains("http://127.0.0.1:5050/api/v1/scheduler", copy.Text);
@@ -184,7 +184,7 @@ public sealed class TrafficPaneTests : IDisposable
     [Fact]
     public void A_copied_event_is_a_comment_above_a_command_that_subscribes()
     {
-        var intents = _console.Press("k", "y", "c").Intents();
+        var intents = _console.Press("y", "c").Intents();
 
         var lines = Assert.IsType<Intent.Copy>(Assert.Single(intents)).Text.Split('\n');
         Assert.StartsWith("# {\"type\":\"UPDATE\"", lines[0]);
@@ -239,6 +239,9 @@ public sealed class TrafficPaneTests : IDisposable
 
         Assert.Contains("paused, 2 newer", _console.Screen());
     }
+
+    private HeadlessConsole ShowAcknowledgement() =>
+        _console.Press("/").Type("type:ACK").Press("Enter");
 
     private void Update() => _console.App.Update(
         new Cluster(new ClusterOptions(), Instant.Epoch).View);

@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Console;
 public sealed class WaitTests
 {
     [Fact]
-    public void A_missing_acknowledgement_is_told_in_the_overview_and_with_its_task()
+    public void A_missing_acknowledgement_is_told_on_the_board_and_with_its_task()
     {
         using var console = new DrivenConsole(120, 30);
         console.Framework.Acknowledges = false;
@@ -12,9 +12,9 @@ public sealed class WaitTests
         console.Cluster.Advance(13);
         console.Refresh();
 
-        var overview = console.Screen();
-        Assert.Matches("web-2 waits for ACKNOWLEDGE of TASK_STARTING \\(1[0-9] s\\)", overview);
-        Assert.Contains("Call ACKNOWLEDGE with the agent_id, task_id and uuid", overview);
+        var board = console.Screen();
+        Assert.Matches("web-2 waits for ACKNOWLEDGE of TASK_STARTING \\(1[0-9] s\\)", board);
+        Assert.Contains("Call ACKNOWLEDGE with the agent_id, task_id and uuid", board);
 
         var task = console.Press("4", "End").Screen();
         Assert.Contains("web-2 waits for ACKNOWLEDGE of TASK_STARTING", task);

@@ -19,14 +19,15 @@ public sealed class ReleasedConfigurationTests
 
         Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
         Assert.NotNull(loaded.Settings);
-        Assert.Empty(
-            ReadValues(release).Except(loaded.Rows.Select(row => $"{row.Path} = {row.Value}")));
+        var values = ReadValues(release)
+            .Select(one => file == "all-keys.toml" ? one : Correct(one));
+        Assert.Empty(values.Except(loaded.Rows.Select(row => $"{row.Path} = {row.Value}")));
     }
 
     [Fact]
     public async Task Explain_still_prints_every_key_with_its_value_and_source()
     {
-        var released = ReleasedFiles.LinesOf("explain.txt");
+        var released = ReleasedFiles.LinesOf("explain.txt").Select(Correct);
 
         var answer = await CommandLineHarness.InvokeAsync(["config", "explain"]);
 
@@ -50,6 +51,11 @@ public sealed class ReleasedConfigurationTests
             }
         }
     }
+
+    /// <summary>The released default theme was illegible on a light terminal. A file that names
+    /// it still gets it.</summary>
+    private static string Correct(string line) =>
+        line.Replace("theme = \"dark\"", "theme = \"terminal\"", StringComparison.Ordinal);
 
     private static string Squeeze(string line) =>
         string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries));

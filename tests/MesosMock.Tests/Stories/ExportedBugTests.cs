@@ -45,6 +45,31 @@ public sealed class ExportedBugTests
         await AssertTellsApartAsync(run.Export(), bug);
     }
 
+    /// <summary>The failures that the console suggests are tried on every bug, until one shows.
+    /// </summary>
+    [Fact]
+    public async Task Whatever_a_story_shows_to_be_wrong_becomes_a_test_that_fails()
+    {
+        (string Line, double Seconds)[] trials =
+        [
+            (Fail, 55), (Cut, 70), ("master failover", 135), (Disconnect, 30),
+            ("frameworks silence all", 95), ("agents kill agent({agent})", 55),
+        ];
+        var found = new List<Bug>();
+        foreach (var bug in Enum.GetValues<Bug>())
+        {
+            var run = new HandRun(bug);
+            if (trials.Any(trial => run.Act(trial.Line, trial.Seconds).Outcome
+                is StoryOutcome.Failed or StoryOutcome.Disturbed))
+            {
+                found.Add(bug);
+                await AssertTellsApartAsync(run.Export(), bug);
+            }
+        }
+
+        Golden.Verify("Stories/bugs-found.txt", string.Concat(found.Select(bug => $"{bug}\n")));
+    }
+
     [Fact]
     public async Task A_bug_that_needs_no_action_is_exported_too()
     {
@@ -63,6 +88,6 @@ public sealed class ExportedBugTests
 
         Assert.True(
             (flawed.Verdict, mended.Verdict) == (Verdict.Fail, Verdict.Pass),
-            $"{flawed.Verdict} with the bug, {mended.Verdict} without it:\n{text}");
+            $"{flawed.Verdict} with {bug}, {mended.Verdict} without it:\n{text}");
     }
 }

@@ -7,7 +7,6 @@ namespace MesosMock.Tests.Stories;
 /// <summary>A user's run with the test framework, in a time that takes none.</summary>
 internal sealed class HandRun
 {
-    private readonly SimulatedRunner _runner;
 
     /// <summary>Starts the framework, and lets its three tasks run for a while.</summary>
     public HandRun(FrameworkTraits traits, int agents = 3, double seconds = 25)
@@ -20,9 +19,9 @@ internal sealed class HandRun
                 TaskState = cluster.TaskState with { FollowCapabilities = true },
             },
         };
-        _runner = new(options, traits);
-        _runner.Invite();
-        _runner.Wait(seconds);
+        Runner = new(options, traits);
+        Runner.Invite();
+        Runner.Wait(seconds);
     }
 
     public HandRun(Bug bug = Bug.None)
@@ -30,11 +29,13 @@ internal sealed class HandRun
     {
     }
 
-    public Cluster Cluster => _runner.Cluster;
+    public Cluster Cluster => Runner.Cluster;
 
-    public KeptJournal Journal => _runner.Journal;
+    public KeptJournal Journal => Runner.Journal;
 
     public IReadOnlyList<ActionStory> Stories => Cluster.View.Stories;
+
+    private SimulatedRunner Runner { get; }
 
     /// <summary>Runs a line, lets time pass, and returns the newest story.</summary>
     /// <param name="line">In it, <c>{task}</c> and <c>{agent}</c> name a running task.</param>
@@ -51,7 +52,7 @@ internal sealed class HandRun
 
     public ActionStory Wait(double seconds)
     {
-        _runner.Wait(seconds);
+        Runner.Wait(seconds);
         return Stories is [.., var newest] ? newest : new(0, default, "", "");
     }
 

@@ -14,7 +14,7 @@ public sealed class StoryTests
         var run = new HandRun();
 
         Assert.Equal("the master has not noticed it yet", run.Act(Cut, 0.5).End);
-        Assert.Equal(StoryOutcome.Disturbed, run.Wait(2).Outcome);
+        Assert.Equal(StoryOutcome.Recovering, run.Wait(2).Outcome);
         var story = run.Wait(70);
 
         Golden.Verify("Stories/partition.txt", Describe(story));
@@ -120,7 +120,7 @@ public sealed class StoryTests
         var suggestion = run.Act(line, 6).Suggestion;
 
         Assert.Contains(reason, suggestion?.Reason);
-        Assert.Equal(StoryOutcome.Disturbed, run.Act(suggestion!.Line, 2).Outcome);
+        Assert.Contains(" still ", run.Act(suggestion!.Line, 2).End);
     }
 
     [Fact]

@@ -1,0 +1,96 @@
+namespace MesosMock.Console.Commands;
+
+/// <summary>The keys that work in every pane.</summary>
+internal static class GlobalKeys
+{
+    public const string Help = "help";
+    public const string Undo = "undo";
+    public const string Stories = "stories";
+    public const string InForce = "in-force";
+    public const string Suggested = "suggested";
+    public const string Export = "export";
+    public const string Demo = "demo";
+
+    public static IReadOnlyList<KeyBinding> Of(ConsoleApp app) =>
+        [.. OfCluster(app), .. OfPanes(app), .. OfTerminal(app)];
+
+    private static KeyBinding[] OfCluster(ConsoleApp app) =>
+    [
+        new(Undo, "u", "undo", "undoes the last action, or heals its damage",
+            context => context.Act(context.UndoLine)),
+        new(InForce, "F", "in force", "lists all that is in force, with a key to end each",
+            InForceMenu.Open),
+        new(Stories, "W", "stories", "shows what followed each action",
+            context => context.Open(new StoriesPage(context))),
+        new(Export, "E", "export", "writes the run, or the marked actions, as a test",
+            _ => app.Commands.Run(ScenarioExport.Command)),
+        new("pause", ",", "pause", "pauses simulated time; again: resumes it",
+            context => context.Act(IsPaused(context) ? "time resume" : "time pause")),
+        new("step", ";", "step", "pauses simulated time, and lets one second pass", Step),
+        new("master", "m", "master", "opens the menu of the master: failover",
+            context => context.Open(ChaosMenus.ForNoun("master", "master", context))),
+        new(Suggested, "A", "", "runs the action that is suggested after one without effect",
+            context => context.RunSuggestion()),
+        new("time", "T", "", "opens the menu of time: next event, step, speed",
+            context => context.Open(ChaosMenus.ForNoun("time", "time", context))),
+        new("panic", "!", "", "heals everything but permanent ratios",
+            context => context.Act("panic")),
+        new(Demo, "D", "", "starts the demo framework, if there is no framework yet",
+            context => StartDemo(app, context)),
+        new("command", ": Ctrl-K Ctrl-P", "command", "finds commands and things: web-1, S2",
+            _ => app.Commands.OpenPalette()),
+        new(Help, "?", "help", "shows the keys", _ => app.OpenHelp()),
+        new("quit", "q Ctrl-C", "quit", "ends the run; asks while frameworks are connected",
+            _ => app.Commands.AskToQuit()),
+    ];
+
+    private static KeyBinding[] OfPanes(ConsoleApp app) =>
+    [
+        new("back", "Esc", "", "goes back: detail, filter, marks, pane, zoom", _ => app.Back()),
+        new("next-pane", "Tab", "", "opens the next pane; 1 to 9 open each", _ => app.Step(1)),
+        new("zoom", "z", "", "gives the pane the whole terminal; again: as before",
+            _ => app.Deck.IsZoomed = !app.Deck.IsZoomed),
+        KeyBinding.Rare("previous-pane", "Shift-Tab", "opens the previous pane", _ => app.Step(-1)),
+        KeyBinding.Rare("last-pane", "Backspace", "goes back to the pane before, with its filter",
+            _ => app.ShowLastPane()),
+        .. app.Deck.Panes.Select(pane => KeyBinding.Rare(
+            $"pane-{pane.Number}", $"{pane.Number}", $"opens {pane.Title}", _ => app.Show(pane))),
+    ];
+
+    private static KeyBinding[] OfTerminal(ConsoleApp app) =>
+    [
+        KeyBinding.Rare("mouse", "%", "gives the mouse to the terminal, to select text; and back",
+            _ => app.ToggleMouse()),
+        KeyBinding.Rare("redraw", "Ctrl-L", "redraws the screen",
+            context => context.Send(new Intent.Repaint())),
+        KeyBinding.Rare("frame-times", "F12", "shows rendering times",
+            _ => app.ShowsFigures = !app.ShowsFigures),
+        KeyBinding.Rare("suspend", "Ctrl-Z", "twice: stops the process, and with it the master",
+            _ => app.AskToSuspend()),
+    ];
+
+    private static bool IsPaused(ConsoleContext context) => context.View?.Clock.IsPaused == true;
+
+    private static void Step(ConsoleContext context)
+    {
+        if (!IsPaused(context))
+        {
+            context.Act("time pause");
+        }
+
+        context.Act("time step 1s");
+    }
+
+    private static void StartDemo(ConsoleApp app, ConsoleContext context)
+    {
+        // A slip of the finger must not disturb the framework under test.
+        if (context.View?.Frameworks.Count > 0)
+        {
+            context.Say("there is a framework already; :demo starts the demo beside it");
+        }
+        else
+        {
+            app.Commands.Run("demo");
+        }
+    }
+}

@@ -1,0 +1,82 @@
+namespace MesosMock.Console.Commands;
+
+/// <summary>One thing that a key does. The dispatch, the key bar, the help and the manual all come
+/// from lists of these.</summary>
+/// <param name="Name">Its name in <c>[keys]</c>. Panes share a name for the same meaning.</param>
+/// <param name="Keys">Its usual keys, with spaces between.</param>
+/// <param name="Word">Its word in the key bar; empty to be only in the help.</param>
+/// <param name="Help">What it does.</param>
+/// <param name="Run">Does it.</param>
+internal sealed record KeyBinding(
+    string Name, string Keys, string Word, string Help, Action<ConsoleContext> Run)
+{
+    /// <summary>Whether it means anything now. If not, its key goes to a later binding.</summary>
+    public Func<bool> Applies { get; init; } = () => true;
+
+    /// <summary>Whether the help lists it last, because few users need it.</summary>
+    public bool IsRare { get; init; }
+
+    public static KeyBinding Rare(
+        string name, string keys, string help, Action<ConsoleContext> run) =>
+        new(name, keys, "", help, run) { IsRare = true };
+
+    /// <summary>The keys that move through a list.</summary>
+    /// <param name="list">The list.</param>
+    /// <param name="select">Selects a row, which may be out of range.</param>
+    public static KeyBinding[] OfMoves(
+        Func<ITableModel> list, Action<int, ConsoleContext> select) =>
+    [
+        Rare("up", "Up k", "moves up", context => select(list().Selected - 1, context)),
+        Rare("down", "Down j", "moves down", context => select(list().Selected + 1, context)),
+        Rare("page-up", "PgUp", "moves a page up",
+            context => select(list().Selected - list().PageSize, context)),
+        Rare("page-down", "PgDn", "moves a page down",
+            context => select(list().Selected + list().PageSize, context)),
+        Rare("first", "Home g", "moves to the start", context => select(0, context)),
+        Rare("last", "End G", "moves to the end", context => select(int.MaxValue, context)),
+    ];
+}
+
+/// <summary>Finds bindings by their keys, as <c>[keys]</c> has changed them.</summary>
+/// <param name="configured">Lines by key. <c>key NAME</c> stands for a binding.</param>
+internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured)
+{
+    public const string Prefix = "key ";
+
+    /// <summary>The name that takes all meaning from a key.</summary>
+    public const string None = "none";
+
+    /// <summary>The name in a line such as <c>key fail</c>; null for another line.</summary>
+    public static string? NameIn(string? line) =>
+        line?.StartsWith(Prefix, StringComparison.Ordinal) == true
+            ? line[Prefix.Length..].Trim()
+            : null;
+
+    public bool Has(string key) => configured.ContainsKey(key);
+
+    /// <summary>The command or action that a key runs; null for none.</summary>
+    public string? FindLine(string key) =>
+        configured.GetValueOrDefault(key) is { } line && NameIn(line) is null ? line : null;
+
+    /// <summary>The first binding that takes a key now; null for none.</summary>
+    public KeyBinding? Find(string key, IReadOnlyList<KeyBinding> bindings)
+    {
+        var name = NameIn(configured.GetValueOrDefault(key));
+        return name == None || bindings.Any(one => one.Name == name)
+            ? bindings.FirstOrDefault(one => one.Name == name && one.Applies())
+            : bindings.FirstOrDefault(one => one.Keys.Split(' ').Contains(key) && one.Applies());
+    }
+
+    /// <summary>The keys that run a binding, the configured ones first; maybe none.</summary>
+    public IReadOnlyList<string> KeysOf(KeyBinding binding, IReadOnlyList<KeyBinding> bindings)
+    {
+        bool IsTaken(string key) => configured.TryGetValue(key, out var line)
+            && (NameIn(line) is not { } name || name == None
+                || bindings.Any(one => one.Name == name));
+        return
+        [
+            .. configured.Where(one => NameIn(one.Value) == binding.Name).Select(one => one.Key),
+            .. binding.Keys.Split(' ').Where(key => !IsTaken(key)),
+        ];
+    }
+}

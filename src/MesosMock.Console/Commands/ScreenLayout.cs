@@ -1,0 +1,55 @@
+using System.Drawing;
+
+namespace MesosMock.Console.Commands;
+
+/// <summary>Where the parts of the screen are; an empty rectangle is not shown. In a large terminal
+/// the board and a list are shown together. In others they take turns in the same place.</summary>
+internal readonly record struct ScreenLayout(
+    Rectangle Board, Rectangle List, Rectangle Stories, Rectangle InForce)
+{
+    // From this size on, the board and a list are shown together.
+    private const int LargeWidth = 160;
+    private const int LargeHeight = 36;
+
+    // From this width on, what is in force has a panel.
+    private const int PanelsWidth = 110;
+    private const int InForceWidth = 36;
+    private const int InForceHeight = 8;
+
+    // Below these heights, a pane needs all rows, or a list leaves one line to the newest story.
+    private const int StoriesHeightMin = 14;
+    private const int ListHeightMin = 28;
+    private const int OneLine = 3;
+
+    /// <param name="body">The room between the tabs and the last action.</param>
+    /// <param name="isOnBoard">Whether the board has the focus, and not a list.</param>
+    /// <param name="isZoomed">Whether the focused pane takes all room.</param>
+    /// <param name="hasStories">Whether any action has a story.</param>
+    public static ScreenLayout Of(Rectangle body, bool isOnBoard, bool isZoomed, bool hasStories)
+    {
+        if (!isZoomed && body is { Width: >= LargeWidth, Height: >= LargeHeight })
+        {
+            var (board, below) = SplitRows(body, body.Height * 3 / 5);
+            var (list, right) = SplitColumns(below, body.Width * 2 / 5);
+            var (stories, inForce) = SplitRows(right, InForceHeight);
+            return new(board, list, stories, inForce);
+        }
+
+        var rows = isZoomed || body.Height < StoriesHeightMin ? 0
+            : isOnBoard || body.Height >= ListHeightMin ? Math.Clamp(body.Height * 9 / 25, 5, 14)
+            : hasStories ? OneLine
+            : 0;
+        var (pane, strip) = SplitRows(body, rows);
+        var (left, side) = SplitColumns(
+            strip, body.Width >= PanelsWidth && rows > OneLine ? InForceWidth : 0);
+        return new(isOnBoard ? pane : default, isOnBoard ? default : pane, left, side);
+    }
+
+    private static (Rectangle Top, Rectangle Bottom) SplitRows(Rectangle area, int bottom) => (
+        area with { Height = area.Height - bottom },
+        bottom == 0 ? default : area with { Y = area.Bottom - bottom, Height = bottom });
+
+    private static (Rectangle Left, Rectangle Right) SplitColumns(Rectangle area, int right) => (
+        area with { Width = area.Width - right },
+        right == 0 ? default : area with { X = area.Right - right, Width = right });
+}

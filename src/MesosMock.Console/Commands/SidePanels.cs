@@ -1,0 +1,148 @@
+using System.Drawing;
+
+namespace MesosMock.Console.Commands;
+
+/// <summary>The lines of the two panels that stand beside every pane: what followed the actions,
+/// and what is in force.</summary>
+internal sealed class SidePanels(
+    ConsoleApp app, Func<string, int, IReadOnlyList<string>> wrap)
+{
+    // Failures that every framework meets, each with the words of its action.
+    private static readonly (string Action, string Advice)[] Trials =
+    [
+        ("tasks force", "fail a task"),
+        ("agents partition", "cut an agent off, and wait until it returns"),
+        ("master failover", "fail the master over: m f"),
+        ("frameworks disconnect", "close the framework's stream: 2 x d"),
+        ("frameworks silence", "silence the framework's stream: 2 x s"),
+        ("agents kill", "kill an agent"),
+    ];
+
+    private ConsoleContext Context => app.Context;
+
+    public IReadOnlyList<ToneText> WriteStories(Size size)
+    {
+        if (Context.View is not { } view)
+        {
+            return [];
+        }
+
+        if (size.Height == 1 && view.Stories is [.., var only])
+        {
+            return [Suggest() ?? Summarize(only)];
+        }
+
+        var hasStories = view.Stories.Count > 0;
+        List<ToneText> lines =
+            [.. Warn(view, size.Width).Take(hasStories ? size.Height / 4 : size.Height)];
+        if (!hasStories && lines.Count == 0)
+        {
+            return [.. Welcome(view).SelectMany(line => line.Wrap(size.Width, wrap))];
+        }
+
+        foreach (var story in view.Stories.Reverse().TakeWhile(_ => lines.Count < size.Height))
+        {
+            var isNewest = ReferenceEquals(story, view.Stories[^1]);
+            var room = size with { Height = size.Height - lines.Count };
+            lines.AddRange(isNewest || room.Height > story.Steps.Count + 2
+                ? Tell(story, view.Now, room, isNewest)
+                : [Summarize(story)]);
+        }
+
+        return lines.Count + 1 < size.Height && FindTrial(view) is { } trial
+            ? [.. lines, ToneText.Of(Tone.Dim, ""), ToneText.Of(Tone.Dim, $"try next: {trial}")]
+            : lines;
+    }
+
+    public IReadOnlyList<ToneText> WriteInForce(Size size)
+    {
+        if (Context.View is not { InForce: [_, ..] all } view)
+        {
+            return [ToneText.Of(Tone.Dim, "nothing")];
+        }
+
+        var shown = all.Count > size.Height ? size.Height - 1 : all.Count;
+        return
+        [
+            .. all.Take(shown).Select(item => new TextLine()
+                .Add(InForceText.ToneOf(item), InForceText.LineOf(item, view.Now))
+                .Add(Tone.Dim, $"  {item.Note}").Finish()),
+            ToneText.Of(Tone.Dim, shown < all.Count ? $"and {all.Count - shown} more" : ""),
+        ];
+    }
+
+    private static ToneText Summarize(ActionStory story) => new TextLine()
+        .Add(Tone.Dim, $"#{story.Sequence} {string.Join(' ', story.Line.Split(' ').Take(2))} ")
+        .Add(StoryText.ToneOf(story.Outcome), StoryText.EndOf(story)).Finish();
+
+    private static string? FindTrial(ClusterView view) => Trials
+        .Where(trial => !view.Stories.Any(
+            story => story.Line.StartsWith(trial.Action, StringComparison.Ordinal)))
+        .Select(trial => trial.Advice).FirstOrDefault();
+
+    private IEnumerable<ToneText> Tell(ActionStory story, Instant now, Size room, bool isNewest)
+    {
+        var end = ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}");
+        ToneText[] last =
+        [
+            .. end.Wrap(room.Width, wrap).Take(2),
+            .. (isNewest ? Suggest() : null)?.Wrap(room.Width, wrap) ?? [],
+        ];
+        return StoryText.Choose(story, room.Height - 1 - last.Length).Select(StoryText.LineOf)
+            .Prepend(StoryText.HeadOf(story, now)).Concat(last);
+    }
+
+    private ToneText? Suggest() => Context.View?.Stories is [.., { Suggestion: { } suggestion }]
+        ? new TextLine().Add(Tone.Changing, $"  {suggestion.Reason}; ")
+            .Add(Tone.Key, app.KeyOf(GlobalKeys.Suggested)).Add(Tone.Text, $" {suggestion.Text}")
+            .Finish()
+        : null;
+
+    /// <summary>What the frameworks owe or did wrong, whatever was done to them.</summary>
+    private IEnumerable<ToneText> Warn(ClusterView view, int width)
+    {
+        if (view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
+        {
+            yield return new TextLine().Add(Tone.Key, "9 ")
+                .Add(FindingText.ToneOf(worst), $"lint {FindingText.TitleOf(worst)}: ")
+                .Add(Tone.Text, FindingText.MessageOf(worst)).Finish();
+        }
+
+        // The story of a disconnection already says that the framework is away.
+        FrameworkWait[] waits =
+            [.. view.Waits.Where(
+                wait => wait.Kind != WaitKind.Subscribe || view.Stories.Count == 0)];
+        foreach (var wait in waits)
+        {
+            yield return ToneText.Of(Tone.Changing, WaitWords.Tell(wait, view.Now));
+
+            // The advice about the longest wait usually helps most.
+            var advice = wait == waits[0] ? WaitWords.Advise(wait, view.Now) : null;
+            foreach (var line in advice is null ? [] : wrap(advice, width - 2))
+            {
+                yield return ToneText.Of(Tone.Dim, $"  {line}");
+            }
+        }
+    }
+
+    private IEnumerable<ToneText> Welcome(ClusterView view)
+    {
+        var url = Context.Sources.Url;
+        if (view.Frameworks.Count > 0)
+        {
+            yield return ToneText.Of(Tone.Text, "Break something: the arrows choose on the board, "
+                + "and the keys below act.");
+            yield return ToneText.Of(Tone.Dim, "Here you then see what the framework did, "
+                + "and whether it recovered.");
+            yield break;
+        }
+
+        yield return new TextLine().Add("Point your framework at ").Add(Tone.Accent, url).Finish();
+        yield return ToneText.Of(Tone.Dim, $"  it subscribes at {url}/api/v1/scheduler");
+        if (Context.Sources.StartDemo is not null)
+        {
+            yield return new TextLine().Add("or press ").Add(Tone.Key, app.KeyOf(GlobalKeys.Demo))
+                .Add(Tone.Text, " to start the demo framework").Finish();
+        }
+    }
+}

@@ -1,0 +1,56 @@
+namespace MesosMock.Console.Data;
+
+/// <summary>What is in force, and the conditions of agents, in words and tones.</summary>
+internal static class InForceText
+{
+    public static Tone ToneOf(InForce item) => item.Kind switch
+    {
+        InForceKind.Agent => ToneOf(item.Condition),
+        InForceKind.Clock or InForceKind.Held => Tone.Changing,
+        _ => Tone.Failed,
+    };
+
+    public static Tone ToneOf(AgentCondition condition) => condition switch
+    {
+        AgentCondition.Well => Tone.Running,
+        AgentCondition.Dead or AgentCondition.Gone => Tone.Failed,
+        AgentCondition.CutOff or AgentCondition.Disconnected => Tone.Unreachable,
+        AgentCondition.Removed => Tone.Away,
+        _ => Tone.Changing,
+    };
+
+    public static string SignOf(AgentCondition condition) => ToneOf(condition) switch
+    {
+        Tone.Running => "●",
+        Tone.Failed => "✖",
+        Tone.Unreachable => "?",
+        _ => condition is AgentCondition.Restarting or AgentCondition.Awaited
+            or AgentCondition.Draining ? "◐" : "◌",
+    };
+
+    public static string TitleOf(InForce item) => item switch
+    {
+        { Kind: InForceKind.Agent } => $"{SignOf(item.Condition)} {item.Text}",
+        { Kind: InForceKind.Clock, Text: "paused" } => $"‖ {item.Text}",
+        _ => item.Text,
+    };
+
+    /// <summary>The title with the time that is left.</summary>
+    public static string LineOf(InForce item, Instant now) =>
+        $"{TitleOf(item)} {Countdown(item.Until, now)}".TrimEnd();
+
+    public static string NoteOf(InForce item, ClusterView? view) =>
+        $"{item.Note}  {Countdown(item.Until, view?.Now ?? default)}".Trim();
+
+    /// <summary>Such as <c>0:52</c>; empty without an end.</summary>
+    public static string Countdown(Instant? until, Instant now)
+    {
+        if (until - now is not { } left)
+        {
+            return "";
+        }
+
+        var seconds = (long)Math.Ceiling(Math.Max(0, left.TotalSeconds));
+        return seconds < 3600 ? $"{seconds / 60}:{seconds % 60:00}" : SpanText.Rough(left);
+    }
+}

@@ -1,0 +1,53 @@
+using System.Globalization;
+
+namespace MesosMock.Console.Data;
+
+/// <summary>Stories as lines with tones.</summary>
+internal static class StoryText
+{
+    public static Tone ToneOf(StoryOutcome outcome) => outcome switch
+    {
+        StoryOutcome.Recovered or StoryOutcome.Unharmed => Tone.Running,
+        StoryOutcome.Open or StoryOutcome.Recovering => Tone.Changing,
+        _ => Tone.Failed,
+    };
+
+    public static ToneText HeadOf(ActionStory story, Instant now) => new TextLine()
+        .Add(Tone.Dim, $"#{story.Sequence} ").Add(Tone.Title, story.Effect)
+        .Add(Tone.Dim, $"  {SpanText.Rough(now - story.Time)} ago").Finish();
+
+    public static ToneText LineOf(StoryStep step) => new TextLine()
+        .Add(Tone.Dim, string.Create(
+            CultureInfo.InvariantCulture, $"{step.After.TotalSeconds,7:+0.0}s"))
+        .Add(step.IsCaused ? " → " : " · ")
+        .Add(
+            step.Kind switch
+            {
+                StoryStepKind.Did => Tone.Accent,
+                StoryStepKind.Recovered => Tone.Running,
+                StoryStepKind.Finding => Tone.Failed,
+                _ => Tone.Text,
+            },
+            step.Text)
+        .Finish();
+
+    /// <summary>The end with its sign, and the actions that overlap.</summary>
+    public static string EndOf(ActionStory story)
+    {
+        var sign = story.Outcome switch
+        {
+            StoryOutcome.Recovered or StoryOutcome.Unharmed => "✓",
+            StoryOutcome.Open or StoryOutcome.Recovering => "◐",
+            _ => "✖",
+        };
+        var overlaps = story.Overlaps.Count > 0
+            ? $"; overlaps with #{string.Join(", #", story.Overlaps)}"
+            : "";
+        return $"{sign} {story.End}{overlaps}";
+    }
+
+    /// <summary>The steps that fit: those that matter most, and of these the newest.</summary>
+    public static IEnumerable<StoryStep> Choose(ActionStory story, int count) => story.Steps.Index()
+        .OrderBy(one => one.Item.IsMinor).ThenByDescending(one => one.Index)
+        .Take(count).OrderBy(one => one.Index).Select(one => one.Item);
+}

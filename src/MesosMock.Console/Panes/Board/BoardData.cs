@@ -1,0 +1,57 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Console.Panes;
+
+/// <summary>What the board shows of one snapshot. Each part is worked out on first use.</summary>
+internal sealed class BoardData(ClusterView view)
+{
+    /// <summary>Tasks of one agent that the cursor can reach; the list of tasks has all.</summary>
+    public const int TasksMax = 200;
+
+    // Of each framework, only so many ended tasks are looked at.
+    private const int EndedMax = 2_000;
+
+    private static readonly TimeSpan StayTime = TimeSpan.FromSeconds(10);
+
+    private readonly Dictionary<AgentView, TaskView[]> _tasks = [];
+
+    public ClusterView View => view;
+
+    public IReadOnlyList<AgentView> Agents =>
+        field ??= [.. view.AllAgents.Where(AgentFacts.IsListed)];
+
+    /// <summary>The tasks that ended in the last seconds, but not as meant, by agent.</summary>
+    public ILookup<AgentId, TaskView> Ended => field ??= view.Frameworks
+        .SelectMany(FindJustEnded).ToLookup(task => task.AgentId);
+
+    public static bool IsTrouble(TaskView task) => TaskStateText.IsTrouble(task.State);
+
+    /// <summary>The tasks on an agent in the order of their launches, with lost ones.</summary>
+    public IReadOnlyList<TaskView> TasksOf(AgentView agent)
+    {
+        if (!_tasks.TryGetValue(agent, out var tasks))
+        {
+            _tasks[agent] = tasks =
+            [
+                .. view.FindUnreachableTasks(agent.Id).Take(TasksMax)
+                    .Concat(agent.Tasks.Take(TasksMax))
+                    .Concat(Ended[agent.Id].Take(TasksMax))
+                    .DistinctBy(TaskRows.KeyOf)
+                    .OrderBy(task => task.LaunchedAt)
+                    .ThenBy(task => task.Id.Value, StringComparer.Ordinal),
+            ];
+        }
+
+        return tasks;
+    }
+
+    private IEnumerable<TaskView> FindJustEnded(FrameworkView framework)
+    {
+        var ended = framework.CompletedTasks;
+        return Enumerable.Range(1, Math.Min(ended.Count, EndedMax))
+            .Select(back => ended[^back])
+            .TakeWhile(task => task.Statuses.Count > 0
+                && view.Now - task.ReachedAt(task.Statuses.Count - 1) < StayTime * view.Clock.Speed)
+            .Where(task => task.State != TaskState.Finished);
+    }
+}

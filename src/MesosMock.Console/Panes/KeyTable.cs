@@ -1,0 +1,25 @@
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Console.Panes;
+
+/// <summary>All keys of the console, for the manual and for checking <c>[keys]</c>.</summary>
+internal static class KeyTable
+{
+    /// <summary>Each binding with the place where it works. Their handlers are of no use.</summary>
+    public static IEnumerable<(string Place, KeyBinding Binding)> Rows()
+    {
+        var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
+        var message = new TrafficMessage.ToScheduler(new Event());
+        var held = new HeldMessageView(0, new(""), "", 0, default, message);
+        (string Place, IReadOnlyList<KeyBinding> Bindings)[] places =
+        [
+            ("everywhere", app.Context.Everywhere),
+            .. app.Deck.Panes.Select(pane => (pane.Title, pane.Bindings)),
+            ("a page", new TextPage("", "").Bindings),
+            ("a message", new MessagePage(new(new()), [], "").Bindings),
+            ("held messages", new HeldPage(app.Context).Bindings),
+            ("held messages", new HeldMessagePage(held).Bindings),
+        ];
+        return places.SelectMany(one => one.Bindings.Select(binding => (one.Place, binding)));
+    }
+}

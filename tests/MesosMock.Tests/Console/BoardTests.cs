@@ -1,0 +1,135 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>The first screen: what it shows, and what its keys do.</summary>
+public sealed class BoardTests
+{
+    [Theory]
+    [InlineData("f fail", "f", "tasks force task(work-0.1) FAILED")]
+    [InlineData("d drop", "d", "tasks force task(work-0.1) DROPPED")]
+    [InlineData("c cut off", "c", "agents partition agent(S0)")]
+    [InlineData("K kill", "K y", "agents kill agent(S0)")]
+    [InlineData("R ratio", "R 3 0 Enter A", "tasks force task(state=RUNNING) FAILED --mode 30%")]
+    public void A_key_on_the_screen_breaks_something_and_the_screen_tells_the_recovery(
+        string hint, string keys, string line)
+    {
+        foreach (var (width, height) in ((int, int)[])[(80, 24), (120, 35)])
+        {
+            var console = new PlayedConsole(width, height);
+            Assert.Contains(hint, console.Screen);
+
+            console.Press(keys).Wait(12);
+
+            Assert.Equal(line, console.Lines[^1]);
+            Assert.Matches(@"✓ recovered after \d\.\d s, 3 of 3 running", console.Screen);
+        }
+    }
+
+    [Fact]
+    public void An_offer_is_rescinded_and_without_one_the_next_is()
+    {
+        var holding = new PlayedConsole(bug: Bug.HoldsOffers).Press("r");
+        var declining = new PlayedConsole().Press("r");
+        Assert.Contains("no offer is out; A rescinds the next one", declining.Screen);
+
+        declining.Press("A");
+        declining.Run.Act("frameworks disconnect all", 10);
+
+        Assert.Equal(["offers rescind offer(agent=S0)"], holding.Lines);
+        Assert.Contains("RESCIND of O", holding.Screen);
+        Assert.Contains(declining.Run.Journal.Entries, entry => entry.Type == "RESCIND");
+    }
+
+    [Theory]
+    [InlineData("Up x", "chaos · agent S0")]
+    [InlineData("Up Up x", "chaos · framework")]
+    [InlineData("Right x", "chaos · task work-1.2")]
+    [InlineData("Right Right Left Enter", "why is work-1.2 RUNNING?")]
+    [InlineData("End Up x", "chaos · task work-2.3")]
+    public void The_cursor_reaches_frameworks_agents_and_tasks(string keys, string title) =>
+        Assert.Contains(title, new PlayedConsole().Press(keys).Screen);
+
+    [Fact]
+    public void A_click_moves_the_cursor()
+    {
+        var console = new PlayedConsole();
+        var rows = console.Screen.Split('\n');
+        var y = Array.FindIndex(rows, row => row.Contains("work-2.3"));
+
+        console.Terminal.Click(rows[y].IndexOf("work-2.3", StringComparison.Ordinal), y);
+
+        Assert.Equal(["tasks force task(work-2.3) FAILED"], console.Press("f").Lines);
+    }
+
+    [Fact]
+    public void A_dead_agent_does_not_look_like_one_that_is_cut_off()
+    {
+        var console = new PlayedConsole().Press("c Right K y").Wait(8);
+
+        Assert.Matches(@"╎ +\? CUT OFF 0:52 +╎║ +✖ DEAD +║", console.Screen);
+        Assert.Matches(@"✖ dead · unreachable", console.Press("3").Screen);
+        Assert.Matches(@"✖ S1 dead +\? S0 cut off 0:52", console.Screen.Split('\n')[0]);
+    }
+
+    [Theory]
+    [InlineData("f")]
+    [InlineData("4 f f")]
+    public void A_task_that_has_ended_stays_under_the_cursor_until_that_leaves(string keys)
+    {
+        var console = new PlayedConsole().Press(keys).Wait(30);
+        console.Terminal.Time.Advance(TimeSpan.FromSeconds(30));
+
+        Assert.Matches("▸.*work-0.1 .*FAILED", console.Wait(1).Screen);
+        Assert.Contains("why is work-0.1 FAILED?", console.Press("Enter").Screen);
+        Assert.DoesNotMatch("✖ work-0.1|work-0.1 +✖", console.Press("Esc Down z").Screen);
+    }
+
+    [Theory]
+    [InlineData(500, "by rack")]
+    [InlineData(10_000, "by rack · a cell is ")]
+    public void Many_agents_are_cells_in_groups_with_the_trouble_first(int count, string note)
+    {
+        AgentGroupOptions RackOf(string name) =>
+            new() { Count = count / 2, Attributes = $"rack:{name}" };
+        var cluster = new Cluster(new() { Agents = [RackOf("r1"), RackOf("r2")] }, Instant.Epoch);
+        cluster.Apply(new Command.Act("agents partition agent(rack=r2) --mode 100"));
+        var console = new HeadlessConsole(80, 24);
+        console.Obey(cluster.Apply);
+
+        var screen = console.Screen();
+
+        Assert.Contains(note, screen);
+        Assert.Matches($@"(?s)rack:r2 100 of {count / 2:N0} away +[▸?]\?\?\?.*rack:r1", screen);
+        Assert.Contains("100 agents cut off 1:00", screen);
+        Assert.Contains("cut off 100 of 100 away", console.Press("b").Screen());
+        Assert.Contains("chaos · 100 agents", console.Press("Home", "x").Screen());
+    }
+
+    [Fact]
+    public void The_list_of_agents_shows_and_filters_attributes()
+    {
+        var options = new ClusterOptions { Agents = [new() { Attributes = "rack:r2" }, new()] };
+        var console = new HeadlessConsole(140, 30);
+        console.Obey(new Cluster(options, Instant.Epoch).Apply);
+
+        var screen = console.Press("3", "/").Type("rack:r2").Press("Enter").Screen();
+
+        Assert.Contains("attributes rack:r2", screen);
+        Assert.Contains("1 of 2", screen);
+        Assert.DoesNotContain("unknown column", screen);
+    }
+
+    [Theory]
+    [InlineData(80, 24)]
+    [InlineData(200, 50)]
+    public void A_board_with_trouble_looks_as_it_did(int width, int height)
+    {
+        var console = new PlayedConsole(
+            width, height, agents: 5, theme: new ThemeFiles().Find("terminal").Theme);
+
+        console.Press("c").Wait(9).Press("Right K y").Wait(2).Press("Right f").Wait(1);
+
+        Golden.Verify($"Console/board-{width}x{height}.txt", console.Terminal.StyledScreen());
+    }
+}

@@ -1,0 +1,60 @@
+namespace MesosMock.Tests.Console;
+
+/// <summary>One list has all that is in force, and a key for each ends it.</summary>
+public sealed class InForceTests
+{
+    [Theory]
+    [InlineData("agents kill agent(S0)", "✖ S0 dead")]
+    [InlineData("agents partition agent(S0,S1)", "? S0, S1 cut off 0:59")]
+    [InlineData("agents restart agent(S0)", "S0 restarting 0:04")]
+    [InlineData("agents deactivate agent(S0)", "S0 deactivated")]
+    [InlineData("offers withhold agent(S0)", "S0 withheld")]
+    [InlineData("frameworks no-offers all --for 30s", "no offers to flawed 0:29")]
+    [InlineData("fault add update.lost --for 2m", "fault 1 update.lost 1:59")]
+    [InlineData("ratio set task_failed=0.3 for 1m", "FAILED 30% 0:59")]
+    [InlineData("ratio set agent_killed=0.01", "agent_killed 1%")]
+    [InlineData("ratio set delay_task_starting=9s", "delay_task_starting 9s")]
+    [InlineData("time pause", "‖ paused")]
+    [InlineData("time speed 10", "10x")]
+    public void It_is_in_the_status_line_of_every_pane_until_its_key_ends_it(
+        string line, string text)
+    {
+        var console = new PlayedConsole();
+        console.Run.Act(line, 1);
+
+        Assert.Contains(text, console.Press("4").Screen.Split('\n')[0]);
+        console.Press("F a");
+
+        Assert.Single(console.Lines);
+        Assert.Empty(console.Run.Cluster.View.InForce);
+    }
+
+    [Fact]
+    public void Held_messages_are_listed_and_sent_on()
+    {
+        var console = new PlayedConsole(120, 35);
+        console.Run.Act("messages hold all type=UPDATE", 1);
+
+        Assert.Contains("1 message held", console.Press("f").Wait(1).Screen);
+
+        Assert.Empty(console.Press("F b").Run.Cluster.View.HeldMessages);
+    }
+
+    [Fact]
+    public void A_status_line_without_room_counts_what_it_leaves_out()
+    {
+        var console = new PlayedConsole(50, 24).Press("c Right K y , R 5 Enter");
+
+        Assert.Matches("‖ paused .* 4 in force: F", console.Screen.Split('\n')[0]);
+    }
+
+    [Fact]
+    public void One_key_pauses_and_one_steps_and_undo_still_ends_the_damage()
+    {
+        var console = new PlayedConsole().Press("c ; ; , u");
+
+        Assert.Equal(
+            ["time pause", "time step 1s", "time step 1s", "time resume"], console.Lines[1..^1]);
+        Assert.Empty(console.Run.Cluster.View.InForce);
+    }
+}

@@ -1,0 +1,47 @@
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>A console on a cluster with the test framework, which answers by itself.</summary>
+internal sealed class PlayedConsole
+{
+    public PlayedConsole(
+        int width = 80, int height = 24, Bug bug = Bug.None, int agents = 3, Theme? theme = null)
+    {
+        Run = new(new(bug), agents);
+        Terminal = new(width, height, theme: theme);
+        Terminal.App.Context.Sources.Journal = Run.Journal;
+        Wait(0);
+    }
+
+    public HandRun Run { get; }
+
+    public HeadlessConsole Terminal { get; }
+
+    /// <summary>The lines that the cluster has carried out.</summary>
+    public List<string> Lines { get; } = [];
+
+    public string Screen => Terminal.Screen();
+
+    /// <param name="keys">Names of keys, with spaces between.</param>
+    public PlayedConsole Press(string keys)
+    {
+        foreach (var key in keys.Split(' '))
+        {
+            Terminal.Press(key);
+            Wait(0);
+        }
+
+        return this;
+    }
+
+    public PlayedConsole Wait(double seconds)
+    {
+        Run.Wait(seconds);
+        Lines.AddRange(Terminal.Obey(Run.Cluster.Apply)
+            .Where(answer => answer.Reply.IsSuccess)
+            .Select(answer => ShortId.Shorten(answer.Line)));
+        return this;
+    }
+}

@@ -1,0 +1,52 @@
+namespace MesosMock.Tests.Console;
+
+/// <summary>No order of keys, sizes and changes of the cluster makes the console fail.</summary>
+public sealed class RandomKeysTests
+{
+    private const int Presses = 700;
+
+    // Users leave dialogs and change panes far more often than they press any other key.
+    private static readonly string[] Keys =
+    [
+        .. KeyTable.Rows().SelectMany(row => row.Binding.Keys.Split(' '))
+            .Concat("abcdefghijklmnopqrstuvwxyz0+".Select(letter => $"{letter}")).Distinct(),
+        .. Enumerable.Repeat("Esc Esc 1 x y Enter Down".Split(' '), 4).SelectMany(keys => keys),
+    ];
+
+    [Theory]
+    [InlineData(1, 3)]
+    [InlineData(2, 7)]
+    [InlineData(3, 150)]
+    public void The_console_takes_all_keys_at_random_on_a_cluster_that_changes(int seed, int agents)
+    {
+        var random = new Random(seed);
+        var console = new PlayedConsole(agents: agents);
+        var terminal = console.Terminal;
+        terminal.App.Context.Sources.Traffic = new FakeTraffic();
+
+        for (var i = 0; i < Presses; i++)
+        {
+            terminal.PressFast(Keys[random.Next(Keys.Length)]);
+            switch (random.Next(24))
+            {
+                case 0:
+                    terminal.Resize(random.Next(20, 180), random.Next(5, 48));
+                    break;
+                case 1:
+                    // The library draws before the console has seen what the key has changed.
+                    terminal.DrawAnew();
+                    break;
+                case 2:
+                    _ = terminal.Screen();
+                    break;
+                case < 10:
+                    console.Wait(random.Next(3));
+                    break;
+            }
+        }
+
+        terminal.Resize(80, 24);
+        Assert.Contains("1 Board", console.Press("Esc Esc Esc Esc 1").Screen);
+        Assert.NotEmpty(console.Lines);
+    }
+}
