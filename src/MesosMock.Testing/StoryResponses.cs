@@ -12,7 +12,7 @@ public sealed record MockStory
     /// <summary>When the action ran, in simulated time.</summary>
     public DateTimeOffset Time { get; init; }
 
-    /// <summary>Its line with short IDs; a long one is cut.</summary>
+    /// <summary>Its line with short ids; a long one is cut.</summary>
     public string Action { get; init; } = "";
 
     /// <summary>What the action did.</summary>

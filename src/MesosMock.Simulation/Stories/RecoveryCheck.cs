@@ -22,6 +22,7 @@ internal sealed class RecoveryCheck
     private readonly bool _mayGrow;
 
     private (Instant Since, long Calls, double Rate) _window;
+    private bool _hasWorkLeft;
 
     /// <param name="framework">A connected framework without trouble.</param>
     /// <param name="simulator">The cluster.</param>
@@ -42,6 +43,7 @@ internal sealed class RecoveryCheck
             }
         }
 
+        _hasWorkLeft = Level > 0;
         _mayGrow = simulator.Now - newest < Steadiness.LearningTime * simulator.Clock.Speed;
         _known = takesCensus ? TakeCensus(ofServices: true).Learn() : null;
         _window = (simulator.Now, framework.Metrics.AllCalls, 0);
@@ -79,6 +81,7 @@ internal sealed class RecoveryCheck
         var trouble = ExamineServices(framework, takesCensus)
             ?? (takesCensus ? ExamineJobs(framework) : null)
             ?? ExamineCalls(framework);
+        _hasWorkLeft = Level > 0 || trouble is { IsPassing: false };
         return framework.IsStarved && trouble is not null
             ? trouble with { IsForced = true }
             : trouble;
@@ -97,12 +100,13 @@ internal sealed class RecoveryCheck
     private static Trouble Missing(int count, IReadOnlyList<string> names) =>
         new($"{Counts.Of(count, "task")} still missing", List(names));
 
-    private Trouble FindAbsence()
+    private Trouble? FindAbsence()
     {
         var table = _simulator.FrameworkTable;
         if (table.Completed.FirstOrDefault(one => one.Id == Id) is { } gone)
         {
-            return new(gone.HasLeft
+            // A framework that has only run jobs may leave when they are done.
+            return gone.HasLeft && !_hasWorkLeft ? null : new(gone.HasLeft
                 ? $"{Name} has left by a TEARDOWN"
                 : $"the master has removed {Name} and killed its tasks")
             {

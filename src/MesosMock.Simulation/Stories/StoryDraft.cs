@@ -8,18 +8,19 @@ internal sealed class StoryDraft(ActionStory head)
     // Beyond this, an update that is sent again may be listed again.
     private const int TasksMax = 20_000;
 
-    // The launches of jobs are compared with so many of them.
+    // Only this many known tasks are compared with a new job.
     private const int ReplacedMax = 20;
 
     private readonly Dictionary<string, string?> _states = [];
     private readonly SortedSet<long> _overlaps = [];
-    private readonly HashSet<string> _rules = [];
+    private readonly HashSet<string> _lintRules = [];
 
     private Instant _troubleSeenAt;
     private Instant? _unforcedSince;
     private Instant? _firstRecovery;
     private Instant? _recovery;
     private bool _isRecoveryFirm;
+    private bool _isLeft;
     private string _running = "";
     private Finding? _worst;
     private Suggestion? _suggestion = head.Suggestion;
@@ -55,8 +56,12 @@ internal sealed class StoryDraft(ActionStory head)
     /// <summary>The action has an effect, at once or much later.</summary>
     public void Follow(Instant now)
     {
-        (IsFollowed, LastEffect, LastEntry, _view) = (true, now, long.MaxValue, null);
+        (IsFollowed, LastEffect, LastEntry) = (true, now, long.MaxValue);
+        (_isLeft, _view) = (false, null);
     }
+
+    /// <summary>Too many actions have overlapped it to follow it to its end.</summary>
+    public void LeaveToLaterStories() => _isLeft = true;
 
     public void StopFollowing(long lastEntry)
     {
@@ -76,7 +81,7 @@ internal sealed class StoryDraft(ActionStory head)
 
     public void Add(Finding finding, Instant now)
     {
-        if (_rules.Add($"{finding.Rule} {finding.Severity}"))
+        if (_lintRules.Add($"{finding.Rule} {finding.Severity}"))
         {
             Add(now, new(StoryStepKind.Finding, $"{TitleOf(finding)}: {finding.Message}"), false);
             _worst = finding.Severity > (_worst?.Severity ?? Severity.Hint) ? finding : _worst;
@@ -87,11 +92,9 @@ internal sealed class StoryDraft(ActionStory head)
     public bool Knows(string task) => _states.ContainsKey(task);
 
     /// <summary>Whether a new task may replace one that the story has named.</summary>
-    public bool Misses(ClusterTask task)
-    {
-        var work = WorkCensus.StemOf(task.Id.Value);
-        return _states.Keys.Take(ReplacedMax).Any(id => WorkCensus.StemOf(id) == work);
-    }
+    public bool MayBeReplacedBy(ClusterTask task) => _states.Count > 0
+        && _states.Keys.Take(ReplacedMax).Select(WorkCensus.StemOf)
+            .Contains(WorkCensus.StemOf(task.Id.Value));
 
     /// <summary>Remembers the state of a task; false if that is the one it had.</summary>
     public bool TryChange(string task, string? state)
@@ -128,7 +131,7 @@ internal sealed class StoryDraft(ActionStory head)
             followed.Where(other => other != this).Select(other => other.Head.Sequence));
     }
 
-    /// <summary>All frameworks are steady, but for the time that this must last.</summary>
+    /// <summary>All frameworks are steady now; the calm time may not have passed yet.</summary>
     /// <param name="since">When their tasks or streams last changed.</param>
     /// <param name="running">The end of a sentence that counts their tasks.</param>
     public void SeeSteady(Instant since, string running)
@@ -196,6 +199,11 @@ internal sealed class StoryDraft(ActionStory head)
 
     private (StoryOutcome Outcome, string End) ConcludeFromTasks(string? delay, Instant now)
     {
+        if (_isLeft && Trouble is { IsFinal: false })
+        {
+            return (StoryOutcome.Open, "not followed to its end; the later stories tell it");
+        }
+
         if (Trouble is { } trouble)
         {
             var span = (IsFollowed ? now : _troubleSeenAt) - head.Time;
@@ -209,7 +217,7 @@ internal sealed class StoryDraft(ActionStory head)
 
         if (_recovery is { } recovery)
         {
-            var first = _firstRecovery is { } time ? $"{After(time)}, last " : "";
+            var first = _firstRecovery is { } time ? $"{After(time)}, and again " : "";
             return (StoryOutcome.Recovered, $"recovered {first}{After(recovery)}{_running}");
         }
 

@@ -13,10 +13,11 @@ internal sealed class StoryRecorder(Simulator simulator)
     // Entries whose effects can still be traced to an action; older ones are forgotten.
     private const int CausesMax = 100_000;
 
-    // With more tasks only their numbers are compared: a census would delay the cluster.
+    // With more, only the numbers of tasks are compared: a census would delay the cluster.
     private const int CensusTasksMax = 5_000;
+    private const int CensusFrameworksMax = 8;
 
-    // More stories are not followed at a time; the oldest is left as it stands.
+    // More stories are not followed at a time; the later ones tell how the oldest ends.
     private const int FollowedMax = 8;
 
     // A look costs about a microsecond for each task, so that this pause limits it to 1 %.
@@ -28,7 +29,9 @@ internal sealed class StoryRecorder(Simulator simulator)
 
     private readonly List<StoryDraft> _stories = [];
     private readonly List<StoryDraft> _followed = [];
-    private readonly Dictionary<long, StoryDraft> _causes = [];
+
+    // The numbers of actions by the entries that they caused.
+    private readonly Dictionary<long, long> _causes = [];
     private readonly Queue<long> _causeOrder = new();
     private readonly Dictionary<int, StoryDraft> _rules = [];
     private readonly Dictionary<string, RecoveryCheck> _checks = [];
@@ -86,7 +89,7 @@ internal sealed class StoryRecorder(Simulator simulator)
 
         if (!_followed.Exists(story => story.Trouble is not null))
         {
-            Learn(takesCensus: CountTasks() <= CensusTasksMax);
+            Learn(AllowsCensus(CountTasks()));
         }
 
         _ofAction = [];
@@ -113,7 +116,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         Follow(story);
         if (earlier is not null)
         {
-            // An action that ends earlier trouble at once has led to a recovery.
+            // If this action ends earlier trouble at once, its story also shows a recovery.
             _followed.ForEach(one => one.See(earlier, simulator.Now, _followed));
         }
 
@@ -142,7 +145,7 @@ internal sealed class StoryRecorder(Simulator simulator)
             Remember(entry.Sequence, cause);
         }
 
-        if ((cause is not null || _followed.Count > 0) && StepOf(entry) is { } text)
+        if ((cause is not null || MayBeNews(entry)) && StepOf(entry) is { } text)
         {
             Tell(entry, text, cause);
         }
@@ -187,7 +190,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         }
         else if (_hasChanged)
         {
-            // An action may have an effect much later, and is then compared with this.
+            // An action may take effect much later, so what it is compared with stays current.
             Learn(takesCensus: false);
         }
     }
@@ -195,7 +198,8 @@ internal sealed class StoryRecorder(Simulator simulator)
     private void Add(StoryDraft story)
     {
         // Each step of a slider is an action, and only the last one matters.
-        if (story.Ratios.Count > 0 && _stories is [.., { Ratios.Count: > 0, Steps.Count: 0 } last])
+        if (_stories is [.., { Ratios.Count: > 0, Steps.Count: 0 } last]
+            && last.Ratios.All(old => story.Ratios.Any(ratio => ratio.Key == old.Key)))
         {
             Drop(last);
         }
@@ -228,7 +232,7 @@ internal sealed class StoryRecorder(Simulator simulator)
 
     private void Remember(long entry, StoryDraft story)
     {
-        _causes[entry] = story;
+        _causes[entry] = story.Head.Sequence;
         _causeOrder.Enqueue(entry);
         if (_causeOrder.Count > CausesMax)
         {
@@ -246,6 +250,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         story.Follow(simulator.Now);
         if (_followed.Count > FollowedMax)
         {
+            _followed[0].LeaveToLaterStories();
             StopFollowing(_followed[0]);
         }
     }
@@ -266,16 +271,39 @@ internal sealed class StoryRecorder(Simulator simulator)
             FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase)),
         { Kind: JournalKind.Timer, Type: nameof(AgentEmulation) } =>
             FindByRatio(key => key.IsOfAgents),
-        _ => _causes.GetValueOrDefault(entry.Cause),
+        _ => FindCauseOf(entry.Cause),
     };
+
+    private StoryDraft? FindCauseOf(long entry) => _causes.TryGetValue(entry, out var action)
+        ? FindStory(action)
+        : null;
+
+    private StoryDraft? FindStory(long action) =>
+        _stories.FindLast(story => story.Head.Sequence == action);
 
     private StoryDraft? FindByRatio(Func<EmulationSetting, bool> isMeant) => _stories.FindLast(
         story => story.Ratios.Count > 0
             && story.Ratios.Any(one => isMeant(one.Key) && StoryStart.Stands(one, simulator)));
 
     /// <summary>The action that caused an entry, else the newest that was followed then.</summary>
-    private StoryDraft? FindByEntry(long entry) => _causes.GetValueOrDefault(entry)
+    private StoryDraft? FindByEntry(long entry) => FindCauseOf(entry)
         ?? _stories.FindLast(story => story.Head.Sequence <= entry && entry <= story.LastEntry);
+
+    /// <summary>Rules out the usual life of tasks early, since that is most of the journal.
+    /// </summary>
+    private bool MayBeNews(in JournalEntry entry)
+    {
+        foreach (var story in _followed)
+        {
+            if (entry is not { Kind: JournalKind.Event, Task: { } task }
+                || IsNews(entry, story.Knows(task)))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     private StepText? StepOf(in JournalEntry entry)
     {
@@ -291,8 +319,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         var task = entry.Kind == JournalKind.Event ? entry.Task : null;
         if (cause is not null)
         {
-            if ((task is null || cause.TryChange(task, entry.State))
-                && (cause.IsFollowed || _stories.Contains(cause)))
+            if (task is null || cause.TryChange(task, entry.State))
             {
                 Follow(cause);
                 cause.Add(entry.Time, text, isCaused: true);
@@ -312,7 +339,10 @@ internal sealed class StoryRecorder(Simulator simulator)
             if (isNews)
             {
                 story.Add(entry.Time, text, isCaused: false);
-                _ = entry is { Type: "KILL", Task: { } killed } && story.TryChange(killed, null);
+                if (entry is { Type: "KILL", Task: { } killed })
+                {
+                    story.TryChange(killed, null);
+                }
             }
         }
     }
@@ -331,14 +361,13 @@ internal sealed class StoryRecorder(Simulator simulator)
         foreach (var task in _launches)
         {
             var isService = RecoveryCheck.IsService(task, simulator);
-            var text = new StepText(
-                StoryStepKind.Did,
-                $"{task.Framework.Info.Name} launched",
-                $"{task.Id.Value} on {SelectorMatcher.ShortIdOf(task.Agent)}");
-            foreach (var story in _followed.Where(story => isService || story.Misses(task)))
+            foreach (var story in _followed)
             {
-                story.TryChange(task.Id.Value, null);
-                story.Add(task.LaunchedAt, text, isCaused: false);
+                if (isService || story.MayBeReplacedBy(task))
+                {
+                    story.TryChange(task.Id.Value, null);
+                    story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);
+                }
             }
 
             (_hasChanged, _changedAt) = (true, task.LaunchedAt);
@@ -350,11 +379,14 @@ internal sealed class StoryRecorder(Simulator simulator)
     private int CountTasks() => simulator.FrameworkTable.Known.Sum(
         one => one.Tasks.Count + one.UnreachableTasks.Count + one.CompletedTasks.Count + 1);
 
+    private bool AllowsCensus(int tasks) =>
+        tasks <= CensusTasksMax && simulator.FrameworkTable.Known.Count <= CensusFrameworksMax;
+
     private void Learn(bool takesCensus)
     {
         _checks.Clear();
-        AddChecks(takesCensus && simulator.FrameworkTable.Known.Count <= FollowedMax);
-        Pause(CountTasks());
+        AddChecks(takesCensus);
+        ScheduleNextLook(CountTasks());
     }
 
     private void AddChecks(bool takesCensus)
@@ -369,7 +401,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         }
     }
 
-    private void Pause(int tasks)
+    private void ScheduleNextLook(int tasks)
     {
         _pause = PausePerTask * tasks < PauseMax ? PausePerTask * tasks : PauseMax;
         (_hasChanged, _lookedAt) = (false, simulator.Now);
@@ -378,9 +410,8 @@ internal sealed class StoryRecorder(Simulator simulator)
     /// <summary>Tells the followed stories whether the frameworks are steady.</summary>
     private void Look()
     {
-        // A census visits the tasks of all frameworks.
         var tasks = CountTasks();
-        var takesCensus = (long)tasks * _checks.Count <= CensusTasksMax;
+        var takesCensus = AllowsCensus(tasks);
         AddChecks(takesCensus: false);
         var trouble = _checks.Values.Select(check => check.Look(takesCensus))
             .FirstOrDefault(one => one is not null);
@@ -408,7 +439,7 @@ internal sealed class StoryRecorder(Simulator simulator)
             StopFollowing(story);
         }
 
-        Pause(tasks);
+        ScheduleNextLook(tasks);
         if (_followed.Count == 0)
         {
             Learn(takesCensus: false);
@@ -417,7 +448,7 @@ internal sealed class StoryRecorder(Simulator simulator)
 
     /// <summary>Whether the cluster itself may keep every framework from recovering.</summary>
     private bool IsHeldUp() => simulator.Masters.IsRecovering || !simulator.Faults.Shapes.IsEmpty
-        || simulator.Faults.Rules.Any(rule => rule.State == FaultState.Armed)
+        || simulator.Faults.Rules.Any(rule => rule is { State: FaultState.Armed, Fired: > 0 })
         || !simulator.AgentTable.All.Any(
             agent => agent is { IsReachable: true, IsDeactivated: false, IsWithheld: false });
 

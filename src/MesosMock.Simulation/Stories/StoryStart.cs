@@ -97,7 +97,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         var percent = (int)Math.Clamp(Math.Round(key.Share(values) * 100), 1, 100);
         var state = key.Name["task_".Length..].ToUpperInvariant();
         return services == 0 ? null : new(
-            $"the ratio spares {Counts.Of(services, "task")} without an end",
+            $"the ratio does not affect {Counts.Of(services, "service")}",
             $"makes {percent}% {state} now",
             $"tasks force task(state=RUNNING) {state} --mode {percent}%");
     }
@@ -116,8 +116,9 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         var other = SelectorMatcher.ShortIdOf(busiest);
         return new(
             $"no task runs on {SelectorMatcher.ShortIdOf(agent)}",
-            $"does it to {other}, which has {Counts.Of(count, "task")}",
-            $"{name} agent({other})");
+            $"hits {other} instead, which has {Counts.Of(count, "task")}",
+            result.Line.Replace(
+                string.Join(' ', action.Selectors), $"agent({other})", StringComparison.Ordinal));
     }
 
     private Suggestion? SuggestForLaunch() =>

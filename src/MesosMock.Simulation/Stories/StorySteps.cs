@@ -151,6 +151,10 @@ internal sealed partial record StepText(
         };
     }
 
+    public static StepText OfLaunch(ClusterTask task) => Did(
+        $"{task.Framework.Info.Name} launched",
+        $"{task.Id.Value} on {SelectorMatcher.ShortIdOf(task.Agent)}");
+
     private static StepText Did(string words, string name = "") =>
         new(StoryStepKind.Did, words, name);
 

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace MesosMock.Simulation.Views;
 
-/// <summary>Something that keeps the cluster from being well, until it is ended.</summary>
+/// <summary>A failure or a setting that lasts until it is ended.</summary>
 /// <param name="Kind">What it is.</param>
 /// <param name="Text">A few words that name it, such as <c>S2 cut off</c>.</param>
 /// <param name="EndLine">The action that ends it.</param>

@@ -1,3 +1,4 @@
+using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Scenarios;
 using MesosMock.Tests.Grading;
 
@@ -26,6 +27,67 @@ public sealed class StoryTests
     [InlineData("drain", "agents drain agent({agent})", 20)]
     public void Other_actions_are_told_as_they_were(string name, string line, double seconds) =>
         Golden.Verify($"Stories/{name}.txt", Describe(new HandRun().Act(line, seconds)));
+
+    [Fact]
+    public void A_story_that_too_many_others_overlap_does_not_claim_a_failure()
+    {
+        var run = new HandRun();
+        run.Act(Fail, 0.1);
+        for (var i = 0; i < 9; i++)
+        {
+            run.Act("agents add", 0.1);
+        }
+
+        Assert.Equal(StoryOutcome.Recovered, run.Wait(30).Outcome);
+        Assert.DoesNotContain(run.Stories, story => story.Outcome == StoryOutcome.Failed);
+    }
+
+    [Fact]
+    public void A_ratio_replaces_only_the_story_of_the_same_ratio()
+    {
+        var run = new HandRun();
+
+        run.Act("ratio set task_failed=0.2", 0);
+        run.Act("ratio set task_failed=0.3", 0);
+        run.Act("ratio set task_lost=0.1", 0);
+
+        Assert.Equal(
+            ["ratio set task_failed=0.3", "ratio set task_lost=0.1"],
+            run.Stories.Select(story => story.Line));
+    }
+
+    [Fact]
+    public void A_suggestion_keeps_the_parameters_of_the_action()
+    {
+        var run = new HandRun();
+        run.Act("agents add", 0);
+
+        var story = run.Act("agents partition agent(S3) --return-after 90s", 0);
+
+        Assert.Matches(@"^agents partition agent\(S[0-2]\) .*(90s|1m30s)", story.Suggestion?.Line);
+    }
+
+    [Fact]
+    public void A_rule_that_has_never_fired_is_no_excuse_for_a_framework()
+    {
+        var run = new HandRun(Bug.IgnoresFailed);
+        run.Act("fault add kill.lost", 0);
+
+        Assert.NotNull(run.Act(Fail, 30).Unmended);
+    }
+
+    [Fact]
+    public void A_framework_with_only_jobs_may_leave_when_they_are_done()
+    {
+        var cluster = new TestCluster(TestCluster.Options(agents: 2), new KeptJournal());
+        var framework = cluster.Subscribe("batch");
+        cluster.Act("agents add");
+
+        framework.Send(CallType.Teardown);
+        cluster.Advance(60);
+
+        Assert.Equal(StoryOutcome.Unharmed, Assert.Single(cluster.Cluster.View.Stories).Outcome);
+    }
 
     /// <summary>The story and a scenario look at the same run, 70 s after the action.</summary>
     [Theory]
@@ -110,7 +172,7 @@ public sealed class StoryTests
     }
 
     [Theory]
-    [InlineData("ratio set task_failed=0.3 for 1m", "spares 3 tasks")]
+    [InlineData("ratio set task_failed=0.3 for 1m", "does not affect 3 services")]
     [InlineData("tasks stick task({task})", "waits for the next launch")]
     [InlineData("agents partition agent(S7)", "no task runs on S7")]
     public void An_action_that_hits_nothing_suggests_one_that_does(string line, string reason)
