@@ -37,6 +37,8 @@ internal static class ChaosMenus
         "frameworks throttle",
     ];
 
+    public static string NounOf(TargetKind kind) => kind.ToString().ToLowerInvariant();
+
     public static ChaosRequest RequestOf(
         string action, string kind, IReadOnlyList<TargetKey> ids, string arguments = "") =>
         new(ActionCatalogue.Infos.Single(info => info.Name == action), kind, ids, arguments);
@@ -44,7 +46,7 @@ internal static class ChaosMenus
     public static Menu ForTargets(
         TargetKind kind, IReadOnlyList<TargetKey> ids, ConsoleContext context)
     {
-        var noun = kind.ToString().ToLowerInvariant();
+        var noun = NounOf(kind);
         var infos = ActionCatalogue.Infos.Where(info => info.Takes(kind)
             && info.Key is not null)
             .OrderBy(info => RareActions.Contains(info.Name)).ToArray();

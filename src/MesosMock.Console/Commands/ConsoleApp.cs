@@ -201,7 +201,7 @@ internal sealed class ConsoleApp
         if (!Context.Facts.CanSuspend)
         {
             Context.Say(
-                $"no shell could continue this process, so it goes on; {KeyOf(GlobalKeys.Undo)} "
+                $"the mock goes on, because no shell could resume it; {KeyOf(GlobalKeys.Undo)} "
                     + "undoes an action",
                 Tone.Lost);
         }

@@ -15,8 +15,8 @@ internal sealed class ConsoleContext(TimeProvider time)
     private TypedDialog? _sent;
     private long? _ignoresSince;
 
-    // A snapshot may still have the suggestion that was just run.
-    private Suggestion? _followed;
+    // The story whose suggestion was run last; a snapshot may still have it.
+    private long _followed;
 
     public static readonly TimeSpan ToastTime = TimeSpan.FromSeconds(8);
 
@@ -36,6 +36,9 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>What the console itself has suggested, until the next key; null for nothing.
     /// </summary>
     public Suggestion? Suggestion { get; set; }
+
+    /// <summary>The story whose suggestion was on the screen last; 0 for none.</summary>
+    public long SuggestingStory { get; set; }
 
     public ConsoleSources Sources { get; } = new() { Time = time };
 
@@ -147,26 +150,34 @@ internal sealed class ConsoleContext(TimeProvider time)
             Tone.Changing);
     }
 
-    /// <summary>The suggestion on the screen was the question, so this asks no other.</summary>
+    /// <summary>A suggestion that the user has seen needs no question, unless it is final.
+    /// </summary>
     public void RunSuggestion()
     {
-        var shown = Suggestion ?? (View?.Stories is [.., var newest] ? newest.Suggestion : null);
-        Suggestion = null;
-        if (shown is null || ReferenceEquals(shown, _followed))
+        var story = Suggestion is null && View?.Stories is [.., var newest]
+            && newest.Sequence != _followed ? newest : null;
+        var line = (Suggestion ?? story?.Suggestion)?.Line;
+        (Suggestion, _followed) = (null, story?.Sequence ?? _followed);
+        if (line is null)
         {
             Say("no action is suggested", Tone.Lost);
-            return;
         }
-
-        _followed = shown;
-        Do(shown.Line);
+        else if (story?.Sequence != SuggestingStory
+            || ActionCatalogue.Read(line, out _) is { Danger: Danger.Final })
+        {
+            Act(line);
+        }
+        else
+        {
+            Do(line);
+        }
     }
 
     public void DropNote() => Note = null;
 
     public void BeginRun(ulong seed)
     {
-        (_done, LastRequest, Facts) = (null, null, Facts with { Seed = seed });
+        (_done, _followed, LastRequest, Facts) = (null, 0, null, Facts with { Seed = seed });
         Say("the mock was restarted; earlier actions are gone", Tone.Lost);
     }
 
@@ -311,12 +322,12 @@ internal sealed class ConsoleContext(TimeProvider time)
             effects => question.Effect = ShortId.Words(effects[0] ?? "")));
     }
 
-    private static Question ForFinal(
+    private Question ForFinal(
         ActionInfo action, string title, string subject, Action accept) => new(
         title,
         action.Undo == UndoKind.None
             ? $"{subject}\nThis cannot be undone."
-            : $"{subject}\nu restores it with its old tasks.",
+            : $"{subject}\n{KeyOf(GlobalKeys.Undo, Everywhere)} restores it with its old tasks.",
         accept)
         { IsFinal = true };
 

@@ -36,7 +36,7 @@ internal static class InForceMenu
             .ToLookup(one => all.Any(item => item.Rule == one.Fault.Number), one => one.Entry);
         MenuEntry[] ends =
             [.. all.Zip(Letters, (item, letter) => EntryOf(item, letter, faults, context))];
-        var more = all.Count > ends.Length ? $"{ends.Length} of {all.Count}; ! heals all · " : "";
+        var more = all.Count > ends.Length ? $"the first {ends.Length} of {all.Count} · " : "";
         context.Open(new Menu(
             "in force", $"{more}a letter ends it · Esc closes", [.. ends, .. numbered[false]])
         {

@@ -3,6 +3,9 @@ namespace MesosMock.Console.Commands;
 /// <summary>A numbered pane with its own keys.</summary>
 internal abstract class Pane(char number, string title)
 {
+    /// <summary>Its text before the first snapshot; the title says why none comes.</summary>
+    protected const string NothingYet = "no data from the server yet";
+
     public char Number => number;
 
     public string Title => title;

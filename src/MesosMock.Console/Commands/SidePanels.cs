@@ -34,7 +34,7 @@ internal sealed class SidePanels(
 
         var hasStories = view.Stories.Count > 0;
         List<ToneText> lines =
-            [.. Warn(view, size.Width).Take(hasStories ? size.Height / 4 : size.Height)];
+            [.. Warn(view, size.Width).Take(hasStories ? size.Height / 3 : size.Height)];
         if (!hasStories && lines.Count == 0)
         {
             return [.. Welcome(view).SelectMany(line => line.Wrap(size.Width, wrap))];
@@ -92,26 +92,35 @@ internal sealed class SidePanels(
             .Prepend(StoryText.HeadOf(story, now)).Concat(last);
     }
 
-    private ToneText? Suggest() => Context.View?.Stories is [.., { Suggestion: { } suggestion }]
-        ? new TextLine().Add(Tone.Changing, $"  {suggestion.Reason}; ")
+    private ToneText? Suggest()
+    {
+        if (Context.View?.Stories is not [.., { Suggestion: { } suggestion } story])
+        {
+            return null;
+        }
+
+        Context.SuggestingStory = story.Sequence;
+        return new TextLine().Add(Tone.Changing, $"  {suggestion.Reason}; ")
             .Add(Tone.Key, app.KeyOf(GlobalKeys.Suggested)).Add(Tone.Text, $" {suggestion.Text}")
-            .Finish()
-        : null;
+            .Finish();
+    }
 
     /// <summary>What the frameworks owe or did wrong, whatever was done to them.</summary>
     private IEnumerable<ToneText> Warn(ClusterView view, int width)
     {
-        if (view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
+        // The story of a disconnection already says that the framework is away.
+        FrameworkWait[] waits = [.. view.Waits.Where(
+            wait => wait.Kind != WaitKind.Subscribe || view.Stories.Count == 0)];
+
+        // Beside stories there may be one line only, and the status line counts the findings.
+        if ((view.Stories.Count == 0 || waits.Length == 0)
+            && view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
         {
             yield return new TextLine().Add(Tone.Key, "9 ")
                 .Add(FindingText.ToneOf(worst), $"lint {FindingText.TitleOf(worst)}: ")
                 .Add(Tone.Text, FindingText.MessageOf(worst)).Finish();
         }
 
-        // The story of a disconnection already says that the framework is away.
-        FrameworkWait[] waits =
-            [.. view.Waits.Where(
-                wait => wait.Kind != WaitKind.Subscribe || view.Stories.Count == 0)];
         foreach (var wait in waits)
         {
             yield return ToneText.Of(Tone.Changing, WaitWords.Tell(wait, view.Now));

@@ -7,7 +7,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
     private IReadOnlyList<ToneText> _lines = [];
     private (ClusterView? View, int Width) _written;
 
-    public override string Title => "what followed · → caused by the action · · came after it";
+    public override string Title => "what followed (→ caused by the action, · came later)";
 
     public override int Count => _lines.Count;
 

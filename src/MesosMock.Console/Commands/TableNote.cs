@@ -25,7 +25,7 @@ internal static class TableNote
         _ = count == model.Total
             ? line.AddCount(model.Total)
             : line.AddCount(count).Add(" of ").AddCount(model.Total);
-        _ = model.IsKeeping ? line.Add(" · the selected row has left") : line;
+        _ = model.IsKeeping ? line.Add(" · the selected row is no longer listed") : line;
         _ = absent.Length > 0 && line.Room >= AbsentRoomMin ? line.Add(", ").Add(absent) : line;
         _ = model.Marks > 0 ? line.Add(" · marks ").AddCount(model.Marks) : line;
 

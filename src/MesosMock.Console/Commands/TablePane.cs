@@ -7,9 +7,6 @@ namespace MesosMock.Console.Commands;
 internal abstract class TablePane<TRow>(char number, string title, TargetKind? targets)
     : ListPane(number, title)
 {
-    /// <summary>Text of a list before the first snapshot; the title says why none comes.</summary>
-    protected const string NothingYet = "no data from the server yet";
-
     private TableModel<TRow>? _model;
     private bool _isPaused;
     private string _lastFilter = "";
@@ -62,7 +59,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     private bool IsFollowing => Follows && Model.IsAtEnd;
 
-    private string Noun => Targets?.ToString().ToLowerInvariant() ?? "";
+    private string Noun => Targets is { } kind ? ChaosMenus.NounOf(kind) : "";
 
     public override void Update(ClusterView view)
     {
@@ -274,7 +271,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     private KeyBinding[] CreateTargetBindings() =>
     [
-        new("explain", "e", "", "says why it is as it is: action, fault, draw or call",
+        new("explain", "e", "", "explains its state: action, fault, draw or call",
             OnRow((row, context) => Explain(row, View!, context))), // rows come with a snapshot
         new("repeat", ".", "", "repeats the last action on this row or the marked ones",
             OnTargets(Repeat)),

@@ -25,7 +25,8 @@ internal sealed class TaskRows(TimeProvider time)
         var framework = view.FindFramework(task.FrameworkId);
         return (view.FindAgent(task.AgentId)?.Tasks ?? default)
             .Concat(view.FindUnreachableTasks(task.AgentId))
-            .Concat(framework?.CompletedTasks ?? default)
+            .Concat((framework?.CompletedTasks ?? default)
+                .Where(one => one.LaunchedAt == task.LaunchedAt))
             .FirstOrDefault(one => KeyOf(one) == KeyOf(task), task);
     }
 
@@ -81,7 +82,7 @@ internal sealed class TaskRows(TimeProvider time)
 /// some time, so that the user sees the result.</summary>
 internal sealed class FrameworkTasks
 {
-    private static readonly TimeSpan StayTime = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan StayTime = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<TargetKey, TaskView> _justEnded = [];
 

@@ -6,7 +6,7 @@ internal sealed class TrafficMeter(ConsoleSources sources)
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private (long Since, TrafficTotals Totals)? _start;
-    private (double Calls, double Events)? _rates;
+    private (double Calls, double Acknowledgements, double Events)? _rates;
 
     public void Update()
     {
@@ -22,11 +22,13 @@ internal sealed class TrafficMeter(ConsoleSources sources)
             _start = (sources.Time.GetTimestamp(), totals);
             _rates = (
                 (totals.Calls - before.Calls) / passed.TotalSeconds,
+                (totals.Acknowledgements - before.Acknowledgements) / passed.TotalSeconds,
                 (totals.Events - before.Events) / passed.TotalSeconds);
         }
     }
 
     /// <summary>The rates of the last second, for a title; empty before the first.</summary>
-    public string Describe() =>
-        _rates is var (calls, events) ? $" · {calls:N0} calls/s, {events:N0} events/s" : "";
+    public string Describe() => _rates is var (calls, acknowledgements, events)
+        ? $" · {calls:N0} calls/s, {acknowledgements:N0} acks/s, {events:N0} events/s"
+        : "";
 }

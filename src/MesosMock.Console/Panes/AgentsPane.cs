@@ -149,7 +149,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
     [
         new("open", "Enter", "tasks", "shows its tasks; Esc comes back",
             OnRow((row, context) => context.Goto($"tasks /agent:={ShortId.Of(row.Id.Value)}"))),
-        new("map", "M", "map", "shows how it went on each agent; again: the list",
+        new("map", "M", "map", "shows each agent's last 240 seconds; again: the list",
             _ => Model.Picture = IsMap ? null : _map),
         new("add", "+", "add", "adds agents",
             context => context.Open(ChaosMenus.FormOf("agents add", context))),

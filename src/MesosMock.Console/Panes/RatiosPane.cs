@@ -145,7 +145,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     {
         if (View is not null)
         {
-            context.Open(new Menu("presets", "sets all ratios at once; u undoes",
+            context.Open(new Menu("presets", "sets all ratios at once",
                 [.. RatioPreset.All.Select(one => new MenuEntry(
                     one.Letter, one.Name, () => _values.Set(one.Values, context))
                 {

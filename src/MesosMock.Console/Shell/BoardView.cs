@@ -11,8 +11,13 @@ internal sealed class BoardView : FramedView
     private readonly BoardPane _pane;
     private readonly ConsoleApp _app;
     private readonly TextLine _line = new();
-    private readonly List<PlacedText> _texts = [];
-    private int _print;
+
+    // The texts are kept, since a key may change the board before the library draws it.
+    private ILookup<int, PlacedText> _rows = Array.Empty<PlacedText>().ToLookup(text => text.Y);
+    private int[] _prints = [];
+
+    // The rows to draw next; empty for all. Drawing all rows of cells takes longer than a frame.
+    private int[] _changed = [];
 
     public BoardView(BoardPane pane, ConsoleApp app, Func<Look> look)
         : base(look) => (_pane, _app) = (pane, app);
@@ -22,39 +27,46 @@ internal sealed class BoardView : FramedView
         var isFocused = _app.Pane == _pane;
         _ = Arrange(area, isFocused);
 
-        // The texts are kept, since a key may change the board before the library draws it.
-        var print = default(HashCode);
-        _texts.Clear();
-        foreach (var placed in _pane.Draw(new(area.Width - 2, area.Height - 2)).Texts)
+        var picture = _pane.Draw(new(area.Width - 2, area.Height - 2));
+        _rows = picture.Texts.Select(text => isFocused || text.RowLook != RowLook.Selected
+            ? text
+            : text with { RowLook = RowLook.Normal }).ToLookup(text => text.Y);
+        int[] prints = [.. Enumerable.Range(0, area.Height).Select(PrintOf)];
+        int[] changed = [.. Enumerable.Range(0, prints.Length)
+            .Where(y => prints[y] != _prints.ElementAtOrDefault(y))];
+        (_changed, _prints) = (NeedsDraw ? [] : changed, prints);
+        if (changed.Length > 0)
         {
-            var text = isFocused || placed.RowLook != RowLook.Selected
-                ? placed
-                : placed with { RowLook = RowLook.Normal };
-            _texts.Add(text);
-            print.Add((text.X, text.Y, text.RowLook, text.Text.Text));
-            Array.ForEach(text.Text.Runs, print.Add);
-        }
-
-        if (_print != print.ToHashCode())
-        {
-            _print = print.ToHashCode();
             SetNeedsDraw();
         }
 
         Title = Caption(_pane, _line, area.Width);
     }
 
+    /// <summary>Redraws everything next time, because a dialog covered it.</summary>
+    public void ForgetScreen() => _changed = [];
+
+    /// <summary>Not needed: each row is cleared when it is drawn.</summary>
+    protected override bool OnClearingViewport() => true;
+
     protected override bool OnDrawingContent(DrawContext? context)
     {
         var look = CurrentLook();
-        foreach (var (x, y, width, text, row) in _texts)
+        foreach (var y in _changed.Length > 0 ? _changed : Enumerable.Range(0, Viewport.Height))
         {
-            var fitted = ToneDrawing.Fit(text.Text, width);
-            var spaces = row == RowLook.Normal && x > 0 ? 0 : width - fitted.GetColumns();
-            _ = Move(x, y);
-            this.DrawRuns(fitted + new string(' ', Math.Max(0, spaces)), text.Runs, look, row);
+            _ = Move(0, y);
+            _ = SetAttribute(look.Window.Normal);
+            AddStr(new string(' ', Viewport.Width));
+            foreach (var (x, _, width, text, row) in _rows[y])
+            {
+                var fitted = ToneDrawing.Fit(text.Text, width);
+                var spaces = row == RowLook.Normal ? 0 : Math.Max(0, width - fitted.GetColumns());
+                _ = Move(x, y);
+                this.DrawRuns(fitted + new string(' ', spaces), text.Runs, look, row);
+            }
         }
 
+        _changed = [];
         return true;
     }
 
@@ -74,5 +86,20 @@ internal sealed class BoardView : FramedView
         }
 
         return true;
+    }
+
+    private int PrintOf(int y)
+    {
+        var print = default(HashCode);
+        foreach (var text in _rows[y])
+        {
+            print.Add((text.X, text.Width, text.RowLook, text.Text.Text));
+            foreach (var run in text.Text.Runs)
+            {
+                print.Add(run);
+            }
+        }
+
+        return print.ToHashCode();
     }
 }

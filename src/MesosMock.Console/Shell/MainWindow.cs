@@ -89,7 +89,11 @@ internal sealed class MainWindow : Runnable
         }
     }
 
-    public void ForgetScreen() => _lists[_app.Deck.List].ForgetScreen();
+    public void ForgetScreen()
+    {
+        _board.ForgetScreen();
+        _lists[_app.Deck.List].ForgetScreen();
+    }
 
     /// <summary>Not needed: lines and panes cover the whole window.</summary>
     protected override bool OnClearingViewport() => !IsTiny;

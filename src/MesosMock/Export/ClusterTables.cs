@@ -38,7 +38,7 @@ internal static class ClusterTables
         if (keys.Count > 0)
         {
             yield return "";
-            yield return "# Left out, since they are secrets, files or addresses, or need such:";
+            yield return "# Left out, since they are or need secrets, files or addresses:";
             yield return $"#   {string.Join(", ", keys)}";
         }
 

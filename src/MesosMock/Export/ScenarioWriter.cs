@@ -115,7 +115,7 @@ internal static class ScenarioWriter
             waited = step.Line is null ? waited : TimeSpan.Zero;
             if (bugs.FindUnmended(step) is { } trouble)
             {
-                // With the bug, the look takes all of its time.
+                // While the bug exists, this expect waits for its whole limit.
                 waited = trouble.From + (trouble.Length * steps.Speed);
                 yield return Comment($"{trouble.Text}; delete the next step if that is meant");
                 yield return Table(

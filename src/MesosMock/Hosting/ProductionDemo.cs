@@ -47,6 +47,14 @@ internal sealed class ProductionDemo : IDisposable
             {
                 FollowerPorts = cluster.FollowerPorts is [] ? [0, 0] : cluster.FollowerPorts,
                 Acls = cluster.Acls ?? Acls,
+
+                // An export names the keys with empty values as left out.
+                ChangedKeys =
+                [
+                    .. ((string[])["tls.enabled", "master.credentials"])
+                        .Select(key => KeyValuePair.Create(key, "")),
+                    .. cluster.ChangedKeys ?? [],
+                ],
             },
             Tls = server.Tls.IsEnabled
                 ? server.Tls

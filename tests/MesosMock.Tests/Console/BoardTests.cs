@@ -51,6 +51,27 @@ public sealed class BoardTests
         Assert.Contains(title, new PlayedConsole().Press(keys).Screen);
 
     [Fact]
+    public void A_suggestion_that_is_final_asks_first()
+    {
+        var console = new PlayedConsole(120, 35);
+        console.Run.Act("agents add", 0);
+        console.Run.Act("agents kill agent(S3)", 0);
+        Assert.Contains("no task runs on S3; A hits", console.Wait(0).Screen);
+
+        Assert.Empty(console.Press("A").Lines);
+        Assert.StartsWith("agents kill", Assert.Single(console.Press("y").Lines));
+    }
+
+    [Fact]
+    public void A_task_that_has_ended_is_not_failed_again()
+    {
+        var console = new PlayedConsole().Press("f").Wait(1).Press("f");
+
+        Assert.Single(console.Lines);
+        Assert.Contains("this task has ended", console.Screen);
+    }
+
+    [Fact]
     public void A_click_moves_the_cursor()
     {
         var console = new PlayedConsole();
@@ -104,6 +125,7 @@ public sealed class BoardTests
         Assert.Contains("100 agents cut off 1:00", screen);
         Assert.Contains("cut off 100 of 100 away", console.Press("b").Screen());
         Assert.Contains("chaos · 100 agents", console.Press("Home", "x").Screen());
+        Assert.Contains("cut off, 0 tasks", console.Press("Esc", "Enter").Screen());
     }
 
     [Fact]

@@ -153,7 +153,7 @@ public sealed class DashboardTests
     [Fact]
     public void The_title_of_the_traffic_counts_calls_and_says_how_long_an_acknowledgement_took()
     {
-        var console = With(120, 30).Press("7");
+        var console = With(140, 30).Press("7");
         var traffic = new FakeTraffic();
         console.App.Context.Sources.Traffic = traffic;
         Update(console);
@@ -167,7 +167,8 @@ public sealed class DashboardTests
         console.Time.Advance(TimeSpan.FromSeconds(2));
         Update(console);
 
-        Assert.Contains("4 calls/s, 0 events/s · last acknowledged in 25.0 ms", console.Screen());
+        Assert.Matches(
+            @"4 calls/s, \d acks/s, 0 events/s · last acknowledged in 25.0 ms", console.Screen());
     }
 
     private static HeadlessConsole With(int width, int height)

@@ -59,7 +59,7 @@ public sealed class FaultMarkTests
         console.Refresh();
         var screen = console.Press("F").Screen();
 
-        Assert.Contains("26 of 40; ! heals all", screen);
+        Assert.Contains("the first 26 of 40", screen);
         Assert.Contains("z  fault 26 update.duplicate", screen);
     }
 

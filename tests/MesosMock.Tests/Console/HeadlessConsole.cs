@@ -114,6 +114,7 @@ internal sealed class HeadlessConsole : IDisposable
         }
 
         App.Update(((ReplyContent.View)apply(new Command.View()).Content!).Cluster);
+        _screen.Show();
         return answers;
     }
 

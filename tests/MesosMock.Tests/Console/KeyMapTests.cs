@@ -49,7 +49,7 @@ public sealed class KeyMapTests
         var console = new HeadlessConsole();
         console.App.Context.Facts = new() { CanSuspend = false };
 
-        Assert.Contains("no shell could continue", console.Press("Ctrl-Z", "Ctrl-Z").Screen());
+        Assert.Contains("no shell could resume", console.Press("Ctrl-Z", "Ctrl-Z").Screen());
         Assert.Empty(console.Wishes());
     }
 

@@ -28,13 +28,13 @@ public sealed class TasksPaneTests
             .Press("4", "f", "f").Type($":{line}").Press("Enter");
 
         Pass(console, 9, speed);
-        Assert.DoesNotContain("has left", console.Screen());
+        Assert.DoesNotContain("no longer listed", console.Screen());
 
         Pass(console, 2, speed);
-        Assert.Contains("0 · the selected row has left", console.Screen());
+        Assert.Contains("0 · the selected row is no longer", console.Screen());
 
         _ = console.Type(":time speed 100").Press("Enter");
-        Assert.Contains("0 · the selected row has left", console.Screen());
+        Assert.Contains("0 · the selected row is no longer", console.Screen());
     }
 
     [Fact]

@@ -12,7 +12,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     private const int WidthMin = 15;
     private const int HeightMin = 5;
 
-    // The shape that a card likes best.
+    // The preferred size of a card.
     private const double GoodWidth = 26;
     private const double GoodHeight = 9;
 

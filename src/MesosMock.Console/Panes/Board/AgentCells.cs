@@ -70,7 +70,7 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
             var spot = new BoardSpot(
                 new(BoardKind.Agent, agent.Id.Value),
                 start.X + (first / share), start.Y, 1, start.Y);
-            if (picture.Offer(spot, hasCursor: own >= 0))
+            if (picture.AddSpot(spot, hasCursor: own >= 0))
             {
                 selected = agents[own];
                 _ = line.In(Tone.Text, RowLook.Selected).Add('▸');

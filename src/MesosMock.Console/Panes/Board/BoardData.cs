@@ -11,8 +11,6 @@ internal sealed class BoardData(ClusterView view)
     // Of each framework, only so many ended tasks are looked at.
     private const int EndedMax = 2_000;
 
-    private static readonly TimeSpan StayTime = TimeSpan.FromSeconds(10);
-
     private readonly Dictionary<AgentView, TaskView[]> _tasks = [];
 
     public ClusterView View => view;
@@ -51,7 +49,8 @@ internal sealed class BoardData(ClusterView view)
         return Enumerable.Range(1, Math.Min(ended.Count, EndedMax))
             .Select(back => ended[^back])
             .TakeWhile(task => task.Statuses.Count > 0
-                && view.Now - task.ReachedAt(task.Statuses.Count - 1) < StayTime * view.Clock.Speed)
+                && view.Now - task.ReachedAt(task.Statuses.Count - 1)
+                    < FrameworkTasks.StayTime * view.Clock.Speed)
             .Where(task => task.State != TaskState.Finished);
     }
 }

@@ -1,5 +1,6 @@
 using System.Drawing;
 using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Master;
 
 namespace MesosMock.Console.Panes;
 
@@ -7,12 +8,14 @@ namespace MesosMock.Console.Panes;
 /// what is under the cursor.</summary>
 internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pane('1', "Board")
 {
-    private const int GraphWidth = 30;
-    private const int GraphRoomMin = 100;
-    private const int NameMax = 24;
+    // The cursor's first task is chosen among so many tasks of so many agents.
+    private const int FirstAgents = 200;
+    private const int FirstTasks = 5;
 
-    private readonly History _running = new(2 * GraphWidth);
-    private long? _counted;
+    // The page of a group lists so many agents.
+    private const int ListedMax = 1_000;
+
+    private readonly BoardHead _head = new(sources);
 
     private BoardData? _data;
     private BoardGroups? _groups;
@@ -23,8 +26,8 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     private BoardTarget _cursor;
     private TaskView? _task;
 
-    // Until the user moves the cursor or acts, it is on the oldest running task.
-    private bool _isHeld;
+    // Until the user moves the cursor or acts, it is on an old running task.
+    private bool _hasUserChosen;
 
     public override TargetKind? Targets => _cursor.Kind switch
     {
@@ -36,7 +39,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     };
 
     public override string? SelectedSelector => Targets is { } kind && Selection is [_, ..] keys
-        ? ChaosRequest.SelectorOf(NounOf(kind), keys)
+        ? ChaosRequest.SelectorOf(ChaosMenus.NounOf(kind), keys)
         : null;
 
     private BoardPicture Picture => Draw(_size);
@@ -62,22 +65,15 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     public override bool IsCalled(string name) =>
         base.IsCalled(name) || name.Equals("overview", StringComparison.OrdinalIgnoreCase);
 
-    public override void Watch(ClusterView view)
-    {
-        if (_counted is not { } last || sources.Time.GetElapsedTime(last).TotalSeconds >= 1)
-        {
-            _counted = sources.Time.GetTimestamp();
-            _running.Add(view.Frameworks.Sum(framework => framework.RunningTasks));
-        }
-    }
+    public override void Watch(ClusterView view) => _head.Watch(view);
 
     public override void Update(ClusterView view)
     {
         (_data, _picture) = (new(view), null);
         _task = _task is null ? null : TaskRows.FindNewest(_task, view);
-        if (!_isHeld)
+        if (!_hasUserChosen)
         {
-            _task = _data.Agents.Take(BoardData.TasksMax).SelectMany(agent => agent.Tasks.Take(5))
+            _task = _data.Agents.Take(FirstAgents).SelectMany(agent => agent.Tasks.Take(FirstTasks))
                 .Where(task => task.State == TaskState.Running).MinBy(task => task.LaunchedAt);
             _cursor = _task is null
                 ? default
@@ -142,7 +138,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         {
             Applies = () => Picture.Note.Length > 0,
         },
-        new("open", "Enter", "", "says why it is as it is; lists the agents of a group", Open),
+        new("open", "Enter", "", "explains its state; lists a group's agents, or offers", Open),
         KeyBinding.Rare("up", "Up k", "moves up", _ => Step(Picture.FindBelow, -1)),
         KeyBinding.Rare("down", "Down j", "moves down", _ => Step(Picture.FindBelow, 1)),
         KeyBinding.Rare("left", "Left h", "moves left", _ => Step(Picture.FindBeside, -1)),
@@ -153,7 +149,13 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
             _ => Move(Picture.Spots is [.., var last] ? last : null)),
     ];
 
-    private static string NounOf(TargetKind kind) => kind.ToString().ToLowerInvariant();
+    private static string Describe(IReadOnlyList<AgentView> agents) => string.Join(
+        '\n',
+        agents.Take(ListedMax)
+            .Select(agent => $"{ShortId.Of(agent.Id.Value)}  {agent.Hostname}  "
+                + $"{AgentConditions.WordOf(agent.Condition)}, "
+                + Counts.Of(agent.Tasks.Count, "task"))
+            .Concat(agents.Count > ListedMax ? [$"and {agents.Count - ListedMax:N0} more"] : []));
 
     private static TargetKey[] OffersOf(IEnumerable<AgentView> agents) =>
         [.. agents.SelectMany(agent => agent.Offers)
@@ -163,7 +165,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         string name, string key, string word, string help, Action<ConsoleContext> run) =>
         new(name, key, word, help, context =>
         {
-            _isHeld = true;
+            _hasUserChosen = true;
             run(context);
         })
         {
@@ -179,11 +181,11 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         var picture = new BoardPicture(size, _cursor);
         if (_data is not { } data)
         {
-            picture.Put(1, 0, Tone.Dim, "no data from the server yet");
+            picture.Put(1, 0, Tone.Dim, NothingYet);
             return picture;
         }
 
-        var top = DrawFrameworks(picture, data.View);
+        var top = _head.Draw(picture, data.View);
         var area = new Rectangle(0, top, size.Width, size.Height - top);
         if (AgentCards.FindColumns(data.Agents.Count, area.Size) is { } columns)
         {
@@ -199,68 +201,6 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         return picture;
     }
 
-    /// <returns>The number of rows that frameworks, ratios and masters took.</returns>
-    private int DrawFrameworks(BoardPicture picture, ClusterView view)
-    {
-        var right = new TextLine();
-        foreach (var ratio in view.InForce.Where(item => item.Kind == InForceKind.Ratio).Take(3))
-        {
-            _ = right.In(Tone.Failed, RowLook.Alarm)
-                .Add($" {InForceText.LineOf(ratio, view.Now)} ").Add(Tone.Text, " ");
-        }
-
-        _ = picture.Size.Width < GraphRoomMin || view.Frameworks.Count == 0 ? right : right
-            .Add(Tone.Dim, "running ").AddSparkline(GraphWidth, _running, sources.Theme.Symbols);
-        var end = Math.Max(picture.Size.Width / 3, picture.Size.Width - right.Span.Length - 1);
-        picture.Put(end, 0, right.Span.Length, right.Finish());
-
-        var x = 0;
-        foreach (var (place, framework) in view.Frameworks.OrderBy(one => one.IsConnected).Index())
-        {
-            var line = Describe(framework);
-            var width = Math.Min(line.Span.Length + 2, end);
-            if (place > 0 && x + width + 5 > end)
-            {
-                picture.Put(x, 0, Tone.Dim, $" +{view.Frameworks.Count - place}");
-                break;
-            }
-
-            var target = new BoardTarget(BoardKind.Framework, framework.Id.Value);
-            picture.Put(new(target, x, 0, width, 0), line, isAlarm: !framework.IsConnected);
-            x += width;
-        }
-
-        if (view.Frameworks.Count == 0)
-        {
-            picture.Put(1, 0, Tone.Dim, "no framework");
-        }
-
-        return view.Master.All.Count > 1 ? 1 + DrawMasters(picture, view) : 1;
-    }
-
-    private static int DrawMasters(BoardPicture picture, ClusterView view)
-    {
-        var line = new TextLine();
-        foreach (var master in view.Master.All)
-        {
-            MasterText.WriteState(master, line.Add(Tone.Dim, $" master {master.Number} "));
-            _ = line.Add(' ');
-        }
-
-        picture.Put(0, 1, picture.Size.Width, line.Finish());
-        return 1;
-    }
-
-    private static TextLine Describe(FrameworkView framework)
-    {
-        var whole = SafeText.Of(framework.Info.Name);
-        var name = whole.Length <= NameMax ? whole : $"{whole[..NameMax]}…";
-        return framework.IsConnected
-            ? new TextLine().Add(Tone.Running, "● ").Add(Tone.Title, name)
-                .Add(Tone.Dim, $" {framework.RunningTasks:N0} running")
-            : new TextLine().Add(Tone.Failed, $"✖ {name} DISCONNECTED");
-    }
-
     private void Step(Func<BoardSpot, int, BoardSpot?> find, int step)
     {
         // A card may have more tasks than rows, and then scrolls.
@@ -272,7 +212,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         if (place < tasks.Count && tasks.ElementAtOrDefault(place + step) is { } next)
         {
             (_cursor, _task) = (_cursor with { Task = TaskRows.KeyOf(next) }, next);
-            (_isHeld, _picture) = (true, null);
+            (_hasUserChosen, _picture) = (true, null);
         }
         else if (Picture.Selected is { } from)
         {
@@ -284,7 +224,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     {
         if (spot is not null)
         {
-            _isHeld = true;
+            _hasUserChosen = true;
             Put(spot);
         }
 
@@ -318,7 +258,12 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     {
         var running = Agents.SelectMany(agent => agent.Tasks)
             .Where(task => task.State == TaskState.Running);
-        if (KeysOf(_task ?? running.FirstOrDefault()) is [_, ..] keys)
+        if (_task is { } ended && ended.State.IsTerminal())
+        {
+            // Its id may already belong to a new task on another agent.
+            context.Say("this task has ended; the arrows move the cursor to another", Tone.Lost);
+        }
+        else if (KeysOf(_task ?? running.FirstOrDefault()) is [_, ..] keys)
         {
             context.Act(ChaosMenus.RequestOf("tasks force", "task", keys, state));
         }
@@ -361,7 +306,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     private void OpenMenu(ConsoleContext context)
     {
-        _isHeld = true;
+        _hasUserChosen = true;
         if (Picture.Selected is not null && Targets is { } kind && Selection is [_, ..] keys)
         {
             context.Open(ChaosMenus.ForTargets(kind, keys, context));
@@ -393,8 +338,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
                 context.Goto($"offers /agent:={agent}");
                 break;
             case BoardKind.Group:
-                context.Goto(
-                    $"agents /{_cursor.Id.Replace("well", "registered").Replace("others", "")}");
+                context.Open(new TextPage(_cursor.Id, Describe(Agents)));
                 break;
             default:
                 Explanations.Of(_cursor.Id, [], view, context);

@@ -34,7 +34,7 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
         Put(x, y, text.Length, ToneText.Of(tone, text));
 
     /// <summary>Adds a place for the cursor; returns whether the cursor is there.</summary>
-    public bool Offer(BoardSpot spot, bool hasCursor = false)
+    public bool AddSpot(BoardSpot spot, bool hasCursor = false)
     {
         _spots.Add(spot);
         var isSelected = Selected is null && (hasCursor || spot.Target == cursor);
@@ -46,7 +46,7 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
     /// </summary>
     public void Put(BoardSpot spot, TextLine text, bool isAlarm = false)
     {
-        var isSelected = Offer(spot);
+        var isSelected = AddSpot(spot);
         var finished = text.Finish();
         var line = new TextLine().Add(finished.Runs[0].Tone, isSelected ? "▸" : " ").Add(finished);
         var look = isAlarm ? isSelected ? RowLook.SelectedAlarm : RowLook.Alarm
