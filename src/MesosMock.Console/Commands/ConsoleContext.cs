@@ -40,6 +40,8 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>The story whose suggestion was on the screen last; 0 for none.</summary>
     public long SuggestingStory { get; set; }
 
+    public Trials Trials { get; private set; } = new();
+
     public ConsoleSources Sources { get; } = new() { Time = time };
 
     /// <summary>The keys that work in every pane.</summary>
@@ -178,6 +180,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     public void BeginRun(ulong seed)
     {
         (_done, _followed, LastRequest, Facts) = (null, 0, null, Facts with { Seed = seed });
+        Trials = new();
         Say("the mock was restarted; earlier actions are gone", Tone.Lost);
     }
 

@@ -8,6 +8,7 @@ internal static class GlobalKeys
     public const string Stories = "stories";
     public const string InForce = "in-force";
     public const string Suggested = "suggested";
+    public const string Trial = "trial";
     public const string Export = "export";
     public const string Demo = "demo";
 
@@ -31,6 +32,8 @@ internal static class GlobalKeys
             context => context.Open(ChaosMenus.ForNoun("master", "master", context))),
         new(Suggested, "A", "", "runs the action that is suggested after one without effect",
             context => context.RunSuggestion()),
+        new(Trial, "X", "", "tries the next of the failures that a framework should survive",
+            context => context.Trials.RunNext(context)),
         new("time", "T", "", "opens the menu of time: next event, step, speed",
             context => context.Open(ChaosMenus.ForNoun("time", "time", context))),
         new("panic", "!", "", "heals everything but permanent ratios",

@@ -7,17 +7,6 @@ namespace MesosMock.Console.Commands;
 internal sealed class SidePanels(
     ConsoleApp app, Func<string, int, IReadOnlyList<string>> wrap)
 {
-    // Failures that every framework meets, each with the words of its action.
-    private static readonly (string Action, string Advice)[] Trials =
-    [
-        ("tasks force", "fail a task"),
-        ("agents partition", "cut an agent off, and wait until it returns"),
-        ("master failover", "fail the master over: m f"),
-        ("frameworks disconnect", "close the framework's stream: 2 x d"),
-        ("frameworks silence", "silence the framework's stream: 2 x s"),
-        ("agents kill", "kill an agent"),
-    ];
-
     private ConsoleContext Context => app.Context;
 
     public IReadOnlyList<ToneText> WriteStories(Size size)
@@ -40,18 +29,21 @@ internal sealed class SidePanels(
             return [.. Welcome(view).SelectMany(line => line.Wrap(size.Width, wrap))];
         }
 
-        foreach (var story in view.Stories.Reverse().TakeWhile(_ => lines.Count < size.Height))
+        // While a story goes on, its steps matter more than the next trial.
+        var trial = DescribeTrial(view);
+        var isOver = view.Stories is
+            [.., { Outcome: StoryOutcome.Recovered or StoryOutcome.Unharmed }];
+        var height = size.Height - (trial is not null && isOver && size.Height > 3 ? 1 : 0);
+        foreach (var story in view.Stories.Reverse().TakeWhile(_ => lines.Count < height))
         {
             var isNewest = ReferenceEquals(story, view.Stories[^1]);
-            var room = size with { Height = size.Height - lines.Count };
+            var room = size with { Height = height - lines.Count };
             lines.AddRange(isNewest || room.Height > story.Steps.Count + 2
                 ? Tell(story, view.Now, room, isNewest)
                 : [Summarize(story)]);
         }
 
-        return lines.Count + 1 < size.Height && FindTrial(view) is { } trial
-            ? [.. lines, ToneText.Of(Tone.Dim, ""), ToneText.Of(Tone.Dim, $"try next: {trial}")]
-            : lines;
+        return lines.Count < size.Height && trial is not null ? [.. lines, trial] : lines;
     }
 
     public IReadOnlyList<ToneText> WriteInForce(Size size)
@@ -75,11 +67,6 @@ internal sealed class SidePanels(
         .Add(Tone.Dim, $"#{story.Sequence} {string.Join(' ', story.Line.Split(' ').Take(2))} ")
         .Add(StoryText.ToneOf(story.Outcome), StoryText.EndOf(story)).Finish();
 
-    private static string? FindTrial(ClusterView view) => Trials
-        .Where(trial => !view.Stories.Any(
-            story => story.Line.StartsWith(trial.Action, StringComparison.Ordinal)))
-        .Select(trial => trial.Advice).FirstOrDefault();
-
     private IEnumerable<ToneText> Tell(ActionStory story, Instant now, Size room, bool isNewest)
     {
         var end = ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}");
@@ -91,6 +78,11 @@ internal sealed class SidePanels(
         return StoryText.Choose(story, room.Height - 1 - last.Length).Select(StoryText.LineOf)
             .Prepend(StoryText.HeadOf(story, now)).Concat(last);
     }
+
+    private ToneText? DescribeTrial(ClusterView view) => Context.Trials.Describe(view) is { } text
+        ? new TextLine().Add(Tone.Key, app.KeyOf(GlobalKeys.Trial))
+            .Add(Tone.Dim, $" tries the next failure: {text}").Finish()
+        : null;
 
     private ToneText? Suggest()
     {
@@ -116,8 +108,8 @@ internal sealed class SidePanels(
         if ((view.Stories.Count == 0 || waits.Length == 0)
             && view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
         {
-            yield return new TextLine().Add(Tone.Key, "9 ")
-                .Add(FindingText.ToneOf(worst), $"lint {FindingText.TitleOf(worst)}: ")
+            yield return new TextLine()
+                .Add(FindingText.ToneOf(worst), $"pane 9: lint {FindingText.TitleOf(worst)}: ")
                 .Add(Tone.Text, FindingText.MessageOf(worst)).Finish();
         }
 
@@ -143,6 +135,7 @@ internal sealed class SidePanels(
                 + "and the keys below act.");
             yield return ToneText.Of(Tone.Dim, "Here you then see what the framework did, "
                 + "and whether it recovered.");
+            yield return DescribeTrial(view) ?? ToneText.Of(Tone.Dim, "");
             yield break;
         }
 

@@ -67,7 +67,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
             Healthy = last?.Healthy,
         });
         simulator.TaskChecks.Begin(task);
-        task.RunsForever = task.Plan?.RunFor is null;
+        task.IsKnownAsService = task.Plan?.RunFor is null;
         if (task.Plan?.RunFor is { } time)
         {
             Wait(task, "delay_end", time);

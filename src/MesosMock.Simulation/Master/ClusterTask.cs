@@ -156,8 +156,9 @@ internal sealed class ClusterTask
     /// <summary>How it differs from the usual lifecycle; null if it does not.</summary>
     public TaskPlan? Plan { get; set; }
 
-    /// <summary>Whether it came from a saved state, and no rule ends it.</summary>
-    public bool RunsForever { get; set; }
+    /// <summary>Whether it is a service although its plan does not say so: it came from a saved
+    /// state, or a fault has replaced its plan.</summary>
+    public bool IsKnownAsService { get; set; }
 
     public NextTaskStage LifeTimer { get; }
 

@@ -23,6 +23,7 @@ internal sealed class RecoveryCheck
 
     private (Instant Since, long Calls, double Rate) _window;
     private bool _hasWorkLeft;
+    private bool _needsNewId;
 
     /// <param name="framework">A connected framework without trouble.</param>
     /// <param name="simulator">The cluster.</param>
@@ -50,7 +51,7 @@ internal sealed class RecoveryCheck
         _usualRate = RateOf(framework.Metrics.AllCalls, framework.RegisteredAt);
     }
 
-    public FrameworkId Id { get; }
+    public FrameworkId Id { get; private set; }
 
     public string Name { get; }
 
@@ -61,8 +62,26 @@ internal sealed class RecoveryCheck
     public bool HasJobs { get; private set; }
 
     /// <summary>Whether the mock lets a task run until somebody ends it.</summary>
-    public static bool IsService(ClusterTask task, Simulator simulator) => task.RunsForever
+    public static bool IsService(ClusterTask task, Simulator simulator) => task.IsKnownAsService
         || (task.Plan?.RunFor ?? simulator.Ratios.DelayTaskNextState).Sample(0) >= ServiceTimeMin;
+
+    /// <summary>If an action has just removed the framework, it has to come back with a new id.
+    /// </summary>
+    public void NoteRemovalByAction() =>
+        _needsNewId |= _simulator.FrameworkTable.Known.Find(Id) is null;
+
+    /// <summary>Takes the id with which a removed framework has come back, if it has.</summary>
+    public bool TryTakeNewId()
+    {
+        if (!_needsNewId || FindSuccessor() is not { } successor)
+        {
+            return false;
+        }
+
+        (Id, _needsNewId) = (successor.Id, false);
+        _window = (_simulator.Now, successor.Metrics.AllCalls, 0);
+        return true;
+    }
 
     /// <summary>Why the framework is not steady now; null if it is.</summary>
     /// <param name="takesCensus">Whether to compare pieces of work, and not only numbers.</param>
@@ -102,8 +121,13 @@ internal sealed class RecoveryCheck
 
     private Trouble? FindAbsence()
     {
-        var table = _simulator.FrameworkTable;
-        if (table.Completed.FirstOrDefault(one => one.Id == Id) is { } gone)
+        if (_simulator.Masters.IsRecovering)
+        {
+            return new("still no leading master") { IsPassing = true, IsForced = true };
+        }
+
+        if (!_needsNewId
+            && _simulator.FrameworkTable.Completed.FirstOrDefault(one => one.Id == Id) is { } gone)
         {
             // A framework that has only run jobs may leave when they are done.
             return gone.HasLeft && !_hasWorkLeft ? null : new(gone.HasLeft
@@ -114,11 +138,14 @@ internal sealed class RecoveryCheck
             };
         }
 
-        return table.Known.Any(one => one is { IsConnected: true, IsPhantom: false }
-                && one.Info.Name == Name && one.RegisteredAt > _learnedAt)
+        return FindSuccessor() is not null
             ? new($"{Name} came back with a new id") { IsFinal = true }
             : new($"{Name} still not subscribed");
     }
+
+    private Framework? FindSuccessor() => _simulator.FrameworkTable.Known.FirstOrDefault(
+        one => one is { IsConnected: true, IsPhantom: false }
+            && one.Info.Name == Name && one.RegisteredAt > _learnedAt);
 
     private Trouble? ExamineServices(Framework framework, bool takesCensus)
     {

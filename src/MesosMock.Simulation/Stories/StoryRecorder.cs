@@ -120,6 +120,11 @@ internal sealed class StoryRecorder(Simulator simulator)
             _followed.ForEach(one => one.See(earlier, simulator.Now, _followed));
         }
 
+        foreach (var check in _checks.Values.Where(_ => StoryStart.Removes(action.Action.Info)))
+        {
+            check.NoteRemovalByAction();
+        }
+
         entries.ForEach(entry => Observe(entry));
         Look();
     }
@@ -412,6 +417,12 @@ internal sealed class StoryRecorder(Simulator simulator)
     {
         var tasks = CountTasks();
         var takesCensus = AllowsCensus(tasks);
+        foreach (var (id, check) in _checks.Where(one => one.Value.TryTakeNewId()).ToArray())
+        {
+            _checks.Remove(id);
+            _checks[check.Id.Value] = check;
+        }
+
         AddChecks(takesCensus: false);
         var trouble = _checks.Values.Select(check => check.Look(takesCensus))
             .FirstOrDefault(one => one is not null);

@@ -16,6 +16,10 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     public static bool HasStory(ActionInfo info) => !info.IsQuestion
         && info.Name != "ratio save" && info.Name.Split(' ')[0] is not ("time" or "record");
 
+    /// <summary>Whether an action removes frameworks, whatever they do.</summary>
+    public static bool Removes(ActionInfo info) =>
+        info.Name is "frameworks remove" or "frameworks expire";
+
     /// <param name="rules">The fault rules that the action has added.</param>
     public StoryDraft Begin(IReadOnlyList<FaultRule> rules)
     {

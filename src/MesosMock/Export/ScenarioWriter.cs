@@ -9,6 +9,7 @@ internal static class ScenarioWriter
     private const string Within = "60s";
     private const int SeenMax = 8;
     private const string Connected = "count(framework(state=connected)) > 0";
+    private const string Duel = "framework.duel";
 
     // What a scenario needs besides its pauses.
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(5);
@@ -113,6 +114,12 @@ internal static class ScenarioWriter
             }
 
             waited = step.Line is null ? waited : TimeSpan.Zero;
+            if (FindOtherHealth(step, run) is var (expression, reason))
+            {
+                healthy = expression;
+                yield return Comment(reason);
+            }
+
             if (bugs.FindUnmended(step) is { } trouble)
             {
                 // While the bug exists, this expect waits for its whole limit.
@@ -131,6 +138,19 @@ internal static class ScenarioWriter
             yield return Table(("after", pause), ("expect", healthy), ("within", Within));
         }
     }
+
+    /// <summary>What to expect after a step from which no framework can be steady again.</summary>
+    private static (string Expression, string Reason)? FindOtherHealth(
+        WrittenStep step, PastRun run) => step.Line switch
+        {
+            null => null,
+            var line when line.StartsWith($"fault add {Duel} ", StringComparison.Ordinal) =>
+                ($"fault({Duel})", "The framework may leave now, but must not fight for its id."),
+            _ when !run.IsIdle && StoryStart.Removes(step.Action.Parsed.Action.Info) => (
+                "count(task(state=RUNNING)) == {level}",
+                "With its new id the framework cannot be steady, so its tasks are counted."),
+            _ => null,
+        };
 
     /// <param name="step">The step.</param>
     /// <param name="waited">The part of its pause that the step before it has taken.</param>

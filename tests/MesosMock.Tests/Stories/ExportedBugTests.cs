@@ -50,24 +50,28 @@ public sealed class ExportedBugTests
     [Fact]
     public async Task Whatever_a_story_shows_to_be_wrong_becomes_a_test_that_fails()
     {
-        (string Line, double Seconds)[] trials =
-        [
-            (Fail, 55), (Cut, 70), ("master failover", 135), (Disconnect, 30),
-            ("frameworks silence all", 95), ("agents kill agent({agent})", 55),
-        ];
-        var found = new List<Bug>();
-        foreach (var bug in Enum.GetValues<Bug>())
+        var found = new List<string>();
+        foreach (var bug in Enum.GetValues<Bug>().Except([Bug.None]))
         {
             var run = new HandRun(bug);
-            if (trials.Any(trial => run.Act(trial.Line, trial.Seconds).Outcome
-                is StoryOutcome.Failed or StoryOutcome.Disturbed))
+            if (TryAll(run) is { } trial)
             {
-                found.Add(bug);
+                found.Add($"{bug}: {trial}\n");
                 await AssertTellsApartAsync(run.Export(), bug);
             }
         }
 
-        Golden.Verify("Stories/bugs-found.txt", string.Concat(found.Select(bug => $"{bug}\n")));
+        Golden.Verify("Stories/bugs-found.txt", string.Concat(found));
+    }
+
+    [Fact]
+    public async Task A_correct_framework_survives_all_trials_and_their_export()
+    {
+        var run = new HandRun();
+
+        Assert.Null(TryAll(run));
+        var result = await HandRun.PlayAsync(run.Export(), Bug.None);
+        Assert.All(result.Steps, step => Assert.Equal(Verdict.Pass, step.Verdict));
     }
 
     [Fact]
@@ -79,6 +83,41 @@ public sealed class ExportedBugTests
 
         Assert.Contains("it should fail: lint error ACK-MISSING", text);
         await AssertTellsApartAsync(text, Bug.NeverAcknowledges);
+    }
+
+    /// <summary>Runs the console's trials as a patient user does, until a story ends badly.
+    /// </summary>
+    /// <returns>That trial; null if there is none.</returns>
+    private static string? TryAll(HandRun run)
+    {
+        var context = new ConsoleContext(TimeProvider.System) { View = run.Cluster.View };
+        while (context.Trials.Describe(context.View) is { } trial)
+        {
+            var count = run.Stories.Count;
+            context.Trials.RunNext(context);
+            context.Dialog?.Press("y", context);
+            foreach (var act in context.TakeIntents().OfType<Intent.Act>())
+            {
+                run.Act(act.Line, 0);
+            }
+
+            bool IsWell() => run.Stories.Skip(count).All(
+                story => story.Outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed);
+            for (var waited = 0; waited < 150 && (waited < 15 || !IsWell()
+                || run.Cluster.View.InForce.Any(one => one.Until is not null)); waited += 5)
+            {
+                run.Wait(5);
+            }
+
+            if (!IsWell())
+            {
+                return trial;
+            }
+
+            context.View = run.Cluster.View;
+        }
+
+        return null;
     }
 
     private static async Task AssertTellsApartAsync(string text, Bug bug)

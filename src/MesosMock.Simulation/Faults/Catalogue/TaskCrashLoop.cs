@@ -35,7 +35,7 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
     {
         if (task.Stage == TaskStage.Starting && IsOn && Fires(FaultSubject.Of(task)))
         {
-            task.Plan = TaskPlan.EndingAs(TaskState.Failed, Value(AfterTime));
+            PlanFailure(task);
         }
 
         return false;
@@ -50,11 +50,17 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         }
     }
 
+    private void PlanFailure(ClusterTask task)
+    {
+        task.IsKnownAsService = RecoveryCheck.IsService(task, Simulator);
+        task.Plan = TaskPlan.EndingAs(TaskState.Failed, Value(AfterTime));
+    }
+
     private void Fail(ClusterTask task)
     {
         if (task.Stage == TaskStage.Running && task.Kill is null)
         {
-            task.Plan = TaskPlan.EndingAs(TaskState.Failed, Value(AfterTime));
+            PlanFailure(task);
             Simulator.TaskLifecycle.Advance(task);
         }
     }
