@@ -176,6 +176,15 @@ internal abstract class TargetedAction<T>(
 
     private TargetKind Kind => Info.Targets!.Value; // it has targets
 
+    /// <summary>The ids of offers and frameworks depend on the order of calls, so a draw uses
+    /// lasting names.</summary>
+    private string DrawKeyOf(T target) => target switch
+    {
+        Offer offer => $"{offer.Agent.Index} {offer.Framework.Info.Name}",
+        Framework framework => framework.Info.Name,
+        _ => idOf(target),
+    };
+
     public sealed override ActionOutcome Run(ActionContext context)
     {
         if (context.Find(Kind, out IReadOnlyList<T> found) is { } missing)
@@ -189,7 +198,7 @@ internal abstract class TargetedAction<T>(
             return ActionRefusal.Impossible(Refuse(found[0], context)!); // none fits: has a reason
         }
 
-        var targets = context.Take(fit, idOf);
+        var targets = context.Take(fit, DrawKeyOf);
         var effect = $"{Counts.Of(targets, nameOf, SelectorParser.WordOf(Kind))} "
             + (ActOnAll ?? ActOnEach)(targets, context);
         var left = found.Count - fit.Length;

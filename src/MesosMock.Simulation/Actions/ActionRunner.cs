@@ -7,6 +7,8 @@ namespace MesosMock.Simulation.Actions;
 
 internal sealed class ActionRunner(Simulator simulator)
 {
+    private readonly Dictionary<string, long> _successes = [];
+
     public ActionHistory History { get; } = new();
 
     /// <summary>Runs a line, or returns why it is refused.</summary>
@@ -77,7 +79,14 @@ internal sealed class ActionRunner(Simulator simulator)
 
     private ActionOutcome Run(ParsedAction parsed, long sequence)
     {
-        var outcome = parsed.Action.Run(new ActionContext(simulator, parsed, sequence));
+        // Refusals do not count, since they depend on how far a framework has got.
+        var name = parsed.Action.Info.Name;
+        var count = _successes.GetValueOrDefault(name);
+        var outcome = parsed.Action.Run(new ActionContext(simulator, parsed, sequence)
+        {
+            Occurrence = (long)DeterministicRandom.Subject(name) ^ count,
+        });
+        _successes[name] = outcome.Refusal is null ? count + 1 : count;
         return outcome is { Refusal: null, UndoAction: not null, Undo: UndoKind.None }
             ? outcome with { Undo = parsed.Action.Info.Undo }
             : outcome;
@@ -102,6 +111,10 @@ internal sealed class ActionContext(
     public ActionArguments Arguments => line.Arguments;
 
     public long Sequence => sequence;
+
+    /// <summary>The key of its random draws: its name, and how often that has run before. Its
+    /// number would not do, since every call of a framework changes that.</summary>
+    public long Occurrence { get; init; }
 
     /// <summary>Finds the targets of the line's selectors; returns why there are none.</summary>
     public ActionRefusal? Find<T>(TargetKind kind, out IReadOnlyList<T> found)
@@ -129,8 +142,8 @@ internal sealed class ActionContext(
     }
 
     /// <summary>Reduces the found targets to as many as the line asks for.</summary>
-    public IReadOnlyList<T> Take<T>(IReadOnlyList<T> found, Func<T, string> idOf) =>
-        line.Mode.Pick(found, idOf, simulator.Random, sequence);
+    public IReadOnlyList<T> Take<T>(IReadOnlyList<T> found, Func<T, string> keyOf) =>
+        line.Mode.Pick(found, keyOf, simulator.Random, Occurrence);
 
     private ActionRefusal NothingFound(TargetKind wanted)
     {

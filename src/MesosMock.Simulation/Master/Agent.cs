@@ -16,6 +16,9 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>The agent's index in every table with a row per agent; never reused.</summary>
     public int Index { get; } = index;
 
+    /// <summary>How many tasks were ever launched on it.</summary>
+    public long Launches { get; set; }
+
     /// <summary>Its slot in the list of all agents.</summary>
     public PageSlot PageSlot { get; set; }
 

@@ -21,6 +21,7 @@ internal sealed class TaskTable(Simulator simulator)
         Hold(task);
         Track(task);
         Ends.Launched++;
+        task.Agent.Launches++;
         simulator.Stories.OnLaunch(task);
         simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task), task);
     }

@@ -414,7 +414,7 @@ internal static class AgentParameters
 
     private static TimeSpan Sample(
         ActionContext context, DurationDistribution delay, string rule) =>
-        delay.Sample(context.Simulator.Random.Uniform(rule, 0, context.Sequence));
+        delay.Sample(context.Simulator.Random.Uniform(rule, 0, context.Occurrence));
 }
 
 /// <summary>Describes what will happen to the tasks of failing agents.</summary>

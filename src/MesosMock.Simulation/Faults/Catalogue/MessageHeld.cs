@@ -81,7 +81,7 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
         }
 
         return Events.TryGetValue(message.Type ?? EventType.Unknown, out var type)
-            && Takes(type, sent, framework, FaultSubject.Of(framework, message.Type!.Value))
+            && Takes(type, sent, framework, FaultSubject.Of(framework, message))
                 ? EventVerdict.Drop
                 : EventVerdict.Pass(message);
     }

@@ -44,7 +44,7 @@ internal sealed class WireCorrupt : Fault, IEventFault
         }
 
         var type = message.Type ?? EventType.Unknown;
-        var subject = FaultSubject.Of(framework, type);
+        var subject = FaultSubject.Of(framework, message);
         if (!Includes(Events, type) || !Fires(subject))
         {
             return EventVerdict.Pass(message);
@@ -57,7 +57,8 @@ internal sealed class WireCorrupt : Fault, IEventFault
             After(TimeSpan.Zero, () => Simulator.Frameworks.Cut(framework, StreamCut.Fin));
         }
 
-        return new(message, new(DamageOf(Value(Kind)), Rule.Draw("place", subject.Key)));
+        return new(
+            message, new(DamageOf(Value(Kind)), Rule.Draw("place", subject.Key ^ subject.Part)));
     }
 
     private static RecordDamageKind DamageOf(CorruptionKind kind) => kind switch

@@ -36,8 +36,7 @@ internal sealed class WireUnknown : Fault, IEventFault
     public EventVerdict OnEvent(Framework framework, Event message)
     {
         var type = message.Type ?? EventType.Unknown;
-        if (!Includes(Events, type)
-            || !Fires(FaultSubject.Of(framework, type)))
+        if (!Includes(Events, type) || !Fires(FaultSubject.Of(framework, message)))
         {
             return EventVerdict.Pass(message);
         }

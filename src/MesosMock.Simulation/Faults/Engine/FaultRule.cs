@@ -175,7 +175,7 @@ internal sealed class FaultRule
         }
 
         Opportunities++;
-        var draw = Draw("fires", subject.Key);
+        var draw = Draw("fires", subject.Key ^ subject.Part);
         if (_forced > 0)
         {
             _forced--;

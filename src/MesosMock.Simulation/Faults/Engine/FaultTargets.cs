@@ -37,6 +37,10 @@ internal readonly record struct FaultSubject(
     ClusterTask? Task = null,
     Offer? Offer = null)
 {
+    /// <summary>Tells the messages of one subject apart by their task, so that the answers to a
+    /// RECONCILE do not change the draws for other updates.</summary>
+    public ulong Part { get; init; }
+
     /// <summary>
     /// Whether a selector matches it, or what it belongs to: an agent selects its tasks, a
     /// framework its calls.
@@ -83,10 +87,19 @@ internal readonly record struct FaultSubject(
         $"{EnumNames<CallType>.Name(call)} of {Named(framework)}",
         framework);
 
-    public static FaultSubject Of(Framework framework, EventType type) => new(
-        DeterministicRandom.Subject(framework.Info.Name, $"event {type}"),
-        $"{EnumNames<EventType>.Name(type)} to {Named(framework)}",
-        framework);
+    public static FaultSubject Of(Framework framework, Event message)
+    {
+        var type = message.Type ?? EventType.Unknown;
+        var status = message.Update?.Status;
+        var task = status is null ? "" : $" of task {status.TaskId.Value}";
+        return new(
+            DeterministicRandom.Subject(framework.Info.Name, $"event {type}"),
+            $"{EnumNames<EventType>.Name(type)}{task} to {Named(framework)}",
+            framework)
+        {
+            Part = status is null ? 0 : DeterministicRandom.Subject(task, $"{status.Reason}"),
+        };
+    }
 
     /// <summary>A request that only reads; nobody knows of whom.</summary>
     public static FaultSubject OfRead(string endpoint) => new(

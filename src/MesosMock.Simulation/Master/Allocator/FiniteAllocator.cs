@@ -10,7 +10,6 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
     private readonly DrfSorter _shares = new(simulator.Options.FairSharingExcludedResourceNames);
     private readonly List<Agent> _changed = [];
     private readonly HashSet<int> _changedPlaces = [];
-    private long _runs;
 
     public override void Add(Agent agent)
     {
@@ -132,7 +131,6 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
         var run = new QuotaAllocation(Simulator, _shares);
         Shuffle(agents);
         run.Guarantee(agents);
-        Shuffle(agents);
         run.Share(agents);
         foreach (var (subscription, agent, resources) in run.Grants)
         {
@@ -177,15 +175,12 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
         }
     }
 
-    /// <summary>A master visits agents in random order.</summary>
-    private void Shuffle(Agent[] agents)
-    {
-        _runs++;
-        for (var left = agents.Length; left > 1; left--)
-        {
-            var chosen = (int)(
-                Simulator.Random.Bits("allocation", (ulong)_runs, left) % (ulong)left);
-            (agents[left - 1], agents[chosen]) = (agents[chosen], agents[left - 1]);
-        }
-    }
+    /// <summary>A master visits agents in random order. Here an agent draws its place anew
+    /// after each launch on it. A draw for each run would depend on every REVIVE and DECLINE.
+    /// </summary>
+    private void Shuffle(Agent[] agents) => Array.Sort(
+        Array.ConvertAll(
+            agents,
+            agent => Simulator.Random.Bits("allocation", (ulong)agent.Index, agent.Launches)),
+        agents);
 }
