@@ -36,7 +36,7 @@ internal static class GlobalKeys
             context => context.Trials.RunNext(context)),
         new("time", "T", "", "opens the menu of time: next event, step, speed",
             context => context.Open(ChaosMenus.ForNoun("time", "time", context))),
-        new("panic", "!", "", "heals everything but permanent ratios",
+        new("panic", "!", "", "heals all but permanent ratios, drains and deactivations",
             context => context.Act("panic")),
         new(Demo, "D", "", "starts the demo framework, if there is no framework yet",
             context => StartDemo(app, context)),

@@ -53,7 +53,9 @@ internal static class InForceMenu
         return new(letter, InForceText.TitleOf(item), () => context.Act(item.EndLine))
         {
             Tone = InForceText.ToneOf(item),
-            LiveNote = () => InForceText.NoteOf(item, context.View),
+            LiveNote = () => context.View?.InForce.Any(one => one.EndLine == item.EndLine) == true
+                ? InForceText.NoteOf(item, context.View)
+                : "has ended or changed",
             Help = fault is null
                 ? ShortId.Words(item.EndLine)
                 : $"{string.Concat(parameters)}Enter or {Digits[place]}: fire, arm or disarm it",

@@ -30,7 +30,7 @@ internal static class ScenarioExport
 
     public static Form FormOf(IReadOnlySet<long> marked, ConsoleContext context) => new(
         $"export {(marked.Count > 0 ? "the marked" : "all")} actions as a scenario",
-        [new FormField("file", "a new file, for mesosmock scenario run", "scenario.toml")],
+        [new FormField("file", "a new file, for mesosmock scenario run", FindFreeName())],
         texts => Send(texts[0], marked, context));
 
     /// <summary>Shows the file that was written; it begins with how to run it.</summary>
@@ -43,6 +43,10 @@ internal static class ScenarioExport
         context.Open(new TextPage(
             $"{scenario.What} exported", $"{SafeText.Of(place)}\n\n{scenario.Text.TrimEnd()}"));
     }
+
+    private static string FindFreeName() => Enumerable.Range(1, int.MaxValue)
+        .Select(number => number == 1 ? "scenario.toml" : $"scenario-{number}.toml")
+        .First(name => !Path.Exists(name));
 
     private static void Send(string path, IReadOnlySet<long> marked, ConsoleContext context)
     {

@@ -64,7 +64,7 @@ internal sealed class SidePanels(
     }
 
     private static ToneText Summarize(ActionStory story) => new TextLine()
-        .Add(Tone.Dim, $"#{story.Sequence} {string.Join(' ', story.Line.Split(' ').Take(2))} ")
+        .Add(Tone.Dim, $"#{story.Sequence} {string.Join(' ', story.Line.Split(' ').Take(3))} ")
         .Add(StoryText.ToneOf(story.Outcome), StoryText.EndOf(story)).Finish();
 
     private IEnumerable<ToneText> Tell(ActionStory story, Instant now, Size room, bool isNewest)

@@ -39,10 +39,10 @@ internal static class StatusLine
         var (url, problem) = (context.Sources.Url, context.Sources.Problem);
         List<Part> parts =
         [
-            new(2, ToneText.Of(Tone.Title, "MesosMock")),
+            new(3, ToneText.Of(Tone.Title, "MesosMock")),
             url.Length == 0 ? new(1, ToneText.Of(Tone.Changing, "starting…"))
                 : problem.Length > 0 ? new(0, ToneText.Of(Tone.Failed, problem))
-                : new(1, ToneText.Of(Tone.Accent, url)),
+                : new(2, ToneText.Of(Tone.Accent, url)),
         ];
         if (problem.Length > 0 || context.View is not { } view)
         {
@@ -54,14 +54,17 @@ internal static class StatusLine
             + (agents < listed ? $"/{listed:N0}" : "") + (listed == 1 ? " agent" : " agents");
         parts.AddRange(
         [
-            new(3, new TextLine().Add(Tone.Dim, "up ").In(Tone.Text)
+            new(4, new TextLine().Add(Tone.Dim, "up ").In(Tone.Text)
                 .AddTime(view.Now - view.StartedAt).Finish()),
             new(0, MasterText.DescribeLeader(view)),
             .. InForceOf(view).Select(text => new Part(0, text) { IsInForce = true }),
+            new(1, ToneText.Of(Tone.Dim, view.InForce.Count == 0
+                ? ""
+                : $"{context.KeyOf(GlobalKeys.InForce, context.Everywhere)} ends")),
             new(0, LintOf(view.Lint)),
-            new(4, new TextLine().Add(Tone.Dim, "seed ").In(Tone.Text)
+            new(5, new TextLine().Add(Tone.Dim, "seed ").In(Tone.Text)
                 .Add(context.Facts.Seed).Finish()),
-            new(5, ToneText.Of(Tone.Dim, counts)),
+            new(6, ToneText.Of(Tone.Dim, counts)),
         ]);
         _ = parts.RemoveAll(part => part.Text.Text.Length == 0);
         return parts;

@@ -153,6 +153,9 @@ internal sealed class ConsoleHost : IDisposable
         }
     }
 
+    /// <summary>Shows a warning for some seconds.</summary>
+    public void Warn(string text) => Post(() => _app.Context.Say(text, Tone.Lost));
+
     /// <summary>Suspends the process, and redraws the screen afterwards.</summary>
     public void Suspend() => Post(() =>
     {

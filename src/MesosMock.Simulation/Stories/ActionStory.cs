@@ -93,4 +93,8 @@ internal sealed record Suggestion(string Reason, string Text, string Line);
 /// <param name="From">Its start, as the time since the action.</param>
 /// <param name="Length">How long it was seen.</param>
 /// <param name="Text">What was wrong.</param>
-internal sealed record LastingTrouble(TimeSpan From, TimeSpan Length, string Text);
+internal sealed record LastingTrouble(TimeSpan From, TimeSpan Length, string Text)
+{
+    /// <summary>Shorter trouble may only have been the framework's usual delay.</summary>
+    public static readonly TimeSpan LengthMin = TimeSpan.FromSeconds(15);
+}

@@ -11,6 +11,9 @@ internal sealed class StoryDraft(ActionStory head)
     // Only this many known tasks are compared with a new job.
     private const int ReplacedMax = 20;
 
+    // Trouble of this age is the framework's usual delay.
+    private static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(3);
+
     private readonly Dictionary<string, string?> _states = [];
     private readonly SortedSet<long> _overlaps = [];
     private readonly HashSet<string> _lintRules = [];
@@ -34,6 +37,12 @@ internal sealed class StoryDraft(ActionStory head)
     /// <summary>Says what has yet to happen before the action has an effect, or returns null.
     /// </summary>
     public Func<string?> FindDelay { get; init; } = () => null;
+
+    /// <summary>Says what is still planned to happen after a recovery, or returns null.</summary>
+    public Func<string?> FindSequel { get; init; } = () => null;
+
+    /// <summary>Whether it has set a ratio or armed a fault that has not hit anything.</summary>
+    public Func<bool> IsUnused { get; init; } = () => false;
 
     /// <summary>The ratios that it has set, with their values.</summary>
     public IReadOnlyList<(EmulationSetting Key, RatioValue Value)> Ratios { get; init; } = [];
@@ -148,7 +157,7 @@ internal sealed class StoryDraft(ActionStory head)
     /// <param name="now">The time.</param>
     public ActionStory View(string? owed, Instant now)
     {
-        var delay = FindDelay();
+        var delay = _recovery is null ? FindDelay() : FindSequel();
         if (_view is { } known && (known.Owed, known.Delay) == (owed, delay) && !IsFollowed)
         {
             return known.Story;
@@ -210,7 +219,7 @@ internal sealed class StoryDraft(ActionStory head)
             var time = trouble.IsFinal ? "" : $" after {SpanText.Rough(span)}";
             return (
                 !IsFollowed || trouble.IsFinal ? StoryOutcome.Failed
-                    : trouble.IsPassing ? StoryOutcome.Recovering
+                    : trouble.IsPassing || span < UsualDelay ? StoryOutcome.Recovering
                     : StoryOutcome.Disturbed,
                 $"{trouble.Text}{time}{(trouble.Names.Length > 0 ? ": " : "")}{trouble.Names}");
         }
@@ -218,11 +227,19 @@ internal sealed class StoryDraft(ActionStory head)
         if (_recovery is { } recovery)
         {
             var first = _firstRecovery is { } time ? $"{After(time)}, and again " : "";
-            return (StoryOutcome.Recovered, $"recovered {first}{After(recovery)}{_running}");
+            var end = $"recovered {first}{After(recovery)}{_running}";
+
+            // The next action may have ended what the framework had left as it was.
+            return Unmended is { } lasting && lasting.Length >= LastingTrouble.LengthMin
+                ? (StoryOutcome.Open, $"{lasting.Text} after {SpanText.Rough(lasting.Length)}, "
+                    + $"when the next action came; {end}")
+                : (StoryOutcome.Recovered, delay is null ? end : $"{end}; {delay}");
         }
 
         return delay is not null && (Ratios.Count == 0 || Steps.Count == 0)
                 ? (StoryOutcome.Open, delay)
+            : IsUnused() || (Ratios.Count > 0 && Steps.Count == 0)
+                ? (StoryOutcome.Unharmed, "nothing was hit")
             : IsFollowed ? (StoryOutcome.Open, $"no harm so far{_running}")
             : (StoryOutcome.Unharmed, $"no harm{_running}");
     }

@@ -355,8 +355,8 @@ internal sealed class StoryRecorder(Simulator simulator)
     /// <summary>Whether an update without a known cause is more than a task's usual life.</summary>
     private static bool IsNews(in JournalEntry update, bool isKnown) => update.State switch
     {
-        "TASK_STAGING" or "TASK_STARTING" or "TASK_KILLING" or "TASK_FINISHED" => false,
-        "TASK_RUNNING" or "TASK_KILLED" => isKnown,
+        "TASK_STAGING" or "TASK_STARTING" or "TASK_KILLING" => false,
+        "TASK_RUNNING" or "TASK_KILLED" or "TASK_FINISHED" => isKnown,
         _ => true,
     };
 

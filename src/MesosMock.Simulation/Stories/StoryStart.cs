@@ -36,10 +36,15 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
 
         // The story outlives the action, and must not keep its long lists.
         var (cluster, first) = (simulator, agents.FirstOrDefault());
+        var isPartition = action.Action.Info.Name == "agents partition";
         return new(head)
         {
             Ratios = ratios,
             FindDelay = () => FindDelay(rules, first, ratios, cluster),
+            FindSequel = () => first is { IsPartitioned: true } && isPartition
+                ? $"{SelectorMatcher.ShortIdOf(first)} has yet to return"
+                : null,
+            IsUnused = () => rules.Count > 0 && rules.All(rule => rule.Fired == 0),
         };
     }
 

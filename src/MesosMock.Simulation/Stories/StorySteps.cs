@@ -15,6 +15,9 @@ internal sealed class StorySteps(Instant start)
 
     private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(3);
 
+    // A line whose steps lie further apart says so.
+    private static readonly TimeSpan LengthMin = TimeSpan.FromSeconds(1);
+
     private readonly List<Line> _lines = [];
     private int _dropped;
 
@@ -99,7 +102,8 @@ internal sealed class StorySteps(Instant start)
                 ? $"are {text.After[3..]}"
                 : text.After;
             var times = _names.Count == 0 && _count > 1 ? $"({_count:N0} times)" : "";
-            string[] parts = [text.Before, names, after, times];
+            var length = Last - first >= LengthMin ? $"within {SpanText.Rough(Last - first)}" : "";
+            string[] parts = [text.Before, names, after, times, length];
             return Clip(string.Join(' ', parts.Where(part => part.Length > 0)));
         }
     }

@@ -149,7 +149,9 @@ internal static class CommandLineProgram
         var loaded = Load();
         ConfigCommands.WriteLines(context.Error, [.. loaded.Problems, .. loaded.Warnings]);
         return loaded.Settings is { } settings
-            ? context.Run(settings with { Rows = loaded.Rows, Read = Load }, cancellationToken)
+            ? context.Run(
+                settings with { Rows = loaded.Rows, Warnings = loaded.Warnings, Read = Load },
+                cancellationToken)
             : Task.FromResult(ExitCodes.Usage);
 
         LoadedConfiguration Load()

@@ -101,6 +101,7 @@ internal static class RunCommand
         else
         {
             announcement.LogAccess(loggers.CreateLogger("MesosMock"));
+            ConsoleSession.Warn(console, settings.Warnings, loggers.CreateLogger("MesosMock"));
         }
 
         if (server.IsControlOpen)

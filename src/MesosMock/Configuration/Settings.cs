@@ -41,6 +41,9 @@ internal sealed record Settings
     /// <summary>The keys from file and flags.</summary>
     public IReadOnlyList<ConfigurationRow> Rows { get; init; } = [];
 
+    /// <summary>The warnings about the configuration, which a console would hide.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
     /// <summary>Reads file and flags again.</summary>
     /// <value>Default null: no file.</value>
     public Func<LoadedConfiguration>? Read { get; init; }

@@ -32,11 +32,11 @@ internal static class ScenarioWriter
         }
 
         var runLine = $"{CommandLineProgram.Name} scenario run {ShellWord(source.Path)} "
-            + "-- YOUR-FRAMEWORK";
+            + "-- YOUR-FRAMEWORK '{url}'";
         string[] lines =
         [
             "# Exported from the console. To run it ({url} is the address of the mock):",
-            Comment($"  {runLine} {{url}}"),
+            Comment($"  {runLine}"),
             .. bugs.Describe().Concat(WarningsOf(run, view)).Select(Comment),
             $"seed = {view.Options.Seed & long.MaxValue}",
             .. TimeoutOf(steps.RealTime + bugs.RealTime),

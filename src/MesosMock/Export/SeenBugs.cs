@@ -21,9 +21,6 @@ internal sealed class SeenBugs
     // The linter measures real time, which passed unseen while simulated time stood still.
     private static readonly TimeSpan PausedLintTime = TimeSpan.FromSeconds(130);
 
-    // Shorter trouble may only have been the framework's usual delay.
-    private static readonly TimeSpan UnmendedMin = TimeSpan.FromSeconds(15);
-
     private static readonly TimeSpan RecoveryTime = TimeSpan.FromSeconds(60);
 
     private readonly StepList _steps;
@@ -117,7 +114,9 @@ internal sealed class SeenBugs
         }
 
         var length = relief / _steps.Speed is { } left && left < RecoveryTime ? left : RecoveryTime;
-        return length < UnmendedMin ? null : trouble with { From = from, Length = length };
+        return length < LastingTrouble.LengthMin
+            ? null
+            : trouble with { From = from, Length = length };
     }
 
     private static TimeSpan Pad(TimeSpan seen) => TimeSpan.FromSeconds(
@@ -130,7 +129,8 @@ internal sealed class SeenBugs
         ?? TimeSpan.Zero;
 
     private LastingTrouble? FindLasting(WrittenStep step) =>
-        step.Story?.Unmended is { } trouble && trouble.Length / _steps.Speed >= UnmendedMin
+        step.Story?.Unmended is { } trouble
+        && trouble.Length / _steps.Speed >= LastingTrouble.LengthMin
             ? trouble
             : null;
 

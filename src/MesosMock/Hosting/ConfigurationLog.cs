@@ -26,6 +26,9 @@ internal static partial class ConfigurationLog
             + "mesosmock console {Url:l} opens another console")]
     public static partial void ConsoleBroke(this ILogger logger, Exception error, string url);
 
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Line:l}")]
+    public static partial void Warn(this ILogger logger, string line);
+
     [LoggerMessage(Level = LogLevel.Information, Message = "{Line:l}")]
     public static partial void Announce(this ILogger logger, string line);
 

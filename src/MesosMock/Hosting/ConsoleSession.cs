@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Logging;
+
 namespace MesosMock.Hosting;
 
 /// <summary>Opens the console if there is a terminal.</summary>
@@ -72,6 +74,20 @@ internal static class ConsoleSession
         {
             onFault(fault);
             await Task.Delay(Timeout.InfiniteTimeSpan);
+        }
+    }
+
+    /// <summary>Repeats the warnings that the console has covered when it opened.</summary>
+    public static void Warn(ConsoleHost console, IReadOnlyList<string> warnings, ILogger logger)
+    {
+        foreach (var warning in warnings)
+        {
+            logger.Warn(warning);
+        }
+
+        if (warnings is [var first, ..])
+        {
+            console.Warn(warnings.Count > 1 ? $"{first} (:log has all {warnings.Count})" : first);
         }
     }
 

@@ -445,7 +445,7 @@ internal sealed class Story
         var step = never.Step;
         Record(ResultOf(step, step.Otherwise, never.Began) with
         {
-            Details = [$"it held {Text(_now - never.Began)} after the step began"],
+            Details = [$"it happened {Text(_now - never.Began)} after the step began"],
             Evidence = EvidenceSince(Math.Max(never.Since, _newestDo)),
         });
         if (step.Otherwise == Verdict.Fail)

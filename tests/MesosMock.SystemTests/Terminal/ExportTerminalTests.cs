@@ -16,11 +16,13 @@ public sealed class ExportTerminalTests
         await screen.WaitForAsync("u heals");
 
         await screen.PressAsync("8", "E", "Enter");
-        await screen.WaitForAsync("mesosmock scenario run scenario.toml -- YOUR-FRAMEWORK {url}");
+        await screen.WaitForAsync("mesosmock scenario run scenario.toml -- YOUR-FRAMEWORK '{url}'");
         var text = await File.ReadAllTextAsync(file);
         await screen.PressAsync("q", "u");
         await screen.WaitForAsync("undid");
-        await screen.PressAsync("E", "Enter");
+        await screen.PressAsync("E");
+        await screen.WaitForAsync("scenario-2.toml");
+        await screen.TypeAsync("scenario.toml\r");
         await screen.WaitForAsync("scenario.toml exists");
 
         Assert.Contains("seed = 7\n", text);

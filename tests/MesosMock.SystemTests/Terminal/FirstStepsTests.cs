@@ -29,6 +29,16 @@ public sealed class FirstStepsTests
     }
 
     [FactWith("tmux")]
+    public async Task A_warning_about_the_configuration_is_shown_in_the_console()
+    {
+        using var file = new TemporaryFile("[keys]\nCtrl-F = \"key fial\"");
+
+        await using var screen = await TmuxScreen.OpenMockAsync($"-c {file.Path}");
+
+        await screen.WaitForAsync("unknown name fial");
+    }
+
+    [FactWith("tmux")]
     public async Task A_page_of_the_manual_goes_to_the_pager_or_without_one_to_the_terminal()
     {
         await using var screen = await TmuxScreen.OpenAsync();

@@ -57,4 +57,14 @@ public sealed class InForceTests
             ["time pause", "time step 1s", "time step 1s", "time resume"], console.Lines[1..^1]);
         Assert.Empty(console.Run.Cluster.View.InForce);
     }
+
+    [Fact]
+    public void Undo_brings_back_a_ratio_that_was_ended_before_its_time()
+    {
+        var console = new PlayedConsole();
+        console.Run.Act("ratio set task_failed=0.3 for 1m", 20);
+
+        Assert.DoesNotContain("FAILED 30%", console.Wait(0).Press("F a").Screen);
+        Assert.Contains("FAILED 30% 0:40", console.Press("u").Screen);
+    }
 }

@@ -43,6 +43,25 @@ public sealed class StoryTests
     }
 
     [Fact]
+    public void Trouble_that_a_later_action_has_ended_is_no_recovery()
+    {
+        var run = new HandRun(Bug.KeepsReplacedTasks);
+        Assert.EndsWith("S0 has yet to return", run.Act(Cut, 20).End);
+        run.Wait(80);
+
+        run.Act("tasks force task(work-0.1) FINISHED", 20);
+
+        Assert.Equal(StoryOutcome.Open, run.Stories[0].Outcome);
+        Assert.StartsWith("the same work still runs twice after", run.Stories[0].End);
+    }
+
+    [Theory]
+    [InlineData("ratio set task_failed=0.5 for 10s")]
+    [InlineData("fault add kill.lost --for 10s")]
+    public void What_has_hit_nothing_is_not_called_harmless(string line) =>
+        Assert.Equal("nothing was hit", new HandRun().Act(line, 30).End);
+
+    [Fact]
     public void A_ratio_replaces_only_the_story_of_the_same_ratio()
     {
         var run = new HandRun();

@@ -26,6 +26,7 @@ internal sealed class BoardGroups
                 .Select(agents => new BoardGroup(
                     key == ByState ? agents.Key : $"{key}:{agents.Key}", Sort(agents)))
                 .OrderByDescending(group => RankOf(group.Agents[0]))
+                .ThenBy(group => group.Name.Length) // r2 before r10
                 .ThenBy(group => group.Name, StringComparer.Ordinal),
         ];
     }

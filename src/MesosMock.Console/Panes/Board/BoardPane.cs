@@ -269,7 +269,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         }
         else
         {
-            context.Say("no task runs here; the arrows move the cursor to one", Tone.Lost);
+            context.Say("nothing was done: no task was running on this agent", Tone.Lost);
         }
     }
 

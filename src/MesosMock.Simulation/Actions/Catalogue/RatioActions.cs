@@ -107,6 +107,7 @@ internal sealed class SetRatios : ClusterAction
 
         var before = RatioLines.Of(changes.Select(change => change.Key), book.InForce);
         var former = Former(book.Lasting, changes, then);
+        var interrupted = span is null ? FindInterrupted(changes, context.Simulator) : null;
         book.Set(then, null);
         book.Set(changes, span);
         return ActionOutcome.Done(
@@ -116,11 +117,24 @@ internal sealed class SetRatios : ClusterAction
             + $"; was {before}") with
         {
             UndoAction = "ratio set "
-                + RatioLines.Of(changes.Select(change => change.Key), former),
+                + (interrupted ?? RatioLines.Of(changes.Select(change => change.Key), former)),
             Stands = () => changes.Exists(one => one.Key.Read(book.InForce).Equals(one.Value))
                 || then.Exists(one => one.Key.Read(book.Lasting).Equals(one.Value)
                     && !one.Key.Read(former).Equals(one.Value)),
         };
+    }
+
+    /// <summary>If a line only ends a temporary value, that value with the time that it had left;
+    /// else null.</summary>
+    private static string? FindInterrupted(
+        List<(EmulationSetting Key, RatioValue Value)> changes, Simulator simulator)
+    {
+        var book = simulator.SettingOverrides;
+        return changes is [var (key, value)] && key.Read(book.Lasting).Equals(value)
+            && book.Temporaries.Where(one => one.Key == key).Max(one => (Instant?)one.Until)
+                - simulator.Now is { } left
+            ? $"{RatioLines.Of([key], book.InForce)} for {DurationText.Format(left)}"
+            : null;
     }
 
     /// <summary>
