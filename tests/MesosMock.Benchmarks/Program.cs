@@ -9,6 +9,12 @@ if (args is ["day"])
     return;
 }
 
+if (args is ["stories"])
+{
+    StoryCost.Run(Console.Out);
+    return;
+}
+
 // In this process: a build of its own for each benchmark would need the network.
 var config = DefaultConfig.Instance.AddJob(
     Job.ShortRun.WithToolchain(InProcessEmitToolchain.Instance).AsDefault());

@@ -48,6 +48,8 @@ internal sealed class BenchCluster
 
     public void NextRound() => Advance(TimeSpan.FromSeconds(1));
 
+    public void Act(string line) => Apply(new Command.Act(line));
+
     public ClusterView TakeView() => _cluster.View;
 
     public void Decline(WireOffer offer) => Call(new()

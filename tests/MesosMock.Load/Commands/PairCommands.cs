@@ -1,4 +1,3 @@
-using System.Text;
 using MesosMock.Load.Rows;
 using MesosMock.Load.Targets;
 
@@ -21,33 +20,6 @@ internal static class PairCommands
             (target, isFirst) =>
                 TargetProcess.StartMockAsync(server, target with { HasLinter = isFirst }),
             ending);
-    }
-
-    /// <summary>While the story of an action is followed, and without any story.</summary>
-    public static Task<int> RunStoriesAsync(IReadOnlyList<string> words, CancellationToken ending)
-    {
-        var arguments = new Arguments(words, Names);
-        return RunAsync(arguments, "with / without", StartAsync, ending);
-
-        async Task<TargetProcess> StartAsync(TargetOptions target, bool isFirst)
-        {
-            var mock = await TargetProcess.StartMockAsync(arguments.Server, target);
-            using var http = new HttpClient();
-
-            // The second action undoes the first, so that both sides have the same cluster.
-            foreach (var verb in isFirst ? ["deactivate", "reactivate"] : Array.Empty<string>())
-            {
-                using var body = new StringContent(
-                    $$"""{"action":"agents {{verb}} agent:S0"}""",
-                    Encoding.UTF8,
-                    "application/json");
-                using var answer = await http.PostAsync(
-                    new Uri($"http://{mock.EndPoint}/mesosmock/v1/actions"), body, ending);
-                _ = answer.EnsureSuccessStatusCode();
-            }
-
-            return mock;
-        }
     }
 
     /// <summary>One build and another.</summary>

@@ -1,0 +1,56 @@
+using System.Diagnostics;
+
+namespace MesosMock.Benchmarks.Machine;
+
+/// <summary>
+/// What a story adds to the life of a task. Two clusters take short turns in one process, since
+/// the difference is far below the noise between two servers.
+/// </summary>
+internal static class StoryCost
+{
+    private const int Agents = 1000;
+    private const int JournalEntries = 100_000;
+    private const int WarmUpTurns = 200;
+    private const int Turns = 1000;
+
+    // They use one round of offers, so the story is followed all the time.
+    private const int Tasks = 1000;
+
+    public static void Run(TextWriter output)
+    {
+        var (plain, told) = (Create(), Create());
+        List<(double Plain, double Told)> times = [];
+        for (var turn = -WarmUpTurns; turn < Turns; turn++)
+        {
+            told.Act("agents deactivate agent:S0");
+            told.Act("agents reactivate agent:S0");
+            var isPlainFirst = turn % 2 == 0;
+            var first = Measure(isPlainFirst ? plain : told);
+            var second = Measure(isPlainFirst ? told : plain);
+            if (turn >= 0)
+            {
+                times.Add(isPlainFirst ? (first, second) : (second, first));
+            }
+        }
+
+        var added = times.ConvertAll(turn => turn.Told - turn.Plain);
+        var mean = added.Average();
+        var error = Math.Sqrt(added.Sum(one => Math.Pow(one - mean, 2)) / (Turns - 1) / Turns);
+        output.WriteLine($"us per task without a story: {times.Average(turn => turn.Plain):0.00}");
+        output.WriteLine($"us that a story adds: {mean:0.00} ± {error:0.00}");
+    }
+
+    private static BenchCluster Create() =>
+        new(Agents, new JournalStore(JournalEntries, null, TimeProvider.System));
+
+    private static double Measure(BenchCluster cluster)
+    {
+        var start = Stopwatch.GetTimestamp();
+        for (var i = 0; i < Tasks; i++)
+        {
+            cluster.Launch(1);
+        }
+
+        return Stopwatch.GetElapsedTime(start).TotalMicroseconds / Tasks;
+    }
+}
