@@ -26,6 +26,9 @@ internal sealed class Trials
         BeforeFailure("send an event of an unknown type", "wire.unknown",
             "--for 10s kind=event-type"),
         BeforeFailure("send events byte by byte", "wire.fragment", "--for 10s split=bytes size=1"),
+        new("let a task finish", "force FINISHED", "tasks force {task} FINISHED"),
+        new("fail the master over, with agents that return late", "failover --agents-back",
+            "master failover --gap 2s --agents-back uniform(10s,30s)"),
         new("restart an agent", "restart", "agents restart {agent}"),
         new("bring an agent back with a new id", "new-id", "agents new-id {agent}"),
         new("drain an agent", "drain", AddAgent, "agents drain {agent} --grace 2s"),
@@ -52,7 +55,7 @@ internal sealed class Trials
         new("remove the framework", "expire", "frameworks expire {framework}"),
 
         // A correct framework may exit at this one.
-        new("let another scheduler take the framework's id", "framework.duel",
+        new("let another scheduler take its id; it may leave, but not fight", "framework.duel",
             Add("framework.duel", "--for 20s steal_for=20s flip_every=2s")),
     ];
 

@@ -31,6 +31,9 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>Trouble that lasted until the next action, or until now, although nothing kept the
     /// framework from mending it; null for none.</summary>
     public LastingTrouble? Unmended { get; init; }
+
+    /// <summary>A mistake that counts even after a recovery; null for none.</summary>
+    public Lapse? Lapse { get; init; }
 }
 
 /// <summary>One line of a story.</summary>

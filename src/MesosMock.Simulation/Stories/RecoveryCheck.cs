@@ -173,7 +173,7 @@ internal sealed class RecoveryCheck
 
         if (census?.FindCopies() is { Count: > 1 } copies && !(_mayGrow && census.HasNameless))
         {
-            return new("the same work still runs twice", List(copies));
+            return new("the same work still runs twice", List(copies)) { IsCopy = true };
         }
 
         if (running > Level && !_mayGrow)
@@ -243,6 +243,9 @@ internal sealed record Trouble(string Text, string Names = "")
 
     /// <summary>Whether it usually ends without the framework doing anything more.</summary>
     public bool IsPassing { get; init; }
+
+    /// <summary>Whether several tasks run for one piece of work.</summary>
+    public bool IsCopy { get; init; }
 
     /// <summary>Whether the mock keeps the framework from recovering.</summary>
     public bool IsForced { get; init; }

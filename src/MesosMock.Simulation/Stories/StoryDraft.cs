@@ -26,6 +26,7 @@ internal sealed class StoryDraft(ActionStory head)
     private bool _isLeft;
     private string _running = "";
     private Finding? _worst;
+    private Lapse? _lapse;
     private Suggestion? _suggestion = head.Suggestion;
     private (ActionStory Story, string? Owed, string? Delay)? _view;
     private (LastingTrouble? Trouble, bool IsFixed) _unmended;
@@ -43,6 +44,9 @@ internal sealed class StoryDraft(ActionStory head)
 
     /// <summary>Whether it has set a ratio or armed a fault that has not hit anything.</summary>
     public Func<bool> IsUnused { get; init; } = () => false;
+
+    /// <summary>Whether no framework has a reason to launch a running task again.</summary>
+    public bool ForbidsCopies { get; set; }
 
     /// <summary>The ratios that it has set, with their values.</summary>
     public IReadOnlyList<(EmulationSetting Key, RatioValue Value)> Ratios { get; init; } = [];
@@ -97,6 +101,8 @@ internal sealed class StoryDraft(ActionStory head)
         }
     }
 
+    public void Add(Lapse lapse) => (_lapse, _view) = (_lapse ?? lapse, null);
+
     /// <summary>Whether the story has named a task, or its framework has launched it.</summary>
     public bool Knows(string task) => _states.ContainsKey(task);
 
@@ -132,6 +138,11 @@ internal sealed class StoryDraft(ActionStory head)
         {
             Steps.Add(recovery, new(StoryStepKind.Recovered, $"recovered{_running}"), false);
             _firstRecovery ??= recovery;
+        }
+
+        if (trouble.IsCopy && ForbidsCopies)
+        {
+            Add(Lapses.OfCopies(now - head.Time));
         }
 
         (Trouble, _troubleSeenAt, _recovery, _isRecoveryFirm) = (trouble, now, null, false);
@@ -175,6 +186,7 @@ internal sealed class StoryDraft(ActionStory head)
                 ? _suggestion
                 : null,
             Unmended = Unmended,
+            Lapse = _lapse,
         };
         _view = (story, owed, delay);
         return story;
@@ -192,9 +204,13 @@ internal sealed class StoryDraft(ActionStory head)
         string? owed, (StoryOutcome Outcome, string End) ofTasks)
     {
         var (outcome, end) = ofTasks;
-        if (_worst is { } finding)
+        var found = _worst is { } finding
+            ? $"{TitleOf(finding)} after {SpanText.Rough(finding.Last - head.Time)}"
+            : _lapse is { } lapse && Trouble is not { IsCopy: true }
+            ? $"{lapse.Text} after {SpanText.Rough(lapse.After)}"
+            : null;
+        if (found is not null)
         {
-            var found = $"{TitleOf(finding)} after {SpanText.Rough(finding.Last - head.Time)}";
             return (StoryOutcome.Failed, outcome is StoryOutcome.Open or StoryOutcome.Unharmed
                 ? found
                 : $"{found}; {end}");
@@ -216,7 +232,8 @@ internal sealed class StoryDraft(ActionStory head)
         if (Trouble is { } trouble)
         {
             var span = (IsFollowed ? now : _troubleSeenAt) - head.Time;
-            var time = trouble.IsFinal ? "" : $" after {SpanText.Rough(span)}";
+            var time = trouble.IsFinal ? ""
+                : $" after {SpanText.Rough(span)}{(IsFollowed ? "" : ", at the last look")}";
             return (
                 !IsFollowed || trouble.IsFinal ? StoryOutcome.Failed
                     : trouble.IsPassing || span < UsualDelay ? StoryOutcome.Recovering

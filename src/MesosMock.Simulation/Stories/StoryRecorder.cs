@@ -40,6 +40,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     // The entries of the action that runs now; its story begins when it has succeeded.
     private List<JournalEntry>? _ofAction;
     private int _lastRule;
+    private bool _wereAgentsWell;
 
     private bool _hasChanged;
     private Instant _changedAt;
@@ -93,6 +94,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         }
 
         _ofAction = [];
+        _wereAgentsWell = simulator.AgentTable.All.All(one => one.IsReachable || !one.IsPresent);
         _lastRule = simulator.Faults.Rules is [.., var last] ? last.Number : 0;
     }
 
@@ -110,6 +112,9 @@ internal sealed class StoryRecorder(Simulator simulator)
         FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastRule)];
         var story = new StoryStart(action, result, simulator).Begin(rules);
         var earlier = _followed.Find(one => one.Trouble is not null)?.Trouble;
+        story.ForbidsCopies = earlier is null && Lapses.ForbidsCopies(action.Action.Info, rules)
+            && simulator.FrameworkTable.Known.All(one => one.UnreachableTasks.Count == 0)
+            && _wereAgentsWell;
         Add(story);
         Array.ForEach(rules, rule => _rules[rule.Number] = story);
         Remember(result.Sequence, story);
@@ -143,6 +148,7 @@ internal sealed class StoryRecorder(Simulator simulator)
             (_hasChanged, _changedAt) = (true, entry.Time);
         }
 
+        WatchForLapses(entry);
         var cause = FindCause(entry);
         if (cause is not null
             && entry.Kind is JournalKind.Timer or JournalKind.Fault or JournalKind.Draw)
@@ -264,6 +270,26 @@ internal sealed class StoryRecorder(Simulator simulator)
     {
         story.StopFollowing(simulator.Journal.Last);
         _followed.Remove(story);
+    }
+
+    private void WatchForLapses(in JournalEntry entry)
+    {
+        if (entry.Kind == JournalKind.Event && Lapses.AllowsCopies(entry))
+        {
+            _stories.ForEach(story => story.ForbidsCopies = false);
+        }
+        else if (entry is { Kind: JournalKind.Stream, Type: "closed by client" })
+        {
+            var now = simulator.Now;
+            foreach (var rule in simulator.Faults.Rules)
+            {
+                if (Lapses.ForbidsClosing(rule, now)
+                    && _rules.TryGetValue(rule.Number, out var story))
+                {
+                    story.Add(Lapses.OfClosing(now - story.Head.Time));
+                }
+            }
+        }
     }
 
     /// <summary>The action that the journal gives as an entry's cause; null for none.</summary>

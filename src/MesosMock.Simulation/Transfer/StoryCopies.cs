@@ -16,7 +16,13 @@ internal static class StoryCopies
         Overlaps = codec.List(source?.Overlaps, (part, one) => part.Number<long>(one, "action")),
         Suggestion = codec.PartOrNull(source?.Suggestion, Of),
         Unmended = codec.PartOrNull(source?.Unmended, Of),
+        Lapse = codec.PartOrNull(source?.Lapse, Of),
     };
+
+    private static Lapse Of(ViewCodec codec, Lapse? source) => new(
+        codec.Number(source?.After),
+        codec.Text(source?.Text),
+        codec.Text(source?.Never));
 
     private static StoryStep Of(ViewCodec codec, StoryStep? source) => new(
         codec.Number(source?.After),

@@ -106,9 +106,16 @@ internal static class ScenarioWriter
         yield return Table(
             ("after", PauseOf(bugs.FirstPause)), (verb, healthy), ("within", Within));
         var waited = TimeSpan.Zero;
+        Dictionary<WrittenStep, string> ids = [];
         foreach (var step in steps.Steps)
         {
-            foreach (var line in step.Notes.Select(Comment).Concat(LinesOf(step, waited)))
+            if (step is { Line: not null, Story.Lapse: { } lapse })
+            {
+                yield return Table(("never", lapse.Never), ("until", NameNext(step, steps, ids)));
+            }
+
+            var lines = LinesOf(step, waited, step.Id ?? ids.GetValueOrDefault(step));
+            foreach (var line in step.Notes.Select(Comment).Concat(lines))
             {
                 yield return line;
             }
@@ -139,6 +146,16 @@ internal static class ScenarioWriter
         }
     }
 
+    /// <summary>Names the first step after the lapse of a step, since that may give a reason for
+    /// the same; null if there is none.</summary>
+    private static string? NameNext(
+        WrittenStep step, StepList steps, Dictionary<WrittenStep, string> ids) =>
+        steps.Steps.FirstOrDefault(later => later.Line is not null
+            && later.Action.Entry.Time > step.Action.Entry.Time + step.Story?.Lapse?.After)
+            is { } next
+            ? ids[next] = next.Id ?? $"action-{next.Action.Entry.Sequence}"
+            : null;
+
     /// <summary>What to expect after a step from which no framework can be steady again.</summary>
     private static (string Expression, string Reason)? FindOtherHealth(
         WrittenStep step, PastRun run) => step.Line switch
@@ -154,7 +171,8 @@ internal static class ScenarioWriter
 
     /// <param name="step">The step.</param>
     /// <param name="waited">The part of its pause that the step before it has taken.</param>
-    private static IEnumerable<string> LinesOf(WrittenStep step, TimeSpan waited)
+    /// <param name="id">Its name; null for none.</param>
+    private static IEnumerable<string> LinesOf(WrittenStep step, TimeSpan waited, string? id)
     {
         if (step.Line is not { } line)
         {
@@ -165,7 +183,7 @@ internal static class ScenarioWriter
             ("after", PauseOf(step.After - waited)),
             ("when", step.When),
             ("do", line),
-            ("id", step.Id));
+            ("id", id));
         if (step.Story is { } story)
         {
             foreach (var seen in story.Steps.Take(SeenMax))

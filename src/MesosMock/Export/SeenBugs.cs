@@ -86,6 +86,7 @@ internal sealed class SeenBugs
             .. _findings.Select(one => $"lint {Severities.NameOf(one.Severity)} {one.Rule}"),
             .. _written.Select(step => FindUnmended(step)?.Text
                 ?? (step == _written[^1] ? FindLasting(step)?.Text : null)).OfType<string>(),
+            .. _written.Select(step => step.Story?.Lapse?.Text).OfType<string>(),
             .. _left is null ? [] : (string[])["the framework went away by itself"],
         ];
         return reasons.Length == 0
@@ -123,7 +124,8 @@ internal sealed class SeenBugs
         Math.Ceiling(Math.Min(((seen * Slowness) + Margin).TotalSeconds, PauseMax.TotalSeconds)));
 
     /// <summary>How long after its action a story's trouble began.</summary>
-    private static TimeSpan FindOnset(ActionStory story) => story.Unmended?.From
+    private static TimeSpan FindOnset(ActionStory story) => story.Lapse?.After
+        ?? story.Unmended?.From
         ?? story.Steps.FirstOrDefault(one => one is { IsCaused: true, Kind: StoryStepKind.Told })
             ?.After
         ?? TimeSpan.Zero;

@@ -75,6 +75,17 @@ public sealed class ExportedBugTests
     }
 
     [Fact]
+    public async Task A_short_double_is_kept_although_a_later_action_makes_a_harmless_one()
+    {
+        var run = new HandRun(Bug.CountsEachFailedUpdate);
+        run.Act("fault add update.duplicate --for 15s copies=3 spacing=1s", 0);
+        run.Act(Fail, 30);
+        run.Act(Cut, 80);
+
+        await AssertTellsApartAsync(run.Export(), Bug.CountsEachFailedUpdate);
+    }
+
+    [Fact]
     public async Task A_bug_that_needs_no_action_is_exported_too()
     {
         var run = new HandRun(new(Bug.NeverAcknowledges), seconds: 90);
