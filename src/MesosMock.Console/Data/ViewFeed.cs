@@ -7,7 +7,7 @@ internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
 {
     // Snapshots and rows use at most 1% of a processor, but the pause never exceeds this time.
     private const int RestShare = 100;
-    private static readonly TimeSpan RestMax = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RestMax = TimeSpan.FromSeconds(2);
 
     private ClusterView? _view;
     private bool _isAsked;
@@ -24,6 +24,9 @@ internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
         _rest = all * RestShare < RestMax ? all * RestShare : RestMax;
         _isAsked = false;
     }
+
+    /// <summary>Ends the pause, because the user waits for the effect of an action.</summary>
+    public void Hurry() => _rest = TimeSpan.Zero;
 
     public void Ask(TimeSpan interval)
     {

@@ -503,6 +503,10 @@ internal sealed class ConsoleHost : IDisposable
             return;
         }
 
-        _cluster.Act(line, reply => Post(() => _app.Complete(line, reply)));
+        _cluster.Act(line, reply => Post(() =>
+        {
+            _app.Complete(line, reply);
+            _views?.Hurry();
+        }));
     }
 }

@@ -22,8 +22,8 @@ internal static class StoryCost
         List<(double Plain, double Told)> times = [];
         for (var turn = -WarmUpTurns; turn < Turns; turn++)
         {
-            told.Act("agents deactivate agent:S0");
-            told.Act("agents reactivate agent:S0");
+            // It changes nothing here, but has a story.
+            told.Act("panic");
             var isPlainFirst = turn % 2 == 0;
             var first = Measure(isPlainFirst ? plain : told);
             var second = Measure(isPlainFirst ? told : plain);

@@ -14,7 +14,7 @@ public sealed class ViewFeedTests
     [Theory]
     [InlineData(0, 100)]
     [InlineData(4, 400)]
-    [InlineData(50, 1_000)]
+    [InlineData(50, 2_000)]
     public void The_more_work_a_view_was_the_later_comes_the_next(int cost, int next)
     {
         _time.Advance(Interval);
@@ -28,6 +28,20 @@ public sealed class ViewFeedTests
 
         _time.Advance(TimeSpan.FromMilliseconds(1));
         _feed.Ask(Interval);
+        Assert.Equal(2, _cluster.Views);
+    }
+
+    [Fact]
+    public void After_an_action_the_next_view_comes_without_a_pause()
+    {
+        _time.Advance(Interval);
+        _feed.Ask(Interval);
+        _feed.Rest(TimeSpan.FromSeconds(1));
+
+        _feed.Hurry();
+        _time.Advance(Interval);
+        _feed.Ask(Interval);
+
         Assert.Equal(2, _cluster.Views);
     }
 

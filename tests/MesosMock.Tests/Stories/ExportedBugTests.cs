@@ -77,12 +77,11 @@ public sealed class ExportedBugTests
     [Fact]
     public async Task A_short_double_is_kept_although_a_later_action_makes_a_harmless_one()
     {
-        var run = new HandRun(Bug.CountsEachFailedUpdate);
-        run.Act("fault add update.duplicate --for 15s copies=3 spacing=1s", 0);
-        run.Act(Fail, 30);
+        var run = new HandRun(Bug.ReplacesWhatIsUnanswered);
+        run.Act("master failover --gap 2s --agents-back uniform(10s,30s)", 70);
         run.Act(Cut, 80);
 
-        await AssertTellsApartAsync(run.Export(), Bug.CountsEachFailedUpdate);
+        await AssertTellsApartAsync(run.Export(), Bug.ReplacesWhatIsUnanswered);
     }
 
     [Fact]
