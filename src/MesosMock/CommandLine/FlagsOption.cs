@@ -12,8 +12,8 @@ internal sealed class FlagsOption
 
     private readonly Option<string?> _file = new(Name)
     {
-        Description = "Take the flags of a real master: its saved /flags, its environment, or "
-            + "lines of --name=VALUE. The configuration file and other options rank above them.",
+        Description = "Take the flags of a real master: its saved /flags, its log, or the file "
+            + "that starts it. The configuration file and other options rank above them.",
         HelpName = "FILE",
     };
 
@@ -63,8 +63,10 @@ internal sealed class FlagsOption
 
         try
         {
-            var text = TextFile.Decode(ConfigurationLoader.ReadFile(path, FileBytesMax));
-            _flags = new(path, FlagsText.Read(text));
+            _flags = new(path, Directory.Exists(path)
+                ? FlagsText.ReadFolder(path)
+                : FlagsText.Read(
+                    TextFile.Decode(ConfigurationLoader.ReadFile(path, FileBytesMax))));
             return null;
         }
         catch (FormatException error)

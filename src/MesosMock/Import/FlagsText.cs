@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 
@@ -9,30 +8,65 @@ namespace MesosMock.Import;
 /// <param name="Value">Its value.</param>
 /// <param name="Line">Its line in the file; null if that has no lines to speak of.</param>
 /// <param name="IsOfTls">Whether it is a variable <c>LIBPROCESS_SSL_*</c>.</param>
-internal sealed record SavedFlag(string Name, string Value, int? Line, bool IsOfTls = false);
+internal sealed record SavedFlag(string Name, string Value, int? Line, bool IsOfTls = false)
+{
+    /// <summary>Why it is not taken; null if it is.</summary>
+    public string? Obstacle { get; init; }
+}
 
 /// <summary>
-/// Finds the flags of a master in the forms in which people save them: JSON, environment, command
-/// line. No error quotes a value, which may be a secret.
+/// Finds the flags of a master in the forms in which people save them: JSON, a log, a Compose
+/// file, lines of a shell, or a folder. No error quotes a value, which may be a secret.
 /// </summary>
 internal static partial class FlagsText
 {
     private const string OldTlsPrefix = "SSL_";
+    private const string Startup = "Flags at startup:";
 
     /// <returns>The flags; of two with one name the later one counts, as in Mesos.</returns>
     /// <exception cref="FormatException">The text is damaged.</exception>
     public static List<SavedFlag> Read(string text)
     {
-        text = text.TrimStart('\uFEFF');
+        text = Headers().Replace(text.TrimStart('\uFEFF'), "");
         if (text.AsSpan().TrimStart() is ['{', ..])
         {
             return ReadJson(text);
         }
 
-        var words = text.Contains('\0')
-            ? text.Split('\0').Select(word => (Text: word, Line: (int?)null)).ToList()
-            : WordsOf(text.ReplaceLineEndings("\n"));
+        if (text.Contains('\0'))
+        {
+            return FlagsOf([.. text.Split('\0').Select(word => new SavedWord(word, null))]);
+        }
 
+        text = text.ReplaceLineEndings("\n");
+        if (text.LastIndexOf(Startup, StringComparison.Ordinal) is >= 0 and var start)
+        {
+            var line = text.AsSpan(0, start).Count('\n') + 1;
+            return FlagsOf([.. LoggedFlag().Matches(text, start + Startup.Length).Select(
+                one => new SavedWord($"{one.Groups["name"]}={one.Groups["value"]}", line))]);
+        }
+
+        var flags = FlagsOf(
+            ComposeFlags.Is(text) ? ComposeFlags.Read(text) : new ShellFlags(text).Read());
+        return [.. FindOthers(text, flags), .. flags];
+    }
+
+    /// <summary>Reads a folder as Debian's package of Mesos does: a file is a flag, and a name that
+    /// begins with <c>?</c> is a switch.</summary>
+    /// <exception cref="IOException">A file cannot be read.</exception>
+    public static List<SavedFlag> ReadFolder(string path) => FlagsOf(
+    [
+        .. from file in Directory.EnumerateFiles(path).Order(StringComparer.Ordinal)
+           let name = Path.GetFileName(file)
+           select new SavedWord(
+               name.StartsWith('?')
+                   ? $"--{name[1..]}"
+                   : $"--{name}={TextFile.Decode(ConfigurationLoader.ReadFile(file)).Trim()}",
+               null),
+    ]);
+
+    private static List<SavedFlag> FlagsOf(List<SavedWord> words)
+    {
         // SSL_CERT_FILE is a variable of OpenSSL, too, and means something else there.
         var hasOldTls = words.Exists(word => word.Text.StartsWith(
             $"{OldTlsPrefix}ENABLED=", StringComparison.Ordinal));
@@ -43,19 +77,37 @@ internal static partial class FlagsText
                let prefix = match.Groups["prefix"].Value
                where match.Success && (hasOldTls || prefix != OldTlsPrefix)
                orderby prefix == "--", prefix != OldTlsPrefix
-               select FlagOf(match, word.Line),
+               select FlagOf(match, word),
         ];
     }
 
-    private static SavedFlag FlagOf(Match match, int? line)
+    private static SavedFlag FlagOf(Match match, SavedWord word)
     {
         var name = match.Groups["name"].Value.ToLowerInvariant();
         var value = match.Groups["value"].Success ? match.Groups["value"].Value : "true";
         return new(
             name,
             match.Groups["no"].Success ? "false" : value,
-            line,
-            match.Groups["prefix"].Value.EndsWith(OldTlsPrefix, StringComparison.Ordinal));
+            word.Line,
+            match.Groups["prefix"].Value.EndsWith(OldTlsPrefix, StringComparison.Ordinal))
+        {
+            Obstacle = word.HasVariable ? "its value has a variable of the shell" : null,
+        };
+    }
+
+    /// <summary>What looks like a flag in a place that was not understood, so that nothing is lost
+    /// in silence.</summary>
+    private static IEnumerable<SavedFlag> FindOthers(string text, List<SavedFlag> found)
+    {
+        var names = found.Select(flag => flag.Name).ToHashSet();
+        return from line in text.Split('\n').Index()
+               from match in Mention().Matches(line.Item.Split('#')[0])
+               let name = match.Groups["name"].Value.ToLowerInvariant()
+               where names.Add(name)
+               select new SavedFlag(name, "", line.Index + 1, match.Groups["tls"].Success)
+               {
+                   Obstacle = "it does not stand among the master's own flags",
+               };
     }
 
     /// <summary>Reads <c>/flags</c>, <c>/state</c>, or the answer to GET_FLAGS.</summary>
@@ -96,122 +148,28 @@ internal static partial class FlagsText
             ? value.GetRawText()
             : value.ToString();
 
-    /// <summary>Finds <c>NAME=value</c> and <c>--name=value</c>, and takes their quotes away.
-    /// </summary>
-    private static List<(string Text, int? Line)> WordsOf(string text)
-    {
-        List<(string Text, int? Line)> words = [];
-        for (var (at, line) = (0, 1); at < text.Length;)
-        {
-            var start = at;
-            if (VariableStart().Match(text, at) is { Success: true } variable)
-            {
-                at += variable.Length;
-                words.Add((WordAt(text, ref at, variable, line), line));
-            }
-            else if (CommandStart().Match(text, at) is { Success: true } command)
-            {
-                at += command.Length;
-                while (FlagStart().Match(text, at) is { Success: true } flag)
-                {
-                    at += flag.Length;
-                    words.Add((WordAt(text, ref at, flag, line), line));
-                }
-            }
-
-            at = text.IndexOf('\n', at) is >= 0 and var end ? end + 1 : text.Length;
-            line += text.AsSpan(start, at - start).Count('\n');
-        }
-
-        return words;
-    }
-
-    /// <summary>Reads the value that follows a name.</summary>
-    private static string WordAt(string text, ref int at, Match start, int line)
-    {
-        var name = start.Groups["name"].Value;
-        if (start.Groups["quote"].Value is [var opened])
-        {
-            return name + Unquote(text, ref at, opened, line);
-        }
-
-        if (text.AsSpan(at) is [('"' or '\'') and var quote, ..])
-        {
-            at++;
-            return name + Unquote(text, ref at, quote, line);
-        }
-
-        // The output of env has no quotes, also around blanks and around JSON of several lines.
-        var length = name.EndsWith('=')
-            ? JsonLength(text, at) ?? ValueEnd().Match(text, at).Index - at
-            : 0;
-        at += length;
-        return name + text[(at - length)..at];
-    }
-
-    private static string Unquote(string text, ref int at, char quote, int line)
-    {
-        var value = new StringBuilder();
-        for (; at < text.Length && text[at] != quote; at++)
-        {
-            if (quote == '"' && text.AsSpan(at) is ['\\', '"' or '\\' or '$' or '`', ..])
-            {
-                at++;
-            }
-
-            value.Append(text[at]);
-        }
-
-        return at++ < text.Length
-            ? value.ToString()
-            : throw new FormatException($"line {line} has a quote without an end");
-    }
-
-    /// <returns>The length of a JSON object; null if none begins here.</returns>
-    private static int? JsonLength(string text, int at)
-    {
-        if (text.AsSpan(at) is not ['{', ..])
-        {
-            return null;
-        }
-
-        var bytes = Encoding.UTF8.GetBytes(text[at..]);
-        try
-        {
-            var json = new Utf8JsonReader(bytes);
-            json.Read();
-            json.Skip();
-            return Encoding.UTF8.GetCharCount(bytes, 0, (int)json.BytesConsumed);
-        }
-        catch (JsonException)
-        {
-            // The reader of the flag says what is wrong with it.
-            return null;
-        }
-    }
-
     [GeneratedRegex(@"\A[a-z][a-z0-9_]{0,99}\z")]
     private static partial Regex Name();
 
     [GeneratedRegex(
-        @"\A(?<prefix>MESOS_|LIBPROCESS_SSL_|SSL_|--)(?<no>no-)?(?<name>[A-Za-z0-9_]{1,100})"
+        @"\A(?<prefix>MESOS_|LIBPROCESS_SSL_|SSL_|--)(?<no>no-)?(?<name>[A-Za-z0-9_-]{1,100})"
         + @"(=(?<value>.*))?\z",
         RegexOptions.Singleline)]
     private static partial Regex Assignment();
 
-    // As a shell, a unit of systemd or a list of a Compose file has it.
+    // As curl -i saves them, also after a redirect.
+    [GeneratedRegex(@"\A(HTTP/[0-9.]+ .*\n(.*\S.*\n)*\r?\n)+")]
+    private static partial Regex Headers();
+
+    // A master does not escape the quotes and line breaks of ACLs.
     [GeneratedRegex(
-        """\G[ \t]*(export +|declare -x +|Environment=|- +)?(?<quote>["'])?"""
-        + "(?<name>(MESOS|LIBPROCESS_SSL|SSL)_[A-Za-z0-9_]+=)")]
-    private static partial Regex VariableStart();
+        """\G (?<name>--\w+)="(?<value>.*?)"(?= --\w+="|[ \t]*(\n(?![ }])|\z))""",
+        RegexOptions.Singleline)]
+    private static partial Regex LoggedFlag();
 
-    // Flags count at the start of a line, and after the name of the program.
-    [GeneratedRegex("""\G([ \t]*(- +)?(?=["']?--)|[^#\n]*?mesos[- ]master(\.sh)?(?=[ \t]))""")]
-    private static partial Regex CommandStart();
-
-    [GeneratedRegex("""\G[ \t]*(?<quote>["'])?(?<name>--[a-z][a-z0-9_-]*=?)""")]
-    private static partial Regex FlagStart();
-
-    [GeneratedRegex("""(?<![ \t])([ \t]+(["']?--[a-z]|#)|(?>[ \t]*)\\?[ \t]*(\n|\z))""")]
-    private static partial Regex ValueEnd();
+    // Other programs have flags, too; these names are most likely those of Mesos.
+    [GeneratedRegex(
+        @"(?<![\w${-])((MESOS_|(?<tls>LIBPROCESS_SSL_))(?<name>[A-Z0-9_]{1,100})\b"
+        + "|--(?<name>quorum|cluster|roles|acls|credentials|[a-z]+_[a-z_]{1,100})=)")]
+    private static partial Regex Mention();
 }

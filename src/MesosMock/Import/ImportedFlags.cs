@@ -60,12 +60,13 @@ internal sealed class ImportedFlags
     /// <param name="file">The name of the file, for messages.</param>
     /// <param name="saved">Its flags.</param>
     /// <exception cref="FormatException">They are not those of a master.</exception>
-    public ImportedFlags(string file, IEnumerable<SavedFlag> saved)
+    public ImportedFlags(string file, IReadOnlyList<SavedFlag> saved)
     {
         _file = file;
         SavedFlag[] flags =
         [
-            .. saved.Select(flag => flag with { Name = NameOf(flag.Name) }).Reverse()
+            .. saved.Where(flag => flag.Obstacle is null)
+                .Select(flag => flag with { Name = NameOf(flag.Name) }).Reverse()
                 .DistinctBy(flag => (flag.Name, flag.IsOfTls)).Reverse(),
         ];
         if (flags.Any(flag => flag.Name is "containerizers" or "master"))
@@ -80,12 +81,21 @@ internal sealed class ImportedFlags
 
         AddTls([.. flags.Where(flag => flag.IsOfTls)]);
 
+        _leftOut.AddRange(saved.Where(flag => flag.Obstacle is not null)
+            .Select(flag => flag.Name).Intersect(OfRealCluster).Except(_leftOut).ToArray());
+        _notes.AddRange(
+            from flag in saved
+            where flag.Obstacle is not null && !OfRealCluster.Contains(flag.Name)
+            group $"{Shown(flag)} (line {flag.Line})" by flag.Obstacle into same
+            select $"not taken, since {same.Key}: {string.Join(", ", same)}");
+
         // A /state without flags, as for those who may not see them, has an id and a host name.
         if (_keys.Count + _leftOut.Count + _atDefault == 0 || flags.Any(flag => flag.Name == "id"))
         {
             throw new FormatException(
-                "it has no flags of a master; allowed: the JSON of /flags, /state or GET_FLAGS, "
-                + "lines of MESOS_NAME=VALUE, or lines of --name=VALUE");
+                $"it has no flags of a master; {string.Concat(_notes.Select(note => $"{note}; "))}"
+                + "allowed: the JSON of /flags, /state or GET_FLAGS, a master's log, or a file "
+                + "with MESOS_NAME=VALUE or --name=VALUE");
         }
 
         Summarize();

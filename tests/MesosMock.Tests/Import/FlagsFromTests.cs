@@ -47,11 +47,82 @@ public sealed class FlagsFromTests
     [InlineData("--cluster=My Prod\n# --cluster=x\n--offer_timeout=2mins\nMESOS_CLUSTER=x\n")]
     [InlineData("/bin/mesos-master --quiet --cluster='My Prod' \\\n  --offer_timeout=2mins \\\n")]
     [InlineData("ExecStart=/bin/mesos-master --offer_timeout=2mins \"--cluster=My Prod\"")]
+    [InlineData("Environment='MESOS_CLUSTER=My Prod' 'MESOS_OFFER_TIMEOUT=2mins'")]
+    [InlineData("Environment=A=b MESOS_OFFER_TIMEOUT=2mins \"MESOS_CLUSTER=My Prod\"")]
+    [InlineData("FROM m\nENV MESOS_CLUSTER=\"My Prod\" \\\n    MESOS_OFFER_TIMEOUT=2mins\n")]
+    [InlineData("ENV MESOS_CLUSTER My Prod\nCMD [\"--quiet\", \"--offer_timeout=2mins\"]")]
+    [InlineData("MESOS_OFFER_TIMEOUT=2mins /bin/mesos-master --cluster='My Prod'")]
+    [InlineData("nohup mesos-master --cluster='My Prod' --offer_timeout=2mins > log 2>&1 &")]
+    [InlineData("sh -c \"mesos-master --cluster='My Prod' --offer_timeout=2mins\"; echo done")]
+    [InlineData("root 7 0.1 /usr/sbin/mesos-master --cluster=My Prod --offer_timeout=2mins")]
+    [InlineData("""
+        sudo docker run -d --net=host --name mesos-master --ip=10.0.0.1 \
+          -e MESOS_OFFER_TIMEOUT=2mins example/mesos:1.11 --cluster="My Prod"
+        """)]
+    [InlineData("docker run --rm --env='MESOS_CLUSTER=My Prod' -e MESOS_OFFER_TIMEOUT=2mins any")]
+    [InlineData("""
+        x-all: &all {MESOS_OFFER_TIMEOUT: 2mins, MESOS_CLUSTER: other}
+        services:
+          agent:
+            environment: [MESOS_MASTER=m:5050, MESOS_CLUSTER=x]
+          m:
+            environment:
+              <<: *all
+              MESOS_CLUSTER: My Prod # why
+        """)]
+    [InlineData("""
+        master:
+          command: >
+            --cluster="My Prod"
+            --quiet
+          environment:
+            - MESOS_OFFER_TIMEOUT=2mins
+        """)]
+    [InlineData("""
+        I0302 master.cpp:443] Flags at startup: --cluster="old"
+        I0303 master.cpp:443] Flags at startup: --acls="run_tasks {
+          principals {
+            values: "a"
+          }
+          users {
+          }
+        }
+        " --cluster="My Prod" --offer_timeout="2mins"
+        I0303 master.cpp:450] Master allowing --cluster="x"
+        """)]
+    [InlineData("HTTP/1.1 307 X\r\n\r\nHTTP/1.1 200 OK\r\nA: b\r\n\r\n"
+        + """{"flags": {"cluster": "My Prod", "offer_timeout": "2mins"}}""")]
     public async Task Every_form_gives_the_same_keys(string text)
     {
         var cluster = (await StartAsync(text)).Cluster;
 
         Assert.Equal(("My Prod", TimeSpan.FromMinutes(2)), (cluster.Name, cluster.OfferTimeout));
+    }
+
+    [Theory]
+    [InlineData("mesos-master --quorum=2 --offer-timeout=3secs", "offer-timeout (did you mean")]
+    [InlineData("--quorum=2\nexport MESOS_ROLES=\"${TEAM}\"", "of the shell: roles (line 2)")]
+    [InlineData("--quorum=2\nexec \"$BIN\" --offer_timeout=3secs", ": offer_timeout (line 2)")]
+    [InlineData("--quorum=2\n- name: MESOS_ROLES\n  value: web", "own flags: roles (line 2)")]
+    public async Task What_looks_like_a_flag_and_is_not_taken_is_named(string text, string words)
+    {
+        var answer = await InvokeAsync(text);
+
+        Assert.Contains(words, answer.Error);
+        Assert.True(answer.Started?.Cluster is { Roles.Count: 0, OfferTimeout: null });
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task The_folder_of_the_Debian_package_has_a_file_for_each_flag()
+    {
+        using var folder = new TemporaryFolder();
+        await File.WriteAllTextAsync(Path.Combine(folder.Path, "cluster"), "north\n");
+        await File.WriteAllTextAsync(Path.Combine(folder.Path, "?no-root_submissions"), "");
+
+        var cluster = (await CommandLineHarness.InvokeAsync(["--flags-from", folder.Path]))
+            .Started?.Cluster;
+
+        Assert.Equal(("north", false), (cluster?.Name, cluster?.AllowRootSubmissions));
     }
 
     [Fact]
@@ -206,6 +277,7 @@ public sealed class FlagsFromTests
     [InlineData("{\n\"zk\": secret", "line 2 is not JSON")]
     [InlineData("""{"flags": [1]}""", "its flags are not names with values")]
     [InlineData("\nMESOS_ZK='secret", "line 2 has a quote without an end")]
+    [InlineData("a:\n  command: [secret", "is not YAML")]
     [InlineData("--master=zk://a/b --port=5051", "these are the flags of an agent")]
     [InlineData("\n--offer_timeout=soon", "FILE:2: offer_timeout: \"soon\" is not a duration")]
     [InlineData("--domain={}", "FILE:1: domain: is not JSON with")]
