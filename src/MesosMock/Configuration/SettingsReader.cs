@@ -109,7 +109,8 @@ internal static class SettingsReader
         server = TlsReader.Read(root.Section("tls"), server);
 
         // In a real cluster what is used is gone.
-        var cluster = ReadMesos(root, root.Section("mesos"), agents is null
+        var mesos = root.Section("mesos");
+        var cluster = ReadMesos(root, mesos, agents is null
             ? server.Cluster
             : server.Cluster with { Capacity = CapacityMode.Finite });
         if (agents is not null)
@@ -121,7 +122,7 @@ internal static class SettingsReader
             ];
             cluster = cluster with { Agents = agents };
             root.Ignore(["agents"], AgentGroupReader.Replaced);
-            root.Section("mesos").Ignore(AgentGroupReader.SingleKeys, AgentGroupReader.Replaced);
+            mesos.Ignore(AgentGroupReader.SingleKeys, AgentGroupReader.Replaced);
             AgentGroupReader.Show(report, agents);
         }
 

@@ -24,10 +24,7 @@ internal static class AgentGroups
                     : string.Join(' ', group.Select(agent => agent.Ip).Distinct().Count() == 1
                         ? [group.First().Ip]
                         : group.Select(agent => agent.Ip)),
-                AdvertisePort = group.Min(agent => agent.Port) is { } port
-                    and not AgentGroupOptions.PortDefault
-                    ? port
-                    : null,
+                AdvertisePort = group.Key.Port,
                 Attributes = group.Key.Attributes,
                 Resources = group.Key.Resources,
                 Region = group.Key.Region,
@@ -39,8 +36,14 @@ internal static class AgentGroups
         return groups;
     }
 
-    private static SavedAgent KindOf(SavedAgent agent) =>
-        agent with { Id = "", Hostname = "", Ip = null, Port = null };
+    /// <summary>A group has one port, and either knows all of its names or none.</summary>
+    private static SavedAgent KindOf(SavedAgent agent) => agent with
+    {
+        Id = "",
+        Hostname = agent.Hostname.Length > 0 ? "known" : "",
+        Ip = null,
+        Port = agent.Port == AgentGroupOptions.PortDefault ? null : agent.Port,
+    };
 
     /// <summary>One pattern if it gives all names, else the names.</summary>
     /// <param name="names">The names of one group; empty for unknown ones.</param>

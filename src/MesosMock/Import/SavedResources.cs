@@ -20,13 +20,16 @@ internal sealed class SavedResources(ImportNotes notes, string noun)
     private static readonly (string Name, string None)[] Expected =
         [("cpus", "cpus:0"), ("mem", "mem:0"), ("disk", "disk:0"), ("ports", "ports:[]")];
 
+    // A note counts agents or tasks, not their resources.
+    private readonly HashSet<string> _noted = [];
+
     /// <summary>Returns an agent's resources as the configuration takes them.</summary>
     public string Of(JsonElement agent)
     {
+        _noted.Clear();
         var all = agent.Find("total_resources") is { } total ? Read(total)
             : agent.Find("unreserved_resources_full") is { } free
-                ? [.. Read(free), .. MembersOf(agent, "reserved_resources_full")
-                    .SelectMany(role => Read(role.Value))]
+                ? [.. Read(free), .. ReadReserved(agent)]
             : agent.Find("agent_info")?.Find("resources") is { } given ? Read(given)
             : Sums(agent);
         return Write(ResourceSet.FromWire([.. all.Select(Simplify).OfType<Resource>()]));
@@ -37,6 +40,7 @@ internal sealed class SavedResources(ImportNotes notes, string noun)
     /// <param name="role">The role to which they are allocated, if the list does not say.</param>
     public Repeated<Resource> OfTask(JsonElement resources, string? role)
     {
+        _noted.Clear();
         var all = resources.ValueKind == JsonValueKind.Array
             ? Read(resources)
             : resources.MembersOf().SelectMany(one => Sum(one.Name, "*", one.Value));
@@ -69,24 +73,34 @@ internal sealed class SavedResources(ImportNotes notes, string noun)
         return resources;
     }
 
+    private static List<Resource> ReadReserved(JsonElement agent) =>
+        [.. MembersOf(agent, "reserved_resources_full").SelectMany(role => Read(role.Value))];
+
+    private void Note(string text) => notes.Add(noun, text, _noted.Add(text) ? 1 : 0);
+
     /// <summary>Before Mesos 1.0 not all resources were told by role.</summary>
     private List<Resource> Sums(JsonElement agent)
     {
         var isByRole = agent.Find("unreserved_resources") is not null;
         var free = MembersOf(agent, isByRole ? "unreserved_resources" : "resources")
             .Select(one => (one.Name, Role: "*", one.Value));
-        var reserved = !isByRole
+        var full = isByRole ? ReadReserved(agent) : [];
+        var reserved = !isByRole || full.Count > 0
             ? []
             : MembersOf(agent, "reserved_resources").SelectMany(role => role.Value.MembersOf()
                 .Select(one => (one.Name, Role: role.Name, one.Value)));
-        return [.. free.Concat(reserved).SelectMany(one => Sum(one.Name, one.Role, one.Value))];
+        return
+        [
+            .. free.Concat(reserved).SelectMany(one => Sum(one.Name, one.Role, one.Value)),
+            .. full,
+        ];
     }
 
     private List<Resource> Sum(string name, string role, JsonElement value)
     {
         if (name.EndsWith(RevocableSuffix, StringComparison.Ordinal))
         {
-            notes.Add(noun, "revocable resources left out");
+            Note("revocable resources left out");
             return [];
         }
 
@@ -103,7 +117,7 @@ internal sealed class SavedResources(ImportNotes notes, string noun)
     {
         if (resource.Revocable is not null)
         {
-            notes.Add(noun, "revocable resources left out");
+            Note("revocable resources left out");
             return null;
         }
 
@@ -111,17 +125,17 @@ internal sealed class SavedResources(ImportNotes notes, string noun)
         if (resource.Reservation is not null || resource.Reservations.Any(
             one => one.Type == ResourceReservationInfoType.Dynamic))
         {
-            notes.Add(noun, "dynamic reservations made static, for the same role");
+            Note("dynamic reservations made static, for the same role");
         }
 
         if (resource.Disk?.Persistence is not null)
         {
-            notes.Add(noun, "volumes made plain disk, reserved for the same role");
+            Note("volumes made plain disk, reserved for the same role");
         }
 
         if (resource.ProviderId is not null)
         {
-            notes.Add(noun, "resources of resource providers made the agent's own");
+            Note("resources of resource providers made the agent's own");
         }
 
         return new()

@@ -20,6 +20,9 @@ internal sealed class SavedState
     /// <summary>Frameworks and running tasks, in parts; empty if they are not wanted.</summary>
     public IReadOnlyList<GetStateResponse> Running { get; set; } = [];
 
+    /// <summary>Whether agents keep their ids, as they do whenever tasks are wanted.</summary>
+    public bool KeepsIds { get; set; }
+
     /// <summary>What the mock will not have.</summary>
     public ImportNotes Notes { get; } = new();
 
@@ -96,7 +99,26 @@ internal sealed class SavedStateReader
     {
         _json.Object(ReadMember);
         _state.Running = _tasks?.Parts() ?? [];
+        _state.KeepsIds = _tasks is not null;
+        NoteWhatIsNotTold();
         return _state.Agents.Count > 0 ? _state : throw new FormatException(FindProblem());
+    }
+
+    private void NoteWhatIsNotTold()
+    {
+        if (_state.Domain.Region is null && _state.Agents.Exists(agent => agent.Region is not null))
+        {
+            Notes.Add("the file lacks the master's region, so no agent counts as remote; set "
+                + "[master] region and zone");
+        }
+
+        // The text of a reserved resource has its role in parentheses, or in JSON.
+        if (_state.Running.Count > 0 && !_names.Contains("get_tasks") && _state.Agents.Exists(
+            agent => agent.Resources.Contains('(') || agent.Resources.Contains("\"role\"")))
+        {
+            Notes.Add("tasks take unreserved resources, since /state does not tell which "
+                + "reservations they hold; GET_STATE does");
+        }
     }
 
     private string FindProblem() => _hasAgents
@@ -111,7 +133,7 @@ internal sealed class SavedStateReader
         _names.Add(name);
         switch (name)
         {
-            case GetState or "get_frameworks" or "get_tasks" or "get_executors":
+            case "subscribed" or GetState or "get_frameworks" or "get_tasks" or "get_executors":
                 _json.Object(ReadMember);
                 break;
             case GetAgents:

@@ -108,6 +108,7 @@ internal sealed class SavedTasks(ImportNotes notes)
 
         var read = task.Find("task_id") is null ? RecordOf(task)
             : Read<TaskRecord>(task) ?? throw new FormatException("has a task that is none");
+        NoteLeftOut(task, read);
         var resources = task.Find("resources") is { } given
             ? _resources.OfTask(given, task.Find("role")?.Text())
             : [];
@@ -146,6 +147,20 @@ internal sealed class SavedTasks(ImportNotes notes)
                 Labels = LabelsOf(executor.Find("labels")),
             },
         });
+    }
+
+    private void NoteLeftOut(JsonElement task, TaskRecord read)
+    {
+        var status = task.Find("statuses")?.ItemsOf().LastOrDefault();
+        notes.Add(
+            Noun,
+            "limits left out; those of GET_STATE are taken",
+            task.Find("limits") is not null && read.Limits.Count == 0 ? 1 : 0);
+        notes.Add(
+            Noun,
+            "user left out, as it has an executor",
+            read is { User: not null, ExecutorId.Value.Length: > 0 } ? 1 : 0);
+        notes.Add(Noun, "labels of its status left out", status?.Find("labels") is null ? 0 : 1);
     }
 
     private FrameworkInfo InfoOf(Dictionary<string, JsonElement> members)

@@ -59,6 +59,8 @@ public sealed class RunningTaskTests
         Assert.All(framework.Updates, update => Assert.Equal("old-S4", update.AgentId?.Value));
         Assert.Equal(
             [
+                "tasks take unreserved resources, since /state does not tell which reservations "
+                    + "they hold; GET_STATE does",
                 "2 completed tasks: left out",
                 "1 task: on its way to another state there, running here",
                 "1 task: ended there, left out",

@@ -104,7 +104,12 @@ public sealed class SavedStateTests
 
         Assert.Equal([First], state.Agents);
         Assert.Equal(
-            ["1 agent: dynamic reservations made static, for the same role"], state.Notes.Lines);
+            [
+                "1 agent: dynamic reservations made static, for the same role",
+                "the file lacks the master's region, so no agent counts as remote; set [master] "
+                    + "region and zone",
+            ],
+            state.Notes.Lines);
     }
 
     [Theory]
