@@ -108,7 +108,7 @@ public sealed record MasterServerOptions
     /// <summary>Whether the control API has a listener of its own.</summary>
     internal bool HasControlListener => IsControlEnabled
         && ((ControlAddress ?? Address).Equals(Address) is false
-            || (ControlPort ?? Port) != Port);
+            || (ControlPort ?? Port) != Port || ControlPort == 0);
 
     /// <summary>File that every command is written to, as JSON lines.</summary>
     /// <value>A path. Default null: nothing is recorded.</value>

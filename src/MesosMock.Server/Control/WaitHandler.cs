@@ -33,7 +33,9 @@ internal sealed class WaitHandler(EndpointServices services)
             return LintHandlers.Off;
         }
 
-        return services.Waits.Add(expression, after) is { } wait
+        var isFromEntry = Has(request, "after", out var entry)
+            && entry.ValueKind == JsonValueKind.Number;
+        return services.Waits.Add(expression, after, countsAllFindings: !isFromEntry) is { } wait
             ? await WaitAsync(context, wait, timeout).ConfigureAwait(false)
             : ControlAnswer.Refuse(
                 StatusCodes.Status503ServiceUnavailable,
@@ -55,6 +57,8 @@ internal sealed class WaitHandler(EndpointServices services)
         }
         catch (TimeoutException)
         {
+            // Without this header OkHttp repeats a request after a 408, which doubles the limit.
+            context.Response.Headers.RetryAfter = "1";
             return ControlAnswer.Of(
                 json =>
                 {
@@ -160,7 +164,7 @@ internal sealed class PendingWaits
     public Action<Cluster>? Onlooker { get; set; }
 
     /// <summary>Adds a wait; null if there are too many.</summary>
-    public PendingWait? Add(WaitExpression expression, long? after)
+    public PendingWait? Add(WaitExpression expression, long? after, bool countsAllFindings = false)
     {
         lock (_lock)
         {
@@ -169,7 +173,10 @@ internal sealed class PendingWaits
                 return null;
             }
 
-            var wait = new PendingWait(expression, Math.Max(0, after ?? _journal.Last));
+            var wait = new PendingWait(expression, Math.Max(0, after ?? _journal.Last))
+            {
+                NeedsFindings = countsAllFindings && expression.NeedsLinter,
+            };
             _waits.Add(wait);
 
             // Watch first, so that no entry is missed; a wait ignores an entry that comes twice.
@@ -208,6 +215,7 @@ internal sealed class PendingWaits
         {
             foreach (var wait in _waits)
             {
+                wait.TakeFindings(cluster);
                 if (wait.Expression.IsMet(cluster))
                 {
                     wait.Complete(_journal.Last);
@@ -239,6 +247,9 @@ internal sealed class PendingWait(WaitExpression expression, long after)
     /// <summary>The number of the last entry that it observed.</summary>
     public long Seen { get; private set; } = after;
 
+    /// <summary>Whether it has yet to count the findings from before its start.</summary>
+    public bool NeedsFindings { get; set; }
+
     /// <summary>Observes an entry, unless it has already observed it.</summary>
     public void Observe(in JournalEntry entry)
     {
@@ -250,8 +261,30 @@ internal sealed class PendingWait(WaitExpression expression, long after)
             }
 
             Seen = entry.Sequence;
-            expression.Observe(entry);
+            if (entry.Kind != JournalKind.Lint || !NeedsFindings)
+            {
+                expression.Observe(entry);
+            }
         }
+    }
+
+    /// <summary>Counts the findings so far, once. A finding is a state and not an event: without
+    /// this, <c>not lint(error)</c> would hold beside an error.</summary>
+    public void TakeFindings(Cluster cluster)
+    {
+        foreach (var finding in NeedsFindings ? cluster.View.Lint.From(Severity.Hint) : [])
+        {
+            expression.Observe(new JournalEntry
+            {
+                Kind = JournalKind.Lint,
+                Type = finding.Rule,
+                State = Severities.NameOf(finding.Severity),
+                Framework = finding.Framework,
+                Detail = finding.Message,
+            });
+        }
+
+        NeedsFindings = false;
     }
 
     /// <summary>Completes with the number of the newest entry at that moment.</summary>

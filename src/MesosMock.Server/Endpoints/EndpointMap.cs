@@ -48,9 +48,16 @@ internal sealed class EndpointMap
             return _unknown;
         }
 
-        var rest = _processLookup.Contains(FirstSegment(path))
-            ? path.AsSpan()
-            : $"/{_main}{path}".AsSpan();
+        // A master skips slashes before an endpoint's name, but not before that of a process.
+        var process = FirstSegment(path);
+        var hasProcess = _processLookup.Contains(process);
+        if (hasProcess && path.StartsWith("//", StringComparison.Ordinal))
+        {
+            return _unknown;
+        }
+
+        var name = path.AsSpan(hasProcess ? process.Length + 1 : 0).TrimStart('/');
+        var rest = $"/{(hasProcess ? process : _main)}/{name}".AsSpan();
         while (rest.Length > 0)
         {
             if (_lookup.TryGetValue(rest, out var endpoint))

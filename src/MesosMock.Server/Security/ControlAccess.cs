@@ -14,18 +14,19 @@ internal sealed class ControlAccess(string? token, Authenticator authenticator)
     private const string HowToSendToken = "ctl --token, or MESOSMOCK_TOKEN; "
         + "other clients send the header Authorization: Bearer TOKEN";
 
-    private readonly byte[]? _header =
-        token is null ? null : Encoding.UTF8.GetBytes($"Bearer {token}");
+    private const string Scheme = "Bearer ";
 
-    public bool IsRequired => _header is not null || authenticator.HasSecrets;
+    private readonly byte[]? _token = token is null ? null : Encoding.UTF8.GetBytes(token);
+
+    public bool IsRequired => _token is not null || authenticator.HasSecrets;
 
     /// <summary>What a refused client should send.</summary>
     public string Advice => authenticator switch
     {
         { HasCredentials: true } => "this control API needs a credential of [master] credentials"
-            + (_header is null ? "" : ", or its token")
+            + (_token is null ? "" : ", or its token")
             + ": ctl --credential, or MESOSMOCK_CREDENTIAL; other clients use HTTP Basic",
-        _ when _header is null => "this control API needs a token that [master] jwt_secret_key "
+        _ when _token is null => "this control API needs a token that [master] jwt_secret_key "
             + $"has signed: {HowToSendToken}",
         _ => $"this control API needs its token: {HowToSendToken}",
     };
@@ -49,7 +50,9 @@ internal sealed class ControlAccess(string? token, Authenticator authenticator)
 
     /// <summary>Compares in a time that tells nothing of the token.</summary>
     private bool HasToken(HttpContext context) =>
-        _header is not null
+        _token is not null
+        && context.Request.Headers.Authorization.ToString() is var header
+        && header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
         && CryptographicOperations.FixedTimeEquals(
-            Encoding.UTF8.GetBytes(context.Request.Headers.Authorization.ToString()), _header);
+            Encoding.UTF8.GetBytes(header[Scheme.Length..]), _token);
 }
