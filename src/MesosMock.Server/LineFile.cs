@@ -103,8 +103,20 @@ internal sealed class LineFile : IDisposable
     {
         // A killed process or an editor may have left the last line without its end.
         var isCut = mode == FileMode.Append && File.Exists(path) && !EndsWithLine(path);
-        var file = new FileStream(
-            path, mode, FileAccess.Write, FileShare.Read, bufferSize: 0);
+        var options = new FileStreamOptions
+        {
+            Mode = mode,
+            Access = FileAccess.Write,
+            Share = FileShare.Read,
+            BufferSize = 0,
+        };
+        if (mode == FileMode.Create && !OperatingSystem.IsWindows())
+        {
+            // A record has the environments and secrets of tasks.
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        }
+
+        var file = new FileStream(path, options);
         if (isCut)
         {
             file.Write("\n"u8);

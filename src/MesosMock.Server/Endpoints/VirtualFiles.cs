@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text.RegularExpressions;
 
 namespace MesosMock.Server.Endpoints;
 
@@ -124,11 +125,12 @@ internal sealed class VirtualFiles : IFiles
         }
 
         var directory = Path.GetDirectoryName(path)!; // attached paths are full paths to files
+        var part = $@"\A{Regex.Escape(Path.GetFileNameWithoutExtension(path))}\d{{8}}(_\d+)?"
+            + $@"{Regex.Escape(Path.GetExtension(path))}\z";
         return !Directory.Exists(directory)
             ? null
-            : Directory.EnumerateFiles(
-                    directory,
-                    $"{Path.GetFileNameWithoutExtension(path)}*{Path.GetExtension(path)}")
+            : Directory.EnumerateFiles(directory)
+                .Where(file => Regex.IsMatch(Path.GetFileName(file), part))
                 .Max(StringComparer.Ordinal);
     }
 

@@ -10,6 +10,7 @@ public sealed class FilesTests : IAsyncLifetime, IDisposable
     {
         await File.WriteAllTextAsync(_folder.PathOf("mock20240101.log"), "older");
         await File.WriteAllTextAsync(_folder.PathOf("mock20240102.log"), "hello, wörld");
+        await File.WriteAllTextAsync(_folder.PathOf("mock_framework.log"), "not the mock's");
         _master = await OwnMaster.StartAsync(
             options => options with { LogFile = _folder.PathOf("mock.log") });
     }

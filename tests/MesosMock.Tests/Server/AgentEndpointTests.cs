@@ -28,6 +28,21 @@ public sealed class AgentEndpointTests
     }
 
     [Theory]
+    [InlineData(null, 200)]
+    [InlineData("{}", 404)]
+    public async Task It_serves_the_log_only_if_the_master_serves_it_to_anybody(
+        string? acls, int expected)
+    {
+        using var log = new TemporaryFile("a line");
+        using var agent = new EndpointHarness(
+            new TestCluster(TestCluster.Options() with { Acls = acls }), log.Path);
+
+        var (status, _) = await agent.AskAgentAsync("/files/read?path=/slave/log");
+
+        Assert.Equal(expected, status);
+    }
+
+    [Theory]
     [Trait("Fact", "P-095, P-096")]
     [InlineData("GET_STATE", "")]
     [InlineData("GET_CONTAINERS", ",\"get_containers\":{\"show_nested\":true}")]

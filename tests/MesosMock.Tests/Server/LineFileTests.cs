@@ -26,6 +26,19 @@ public sealed class LineFileTests
         Assert.Single(warnings);
     }
 
+    [LinuxFact(Linux.Processes)]
+    [System.Runtime.Versioning.UnsupportedOSPlatform("windows")]
+    public void A_new_record_is_private()
+    {
+        using var folder = new TemporaryFolder();
+
+        using var file = new LineFile(folder.PathOf("record"), FileMode.Create, _ => { });
+
+        Assert.Equal(
+            UnixFileMode.UserRead | UnixFileMode.UserWrite,
+            File.GetUnixFileMode(folder.PathOf("record")));
+    }
+
     /// <summary>Takes what fits, and then fails.</summary>
     private sealed class SmallDisk(int size, Exception error) : MemoryStream
     {

@@ -16,7 +16,13 @@ internal sealed class SandboxFiles : IFiles
 
     public SandboxFiles(AgentProcessView agent, MasterServerOptions options)
     {
-        if (options.LogFile is { } log)
+        // The log is the master's, too, and an agent never asks for credentials.
+        if (options is
+            {
+                LogFile: { } log,
+                Authentication: { AuthenticatesReadOnly: false, AuthenticatesReadWrite: false },
+                Cluster.Acls: null,
+            })
         {
             _log.Attach(WireNames.AgentLog, log);
             _attached[WireNames.AgentLog] = _log.Attached[WireNames.AgentLog];
