@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net.Sockets;
 using Serilog.Core;
 
@@ -122,7 +123,8 @@ internal static class RunCommand
             sink?.Redirect(output);
             loggers.CreateLogger("MesosMock").ConsoleBroke(error, announcement.Url);
         });
-        if (await WaitForEndAsync(server, quit, stop.Token) is { } fault)
+        var end = Task.WhenAny(new[] { quit, WaitForOwnerAsync(settings) }.OfType<Task>());
+        if (await WaitForEndAsync(server, end, stop.Token) is { } fault)
         {
             return (ExitCodes.Internal, $"stopped by an internal error: {fault.GetType().Name}: "
                 + fault.Message.ReplaceLineEndings(" "));
@@ -152,11 +154,25 @@ internal static class RunCommand
 
     /// <returns>The internal error; null if the user ended the run.</returns>
     private static async Task<Exception?> WaitForEndAsync(
-        MasterServer server, Task? quit, CancellationToken cancellationToken)
+        MasterServer server, Task end, CancellationToken cancellationToken)
     {
         var stopped = Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
-        var first = await Task.WhenAny(stopped, server.Fault, quit ?? stopped);
+        var first = await Task.WhenAny(stopped, server.Fault, end);
         return first == server.Fault ? await server.Fault : null;
+    }
+
+    /// <summary>Completes when the process of <c>--exit-with</c> is gone; else never.</summary>
+    private static async Task WaitForOwnerAsync(Settings settings)
+    {
+        try
+        {
+            using var owner = settings.ExitWith is { } id ? Process.GetProcessById(id) : null;
+            await (owner?.WaitForExitAsync() ?? Task.Delay(Timeout.InfiniteTimeSpan));
+        }
+        catch (ArgumentException)
+        {
+            // It has ended already.
+        }
     }
 
     /// <returns>Watches the configuration file; null if there is none.</returns>
@@ -179,11 +195,6 @@ internal static class RunCommand
             Read = read,
             Reconfigure = demo.ReconfigureAsync,
         };
-        return new(
-            path,
-            listens,
-            TimeProvider.System,
-            reload.ReloadAsync,
-            reason => logger.ConfigurationUnwatched(path, reason));
+        return new(path, listens, TimeProvider.System, reload.ReloadAsync);
     }
 }

@@ -52,6 +52,12 @@ internal sealed class RunOptions
         HelpName = "SEVERITY",
     };
 
+    private readonly Option<string?> _exitWith = new("--exit-with")
+    {
+        Description = "End when this process has ended, such as the test that starts the mock.",
+        HelpName = "PID",
+    };
+
     private readonly StateOption _state = new();
 
     private readonly FlagsOption _masterFlags = new();
@@ -121,6 +127,7 @@ internal sealed class RunOptions
         command.Add(_headless);
         command.Add(_portFile);
         command.Add(_json);
+        command.Add(_exitWith);
         command.Add(_failOn);
         command.Add(_record);
         _console.AddTo(command);
@@ -164,8 +171,12 @@ internal sealed class RunOptions
         }
 
         var failOn = result.GetValue(_failOn);
+        List<string> ownProblems = [];
+        var owner = TextOptions.Read(
+            result, _exitWith, TextTypes.Long(1, int.MaxValue), ownProblems);
         string[] problems =
         [
+            .. ownProblems,
             .. FindFailOnProblems(failOn, loaded.Settings),
             .. from option in (Option<string?>[])[_portFile, _record]
                where string.IsNullOrWhiteSpace(result.GetValue(option) ?? "-")
@@ -184,6 +195,7 @@ internal sealed class RunOptions
                 {
                     IsHeadless = result.GetValue(_headless) || result.GetValue(_json),
                     PortFile = result.GetValue(_portFile),
+                    ExitWith = (int?)owner,
                     FailOn = Severities.Find(failOn),
                     PrintsJson = result.GetValue(_json),
                     Server = settings.Server with { RecordFile = result.GetValue(_record) },
@@ -218,7 +230,7 @@ internal sealed class RunOptions
         var loaded = ConfigurationLoader.Load(
             path,
             [.. flags, .. keys, .. below],
-            AgentGroups.Of(state.Agents, withIds: state.Running.Count > 0));
+            AgentGroups.Of(state.Agents, withIds: state.KeepsIds));
         var notes = state.Notes.Lines.Select(line => $"{StateOption.Name}: {line}");
         return loaded with
         {

@@ -38,6 +38,9 @@ internal sealed record Settings
     /// <value>A path. Default null: none.</value>
     public string? File { get; init; }
 
+    /// <summary>The process whose end ends the run; null for none.</summary>
+    public int? ExitWith { get; init; }
+
     /// <summary>The keys from file and flags.</summary>
     public IReadOnlyList<ConfigurationRow> Rows { get; init; } = [];
 

@@ -26,20 +26,11 @@ internal static partial class ConfigurationLog
             + "mesosmock console {Url:l} opens another console")]
     public static partial void ConsoleBroke(this ILogger logger, Exception error, string url);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Line:l}")]
-    public static partial void Warn(this ILogger logger, string line);
-
     [LoggerMessage(Level = LogLevel.Information, Message = "{Line:l}")]
     public static partial void Announce(this ILogger logger, string line);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
     public static partial void ConfigurationWarning(this ILogger logger, string warning);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "{File}: not watched: {Reason}; send SIGHUP to reload it in a headless run")]
-    public static partial void ConfigurationUnwatched(
-        this ILogger logger, string file, string reason);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "{Problem}")]
     public static partial void ConfigurationProblem(this ILogger logger, string problem);

@@ -5,35 +5,42 @@ namespace MesosMock.Hosting;
 /// <summary>
 /// Reloads the configuration after its file has changed and stayed unchanged for a moment, because
 /// editors write in several steps. SIGHUP reloads it at once in headless runs; with a console it
-/// has another meaning.
+/// has another meaning. It polls, since notifications miss what happens behind links and mounts.
 /// </summary>
 internal sealed class ConfigurationWatcher : IDisposable
 {
-    /// <summary>How long the file must stay unchanged.</summary>
-    public static readonly TimeSpan Quiet = TimeSpan.FromMilliseconds(200);
+    /// <summary>The time between two looks at the file.</summary>
+    public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>A shell empties a file before the program that fills it has started.</summary>
+    public const int LooksWhileEmpty = 50;
 
     private readonly SemaphoreSlim _turn = new(1);
-    private readonly FileSystemWatcher? _files;
-    private readonly ITimer _timer;
+    private readonly Lock _looking = new();
+    private readonly string _path;
+    private readonly ITimer? _timer;
     private readonly Func<Task> _reload;
-    private readonly Action<string> _failed;
     private readonly PosixSignalRegistration? _signal;
+    private (DateTime Time, long Length)? _loaded;
+    private (DateTime Time, long Length)? _seen;
+    private int _equalLooks;
 
     /// <summary>Starts to watch.</summary>
     /// <param name="path">The file.</param>
     /// <param name="listens">Whether SIGHUP reloads the file as well.</param>
-    /// <param name="time">Clock for the delay.</param>
+    /// <param name="time">Clock for the looks.</param>
     /// <param name="reload">Reloads the file.</param>
-    /// <param name="failed">Gets the reason if the file cannot be watched.</param>
-    public ConfigurationWatcher(
-        string path, bool listens, TimeProvider time, Func<Task> reload, Action<string> failed)
+    public ConfigurationWatcher(string path, bool listens, TimeProvider time, Func<Task> reload)
     {
-        (_reload, _failed) = (reload, failed);
-        var full = Path.GetFullPath(path);
-        _timer = time.CreateTimer(
-            _ => _ = ReloadAsync(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        (_path, _reload) = (Path.GetFullPath(path), reload);
 
-        _files = IsDevice(full) ? null : TryWatch(full);
+        // Pipes and devices can only be read once.
+        if (!UserFile.IsDevice(_path))
+        {
+            _loaded = _seen = FindStamp();
+            _timer = time.CreateTimer(_ => Look(), null, Interval, Interval);
+        }
+
         _signal = listens && !OperatingSystem.IsWindows()
             ? PosixSignalRegistration.Create(PosixSignal.SIGHUP, OnSignal)
             : null;
@@ -42,40 +49,42 @@ internal sealed class ConfigurationWatcher : IDisposable
     public void Dispose()
     {
         _signal?.Dispose();
-        _files?.Dispose();
-        _timer.Dispose();
+        _timer?.Dispose();
     }
 
-    // Pipes and devices can only be read once.
-    private static bool IsDevice(string path) =>
-        path.StartsWith("/dev/", StringComparison.Ordinal)
-        || path.StartsWith("/proc/", StringComparison.Ordinal);
-
-    private FileSystemWatcher? TryWatch(string path)
+    /// <returns>Null while there is no such file.</returns>
+    private (DateTime Time, long Length)? FindStamp()
     {
         try
         {
-            // Watch the folder, because editors may replace the file.
-            var files = new FileSystemWatcher(
-                Path.GetDirectoryName(path) ?? "/", Path.GetFileName(path));
-            files.Changed += (_, _) => Wait();
-            files.Created += (_, _) => Wait();
-            files.Renamed += (_, _) => Wait();
-
-            // Lost notifications may include one about this file.
-            files.Error += (_, _) => Wait();
-            files.EnableRaisingEvents = true;
-            return files;
+            var file = new FileInfo(
+                File.ResolveLinkTarget(_path, returnFinalTarget: true)?.FullName ?? _path);
+            return (file.LastWriteTimeUtc, file.Length);
         }
-        catch (IOException error)
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The system's limit of watches is reached. The run works without reloading.
-            _failed(error.Message);
+            // An editor is replacing it.
             return null;
         }
     }
 
-    private void Wait() => _timer.Change(Quiet, Timeout.InfiniteTimeSpan);
+    private void Look()
+    {
+        lock (_looking)
+        {
+            var stamp = FindStamp();
+            (_equalLooks, _seen) = (stamp == _seen ? _equalLooks + 1 : 0, stamp);
+            if (stamp is null || stamp == _loaded
+                || _equalLooks < (stamp.Value.Length == 0 ? LooksWhileEmpty : 1))
+            {
+                return;
+            }
+
+            _loaded = stamp;
+        }
+
+        _ = ReloadAsync();
+    }
 
     private void OnSignal(PosixSignalContext context)
     {

@@ -82,7 +82,7 @@ internal static class ConsoleSession
     {
         foreach (var warning in warnings)
         {
-            logger.Warn(warning);
+            logger.ConfigurationWarning(warning);
         }
 
         if (warnings is [var first, ..])

@@ -35,19 +35,15 @@ internal static class LoggerFactoryBuilder
     public static RunLoggers Create(
         LogSettings settings, LoggingLevelSwitch level, ILogEventSink? console = null)
     {
-        var screen = (console is not null
-            ? new LoggerConfiguration().WriteTo.Sink(console)
-            : new LoggerConfiguration().WriteTo.Console(
-                outputTemplate: LineTemplate,
-                formatProvider: CultureInfo.InvariantCulture,
-                standardErrorFromLevel: LogEventLevel.Verbose))
+        var screen = new LoggerConfiguration()
+            .WriteTo.Sink(console ?? CreateStandardError())
             .MinimumLevel.ControlledBy(level)
             .Filter.ByExcluding(IsOfAbort)
             .Enrich.With<SafeProperties>()
             .CreateLogger();
         if (settings.File is not { } path)
         {
-            return new(screen, null);
+            return new(screen, screen, null);
         }
 
         CheckIsWritable(path);
@@ -68,8 +64,16 @@ internal static class LoggerFactoryBuilder
                     retainedFileCountLimit: FilesMax),
                 watch)
             .CreateLogger();
-        return new(both, watch);
+        return new(both, screen, watch);
     }
+
+    private static QueuedLogSink CreateStandardError() => new(new LoggerConfiguration()
+        .MinimumLevel.Verbose()
+        .WriteTo.Console(
+            outputTemplate: LineTemplate,
+            formatProvider: CultureInfo.InvariantCulture,
+            standardErrorFromLevel: LogEventLevel.Verbose)
+        .CreateLogger());
 
     /// <summary>The web server tells of each connection that a fault resets on purpose.</summary>
     private static bool IsOfAbort(LogEvent entry) => entry.MessageTemplate.Text
@@ -95,7 +99,7 @@ internal static class LoggerFactoryBuilder
 }
 
 /// <summary>The loggers of a run. Errors in the log file do not stop them.</summary>
-internal sealed class RunLoggers(Logger logger, LogFileWatch? file) : ILoggerFactory
+internal sealed class RunLoggers(Logger logger, Logger screen, LogFileWatch? file) : ILoggerFactory
 {
     private readonly SerilogLoggerFactory _factory = new(logger, dispose: true);
 
@@ -116,6 +120,12 @@ internal sealed class RunLoggers(Logger logger, LogFileWatch? file) : ILoggerFac
         catch (IOException) when (HasBrokenFile)
         {
             // These are the lines that failed before, which was reported then.
+        }
+
+        // A logger does not dispose of the one that it writes to.
+        if (screen != logger)
+        {
+            screen.Dispose();
         }
     }
 }

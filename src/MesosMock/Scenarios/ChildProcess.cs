@@ -28,8 +28,12 @@ internal sealed class ChildProcess : IAsyncDisposable
     private static readonly string? NewSession =
         Array.Find(["/usr/bin/setsid", "/bin/setsid"], File.Exists);
 
+    // It waits for the end of its input, which comes even if this process gets SIGKILL.
+    private const string Guard = "read line || kill -9 -$0";
+
     private readonly StringBuilder _output = new();
     private readonly Process? _process;
+    private readonly Process? _guard;
     private readonly Task _reading = Task.CompletedTask;
     private readonly TimeProvider _time;
     private readonly Action<string>? _onOutput;
@@ -68,6 +72,7 @@ internal sealed class ChildProcess : IAsyncDisposable
         try
         {
             _process = Process.Start(start)!; // a program that cannot be started throws
+            _guard = StartGuard(_process.Id);
             _reading = Task.WhenAll(
                 ReadAsync(_process.StandardOutput), ReadAsync(_process.StandardError));
             _signals = [.. Endings.Select(one => PosixSignalRegistration.Create(one, OnSignal))];
@@ -140,6 +145,8 @@ internal sealed class ChildProcess : IAsyncDisposable
         }
 
         Kill(_process);
+        _guard?.Kill();
+        _guard?.Dispose();
         Array.ForEach(_signals, signal => signal.Dispose());
         await WaitAsync();
         lock (_disposal)
@@ -148,6 +155,14 @@ internal sealed class ChildProcess : IAsyncDisposable
             _process.Dispose();
         }
     }
+
+    private static Process? StartGuard(int group) => NewSession is null ? null : Process.Start(
+        new ProcessStartInfo(NewSession, ["--", "/bin/sh", "-c", Guard, $"{group}"])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        });
 
     private static void Kill(Process process)
     {

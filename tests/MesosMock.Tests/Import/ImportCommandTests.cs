@@ -15,6 +15,82 @@ public sealed class ImportCommandTests
         """;
 
     [Fact]
+    public async Task A_state_works_together_with_the_example_configuration()
+    {
+        using var state = new TemporaryFile(State);
+        var example = Path.Combine(Checkout.Root, "config.example.toml");
+
+        var answer = await CommandLineHarness.InvokeAsync(
+            ["-c", example, "--from-state", state.Path]);
+
+        Assert.True(answer.Started is not null, answer.Error);
+        Assert.Equal(4, answer.Started.Cluster.Agents.Sum(group => group.Count));
+    }
+
+    [Theory]
+    [InlineData(
+        """
+        {"slaves": [{"hostname": "a", "pid": "s@192.0.2.1:5051"},
+                    {"hostname": "b", "pid": "s@192.0.2.2:15051"}]}
+        """,
+        "(?s)hostname = .a.\n(?:(?!advertise_port).)*hostname = .b.*advertise_port = 15051")]
+    [InlineData(
+        """{"slaves": [{"hostname": "a"}, {"hostname": "<hidden>"}, {"hostname": "c"}]}""",
+        "hostname = .a c.")]
+    [InlineData(
+        """
+        {"slaves": [{"hostname": "a", "unreserved_resources": {"cpus": 4},
+          "reserved_resources_full": {"db": [
+            {"name": "disk", "type": "SCALAR", "scalar": {"value": 5}, "role": "db",
+             "reservation": {}, "disk": {"source": {"type": "MOUNT", "mount": {"root": "/a"}}}},
+            {"name": "mem", "type": "SCALAR", "scalar": {"value": 5}, "role": "db",
+             "reservation": {}}]}}]}
+        """,
+        "(?s)MOUNT.* 1 agent: dynamic reservations")]
+    [InlineData(
+        """
+        {"type": "SUBSCRIBED", "subscribed": {"get_state": {"get_agents": {"agents": [
+          {"agent_info": {"hostname": "a",
+           "domain": {"fault_domain": {"region": {"name": "r"}, "zone": {"name": "z"}}}}}]}}}}
+        """,
+        "lacks the master's region")]
+    public async Task What_a_state_tells_is_carried_over_or_named(string state, string pattern)
+    {
+        using var file = new TemporaryFile(state);
+
+        var answer = await CommandLineHarness.InvokeAsync(["config", "import", file.Path]);
+
+        Assert.Matches(pattern, answer.Output + answer.Error);
+    }
+
+    [Fact]
+    public async Task Fields_of_a_task_that_are_left_out_are_named()
+    {
+        using var state = new TemporaryFile("""
+            {"slaves": [{"id": "S0", "hostname": "a"}], "frameworks": [{"id": "f", "tasks": [
+              {"id": "t", "framework_id": "f", "slave_id": "S0", "state": "TASK_RUNNING",
+               "limits": {"cpus": 2}, "user": "guest", "executor_id": "e",
+               "statuses": [{"labels": [{"key": "a"}]}]}]}]}
+            """);
+
+        var answer = await CommandLineHarness.InvokeAsync(
+            ["--from-state", state.Path, "--with-tasks"]);
+
+        Assert.Matches("(?s)limits left out.*user left out.*its status left out", answer.Error);
+    }
+
+    [Fact]
+    public async Task Agents_keep_their_ids_also_if_no_task_runs()
+    {
+        using var state = new TemporaryFile("""{"slaves": [{"id": "c-S7", "hostname": "a"}]}""");
+
+        var answer = await CommandLineHarness.InvokeAsync(
+            ["--from-state", state.Path, "--with-tasks"]);
+
+        Assert.Equal("c-S7", answer.Started?.Cluster.Agents[0].Ids);
+    }
+
+    [Fact]
     public async Task Equal_agents_become_one_group()
     {
         using var file = new TemporaryFile(State);

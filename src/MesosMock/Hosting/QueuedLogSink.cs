@@ -1,0 +1,80 @@
+using System.Collections.Concurrent;
+using Serilog.Core;
+using Serilog.Events;
+
+namespace MesosMock.Hosting;
+
+/// <summary>
+/// Writes the log on a thread of its own, so that a standard error that nobody reads cannot stop
+/// the cluster or the end of the process. Lines that find no room are dropped and counted.
+/// </summary>
+internal sealed class QueuedLogSink : ILogEventSink, IDisposable
+{
+    public const int LinesMax = 10_000;
+
+    // At the end, the rest is given up if the reader takes no line for so long.
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+
+    private readonly BlockingCollection<LogEvent> _queue = new(LinesMax);
+    private readonly CancellationTokenSource _end = new();
+    private readonly Logger _target;
+    private readonly Thread _writer;
+    private long _dropped;
+    private long _written;
+
+    public QueuedLogSink(Logger target)
+    {
+        _target = target;
+        _writer = new(Write) { IsBackground = true, Name = "log" };
+        _writer.Start();
+    }
+
+    public void Emit(LogEvent logEvent)
+    {
+        if (!_queue.TryAdd(logEvent))
+        {
+            Interlocked.Increment(ref _dropped);
+        }
+    }
+
+    public void Dispose()
+    {
+        _end.Cancel();
+        for (var before = -1L; before != Interlocked.Read(ref _written);)
+        {
+            before = Interlocked.Read(ref _written);
+            if (_writer.Join(Patience))
+            {
+                return;
+            }
+        }
+    }
+
+    private void Write()
+    {
+        while (TakeNext() is { } line)
+        {
+            _target.Write(line);
+            Interlocked.Increment(ref _written);
+            if (_queue.Count == 0 && Interlocked.Exchange(ref _dropped, 0) is > 0 and var count)
+            {
+                _target.Warning(
+                    "{Count} lines of the log were dropped: standard error was not read", count);
+            }
+        }
+    }
+
+    /// <returns>Null after the last line.</returns>
+    private LogEvent? TakeNext()
+    {
+        try
+        {
+            return _queue.Take(_end.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            // What is queued is still written.
+            return _queue.TryTake(out var rest) ? rest : null;
+        }
+    }
+}

@@ -1,0 +1,62 @@
+using System.Diagnostics;
+using System.Text.Json;
+
+namespace MesosMock.EndToEndTests.Executable;
+
+/// <summary>The mock as a test in another language starts it.</summary>
+public sealed class SurroundingsTests
+{
+    [LinuxFact(Linux.Processes)]
+    public async Task A_standard_error_that_nobody_reads_stops_neither_the_cluster_nor_its_end()
+    {
+        var (mock, port) = await StartAsync();
+        using var control = new ControlClient(port);
+        try
+        {
+            // Each is logged, and a pipe holds 64 KiB.
+            for (var i = 0; i < 100; i++)
+            {
+                await control.ActAsync($"agents kill agent({new string('x', 900)})")
+                    .WaitAsync(Patience.Max);
+            }
+
+            _ = NativeTerminal.Kill(mock.Id, 15);
+            await mock.WaitForExitAsync().WaitAsync(Patience.Max);
+
+            Assert.Equal(0, mock.ExitCode);
+            Assert.InRange((await mock.StandardError.ReadToEndAsync()).Length, 40_000, 70_000);
+        }
+        finally
+        {
+            mock.Kill();
+            mock.Dispose();
+        }
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task It_ends_with_the_process_that_it_was_told()
+    {
+        using var owner = Process.Start("sleep", "600");
+        var (mock, _) = await StartAsync("--exit-with", $"{owner.Id}");
+        using (mock)
+        {
+            owner.Kill();
+
+            await mock.WaitForExitAsync().WaitAsync(Patience.Max);
+            Assert.Equal(0, mock.ExitCode);
+        }
+    }
+
+    private static async Task<(Process Mock, int Port)> StartAsync(params string[] options)
+    {
+        var mock = Process.Start(
+            new ProcessStartInfo(MockProgram.Path, ["--json", "--port", "0", .. options])
+            {
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            })!; // else it throws
+        using var line = JsonDocument.Parse(
+            await mock.StandardOutput.ReadLineAsync().WaitAsync(Patience.Max) ?? "");
+        return (mock, line.RootElement.GetProperty("port").GetInt32());
+    }
+}
