@@ -14,6 +14,8 @@ COPY --from=build --chown=$APP_UID:$APP_UID /data /data
 ENV PATH="/app:${PATH}"
 # Not a flag in CMD, which arguments after the image's name would replace.
 ENV MESOSMOCK_IP=0.0.0.0
+# Without it the console draws in ASCII.
+ENV LANG=C.UTF-8
 WORKDIR /data
 USER $APP_UID
 EXPOSE 5050

@@ -30,8 +30,10 @@ public sealed partial class ExampleFileTests
 
         Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
         Assert.Equal(DefaultValues(), loaded.Rows.Select(row => (row.Path, row.Value)));
+
+        // A file ranks above MESOSMOCK_IP, by which an image listens on all addresses.
         Assert.Equal(
-            OriginalToolsKeys.Order(StringComparer.Ordinal),
+            OriginalToolsKeys.Except(["ip"]).Order(StringComparer.Ordinal),
             loaded.Rows.Where(IsFromFile).Select(row => row.Path).Order(StringComparer.Ordinal));
     }
 
