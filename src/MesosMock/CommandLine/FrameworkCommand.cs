@@ -23,6 +23,13 @@ internal static class FrameworkCommand
             yield return "--: the framework's command is missing after it";
         }
 
+        // PowerShell hands a script block on as these words.
+        if (framework is [_, .. var words] && words.Contains("-encodedCommand")
+            && words.Contains("-inputFormat"))
+        {
+            yield return "--: PowerShell took braces for a script block; write '{url}' in quotes";
+        }
+
         if (MockAddress.FindTokenProblem(MockAddress.Token) is { } problem)
         {
             yield return $"MESOSMOCK_TOKEN: {problem}";

@@ -90,23 +90,24 @@ internal static class HelpPages
             ]),
         ["scenario"] = new(
             Scenarios,
-            [("mesosmock scenario run rack.toml -- ./scheduler {url}", "does it survive this?")]),
+            [("mesosmock scenario run rack.toml -- ./scheduler '{url}'", "does it survive this?")]),
         ["scenario run"] = new(
             Scenarios,
             [
-                ("mesosmock scenario run rack.toml -- ./scheduler {url}", Places),
+                ("mesosmock scenario run rack.toml -- ./scheduler '{url}'", Places),
                 ("mesosmock scenario run rack.toml --set outage=2m",
                     "waits for a framework that you start"),
-                ("mesosmock scenario run *.toml --junit report.xml -- ./scheduler {url}", "in CI"),
+                ("mesosmock scenario run *.toml --junit report.xml -- ./scheduler '{url}'",
+                    "in CI"),
             ]),
         ["scenario check"] = new(
             Scenarios, [("mesosmock scenario check *.toml", "lists all mistakes; runs nothing")]),
         ["grade"] = new(
             "mesosmock help grade",
             [
-                ("mesosmock grade --profile quick -- ./scheduler {url}", Places),
+                ("mesosmock grade --profile quick -- ./scheduler '{url}'", Places),
                 ("mesosmock grade --wait --port 5050", "waits for a framework that you start"),
-                ("mesosmock grade --only 'agent-*' --html report.html -- ./scheduler {url}",
+                ("mesosmock grade --only 'agent-*' --html report.html -- ./scheduler '{url}'",
                     "some checks, with a picture of each"),
                 ("mesosmock grade --list", "all checks"),
             ]),

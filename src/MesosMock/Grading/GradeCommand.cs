@@ -121,21 +121,17 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         (Baseline Baseline, Verdict FailOn) rules,
         CancellationToken cancellationToken)
     {
-        // GitHub takes lines of the log for commands, and these have the framework's texts.
-        var isGitHub = line.GetValue(_github)
-            || Environment.GetEnvironmentVariable("GITHUB_ACTIONS") == "true";
-        var token = $"{Guid.NewGuid():N}";
-        Print(context.Output, isGitHub ? [$"::stop-commands::{token}"] : []);
+        var isGitHub = line.GetValue(_github) || WorkflowCommands.IsGitHub;
         GradeResult grade;
-        try
+        using (WorkflowCommands.Stop(context.Output, isGitHub))
         {
-            grade = await GradeAsync(line, plan, cancellationToken);
-            grade = grade with { Baseline = rules.Baseline, FailOn = rules.FailOn };
+            grade = await GradeAsync(line, plan, cancellationToken) with
+            {
+                Baseline = rules.Baseline,
+                FailOn = rules.FailOn,
+                IsInterrupted = cancellationToken.IsCancellationRequested,
+            };
             Print(context.Output, GradeText.Summary(grade));
-        }
-        finally
-        {
-            Print(context.Output, isGitHub ? [$"::{token}::"] : []);
         }
 
         if (line.GetValue(_writeBaseline) is not null)
@@ -146,9 +142,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         var reports = new GradeReports(grade);
         Print(context.Output, isGitHub ? reports.Annotations() : []);
         var areWritten = _reports.Write(line, reports, context.Error) & WriteBaseline(line, grade);
-        return cancellationToken.IsCancellationRequested ? ExitCodes.Interrupted
-            : grade.ExitCode == ExitCodes.Good && !areWritten ? ExitCodes.Usage
-            : grade.ExitCode;
+        return grade.ExitCode == ExitCodes.Good && !areWritten ? ExitCodes.Usage : grade.ExitCode;
     }
 
     private async Task<GradeResult> GradeAsync(
@@ -237,7 +231,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             (framework, plan.IsByHand) switch
             {
                 (null, false) => "no framework: put its command after --, as in "
-                    + "mesosmock grade -- ./scheduler {url}, or give --wait and start it yourself",
+                    + "mesosmock grade -- ./scheduler '{url}', or give --wait and start it "
+                    + "yourself",
                 (not null, true) => "--wait and a command after -- cannot stand together",
                 _ => null,
             },

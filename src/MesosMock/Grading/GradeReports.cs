@@ -47,7 +47,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
                     ("kind", Kind),
                     ("level", $"{Facts.Seen.Level}"),
                 ],
-                [.. grade.Checks.Select(CaseOf)],
+                [.. grade.Checks.Select(CaseOf), .. CasesOfRun()],
                 GradeText.Summary(grade)),
         ]);
 
@@ -108,6 +108,16 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.Write(result.Findings);
         json.Write(result.Timeline);
     }
+
+    /// <summary>Skipped checks alone would look like a pass.</summary>
+    private JUnitCase[] CasesOfRun() => !grade.IsInterrupted ? [] :
+    [
+        new("grade", "run", grade.Duration, JUnitOutcome.Error)
+        {
+            Type = "interrupted",
+            Message = "the run was interrupted",
+        },
+    ];
 
     private JUnitCase CaseOf(CheckResult result)
     {

@@ -23,6 +23,9 @@ internal sealed record GradeResult(
 
     public Baseline Baseline { get; init; } = Baseline.None;
 
+    /// <summary>Whether a signal ended the run before its last verdict.</summary>
+    public bool IsInterrupted { get; init; }
+
     /// <summary>The words of the command that repeats a check.</summary>
     public Func<Check, IReadOnlyList<string>> Again { get; init; } = _ => [];
 
@@ -44,7 +47,8 @@ internal sealed record GradeResult(
         Checks.Where(one => one.Verdict == Verdict.Pass && Baseline.Has(one.Check));
 
     public int ExitCode =>
-        IsDeserted ? ExitCodes.NotReachable
+        IsInterrupted ? ExitCodes.Interrupted
+        : IsDeserted ? ExitCodes.NotReachable
         : Checks.Any(one => Fails(one) && Baseline.Excuse(one) is null) ? ExitCodes.Refused
         : Checks.Any(one => one.Verdict == Verdict.Broken && Baseline.Excuse(one) is null)
             ? ExitCodes.Broken

@@ -35,8 +35,9 @@ internal sealed class ReportOptions
     {
         try
         {
-            using var stream = File.Create(path);
-            write(stream);
+            using var content = new MemoryStream();
+            write(content);
+            UserFile.Write(path, content.ToArray());
             return true;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -116,6 +116,7 @@ internal static partial class TerminalLines
         : char.IsControl(letter) ? $"\\u{(int)letter:x4}"
         : $"{letter}";
 
-    [GeneratedRegex("""^([A-Za-z0-9_./:=@%+-]|\{[a-z]+\})+\z""")]
+    // Braces need quotes in PowerShell.
+    [GeneratedRegex(@"^[A-Za-z0-9_./:=@%+-]+\z")]
     private static partial Regex PlainWord();
 }

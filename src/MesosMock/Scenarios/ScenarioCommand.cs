@@ -79,6 +79,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             return ExitCodes.Usage;
         }
 
+        using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
         using var folder = new PrivateFolder();
         var plan = new RunPlan(framework, line.GetValue(_work))
         {

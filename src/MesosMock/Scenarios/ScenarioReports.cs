@@ -96,6 +96,11 @@ internal sealed class ScenarioReports(
                 Message = trouble,
             };
         }
+        else if (!steps.Any())
+        {
+            // Jenkins fails a build whose report has no case.
+            yield return new(className, "run", result.Duration, JUnitOutcome.Passed);
+        }
     }
 
     private static string Why(StepResult step) =>

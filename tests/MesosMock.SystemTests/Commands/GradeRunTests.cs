@@ -50,10 +50,12 @@ public sealed class GradeRunTests : IDisposable
     public async Task A_signal_ends_the_run_with_a_report()
     {
         var (exitCode, output, _) = await RunAsync(
-            "--junit", "a.xml", "--", "sh", "-c", "kill -TERM $PPID; exec sleep 600");
+            "--junit", "a.xml", "--json", "a.json", "--", "sh", "-c",
+            "kill -TERM $PPID; exec sleep 600");
 
         Assert.True(exitCode == 130, output);
-        Assert.Contains("skipped=\"27\"", Read("a.xml"));
+        Assert.Contains("errors=\"1\" skipped=\"27\"", Read("a.xml"));
+        Assert.Contains("\"exit_code\": 130", Read("a.json"));
     }
 
     private string PathOf(string name) => Path.Combine(_folder.Path, name);

@@ -104,6 +104,38 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("sh", "setsid")]
+    public async Task A_run_that_is_killed_takes_its_framework_along()
+    {
+        Write("a.toml", Recovery);
+
+        // The framework gets its output read, and so the run has got far enough to guard it.
+        await RunAsync(
+            "run", "a.toml", "--", "sh", "-c",
+            "echo $$ > pids; head -c 200000 /dev/zero; kill -KILL $PPID; exec sleep 600");
+
+        var status = $"/proc/{Read("pids").Trim()}/cmdline";
+        await Patience.UntilAsync(async () =>
+            (await Programs.RunAsync(new("cat", [status]))).Output.Length > 0 ? "it runs" : null);
+    }
+
+    [FactWith("python3")]
+    public async Task Texts_of_a_run_are_no_commands_for_GitHub_and_each_run_is_a_case_for_JUnit()
+    {
+        Write("a.toml", """step = [{ do = "agents add" }]""");
+        var start = new ProcessStartInfo(
+            MockProgram.Path, ["scenario", "run", "a.toml", "--junit", "a.xml", .. Python])
+        {
+            WorkingDirectory = _folder.Path,
+            Environment = { ["GITHUB_ACTIONS"] = "true" },
+        };
+
+        var (_, output, _) = await Programs.RunAsync(start);
+
+        Assert.Matches(@"(?s)\A::stop-commands::(\w+)\n.*\n::\1::\n\z", output);
+        Assert.Contains("tests=\"1\" failures=\"0\" errors=\"0\"", Read("a.xml"));
+    }
+
+    [FactWith("sh", "setsid")]
     public async Task A_signal_ends_the_run_with_a_report_and_no_process_is_left()
     {
         Write("a.toml", Recovery);

@@ -41,7 +41,7 @@ public sealed class ReportTests
         Assert.Contains("FAIL     a.toml:3: step 2: expect call(KILL)", lines);
         Assert.Contains("         because: it is to kill", lines);
         Assert.Contains("again: mesosmock scenario run a.toml -- \\", lines);
-        Assert.Contains($"   {Again[5]} 'it'\\''s' {{url}}", lines);
+        Assert.Contains($"   {Again[5]} 'it'\\''s' '{{url}}'", lines);
     }
 
     [Fact]
