@@ -23,7 +23,7 @@ internal static partial class ComposeFlags
             let keys = (YamlMappingNode)service.Value
             let words = WordsOf(keys)
             where words.Count > 0
-            orderby words.Exists(word => OfAgent().IsMatch(word.Text)),
+            orderby words.Exists(word => word.IsOfOtherProgram),
                 $"{service.Key} {Find(keys, "image") as YamlScalarNode}".Contains("master")
                     descending
             select words;
@@ -70,13 +70,14 @@ internal static partial class ComposeFlags
 
     private static List<SavedWord> WordsOf(YamlMappingNode service)
     {
+        // A name without a value is taken from the user's shell.
         var variables = Find(service, "environment") switch
         {
             YamlMappingNode mapping =>
                 from pair in PairsOf(mapping)
-                where pair.Value is YamlScalarNode { Value.Length: > 0 }
+                where pair.Value is YamlScalarNode { Value: not (null or "" or "~" or "null") }
                 select WordOf($"{pair.Key}=", pair.Value),
-            var other => ItemsOf(other),
+            var other => ItemsOf(other).Where(word => word.Text.Contains('=')),
         };
         var flags = CommandKeys.Select(key => Find(service, key)).SelectMany(node =>
             node is YamlScalarNode { Value: { } line }
@@ -100,7 +101,4 @@ internal static partial class ComposeFlags
 
     [GeneratedRegex(@"\A(MESOS_|LIBPROCESS_SSL_|SSL_|--)")]
     private static partial Regex OfMesos();
-
-    [GeneratedRegex(@"\A(MESOS_|--)(master|containerizers)=", RegexOptions.IgnoreCase)]
-    private static partial Regex OfAgent();
 }

@@ -46,14 +46,15 @@ internal static partial class FlagsText
                 one => new SavedWord($"{one.Groups["name"]}={one.Groups["value"]}", line))]);
         }
 
-        var flags = FlagsOf(
-            ComposeFlags.Is(text) ? ComposeFlags.Read(text) : new ShellFlags(text).Read());
+        // Other YAML, and a part of a Compose file, has its flags as items of lists.
+        var words = ComposeFlags.Is(text) ? ComposeFlags.Read(text) : [];
+        var flags = FlagsOf(words.Count > 0 ? words : new ShellFlags(text).Read());
         return [.. FindOthers(text, flags), .. flags];
     }
 
     /// <summary>Reads a folder as Debian's package of Mesos does: a file is a flag, and a name that
     /// begins with <c>?</c> is a switch.</summary>
-    /// <exception cref="IOException">A file cannot be read.</exception>
+    /// <exception cref="FormatException">A file cannot be read.</exception>
     public static List<SavedFlag> ReadFolder(string path) => FlagsOf(
     [
         .. from file in Directory.EnumerateFiles(path).Order(StringComparer.Ordinal)
@@ -61,9 +62,23 @@ internal static partial class FlagsText
            select new SavedWord(
                name.StartsWith('?')
                    ? $"--{name[1..]}"
-                   : $"--{name}={TextFile.Decode(ConfigurationLoader.ReadFile(file)).Trim()}",
+                   : $"--{name}={ReadValue(file)}",
                null),
     ]);
+
+    private static string ReadValue(string file)
+    {
+        try
+        {
+            return TextFile.Decode(ConfigurationLoader.ReadFile(file)).Trim();
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw new FormatException(
+                $"{Path.GetFileName(file)} {ConfigurationLoader.DescribeTrouble(file, error)}",
+                error);
+        }
+    }
 
     private static List<SavedFlag> FlagsOf(List<SavedWord> words)
     {
@@ -99,15 +114,19 @@ internal static partial class FlagsText
     /// in silence.</summary>
     private static IEnumerable<SavedFlag> FindOthers(string text, List<SavedFlag> found)
     {
-        var names = found.Select(flag => flag.Name).ToHashSet();
-        return from line in text.Split('\n').Index()
-               from match in Mention().Matches(line.Item.Split('#')[0])
-               let name = match.Groups["name"].Value.ToLowerInvariant()
-               where names.Add(name)
-               select new SavedFlag(name, "", line.Index + 1, match.Groups["tls"].Success)
-               {
-                   Obstacle = "it does not stand among the master's own flags",
-               };
+        var lines = found.ToLookup(flag => flag.Name, flag => flag.Line);
+        var mentions =
+            from line in text.Split('\n').Index()
+            where !line.Item.TrimStart().StartsWith(';')
+            from match in Mention().Matches(line.Item.Split('#')[0])
+            let name = match.Groups["name"].Value.ToLowerInvariant()
+            select new SavedFlag(name, "", line.Index + 1, match.Groups["tls"].Success)
+            {
+                Obstacle = "it does not stand among the master's own flags",
+            };
+        return mentions.GroupBy(flag => flag.Name)
+            .Where(same => same.Count() > lines[same.Key].Count())
+            .SelectMany(same => same.ExceptBy(lines[same.Key], flag => flag.Line).Take(1));
     }
 
     /// <summary>Reads <c>/flags</c>, <c>/state</c>, or the answer to GET_FLAGS.</summary>
@@ -170,6 +189,7 @@ internal static partial class FlagsText
     // Other programs have flags, too; these names are most likely those of Mesos.
     [GeneratedRegex(
         @"(?<![\w${-])((MESOS_|(?<tls>LIBPROCESS_SSL_))(?<name>[A-Z0-9_]{1,100})\b"
-        + "|--(?<name>quorum|cluster|roles|acls|credentials|[a-z]+_[a-z_]{1,100})=)")]
+        + "|--(no-)?(?<name>quorum|cluster|roles|weights|whitelist|domain|acls|credentials"
+        + @"|authenticate|[a-z]+_[a-z0-9_]{1,100})(?![\w-]))")]
     private static partial Regex Mention();
 }

@@ -21,6 +21,12 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     ];
 
     private readonly List<SavedWord> _words = [];
+
+    // The words of containers that are agents or frameworks; they count only without others.
+    private readonly List<SavedWord> _ofOthers = [];
+
+    // Where the words of the current docker run begin; null outside of one.
+    private int? _container;
     private int _at;
     private int _line = firstLine;
     private Place _place;
@@ -39,6 +45,8 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         Flags,
     }
 
+    private bool IsAmongDockerOptions => _place is Place.DockerOptions or Place.DockerValue;
+
     /// <param name="areArguments">Whether the text begins among the master's arguments.</param>
     /// <exception cref="FormatException">A quote has no end.</exception>
     public List<SavedWord> Read(bool areArguments = false)
@@ -51,7 +59,8 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
             _line += text.AsSpan(start, Math.Min(_at, text.Length) - start).Count('\n');
         }
 
-        return _words;
+        EndCommand();
+        return _words.Count > 0 ? _words : _ofOthers;
     }
 
     /// <summary>Whether a value has something that a shell would replace.</summary>
@@ -66,7 +75,9 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         }
         else if (CommandEnd().Match(text, _at) is { Success: true } end)
         {
-            (_at, _place, _outerQuote) = (_at + end.Length, Place.LineStart, '\0');
+            EndCommand();
+            (_at, _place) = (_at + end.Length, Place.LineStart);
+            _outerQuote = end.Value == "\n" ? '\0' : _outerQuote;
         }
         else if (VariableStart().Match(text, _at) is { Success: true } variable)
         {
@@ -81,14 +92,35 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         }
         else
         {
-            var word = Word().Match(text, _at).Value;
-            _at += word.Length;
-            _place = FindPlaceAfter(word);
-            if (word[0] is '"' or '\'' && word.Count(letter => letter == word[0]) == 1)
-            {
-                _outerQuote = word[0];
-            }
+            SkipWord();
         }
+    }
+
+    private void SkipWord()
+    {
+        var word = (IsAmongDockerOptions ? DockerWord() : Word()).Match(text, _at).Value;
+        _at += word.Length;
+        _place = FindPlaceAfter(word);
+        _container ??= IsAmongDockerOptions ? _words.Count : null;
+        if (_outerQuote != '\0' && word.Contains(_outerQuote))
+        {
+            _outerQuote = '\0';
+        }
+        else if (word[0] is '"' or '\'' && word.Count(letter => letter == word[0]) == 1)
+        {
+            _outerQuote = word[0];
+        }
+    }
+
+    private void EndCommand()
+    {
+        if (_container is { } first && _words.Skip(first).Any(word => word.IsOfOtherProgram))
+        {
+            _ofOthers.AddRange(_words.Skip(first));
+            _words.RemoveRange(first, _words.Count - first);
+        }
+
+        _container = null;
     }
 
     private Place FindPlaceAfter(string word) => _place switch
@@ -134,7 +166,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         }
 
         // The output of env has no quotes around JSON of several lines, either.
-        var end = _place is Place.DockerOptions or Place.DockerValue ? WordEnd() : ValueEnd();
+        var end = IsAmongDockerOptions ? WordEnd() : ValueEnd();
         var length = FindJsonLength() ?? end.Match(text, _at).Index - _at;
         var outer = _outerQuote == '\0' ? -1 : text.IndexOf(_outerQuote, _at, length);
         var value = text.Substring(_at, outer < 0 ? length : outer - _at);
@@ -183,8 +215,8 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         }
     }
 
-    // Blanks, a line that goes on, a comment, or the punctuation of a Dockerfile's list.
-    [GeneratedRegex(@"\G([ \t\[\],]+|\\[ \t]*\n([ \t]*#.*\n)*|#.*)")]
+    // Blanks, a line that goes on, a comment (also of systemd), or the punctuation of a list.
+    [GeneratedRegex(@"\G([ \t\[\],]+|\\[ \t]*\n([ \t]*#.*\n)*|#.*|(?<=(\A|\n)[ \t]*);.*)")]
     private static partial Regex Gap();
 
     [GeneratedRegex(@"\G[\n;|&]")]
@@ -192,6 +224,9 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
     [GeneratedRegex(@"\G.[^ \t\n,]*", RegexOptions.Singleline)]
     private static partial Regex Word();
+
+    [GeneratedRegex("""\G("[^"\n]*"|'[^'\n]*'|[^ \t\n])+""")]
+    private static partial Regex DockerWord();
 
     // A Dockerfile also has the form ENV NAME VALUE.
     [GeneratedRegex(
@@ -217,7 +252,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     // A value without quotes ends before whatever cannot be a part of a name with blanks.
     [GeneratedRegex(
         """(?<![ \t])([ \t]+(["']?(--[a-z]|[A-Z][A-Z0-9_]*=)|-[a-zA-Z]\b|[#&|;<]|[0-9]?>"""
-        + @"|\S*mesos-master)"
+        + @"|\S*mesos-master|(exec|nohup|sudo|env|setsid)[ \t])"
         + @"|(?>[ \t]*)(\\?[ \t]*(\n|\z)|;(\s|\z)))")]
     private static partial Regex ValueEnd();
 
@@ -229,8 +264,14 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 /// </summary>
 /// <param name="Text">The word.</param>
 /// <param name="Line">Its line; null if the file has no lines to speak of.</param>
-internal sealed record SavedWord(string Text, int? Line)
+internal sealed partial record SavedWord(string Text, int? Line)
 {
+    /// <summary>Whether only an agent or a framework has such a flag.</summary>
+    public bool IsOfOtherProgram => OfOtherProgram().IsMatch(Text);
+
     /// <summary>Whether its value is unknown, because a shell would replace a part of it.</summary>
     public bool HasVariable { get; init; }
+
+    [GeneratedRegex(@"\A(MESOS_|--)(master|containerizers)(=|\z)", RegexOptions.IgnoreCase)]
+    private static partial Regex OfOtherProgram();
 }

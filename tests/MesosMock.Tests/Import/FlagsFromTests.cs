@@ -92,6 +92,15 @@ public sealed class FlagsFromTests
         """)]
     [InlineData("HTTP/1.1 307 X\r\n\r\nHTTP/1.1 200 OK\r\nA: b\r\n\r\n"
         + """{"flags": {"cluster": "My Prod", "offer_timeout": "2mins"}}""")]
+    [InlineData("MESOS_CLUSTER=My Prod\nMESOS_OFFER_TIMEOUT=2mins\n;Environment=MESOS_CLUSTER=x")]
+    [InlineData("sh -c \"sleep 5 && mesos-master --cluster='My Prod' --offer_timeout=2mins\"")]
+    [InlineData("MESOS_OFFER_TIMEOUT=2mins nohup mesos-master --cluster='My Prod'")]
+    [InlineData("a:\n- b: c\n  command:\n  - --cluster=My Prod\n  - --offer_timeout=2mins")]
+    [InlineData("""
+        docker run --mount type=bind,source=a -e MESOS_OFFER_TIMEOUT=2mins m --cluster='My Prod'
+        docker run -e MESOS_MASTER=m:5050 -e MESOS_CLUSTER=x agent
+        docker run marathon --master zk://m/mesos
+        """)]
     public async Task Every_form_gives_the_same_keys(string text)
     {
         var cluster = (await StartAsync(text)).Cluster;
@@ -104,6 +113,9 @@ public sealed class FlagsFromTests
     [InlineData("--quorum=2\nexport MESOS_ROLES=\"${TEAM}\"", "of the shell: roles (line 2)")]
     [InlineData("--quorum=2\nexec \"$BIN\" --offer_timeout=3secs", ": offer_timeout (line 2)")]
     [InlineData("--quorum=2\n- name: MESOS_ROLES\n  value: web", "own flags: roles (line 2)")]
+    [InlineData("--quorum=2\n$BIN --authenticate_http_readonly", "http_readonly (line 2)")]
+    [InlineData("MESOS_QUORUM=1\n$BIN --quorum=2", "own flags: quorum (line 2)")]
+    [InlineData("m:\n  environment: [MESOS_QUORUM=2, MESOS_ROLES]", "own flags: roles (line 2)")]
     public async Task What_looks_like_a_flag_and_is_not_taken_is_named(string text, string words)
     {
         var answer = await InvokeAsync(text);
