@@ -25,10 +25,17 @@ internal static class RunCommand
             return ExitCodes.Usage;
         }
 
+        using var owner = FindProcess(settings.ExitWith);
+        if (owner is null && settings.ExitWith is { } id)
+        {
+            output.WriteLine($"--exit-with: there is no process {id}");
+            return ExitCodes.Usage;
+        }
+
         try
         {
             var (exitCode, lastLine) =
-                await RunAsync(settings, production, output, cancellationToken);
+                await RunAsync(settings, production, owner, output, cancellationToken);
             output.WriteLine(lastLine);
             return exitCode;
         }
@@ -61,6 +68,7 @@ internal static class RunCommand
     private static async Task<(int ExitCode, string LastLine)> RunAsync(
         Settings settings,
         ProductionDemo? production,
+        Process? owner,
         TextWriter output,
         CancellationToken cancellationToken)
     {
@@ -123,8 +131,8 @@ internal static class RunCommand
             sink?.Redirect(output);
             loggers.CreateLogger("MesosMock").ConsoleBroke(error, announcement.Url);
         });
-        var end = Task.WhenAny(new[] { quit, WaitForOwnerAsync(settings) }.OfType<Task>());
-        if (await WaitForEndAsync(server, end, stop.Token) is { } fault)
+        Task?[] ends = [quit, owner?.WaitForExitAsync(stop.Token)];
+        if (await WaitForEndAsync(server, ends, stop.Token) is { } fault)
         {
             return (ExitCodes.Internal, $"stopped by an internal error: {fault.GetType().Name}: "
                 + fault.Message.ReplaceLineEndings(" "));
@@ -152,27 +160,27 @@ internal static class RunCommand
             string.Join(Environment.NewLine, [.. failures, summary]));
     }
 
-    /// <returns>The internal error; null if the user ended the run.</returns>
-    private static async Task<Exception?> WaitForEndAsync(
-        MasterServer server, Task end, CancellationToken cancellationToken)
-    {
-        var stopped = Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
-        var first = await Task.WhenAny(stopped, server.Fault, end);
-        return first == server.Fault ? await server.Fault : null;
-    }
-
-    /// <summary>Completes when the process of <c>--exit-with</c> is gone; else never.</summary>
-    private static async Task WaitForOwnerAsync(Settings settings)
+    /// <returns>Null without an id, or if there is no such process.</returns>
+    private static Process? FindProcess(int? id)
     {
         try
         {
-            using var owner = settings.ExitWith is { } id ? Process.GetProcessById(id) : null;
-            await (owner?.WaitForExitAsync() ?? Task.Delay(Timeout.InfiniteTimeSpan));
+            return id is null ? null : Process.GetProcessById(id.Value);
         }
         catch (ArgumentException)
         {
-            // It has ended already.
+            // The caller tells the user.
+            return null;
         }
+    }
+
+    /// <returns>The internal error; null if the user ended the run.</returns>
+    private static async Task<Exception?> WaitForEndAsync(
+        MasterServer server, Task?[] ends, CancellationToken cancellationToken)
+    {
+        var stopped = Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
+        var first = await Task.WhenAny([stopped, server.Fault, .. ends.OfType<Task>()]);
+        return first == server.Fault ? await server.Fault : null;
     }
 
     /// <returns>Watches the configuration file; null if there is none.</returns>

@@ -45,6 +45,10 @@ public sealed class SurroundingsTests
             await mock.WaitForExitAsync().WaitAsync(Patience.Max);
             Assert.Equal(0, mock.ExitCode);
         }
+
+        var (code, _, errors) =
+            await MockProcess.RunAsync("--port", "0", "--exit-with", $"{int.MaxValue}");
+        Assert.Equal((2, $"--exit-with: there is no process {int.MaxValue}\n"), (code, errors));
     }
 
     private static async Task<(Process Mock, int Port)> StartAsync(params string[] options)
