@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Stories;
 internal sealed record Lapse(TimeSpan After, string Text, string Never);
 
 /// <summary>Knows the actions that give a framework no reason to launch a running task again, or
-/// to give up its stream. <c>grade</c> has the same guards.</summary>
+/// to give up its stream. <c>grade</c> checks these and a few more.</summary>
 internal static class Lapses
 {
     // A framework that closes its stream later may have missed heartbeats.
@@ -18,10 +18,10 @@ internal static class Lapses
         || rules.Any(rule => rule.Definition.Id is "master.failover" or "update.duplicate"
             || rule.Definition.Id.StartsWith("conn.", StringComparison.Ordinal));
 
-    /// <summary>Whether a rule has just sent something unusual that is valid.</summary>
-    public static bool ForbidsClosing(FaultRule rule, Instant now) =>
+    /// <summary>Whether a rule has just sent a framework something unusual but valid.</summary>
+    public static bool ForbidsClosing(FaultRule rule, Framework framework, Instant now) =>
         rule.Definition.Id is "wire.unknown" or "wire.fragment"
-        && now - rule.LastFiredAt <= ReactionTime;
+        && now - rule.LastFiredAt <= ReactionTime && rule.Concerns(FaultSubject.Of(framework));
 
     /// <summary>Whether an update lets a framework replace a task that may still run.</summary>
     public static bool AllowsCopies(in JournalEntry update) => update.State

@@ -278,12 +278,15 @@ internal sealed class StoryRecorder(Simulator simulator)
         {
             _stories.ForEach(story => story.ForbidsCopies = false);
         }
-        else if (entry is { Kind: JournalKind.Stream, Type: "closed by client" })
+        else if (entry is { Kind: JournalKind.Stream, Type: "closed by client" }
+            && entry.Framework is { } name
+            && simulator.FrameworkTable.Known.FirstOrDefault(one => one.Info.Name == name)
+                is { } framework)
         {
             var now = simulator.Now;
             foreach (var rule in simulator.Faults.Rules)
             {
-                if (Lapses.ForbidsClosing(rule, now)
+                if (Lapses.ForbidsClosing(rule, framework, now)
                     && _rules.TryGetValue(rule.Number, out var story))
                 {
                     story.Add(Lapses.OfClosing(now - story.Head.Time));
