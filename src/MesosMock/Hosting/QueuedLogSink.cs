@@ -59,7 +59,7 @@ internal sealed class QueuedLogSink : ILogEventSink, IDisposable
             if (_queue.Count == 0 && Interlocked.Exchange(ref _dropped, 0) is > 0 and var count)
             {
                 _target.Warning(
-                    "{Count} lines of the log were dropped: standard error was not read", count);
+                    "{Count} log lines were dropped: standard error was read too slowly", count);
             }
         }
     }
