@@ -5,8 +5,9 @@ namespace MesosMock.EndToEndTests;
 /// <summary>Other programs that tests run.</summary>
 internal static class Programs
 {
-    // Some of them are compilers.
-    private static readonly TimeSpan TimeMax = TimeSpan.FromMinutes(5);
+    // It only ends a program that hangs. Some of them are compilers, which take minutes on a busy
+    // computer, so it is far above the time of any of them.
+    private static readonly TimeSpan TimeMax = TimeSpan.FromMinutes(25);
 
     /// <summary>Runs a program that ends by itself.</summary>
     public static async Task<(int ExitCode, string Output, string Errors)> RunAsync(
