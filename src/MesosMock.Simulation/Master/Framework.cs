@@ -9,6 +9,7 @@ namespace MesosMock.Simulation.Master;
 internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant registeredAt)
     : IHasView
 {
+    private readonly Dictionary<string, RoleSubscription> _rolesByName = [];
     private FrameworkView? _view;
 
     public FrameworkId Id { get; } = id;
@@ -158,17 +159,20 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
     /// <inheritdoc/>
     public void Changed() => _view = null;
 
-    public RoleSubscription? FindRole(string role)
-    {
-        foreach (var subscription in Roles)
-        {
-            if (subscription.Role == role)
-            {
-                return subscription;
-            }
-        }
+    public RoleSubscription? FindRole(string role) => _rolesByName.GetValueOrDefault(role);
 
-        return null;
+    public void AddRole(RoleSubscription subscription)
+    {
+        Roles.Add(subscription);
+        _rolesByName.Add(subscription.Role, subscription);
+        Changed();
+    }
+
+    public void RemoveRole(RoleSubscription subscription)
+    {
+        Roles.Remove(subscription);
+        _rolesByName.Remove(subscription.Role);
+        Changed();
     }
 
     private void Set<T>(ref T field, T value)

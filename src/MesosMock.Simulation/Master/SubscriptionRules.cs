@@ -86,7 +86,8 @@ internal static class RoleSubscriptions
     {
         var roles = FrameworkInfoValidation.RolesOf(framework.Info);
         framework.Constrain(constraints);
-        foreach (var left in framework.Roles.Where(role => !roles.Contains(role.Role)).ToArray())
+        var (wanted, quiet) = (roles.ToHashSet(), suppressed.ToHashSet());
+        foreach (var left in framework.Roles.Where(role => !wanted.Contains(role.Role)).ToArray())
         {
             Leave(simulator, framework, left);
         }
@@ -94,7 +95,7 @@ internal static class RoleSubscriptions
         foreach (var role in roles)
         {
             var subscription = framework.FindRole(role) ?? Enter(simulator, framework, role);
-            Set(simulator, subscription, suppressed.Contains(role));
+            Set(simulator, subscription, quiet.Contains(role));
         }
 
         // Answers to inverse offers are forgotten even if no role was revived (reviveRoles).
@@ -109,15 +110,13 @@ internal static class RoleSubscriptions
         }
 
         simulator.Allocator.Remove(left);
-        framework.Roles.Remove(left);
-        framework.Changed();
+        framework.RemoveRole(left);
     }
 
     private static RoleSubscription Enter(Simulator simulator, Framework framework, string role)
     {
         var subscription = new RoleSubscription(framework, role);
-        framework.Roles.Add(subscription);
-        framework.Changed();
+        framework.AddRole(subscription);
         simulator.Allocator.Add(subscription);
         return subscription;
     }

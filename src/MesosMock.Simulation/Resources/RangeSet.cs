@@ -104,27 +104,25 @@ internal sealed class RangeSet : IEquatable<RangeSet>
         }
 
         var (mine, cuts) = (Joined, other.Joined);
-        var kept = new List<ulong>(mine.bounds.Length + 2);
-        var cut = 0;
-        for (var i = 0; i < mine.RangeCount; i++)
+        var kept = new List<ulong>();
+        var (cut, first) = (0, cuts.IsEmpty ? mine.RangeCount : mine.FindFrom(cuts.BeginOf(0)));
+        var last = first;
+        for (; last < mine.RangeCount && mine.BeginOf(last) <= cuts.bounds[^1]; last++)
         {
-            cut = CutOut(kept, mine.BeginOf(i), mine.EndOf(i), cuts, cut);
+            cut = CutOut(kept, mine.BeginOf(last), mine.EndOf(last), cuts, cut);
         }
 
-        return Wrap(kept);
+        ulong[] all =
+            [.. mine.bounds.AsSpan(0, 2 * first), .. kept, .. mine.bounds.AsSpan(2 * last)];
+        return all.Length == 0 ? Empty : new(all, isJoined: true);
     }
 
     public bool Contains(RangeSet other)
     {
         var (all, wanted) = (Joined, other.Joined);
-        var mine = 0;
         for (var i = 0; i < wanted.RangeCount; i++)
         {
-            while (mine < all.RangeCount && all.EndOf(mine) < wanted.BeginOf(i))
-            {
-                mine++;
-            }
-
+            var mine = all.FindFrom(wanted.BeginOf(i));
             if (mine == all.RangeCount || all.BeginOf(mine) > wanted.BeginOf(i)
                 || all.EndOf(mine) < wanted.EndOf(i))
             {
@@ -163,6 +161,13 @@ internal sealed class RangeSet : IEquatable<RangeSet>
         }
 
         return text.Append(']').ToString();
+    }
+
+    /// <summary>The first of these joined ranges that does not end before a number.</summary>
+    private int FindFrom(ulong number)
+    {
+        var place = bounds.AsSpan().BinarySearch(number);
+        return (place < 0 ? ~place : place) / 2;
     }
 
     private static RangeSet Join(ulong[] bounds)

@@ -16,6 +16,9 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 {
     public static readonly ResourceSet Empty = new([]);
 
+    // With more items than this, a search for each makes the time grow with their square.
+    private const int SearchedMax = 32;
+
     private readonly ResourceItem[] items;
 
     // All are computed on first use. A second computation gives the same result, so concurrent
@@ -75,9 +78,18 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     public static ResourceSet Sum(IEnumerable<ResourceSet> sets)
     {
         ResourceItem[] merged = [];
-        var count = 0;
+        var (count, added) = (0, 0);
+
+        // Each addition copies the ranges so far, so many sets are summed in parts.
+        List<ResourceSet>? parts = null;
         foreach (var set in sets)
         {
+            if (added++ == SearchedMax)
+            {
+                (parts ??= []).Add(new(merged[..count]));
+                (count, added) = (0, 1);
+            }
+
             if (count + set.items.Length > merged.Length)
             {
                 Array.Resize(ref merged, 2 * (count + set.items.Length));
@@ -86,7 +98,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             count = Append(set.items, merged, count);
         }
 
-        return new ResourceSet(Trim(merged, count)).OrEmpty();
+        var last = new ResourceSet(Trim(merged, count)).OrEmpty();
+        return parts is null ? last : Sum([.. parts, last]);
     }
 
     /// <summary>
@@ -346,10 +359,14 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     private static int Append(ReadOnlySpan<ResourceItem> added, ResourceItem[] merged, int count)
     {
         var next = 0;
+        var keys = added.Length > SearchedMax
+            ? merged.Take(count).Select(item => item.Key).ToHashSet()
+            : null;
         foreach (ref readonly var item in added)
         {
             var isAddable = !item.Key.IsExclusive || item.Key.Details.IsShared;
-            var place = isAddable ? Find(merged.AsSpan(0, count), item, next) : -1;
+            var isNew = keys?.Add(item.Key) == true;
+            var place = isAddable && !isNew ? Find(merged.AsSpan(0, count), item, next) : -1;
             if (place < 0)
             {
                 merged[count++] = item;

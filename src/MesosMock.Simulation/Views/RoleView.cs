@@ -87,17 +87,15 @@ internal sealed class RoleViews
 
     private void KeepOnly(string[] listed)
     {
+        HashSet<Role> kept = [];
         foreach (var name in listed)
         {
-            At(name);
+            ForEachUpwards(name, role => kept.Add(role));
         }
 
-        foreach (var name in _roles.Keys.ToArray())
+        foreach (var (name, _) in _roles.Where(role => !kept.Contains(role.Value)).ToArray())
         {
-            if (!listed.Any(role => role == name || RoleNames.IsStrictSubroleOf(role, name)))
-            {
-                _roles.Remove(name);
-            }
+            _roles.Remove(name);
         }
     }
 
@@ -115,13 +113,12 @@ internal sealed class RoleViews
 
         foreach (var used in framework.UsedByRole)
         {
-            ForEachUpwards(used.Role, role => role.Used = role.Used.Add(used.Resources.Set));
+            ForEachUpwards(used.Role, role => role.Used.Add(used.Resources.Set));
         }
 
         foreach (var offered in framework.OfferedByRole)
         {
-            ForEachUpwards(
-                offered.Role, role => role.Offered = role.Offered.Add(offered.Resources.Set));
+            ForEachUpwards(offered.Role, role => role.Offered.Add(offered.Resources.Set));
         }
     }
 
@@ -138,7 +135,7 @@ internal sealed class RoleViews
             var part = ResourceSet.Of([item]);
             ForEachUpwards(
                 item.Key.ReservationRole!, // only reserved items come here
-                role => role.Reserved = role.Reserved.Add(part));
+                role => role.Reserved.Add(part));
         }
 
         foreach (var item in reserved.Subtract(agent.Used.Set.Reserved).Items)
@@ -146,7 +143,7 @@ internal sealed class RoleViews
             var part = ResourceSet.Of([item]);
             ForEachUpwards(
                 item.Key.ReservationRole!, // as above
-                role => role.ReservedIdle = role.ReservedIdle.Add(part));
+                role => role.ReservedIdle.Add(part));
         }
     }
 
@@ -175,13 +172,13 @@ internal sealed class RoleViews
 
         public List<FrameworkId> SuppressedIds { get; } = [];
 
-        public ResourceSet Used { get; set; } = ResourceSet.Empty;
+        public List<ResourceSet> Used { get; } = [];
 
-        public ResourceSet Offered { get; set; } = ResourceSet.Empty;
+        public List<ResourceSet> Offered { get; } = [];
 
-        public ResourceSet Reserved { get; set; } = ResourceSet.Empty;
+        public List<ResourceSet> Reserved { get; } = [];
 
-        public ResourceSet ReservedIdle { get; set; } = ResourceSet.Empty;
+        public List<ResourceSet> ReservedIdle { get; } = [];
 
         public RoleView ToView(string name, RoleSettings settings) => new()
         {
@@ -190,10 +187,10 @@ internal sealed class RoleViews
             SuppressedIds = SuppressedIds,
             Weight = settings.WeightOf(name),
             Quota = settings.QuotaOf(name).ToConfig(name),
-            Used = new(Used),
-            Offered = new(Offered),
-            Reserved = new(Reserved),
-            ReservedIdle = new(ReservedIdle),
+            Used = new(ResourceSet.Sum(Used)),
+            Offered = new(ResourceSet.Sum(Offered)),
+            Reserved = new(ResourceSet.Sum(Reserved)),
+            ReservedIdle = new(ResourceSet.Sum(ReservedIdle)),
         };
     }
 }

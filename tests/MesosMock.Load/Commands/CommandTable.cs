@@ -14,6 +14,7 @@ internal static class CommandTable
         ["table"] = TableCommand.RunAsync,
         ["state"] = StateCommand.RunAsync,
         ["growth"] = GrowthCommand.RunAsync,
+        ["inputs"] = InputsCommand.RunAsync,
         ["soak"] = SoakCommand.RunAsync,
         ["console"] = ConsoleCommand.RunAsync,
         ["lint"] = PairCommands.RunLintAsync,

@@ -48,6 +48,19 @@ internal sealed class TargetProcess : ITarget
             configuration);
     }
 
+    /// <summary>Starts a published mock with one file as its input.</summary>
+    /// <param name="path">Its executable.</param>
+    /// <param name="text">The content of the file.</param>
+    /// <param name="flags">Its flags; the last one takes the file.</param>
+    public static async Task<TargetProcess> StartWithFileAsync(
+        string path, string text, IEnumerable<string> flags)
+    {
+        var file = Path.GetTempFileName();
+        await File.WriteAllTextAsync(file, text);
+        return await StartAsync(
+            new(path, ["--headless", "--port", "0", "--log-level", "error", .. flags, file]), file);
+    }
+
     /// <summary>Starts a project that says where it listens, as the mock does.</summary>
     public static Task<TargetProcess> StartProjectAsync(string project) => StartAsync(
         new("dotnet", ["run", "--project", project, "--", "run", "--headless", "--port", "0"])

@@ -102,7 +102,7 @@ internal sealed class FaultRule
             _successors.Add(Simulator.Targets.Tasks(Target));
         }
 
-        Simulator.Faults.Refresh();
+        Simulator.Faults.Refresh(this);
         Fault.OnArmed();
         OfferStreams(() => true);
         OfferTasks(() => true);
@@ -126,7 +126,7 @@ internal sealed class FaultRule
         }
 
         _forced++;
-        Simulator.Faults.Refresh();
+        Simulator.Faults.Refresh(this);
         OfferStreams(() => _forced > 0);
         OfferTasks(() => _forced > 0);
         return 0;
@@ -141,7 +141,7 @@ internal sealed class FaultRule
             _forced = 0;
             _schedule.Stop();
             Tell(FaultMoment.Disarmed, "");
-            Simulator.Faults.Refresh();
+            Simulator.Faults.Refresh(this);
         }
     }
 
@@ -247,7 +247,7 @@ internal sealed class FaultRule
         Tell(state == FaultState.Healed ? FaultMoment.Healed : FaultMoment.Expired, "");
         Fault.Heal();
         _held.Clear();
-        Simulator.Faults.Refresh();
+        Simulator.Faults.Refresh(this);
     }
 
     private bool MayFire(double draw) =>

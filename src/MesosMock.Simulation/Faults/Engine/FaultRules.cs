@@ -141,25 +141,25 @@ internal sealed class FaultRules(Simulator simulator)
         return rules;
     }
 
-    /// <summary>Updates the lists of the injection points.</summary>
-    public void Refresh()
+    /// <summary>Updates the lists of the injection points that a rule belongs to.</summary>
+    public void Refresh(FaultRule changed)
     {
-        Calls = Alive<ICallFault>();
-        Events = Alive<IEventFault>();
-        Launches = Alive<ILaunchFault>();
-        Kills = Alive<IKillFault>();
-        Lives = Alive<ITaskStageFault>();
-        Offers = Alive<IOfferFault>();
-        Streams = Alive<IStreamFault>();
+        Calls = Alive(Calls, changed);
+        Events = Alive(Events, changed);
+        Launches = Alive(Launches, changed);
+        Kills = Alive(Kills, changed);
+        Lives = Alive(Lives, changed);
+        Offers = Alive(Offers, changed);
+        Streams = Alive(Streams, changed);
         var wereDoors = Doors is not null;
-        Doors = Alive<ISubscribeFault>();
+        Doors = Alive(Doors, changed);
         if (wereDoors != Doors is not null)
         {
             simulator.Emit(new Effect.AskBeforeSubscribe(Doors is not null));
         }
 
         var wereReads = Reads is not null;
-        Reads = Alive<IReadFault>();
+        Reads = Alive(Reads, changed);
         if (wereReads != Reads is not null)
         {
             simulator.Emit(new Effect.AskBeforeRead(Reads is not null));
@@ -199,9 +199,14 @@ internal sealed class FaultRules(Simulator simulator)
         one with { Parameters = other.Parameters } == other
         && one.Parameters.SequenceEqual(other.Parameters);
 
-    private T[]? Alive<T>()
+    private T[]? Alive<T>(T[]? before, FaultRule changed)
         where T : class
     {
+        if (changed.Fault is not T)
+        {
+            return before;
+        }
+
         T[] alive = [.. _rules.Where(rule => rule.IsAlive).Select(rule => rule.Fault).OfType<T>()];
         return alive.Length == 0 ? null : alive;
     }

@@ -92,9 +92,15 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
             entry.Share = entry.Allocated.ShareOf(_capacity) / entry.Weight;
         }
 
-        // Insertion sort: the lists are short and nearly sorted, because only one share changed.
-        for (var place = 1; place < entries.Count; place++)
+        // Insertion sort, as long as the list proves nearly sorted: mostly only one share changed.
+        for (var (place, moves) = (1, 0); place < entries.Count; place++)
         {
+            if (moves > 2 * entries.Count)
+            {
+                entries.Sort((one, other) => one == other ? 0 : one.Precedes(other) ? -1 : 1);
+                return;
+            }
+
             var moving = entries[place];
             var hole = place;
             for (; hole > 0 && moving.Precedes(entries[hole - 1]); hole--)
@@ -103,6 +109,7 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
             }
 
             entries[hole] = moving;
+            moves += place - hole;
         }
     }
 
@@ -137,7 +144,7 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
             && node.Weight == RoleSettings.DefaultWeight
             && node.Allocated.IsZero)
         {
-            parent.Children.Remove(node);
+            parent.Remove(node);
             node = parent;
         }
     }
@@ -180,6 +187,8 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
 
     private sealed class RoleNode(string name, RoleNode? parent) : ShareEntry(name)
     {
+        private readonly Dictionary<string, RoleNode> _byName = [];
+
         public RoleNode? Parent { get; } = parent;
 
         public List<RoleNode> Children { get; } = [];
@@ -188,17 +197,19 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
 
         public RoleNode Child(string part)
         {
-            foreach (var child in Children)
+            if (!_byName.TryGetValue(part, out var child))
             {
-                if (child.Name == part)
-                {
-                    return child;
-                }
+                _byName[part] = child = new(part, this);
+                Children.Add(child);
             }
 
-            var added = new RoleNode(part, this);
-            Children.Add(added);
-            return added;
+            return child;
+        }
+
+        public void Remove(RoleNode child)
+        {
+            _byName.Remove(child.Name);
+            Children.Remove(child);
         }
     }
 

@@ -72,30 +72,33 @@ internal static class ResourceValidation
 
     private static string? ValidateRanges(Repeated<ValueRange> ranges)
     {
-        // Ascending ranges are the common case and need no comparison of each with each.
+        // Ascending ranges are the common case and need no search.
         if (IsAscending(ranges))
         {
             return null;
         }
 
-        for (var i = 0; i < ranges.Count; i++)
+        // Mesos sees an overlap only if a later range begins inside an earlier one, and reports the
+        // first range that is wrong. So this goes backwards, and keeps the last error.
+        string? error = null;
+        var later = new SortedSet<ulong>();
+        for (var i = ranges.Count - 1; i >= 0; i--)
         {
-            if (ranges[i].Begin > ranges[i].End)
-            {
-                return "Invalid ranges resource: begin > end";
-            }
-
-            // Mesos sees an overlap only if a later range begins inside an earlier one.
-            for (var j = i + 1; j < ranges.Count; j++)
-            {
-                if (ranges[i].Begin <= ranges[j].Begin && ranges[j].Begin <= ranges[i].End)
-                {
-                    return "Invalid ranges resource: overlapping ranges";
-                }
-            }
+            var (begin, end) = (ranges[i].Begin, ranges[i].End);
+            error = begin > end ? "Invalid ranges resource: begin > end"
+                : HasAny(later, begin, end) ? "Invalid ranges resource: overlapping ranges"
+                : error;
+            later.Add(begin);
         }
 
-        return null;
+        return error;
+    }
+
+    // Count and Any() would visit all numbers of the view.
+    private static bool HasAny(SortedSet<ulong> numbers, ulong begin, ulong end)
+    {
+        using var between = numbers.GetViewBetween(begin, end).GetEnumerator();
+        return between.MoveNext();
     }
 
     private static bool IsAscending(Repeated<ValueRange> ranges)
