@@ -15,9 +15,23 @@ internal sealed class Inheritance(Simulator simulator)
     // Tasks of agents that have not registered yet.
     private readonly Dictionary<AgentId, List<TaskRecord>> _waiting = [];
 
-    /// <summary>Takes a part of a state; its frameworks come no later than their tasks.</summary>
+    // Their dynamic reservations and volumes.
+    private readonly Dictionary<AgentId, ResourceSet> _checkpointed = [];
+
+    /// <summary>Takes a part of a state. Its agents, with only what they have checkpointed as their
+    /// resources, and its frameworks come no later than their tasks.</summary>
     public void Take(GetStateResponse state)
     {
+        foreach (var saved in state.GetAgents?.Agents ?? [])
+        {
+            var id = saved.AgentInfo.Id ?? default;
+            _checkpointed[id] = ResourceSet.FromWire(saved.TotalResources);
+            if (simulator.AgentTable.TryFindRegistered(id, out var agent))
+            {
+                OnRegistered(agent);
+            }
+        }
+
         foreach (var framework in state.GetFrameworks?.Frameworks ?? [])
         {
             Enter(framework.FrameworkInfo);
@@ -46,12 +60,31 @@ internal sealed class Inheritance(Simulator simulator)
     /// <summary>An agent registers, and tells of the tasks that it has.</summary>
     public void OnRegistered(Agent agent)
     {
+        if (_checkpointed.Count > 0 && _checkpointed.Remove(agent.Id, out var kept))
+        {
+            Restore(kept, agent);
+        }
+
         if (_waiting.Count > 0 && _waiting.Remove(agent.Id, out var tasks))
         {
             foreach (var task in tasks)
             {
                 Place(task, agent);
             }
+        }
+    }
+
+    private void Restore(ResourceSet kept, Agent agent)
+    {
+        var source = CheckpointedResources.SourceOf(kept);
+        if (simulator.Allocator.IsFree(agent, source))
+        {
+            simulator.Allocator.ConvertFree(agent, source, kept);
+        }
+        else
+        {
+            simulator.Warn($"The reservations of agent {agent.Id.Value} are left out: it has no "
+                + "room for them");
         }
     }
 
@@ -158,6 +191,11 @@ internal sealed class Inheritance(Simulator simulator)
             {
                 found = found.Add(reserved);
             }
+            else if (given.Items is [{ Key.IsUnreserved: true } sum]
+                && Gather(sum, agent.Unallocated.Subtract(found).AllocatableTo(role)) is { } parts)
+            {
+                found = found.Add(parts);
+            }
             else
             {
                 return null;
@@ -165,6 +203,25 @@ internal sealed class Inheritance(Simulator simulator)
         }
 
         return found;
+    }
+
+    /// <summary>Takes a sum from several reservations; null if they do not have enough.</summary>
+    private static ResourceSet? Gather(ResourceItem sum, ResourceSet free)
+    {
+        List<ResourceItem> parts = [];
+        foreach (var item in free.Reserved.Add(free.Unreserved).Named(sum.Key.Name).Items)
+        {
+            if (item.Key.Kind == sum.Key.Kind && !sum.IsEmpty
+                && !(item.Key.IsExclusive && item.Amount > sum.Amount))
+            {
+                var rest = sum.Subtract(item);
+                var part = rest.IsEmpty ? sum : sum.Subtract(rest);
+                parts.Add(part with { Key = item.Key });
+                sum = rest;
+            }
+        }
+
+        return sum.IsEmpty ? ResourceSet.Of(parts) : null;
     }
 
     private static TaskInfo InfoOf(

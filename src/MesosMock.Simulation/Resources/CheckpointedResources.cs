@@ -48,6 +48,10 @@ internal static class CheckpointedResources
         return (total, null);
     }
 
+    /// <summary>What the kept resources were made from.</summary>
+    public static ResourceSet SourceOf(ResourceSet kept) =>
+        ResourceSet.Sum(kept.Items.ToArray().Select(item => SourceOf(item)));
+
     /// <summary>An agent can be started with static reservations only.</summary>
     private static ResourceSet SourceOf(in ResourceItem item)
     {

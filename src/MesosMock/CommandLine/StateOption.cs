@@ -43,7 +43,7 @@ internal sealed class StateOption
             return (_state, withTasks && _state is null ? $"{_tasks.Name}: needs {Name}" : null);
         }
 
-        (_state, var problem) = Read(path, () => File.OpenRead(path), withTasks);
+        (_state, var problem) = Read(path, () => File.OpenRead(path), withTasks, isForRun: true);
         return (_state, problem is null ? null : $"{Name}: {problem}");
     }
 
@@ -51,8 +51,9 @@ internal sealed class StateOption
     /// <param name="path">Its name for messages.</param>
     /// <param name="open">Opens it.</param>
     /// <param name="withTasks">Whether running tasks are wanted.</param>
+    /// <param name="isForRun">Whether a mock starts from it; else a file is written.</param>
     public static (SavedState? State, string? Problem) Read(
-        string path, Func<Stream> open, bool withTasks = false)
+        string path, Func<Stream> open, bool withTasks = false, bool isForRun = false)
     {
         if (path.Length == 0)
         {
@@ -62,7 +63,7 @@ internal sealed class StateOption
         try
         {
             using var file = open();
-            return (SavedState.Read(file, withTasks), null);
+            return (SavedState.Read(file, withTasks, isForRun), null);
         }
         catch (FormatException error)
         {

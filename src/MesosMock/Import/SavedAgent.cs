@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
+using MesosMock.Protocol.V1.Master;
 
 namespace MesosMock.Import;
 
@@ -33,7 +34,7 @@ internal sealed record SavedAgent
 /// Reads agents of <c>/state</c>, <c>/slaves</c> and <c>/state-summary</c>
 /// (src/master/readonly_handler.cpp, SlaveWriter), and of GET_STATE and GET_AGENTS.
 /// </summary>
-internal sealed class SavedAgentReader(ImportNotes notes)
+internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
 {
     private const string Noun = "agent";
 
@@ -48,7 +49,10 @@ internal sealed class SavedAgentReader(ImportNotes notes)
         "allocated_resources", "framework_ids", "webui_hostname", "webui_port",
     };
 
-    private readonly SavedResources _resources = new(notes, Noun);
+    private readonly SavedResources _resources = new(notes, Noun, isForRun);
+
+    /// <summary>The agents that have dynamic reservations or volumes, with only those.</summary>
+    public List<GetAgentsResponseAgent> Checkpointed { get; } = [];
 
     public SavedAgent Read(JsonElement agent)
     {
@@ -66,7 +70,19 @@ internal sealed class SavedAgentReader(ImportNotes notes)
             read = read with { Hostname = "" };
         }
 
-        return read with { Resources = _resources.Of(agent) };
+        var (text, kept) = _resources.Of(agent, hasId: read.Id.Length > 0);
+        if (!kept.IsEmpty)
+        {
+            Checkpointed.Add(new()
+            {
+                AgentInfo = new() { Id = new(read.Id), Hostname = read.Hostname },
+                Active = true,
+                Version = "",
+                TotalResources = kept.ToWire(new(null, HasRefinement: true)),
+            });
+        }
+
+        return read with { Resources = text };
     }
 
     /// <summary>Reads the fault domain of a master or an agent.</summary>

@@ -12,7 +12,9 @@ namespace MesosMock.Import;
 /// </summary>
 /// <param name="notes">Takes what does not fit.</param>
 /// <param name="noun">Whose resources they are, for the notes.</param>
-internal sealed class SavedResources(ImportNotes notes, string noun)
+/// <param name="isForRun">Whether dynamic reservations and volumes stay what they are. A
+/// configuration file cannot hold them.</param>
+internal sealed class SavedResources(ImportNotes notes, string noun, bool isForRun)
 {
     private const string RevocableSuffix = "_revocable";
 
@@ -23,8 +25,11 @@ internal sealed class SavedResources(ImportNotes notes, string noun)
     // A note counts agents or tasks, not their resources.
     private readonly HashSet<string> _noted = [];
 
-    /// <summary>Returns an agent's resources as the configuration takes them.</summary>
-    public string Of(JsonElement agent)
+    /// <summary>Returns an agent's resources as the configuration takes them, and the dynamic
+    /// reservations and volumes that are made of them.</summary>
+    /// <param name="agent">The agent.</param>
+    /// <param name="hasId">Whether it has an id, by which it gets those back.</param>
+    public (string Text, ResourceSet Checkpointed) Of(JsonElement agent, bool hasId)
     {
         _noted.Clear();
         var all = agent.Find("total_resources") is { } total ? Read(total)
@@ -32,7 +37,10 @@ internal sealed class SavedResources(ImportNotes notes, string noun)
                 ? [.. Read(free), .. ReadReserved(agent)]
             : agent.Find("agent_info")?.Find("resources") is { } given ? Read(given)
             : Sums(agent);
-        return Write(ResourceSet.FromWire([.. all.Select(Simplify).OfType<Resource>()]));
+        var read = ResourceSet.FromWire(
+            [.. all.Select(one => Simplify(one, isForRun && hasId)).OfType<Resource>()]);
+        var kept = CheckpointedResources.Of(read);
+        return (Write(read.Subtract(kept).Add(CheckpointedResources.SourceOf(kept))), kept);
     }
 
     /// <summary>Returns the resources of a task or an executor.</summary>
@@ -47,7 +55,7 @@ internal sealed class SavedResources(ImportNotes notes, string noun)
         var allocation = new ResourceAllocationInfo { Role = role ?? "*" };
         return
         [
-            .. all.Select(one => Simplify(one) is { } simple
+            .. all.Select(one => Simplify(one, isForRun) is { } simple
                 ? simple with { AllocationInfo = one.AllocationInfo ?? allocation }
                 : null).OfType<Resource>(),
         ];
@@ -110,15 +118,25 @@ internal sealed class SavedResources(ImportNotes notes, string noun)
     }
 
     /// <summary>
-    /// Turns a resource into one that an agent may have from its start. No flag of an agent takes
-    /// dynamic reservations or volumes (src/common/resources.cpp, Resources::parse).
+    /// Turns a resource into one that the mock can have. No flag of an agent takes dynamic
+    /// reservations or volumes (src/common/resources.cpp, Resources::parse).
     /// </summary>
-    private Resource? Simplify(Resource resource)
+    private Resource? Simplify(Resource resource, bool keepsDynamic)
     {
         if (resource.Revocable is not null)
         {
             Note("revocable resources left out");
             return null;
+        }
+
+        if (resource.ProviderId is not null)
+        {
+            Note("resources of resource providers made the agent's own");
+        }
+
+        if (keepsDynamic)
+        {
+            return resource with { ProviderId = null, AllocationInfo = null };
         }
 
         var role = resource.Reservations is { Count: > 0 } all ? all[^1].Role : resource.Role;
@@ -131,11 +149,6 @@ internal sealed class SavedResources(ImportNotes notes, string noun)
         if (resource.Disk?.Persistence is not null)
         {
             Note("volumes made plain disk, reserved for the same role");
-        }
-
-        if (resource.ProviderId is not null)
-        {
-            Note("resources of resource providers made the agent's own");
         }
 
         return new()

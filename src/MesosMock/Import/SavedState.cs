@@ -17,10 +17,10 @@ internal sealed class SavedState
 
     public List<SavedAgent> Agents { get; } = [];
 
-    /// <summary>Frameworks and running tasks, in parts; empty if they are not wanted.</summary>
+    /// <summary>Dynamic reservations, volumes, frameworks and running tasks, in parts.</summary>
     public IReadOnlyList<GetStateResponse> Running { get; set; } = [];
 
-    /// <summary>Whether agents keep their ids, as they do whenever tasks are wanted.</summary>
+    /// <summary>Whether agents keep their ids, as tasks, reservations and volumes need.</summary>
     public bool KeepsIds { get; set; }
 
     /// <summary>What the mock will not have.</summary>
@@ -29,16 +29,17 @@ internal sealed class SavedState
     /// <summary>Reads a file, whatever saved it.</summary>
     /// <param name="file">The bytes of the file.</param>
     /// <param name="withTasks">Whether running tasks are wanted.</param>
+    /// <param name="isForRun">Whether a mock starts from it; else a file is written.</param>
     /// <exception cref="FormatException">It is no state; the message says why, without the name of
     /// the file.</exception>
-    public static SavedState Read(Stream file, bool withTasks = false)
+    public static SavedState Read(Stream file, bool withTasks = false, bool isForRun = false)
     {
         JsonPuller? json = null;
         try
         {
             using var content = SavedAnswer.Open(file);
             json = new(content);
-            var reader = new SavedStateReader(json, withTasks);
+            var reader = new SavedStateReader(json, withTasks, isForRun || withTasks);
             return reader.Read();
         }
         catch (JsonException)
@@ -86,11 +87,11 @@ internal sealed class SavedStateReader
     private readonly List<string> _names = [];
     private bool _hasAgents;
 
-    public SavedStateReader(JsonPuller json, bool withTasks)
+    public SavedStateReader(JsonPuller json, bool withTasks, bool isForRun)
     {
         _json = json;
         _tasks = withTasks ? new(_state.Notes) : null;
-        _agents = new(_state.Notes);
+        _agents = new(_state.Notes, isForRun);
     }
 
     private ImportNotes Notes => _state.Notes;
@@ -98,13 +99,19 @@ internal sealed class SavedStateReader
     public SavedState Read()
     {
         _json.Object(ReadMember);
-        _state.Running = _tasks?.Parts() ?? [];
-        _state.KeepsIds = _tasks is not null;
-        NoteWhatIsNotTold();
+        var running = _tasks?.Parts() ?? [];
+        _state.Running =
+        [
+            .. _agents.Checkpointed.Chunk(SavedTasks.PartMax).Select(
+                part => new GetStateResponse { GetAgents = new() { Agents = [.. part] } }),
+            .. running,
+        ];
+        _state.KeepsIds = _tasks is not null || _agents.Checkpointed.Count > 0;
+        NoteWhatIsNotTold(hasTasks: running.Count > 0);
         return _state.Agents.Count > 0 ? _state : throw new FormatException(FindProblem());
     }
 
-    private void NoteWhatIsNotTold()
+    private void NoteWhatIsNotTold(bool hasTasks)
     {
         if (_state.Domain.Region is null && _state.Agents.Exists(agent => agent.Region is not null))
         {
@@ -113,8 +120,9 @@ internal sealed class SavedStateReader
         }
 
         // The text of a reserved resource has its role in parentheses, or in JSON.
-        if (_state.Running.Count > 0 && !_names.Contains("get_tasks") && _state.Agents.Exists(
-            agent => agent.Resources.Contains('(') || agent.Resources.Contains("\"role\"")))
+        var hasReserved = _agents.Checkpointed.Count > 0 || _state.Agents.Exists(
+            agent => agent.Resources.Contains('(') || agent.Resources.Contains("\"role\""));
+        if (hasTasks && hasReserved && !_names.Contains("get_tasks"))
         {
             Notes.Add("tasks take unreserved resources, since /state does not tell which "
                 + "reservations they hold; GET_STATE does");

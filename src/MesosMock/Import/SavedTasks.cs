@@ -16,12 +16,13 @@ internal sealed class SavedTasks(ImportNotes notes)
 {
     private const string Noun = "task";
 
-    // One command with all tasks of a large cluster would be a line of gigabytes in a record.
-    private const int PartMax = 1000;
+    /// <summary>One command with a whole large cluster would be a line of gigabytes in a record.
+    /// </summary>
+    public const int PartMax = 1000;
 
     private const int SharedMax = 10_000;
 
-    private readonly SavedResources _resources = new(notes, Noun);
+    private readonly SavedResources _resources = new(notes, Noun, isForRun: true);
     private readonly Dictionary<string, object> _shared = [];
     private readonly List<FrameworkInfo> _frameworks = [];
     private readonly List<GetExecutorsResponseExecutor> _executors = [];

@@ -6,6 +6,10 @@ namespace MesosMock.Tests.Import;
 /// <summary>Tasks of a saved state that run from the start.</summary>
 public sealed class RunningTaskTests
 {
+    private const string Volume = """
+        "disk": {"persistence": {"id": "data"}, "volume": {"container_path": "d", "mode": "RW"}},
+        """;
+
     // src/common/http.cpp, json of Task; src/master/readonly_handler.cpp, FullFrameworkWriter.
     private const string State =
         """
@@ -141,6 +145,57 @@ public sealed class RunningTaskTests
         Assert.Equal("old-S4", with.Started.Cluster.Agents[0].Ids);
         Assert.Equal((2, "--with-tasks: needs --from-state\n"), (wrong.Code, wrong.Error));
     }
+
+    [Fact]
+    public void Dynamic_reservations_and_volumes_of_GET_STATE_stay_what_they_are()
+    {
+        var cluster = Start(out var notes, $$"""
+            {"get_state": {
+             "get_agents": {"agents": [{"agent_info": {"id": {"value": "S4"}, "hostname": "a"},
+               "total_resources": [{{Reserved("cpus", 1, "a")}}, {{Reserved("cpus", 2, "b")}},
+                 {{Reserved("disk", 9, "a", Volume)}}]}]},
+             "get_frameworks": {"frameworks": [
+               {"framework_info": {"id": {"value": "F"}, "name": "f", "user": "u"} }]},
+             "get_tasks": {"tasks": [{"name": "t", "task_id": {"value": "t"},
+               "framework_id": {"value": "F"}, "agent_id": {"value": "S4"}, "state": "TASK_RUNNING",
+               "resources": [{{Reserved("cpus", 2, "b")}}]}]} } }
+            """);
+
+        var framework =
+            cluster.Subscribe(TestCluster.InfoOf("f") with { Id = new("F"), Role = "db" });
+        cluster.Advance(2);
+
+        Assert.Empty(notes);
+        var offered = framework.Events.Last(one => one.Offers is not null).Offers!.Offers[0];
+        Assert.Equal(
+            [("cpus", 1, "a", null), ("disk", 9, "a", "data")],
+            offered.Resources.Select(one => (
+                one.Name,
+                one.Scalar?.Value,
+                one.Reservation?.Labels?.Items[0].Value,
+                one.Disk?.Persistence?.Id)).Order());
+    }
+
+    [Fact]
+    public void A_sum_of_a_task_is_taken_from_several_reservations()
+    {
+        var cluster = Start(out _, $$"""
+            {"slaves": [{"id": "S4", "hostname": "a", "unreserved_resources_full": [],
+              "reserved_resources_full":
+                {"db": [{{Reserved("cpus", 1, "a")}}, {{Reserved("cpus", 2, "b")}}]} }],
+             "frameworks": [{"id": "F", "name": "f", "user": "u", "role": "db", "tasks": [
+               {"id": "t", "name": "t", "framework_id": "F", "slave_id": "S4", "role": "db",
+                "state": "TASK_RUNNING", "resources": {"cpus": 2.5} }]}]}
+            """);
+
+        Assert.Equal(2.5, cluster.Cluster.View.Agents.Single().Used.Cpus);
+    }
+
+    private static string Reserved(string name, int amount, string label, string more = "") => $$"""
+        {"name": "{{name}}", "type": "SCALAR", "scalar": {"value": {{amount}} }, {{more}}
+         "reservations": [{"type": "DYNAMIC", "role": "db",
+           "labels": {"labels": [{"key": "id", "value": "{{label}}"}]} }]}
+        """;
 
     private static TestCluster Start(out IReadOnlyList<string> notes, string text = State)
     {
