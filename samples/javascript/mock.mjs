@@ -20,8 +20,9 @@ export async function startMesos(test, options = ["--keep-tasks-running", "--spe
     const answer = await fetch(`${api}/${route}`, {
       method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body),
     });
-    if (!answer.ok) throw new Error(`${JSON.stringify(body)}: ${await answer.text()}`);
-    return answer.json();
+    const content = await answer.json();
+    if (!answer.ok) throw new Error(content.report ?? `${JSON.stringify(body)}: ${content.error}`);
+    return content;
   }
 
   let after = 0;

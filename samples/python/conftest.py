@@ -53,7 +53,8 @@ class Mesos:
             with without_proxy.open(request) as answer:
                 return json.load(answer)
         except urllib.error.HTTPError as error:
-            raise AssertionError(f"{body}: {error.read().decode()}") from None
+            refusal = json.load(error)
+            raise AssertionError(refusal.get("report") or f"{body}: {refusal['error']}") from None
 
 
 @pytest.fixture

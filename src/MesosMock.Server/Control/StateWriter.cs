@@ -6,6 +6,9 @@ namespace MesosMock.Server.Control;
 /// <summary>Writes parts of a cluster as JSON.</summary>
 internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int offset, int limit)
 {
+    public static string StateOf(FrameworkView framework) =>
+        framework.IsConnected ? "connected" : "disconnected";
+
     public void Write(string part)
     {
         json.WritePropertyName(part);
@@ -123,7 +126,7 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
     {
         json.WriteString("id"u8, framework.Id.Value);
         json.WriteString("name"u8, framework.Info.Name);
-        json.WriteString("state"u8, framework.IsConnected ? "connected" : "disconnected");
+        json.WriteString("state"u8, StateOf(framework));
         json.WriteString("stream_id"u8, framework.StreamId);
         ControlAnswer.WriteList(json, "roles", framework.Roles.Select(role => role.Role));
         json.WriteNumber("tasks"u8, framework.Tasks.Count);

@@ -9,6 +9,9 @@ internal sealed class WaitHandler(EndpointServices services)
     /// <summary>Stands for the newest action's number, so that its effects count.</summary>
     public const string LastAction = "last-action";
 
+    // A journal may keep millions, and reading them holds up the cluster.
+    private const int ReportedEntriesMax = 100_000;
+
     private static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
 
     // .NET timers cannot wait longer.
@@ -36,14 +39,15 @@ internal sealed class WaitHandler(EndpointServices services)
         var isFromEntry = Has(request, "after", out var entry)
             && entry.ValueKind == JsonValueKind.Number;
         return services.Waits.Add(expression, after, countsAllFindings: !isFromEntry) is { } wait
-            ? await WaitAsync(context, wait, timeout).ConfigureAwait(false)
+            ? await WaitAsync(context, wait, timeout, request.GetProperty("expr").ToString())
+                .ConfigureAwait(false)
             : ControlAnswer.Refuse(
                 StatusCodes.Status503ServiceUnavailable,
                 $"{PendingWaits.WaitsMax} waits are under way already");
     }
 
     private async Task<ControlAnswer?> WaitAsync(
-        HttpContext context, PendingWait wait, TimeSpan timeout)
+        HttpContext context, PendingWait wait, TimeSpan timeout, string text)
     {
         try
         {
@@ -59,12 +63,20 @@ internal sealed class WaitHandler(EndpointServices services)
         {
             // Without this header OkHttp repeats a request after a 408, which doubles the limit.
             context.Response.Headers.RetryAfter = "1";
+
+            // The loop must not change the expression while it is described.
+            services.Waits.Remove(wait);
+            var unmet = wait.Expression.DescribeUnmet();
+            var report = await ReportAsync(
+                context, new($"within {timeout.TotalSeconds:0.###} s", text, unmet, wait.After))
+                .ConfigureAwait(false);
             return ControlAnswer.Of(
                 json =>
                 {
                     json.WriteString("error"u8, "it did not hold in time");
-                    ControlAnswer.WriteList(json, "nearest", wait.Expression.DescribeUnmet());
+                    ControlAnswer.WriteList(json, "nearest", unmet);
                     json.WriteBoolean("forgotten"u8, wait.Expression.IsForgotten);
+                    json.WriteString("report"u8, report);
                 },
                 StatusCodes.Status408RequestTimeout);
         }
@@ -78,6 +90,20 @@ internal sealed class WaitHandler(EndpointServices services)
         {
             services.Waits.Remove(wait);
         }
+    }
+
+    private async Task<string> ReportAsync(HttpContext context, FailedExpectation failed)
+    {
+        var view = await services.Loop.TakeViewAsync().ConfigureAwait(false);
+        var journal = services.Journal.Read(
+            services.Journal.Last - ReportedEntriesMax, ReportedEntriesMax, JournalQuery.All);
+        return FailureText.Of(
+            failed with
+            {
+                Repeat = [$"start the mock with --seed {view.Options.Seed}"],
+                JournalFile = "GET journal of the control API",
+            },
+            ReportedCluster.Of($"{context.Request.Host}", view, journal));
     }
 
     private string? Read(
@@ -243,6 +269,9 @@ internal sealed class PendingWait(WaitExpression expression, long after)
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public WaitExpression Expression => expression;
+
+    /// <summary>The entry after which calls and events count.</summary>
+    public long After { get; } = after;
 
     /// <summary>The number of the last entry that it observed.</summary>
     public long Seen { get; private set; } = after;

@@ -32,6 +32,22 @@ public sealed class FalseSuccessTests
         Assert.Equal((408, "1"), (answer.Status, answer.Header("Retry-After")));
     }
 
+    [Fact]
+    public async Task A_wait_that_ran_out_has_the_report_of_the_test_library()
+    {
+        await using var master = await OwnMaster.StartInRealTimeAsync();
+        using var framework = await Subscriber.SubscribeAsync(master.Port, Subscriber.IdleInfo);
+        await master.Control.DoAsync("agents add");
+
+        var (_, body) =
+            await master.Control.PostAsync("wait", """{"expr":"call(KILL)","timeout":"1ms"}""");
+
+        Assert.Matches(
+            @"(?s)^Expectation not met within 0.001 s .*seed \d+\).*expected: +call\(KILL\).*"
+                + "actions: .*agents add.*frameworks: .* connected.*<- event +SUBSCRIBED",
+            body.GetProperty("report").GetString());
+    }
+
     [Theory]
     [InlineData("null")]
     [InlineData("\"last-action\"")]

@@ -1,3 +1,4 @@
+using MesosMock.Server.Control;
 using MesosMock.Testing;
 
 namespace MesosMock.Tests.Testing;
@@ -40,7 +41,7 @@ public sealed class FailureTextTests
             Faults = [new() { Number = 1, Fault = "kill.lost", State = "armed", Fired = 3 }],
         };
 
-        var text = FailureText.Of(
+        var text = FailureReport.Of(
             failed, new("http://127.0.0.1:5050"), state, [Entry(1, "call", "SUBSCRIBE by web"),
                 Entry(2, "timer", "timer allocation"), Entry(3, "event", $"RESCIND {Master}-O2"),
                 Entry(4, "call", "later than the state")],
@@ -76,7 +77,7 @@ public sealed class FailureTextTests
                 .Select(i => new MockWait { Text = $"web-{i} waits" })],
         };
 
-        var text = FailureText.Of(
+        var text = FailureReport.Of(
             new("within 1 s", "event(ERROR)", [], 0), new("http://mock"), state, [], "none");
 
         Assert.Contains(
@@ -94,7 +95,7 @@ public sealed class FailureTextTests
     {
         var journal = Enumerable.Range(1, 50).Select(i => Entry(i, "event", $"E{i}")).ToArray();
 
-        var text = FailureText.Of(
+        var text = FailureReport.Of(
             new("within 1 s", "event(ERROR)", [], 0), new("http://mock"), AtOne, journal, "none");
 
         Assert.Contains("last messages: 20 of 50", text);
@@ -109,7 +110,7 @@ public sealed class FailureTextTests
         var journal = Enumerable.Range(1, 50)
             .Select(i => Entry(i, i <= 6 ? "action" : "call", $"E{i}")).ToArray();
 
-        var text = FailureText.Of(
+        var text = FailureReport.Of(
             new("within 1 s", "event(ERROR)", [], 0), new("http://mock"), AtOne, journal, "none");
 
         Assert.Contains("  actions:       12:00:02.000  E2\n", text);
@@ -124,7 +125,7 @@ public sealed class FailureTextTests
         var failed = new FailedExpectation(
             "within 1 s", $"{count} >= 4", ["count(task:web-*,agent=S1) is 3, not >= 4"], 0);
 
-        var text = FailureText.Of(failed, new("http://mock"), AtOne, [], "none");
+        var text = FailureReport.Of(failed, new("http://mock"), AtOne, [], "none");
 
         Assert.Contains($"seen:          {count} is 3, not >= 4", text);
     }
@@ -135,7 +136,7 @@ public sealed class FailureTextTests
         const string Name = "\e[31mred\e[0m\t\e[2J\a\u009b\r";
         var state = AtOne with { Frameworks = [new() { Name = Name }] };
 
-        var text = FailureText.Of(
+        var text = FailureReport.Of(
             new("within 1 s", "event(ERROR)", [], 0),
             new("http://mock"),
             state,

@@ -1,0 +1,246 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Server.Control;
+
+/// <summary>An expectation of a test, and what happened instead.</summary>
+/// <param name="Time">How long the test waited, in words.</param>
+/// <param name="Expression">The expected expression.</param>
+/// <param name="Misses">What happened instead.</param>
+/// <param name="After">Only calls and events after this journal entry count.</param>
+internal sealed record FailedExpectation(
+    string Time, string Expression, IReadOnlyList<string> Misses, long? After)
+{
+    /// <summary>The frameworks that the test started.</summary>
+    public IReadOnlyList<(string Status, IReadOnlyList<string> Output)> Started { get; init; } = [];
+
+    /// <summary>Where the whole journal is.</summary>
+    public string JournalFile { get; init; } = "";
+
+    /// <summary>Lines that say how to run the test again.</summary>
+    public IReadOnlyList<string> Repeat { get; init; } = [];
+}
+
+/// <summary>What a report shows of a cluster, in the words of the control API.</summary>
+internal sealed record ReportedCluster
+{
+    public required string Address { get; init; }
+
+    public required ulong Seed { get; init; }
+
+    public required (DateTimeOffset Now, double Speed, bool Paused) Clock { get; init; }
+
+    public required IEnumerable<(string Name, string State)> Frameworks { get; init; }
+
+    public required IEnumerable<(string State, bool Partitioned)> Agents { get; init; }
+
+    public required (string Id, string State, string AgentId)[] Tasks { get; init; }
+
+    public required (int Number, string Fault, string State, long Fired)[] Faults { get; init; }
+
+    public required IEnumerable<string> Waits { get; init; }
+
+    public required IEnumerable<ReportedEntry> Journal { get; init; }
+
+    public static ReportedCluster Of(
+        string address, ClusterView view, IEnumerable<JournalEntry> journal) => new()
+        {
+            Address = address,
+            Seed = view.Options.Seed,
+            Clock = (TimeOf(view.Now), view.Clock.Speed, view.Clock.IsPaused),
+            Frameworks = view.Frameworks.Select(one => (one.Info.Name, StateWriter.StateOf(one))),
+            Agents = view.AllAgents.Select(
+                one => (JournalJson.NameOf(one.Status), one.IsPartitioned)),
+            Tasks = [.. view.Frameworks.SelectMany(FrameworkModel.TasksOf).Select(
+                one => (one.Id.Value, EnumNames<TaskState>.Name(one.State), one.AgentId.Value))],
+            Faults = [.. view.Faults.Select(
+                one => (one.Number, one.FaultId, JournalJson.NameOf(one.State), one.Fired))],
+            Waits = view.Waits.Select(one => WaitWords.Tell(one, view.Now)),
+            Journal = journal.Select(one => new ReportedEntry(
+                one.Sequence, TimeOf(one.Time), JournalJson.NameOf(one.Kind), () => one.Text)),
+        };
+
+    private static DateTimeOffset TimeOf(Instant time) =>
+        DateTimeOffset.UnixEpoch.AddTicks(time.Ticks);
+}
+
+/// <summary>An entry of the journal. Only the few that a report shows need their texts.</summary>
+internal sealed record ReportedEntry(
+    long Sequence, DateTimeOffset Time, string Kind, Func<string> Text);
+
+/// <summary>Formats the report of a wait that ran out, for the control API and the test library.
+/// </summary>
+internal static partial class FailureText
+{
+    private const int ActionsMax = 5;
+    private const int MessagesMax = 20;
+    private const int NamesMax = 8;
+    private const int OutputLinesMax = 10;
+    private const int WaitsMax = 3;
+    private const string Nearest = "; nearest: ";
+
+    // Timers, random draws and events for operators rarely help to understand a failed test.
+    private static readonly string[] Kinds =
+        ["call", "stream", "operator", "action", "fault", "event", "end", "note", "lint"];
+
+    /// <summary>The full report.</summary>
+    public static string Of(FailedExpectation failed, ReportedCluster state)
+    {
+        var text = new StringBuilder();
+        text.Append(CultureInfo.InvariantCulture, $"Expectation not met {failed.Time} ");
+        text.Append(CultureInfo.InvariantCulture, $"(cluster {state.Address}, ");
+        text.AppendLine(CultureInfo.InvariantCulture, $"seed {state.Seed})");
+        Add(text, "expected", failed.After is > 0
+            ? $"{failed.Expression} (calls and events after {failed.After})"
+            : failed.Expression);
+        foreach (var miss in failed.Misses)
+        {
+            var parts = miss.Split(Nearest, 2);
+            Add(text, "seen", SpelledAs(failed.Expression, parts[0]));
+            if (parts.Length == 2)
+            {
+                Add(text, "nearest", ShortId.Shorten(parts[1]));
+            }
+        }
+
+        for (var i = 0; i < failed.Repeat.Count; i++)
+        {
+            Add(text, i == 0 ? "repeat" : "", failed.Repeat[i]);
+        }
+
+        // The journal is read after the state, and simulated time runs on in between.
+        var told = state.Journal
+            .Where(entry => Kinds.Contains(entry.Kind) && entry.Time <= state.Clock.Now).ToArray();
+        AddActions(text, told);
+        AddState(text, state);
+        foreach (var (status, output) in failed.Started)
+        {
+            AddOutput(text, status, output);
+        }
+
+        AddMessages(text, told);
+        Add(text, "journal", failed.JournalFile);
+        return text.ToString().TrimEnd();
+    }
+
+    /// <summary>The mock writes <c>task(web-*)</c> as <c>task:web-*</c>.</summary>
+    private static string SpelledAs(string expression, string miss) => ShortCount().Replace(
+        miss,
+        count => expression.Contains(count.Value, StringComparison.Ordinal)
+            ? count.Value
+            : count.Result("count(${kind}(${matches}))"));
+
+    /// <summary>A framework's routine soon pushes them out of the last messages.</summary>
+    private static void AddActions(StringBuilder text, ReportedEntry[] told)
+    {
+        var actions = told.Where(entry => entry.Kind == "action").TakeLast(ActionsMax).ToArray();
+        for (var i = 0; i < actions.Length; i++)
+        {
+            Add(text, i == 0 ? "actions" : "", string.Create(
+                CultureInfo.InvariantCulture,
+                $"{actions[i].Time:HH:mm:ss.fff}  {ShortId.Shorten(actions[i].Text())}"));
+        }
+    }
+
+    private static void AddState(StringBuilder text, ReportedCluster state)
+    {
+        Add(text, "frameworks", List(state.Frameworks.Select(one => $"{one.Name} {one.State}")));
+        Add(text, "agents", Counts(state.Agents.Select(
+            one => one.Partitioned ? $"{one.State} (partitioned)" : one.State)));
+        Add(text, "tasks", Counts(state.Tasks.Select(one => one.State)));
+        if (state.Tasks.Length is > 0 and <= NamesMax)
+        {
+            Add(text, "", List(state.Tasks.Select(one =>
+                $"{one.Id} {one.State} on {ShortId.Of(one.AgentId)}")));
+        }
+
+        if (state.Faults.Length > 0)
+        {
+            Add(text, "faults", List(state.Faults.Select(
+                one => $"{one.Number} {one.Fault} {one.State}, fired {one.Fired}")));
+        }
+
+        foreach (var (i, wait) in state.Waits.Take(WaitsMax).Index())
+        {
+            Add(text, i == 0 ? "waits" : "", ShortId.Shorten(wait));
+        }
+
+        Add(text, "clock", string.Create(
+            CultureInfo.InvariantCulture,
+            $"{state.Clock.Now:HH:mm:ss.fff} in simulated time, {state.Clock.Speed}x")
+            + (state.Clock.Paused ? ", paused" : ""));
+    }
+
+    private static void AddOutput(StringBuilder text, string status, IReadOnlyList<string> output)
+    {
+        Add(text, "started", status);
+        foreach (var line in output.TakeLast(OutputLinesMax))
+        {
+            Add(text, "", $"| {line}");
+        }
+    }
+
+    private static void AddMessages(StringBuilder text, ReportedEntry[] told)
+    {
+        Add(text, "last messages", told.Length == 0
+            ? "none"
+            : $"{Math.Min(told.Length, MessagesMax)} of {told.Length}");
+        foreach (var entry in told.TakeLast(MessagesMax))
+        {
+            text.Append(CultureInfo.InvariantCulture, $"    {entry.Sequence,6}  ");
+            text.Append(CultureInfo.InvariantCulture, $"{entry.Time:HH:mm:ss.fff}  ");
+            text.Append(CultureInfo.InvariantCulture, $"{Arrow(entry.Kind)} {entry.Kind,-8} ");
+            text.AppendLine(Printable(ShortId.Shorten(entry.Text())));
+        }
+    }
+
+    private static string Arrow(string kind) => kind switch
+    {
+        "call" => "->",
+        "event" => "<-",
+        _ => "  ",
+    };
+
+    private static void Add(StringBuilder text, string title, string content)
+    {
+        var label = title.Length > 0 ? title + ":" : "";
+        text.Append(CultureInfo.InvariantCulture, $"  {label,-14} ");
+        text.AppendLine(Printable(content));
+    }
+
+    /// <summary>
+    /// A framework's output and names must not steer the terminal, nor break a report in XML.
+    /// </summary>
+    private static string Printable(string text) =>
+        Control().Replace(Colour().Replace(text, "").Replace('\t', ' '), "·");
+
+    private static string Counts(IEnumerable<string> words)
+    {
+        var counts = words.GroupBy(word => word, StringComparer.Ordinal)
+            .OrderByDescending(group => group.Count())
+            .ThenBy(group => group.Key, StringComparer.Ordinal)
+            .Select(group => $"{group.Count()} {group.Key}");
+        return string.Join(", ", counts) is { Length: > 0 } text ? text : "none";
+    }
+
+    private static string List(IEnumerable<string> words)
+    {
+        var all = words.ToArray();
+        return all.Length == 0
+            ? "none"
+            : string.Join(", ", all.Take(NamesMax))
+                + (all.Length > NamesMax ? $" and {all.Length - NamesMax} more" : "");
+    }
+
+    [GeneratedRegex(@"^count\((?<kind>[a-z]+):(?<matches>.*)\)(?= is [0-9])")]
+    private static partial Regex ShortCount();
+
+    [GeneratedRegex(@"\e\[[0-9;]*m")]
+    private static partial Regex Colour();
+
+    // Also the characters that change the writing direction.
+    [GeneratedRegex(@"[\p{Cc}\u202A-\u202E\u2066-\u2069]")]
+    private static partial Regex Control();
+}
