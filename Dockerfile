@@ -19,6 +19,7 @@ ENV LANG=C.UTF-8
 WORKDIR /data
 USER $APP_UID
 EXPOSE 5050
+# It only connects to the port, so it needs neither a certificate nor a credential.
 HEALTHCHECK --interval=5s --timeout=5s --start-period=30s \
-    CMD ["mesosmock", "ctl", "state", "--only", "clock"]
+    CMD ["bash", "-c", "[[ ${MESOSMOCK_URL:-//127.0.0.1:5050} =~ //(.+):([0-9]+) ]] && : </dev/tcp/${BASH_REMATCH[1]}/${BASH_REMATCH[2]}"]
 ENTRYPOINT ["mesosmock"]

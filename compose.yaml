@@ -7,10 +7,6 @@ services:
     build: ${MESOSMOCK_SOURCE:-.}
     command: ["--hostname", "mesos", "--keep-tasks-running"]
     ports: ["127.0.0.1:5050:5050"]
-    healthcheck:
-      test: ["CMD", "mesosmock", "ctl", "state", "--only", "clock"]
-      interval: 2s
-      start_period: 30s
 
   framework:
     image: python:3-slim

@@ -26,12 +26,11 @@ internal static class AgentPorts
             return options;
         }
 
-        var isForAll = listening.Equals(IPAddress.Any) || listening.Equals(IPAddress.IPv6Any);
         var count = options.Agents.Sum(group => group.Count) + Spare;
         return options with
         {
             AgentIp = $"{listening}",
-            AgentAdvertiseIp = isForAll ? $"{AddressOf(options.Hostname)}" : null,
+            AgentAdvertiseIp = FindAdvertised(listening, options.Hostname)?.ToString(),
             AgentPort = port == 0 ? FindFree(listening, count) : port,
         };
     }
@@ -40,8 +39,14 @@ internal static class AgentPorts
     /// Others cannot connect to the address that means all addresses. Like an agent, take that of
     /// the host's name (3rdparty/libprocess/src/process.cpp, initialize).
     /// </summary>
-    private static IPAddress AddressOf(string hostname)
+    /// <returns>Null if the mock listens on one address.</returns>
+    public static IPAddress? FindAdvertised(IPAddress listening, string hostname)
     {
+        if (!listening.Equals(IPAddress.Any) && !listening.Equals(IPAddress.IPv6Any))
+        {
+            return null;
+        }
+
         try
         {
             return Dns.GetHostAddresses(hostname, AddressFamily.InterNetwork).FirstOrDefault()

@@ -71,7 +71,9 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
 internal sealed record ClientAddress(string Host, string Ip, int Port, string? AgentIp)
 {
     public MasterInfo Adapt(MasterInfo info) =>
-        info.Hostname == Host && info.Port == Port ? info : MasterInfos.At(info, Host, Ip, Port);
+        info.Hostname == Host && info.Port == Port && info.Address?.Ip is not null
+            ? info
+            : MasterInfos.At(info, Host, Ip, Port);
 
     public Event Adapt(Event @event) => @event switch
     {

@@ -42,18 +42,20 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan patience) 
 
     private enum Outcome
     {
+        SaslRequired = -124,
         AuthenticationFailed = -115,
         NodeExists = -110,
         NoChildrenForEphemerals = -108,
         NotAuthorized = -102,
         NoNode = -101,
+        BadArguments = -8,
         Ok = 0,
     }
 
     /// <summary>Connects, and begins a session or goes on with one.</summary>
     /// <returns>The session as the server grants it; null if it has expired.</returns>
     public async Task<ZooKeeperSession?> OpenAsync(
-        DnsEndPoint host, ZooKeeperSession wanted, CancellationToken cancellation)
+        IPEndPoint host, ZooKeeperSession wanted, CancellationToken cancellation)
     {
         // The last transaction seen is given as 0: a server that has lost its data would else
         // refuse us for ever. SyncAsync makes up for it.
@@ -177,6 +179,8 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan patience) 
             Outcome.Ok => null,
             Outcome.NotAuthorized or Outcome.AuthenticationFailed =>
                 "not allowed; check user and password in the URL",
+            Outcome.SaslRequired => "the server demands SASL, which Mesos does not speak",
+            Outcome.BadArguments => "ZooKeeper takes no such path",
             Outcome.NoNode => "its parent is gone",
             Outcome.NoChildrenForEphemerals => "its parent is ephemeral",
             _ => $"error {(int)outcome}",
@@ -222,7 +226,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan patience) 
 
     /// <summary>Sends a packet and receives one; connects first if a host is given.</summary>
     private async Task<PacketReader> ExchangeAsync(
-        DnsEndPoint? host, PacketWriter request, CancellationToken cancellation)
+        IPEndPoint? host, PacketWriter request, CancellationToken cancellation)
     {
         using var deadline = new CancellationTokenSource(_patience, time);
         using var either =
@@ -231,8 +235,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan patience) 
         {
             if (host is not null)
             {
-                await _socket.ConnectAsync(host.Host, host.Port, either.Token)
-                    .ConfigureAwait(false);
+                await _socket.ConnectAsync(host, either.Token).ConfigureAwait(false);
             }
 
             _ = await _socket.SendAsync(request.Finish(), either.Token).ConfigureAwait(false);

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
 using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Master;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.ZooKeeper;
@@ -23,6 +24,9 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private readonly TimeSpan _sessionTimeout;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
+
+    // The address of a mock that listens on all addresses; else null.
+    private readonly IPAddress? _ip;
 
     // Says that there may be something to do; a second such sign is dropped.
     private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(
@@ -49,6 +53,12 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
             : throw new ArgumentException($"The URL of ZooKeeper {problem}.", nameof(options));
         (_sessionTimeout, _time, _logger) = (options.ZooKeeperSessionTimeout, time, logger);
         _session = ZooKeeperSession.New(_sessionTimeout);
+        _ip = AgentPorts.FindAdvertised(options.Address, options.Cluster.Hostname);
+        if (_ip is not null && IPAddress.IsLoopback(_ip))
+        {
+            logger.ZooKeeperHasLoopback(_url, _ip);
+        }
+
         _running = Task.Run(RunAsync);
     }
 
@@ -65,7 +75,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     /// <param name="masters">The leader, then the others; the list must not change later.</param>
     public void Update(IReadOnlyList<MasterInfo> masters)
     {
-        _masters = masters;
+        _masters = _ip is null ? masters : [.. masters.Select(WithAddress)];
         _wakeUps.Writer.TryWrite(true);
     }
 
@@ -84,6 +94,13 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         _stopping.Dispose();
         _givingUp.Dispose();
     }
+
+    /// <summary>A master fills in numbers, and some clients read nothing else.</summary>
+    private MasterInfo WithAddress(MasterInfo master) =>
+        MasterInfos.At(master, master.Hostname ?? "", $"{_ip}", (int)master.Port) with
+        {
+            Pid = $"master@{_ip}:{master.Port}",
+        };
 
     private async Task RunAsync()
     {
@@ -113,8 +130,32 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         }
     }
 
-    /// <summary>Works with one server until the mock stops or the session has expired.</summary>
+    /// <summary>Tries each address of a name, since a server without a quorum accepts a connection
+    /// and closes it.</summary>
     private async Task ServeAsync(DnsEndPoint host)
+    {
+        var addresses = await Dns.GetHostAddressesAsync(host.Host, _stopping.Token)
+            .ConfigureAwait(false);
+        foreach (var address in addresses.SkipLast(1))
+        {
+            try
+            {
+                await ServeAsync(new IPEndPoint(address, host.Port)).ConfigureAwait(false);
+                return;
+            }
+            catch (Exception error) when (error is SocketException
+                or (IOException and not ZooKeeperRefusalException))
+            {
+                // The failure of the last address is reported.
+            }
+        }
+
+        var last = addresses.LastOrDefault() ?? throw new IOException("its name has no address");
+        await ServeAsync(new IPEndPoint(last, host.Port)).ConfigureAwait(false);
+    }
+
+    /// <summary>Works with one server until the mock stops or the session has expired.</summary>
+    private async Task ServeAsync(IPEndPoint host)
     {
         var share = _sessionTimeout / _url.Hosts.Count;
         using var connection = new ZooKeeperConnection(

@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.ZooKeeper;
@@ -32,4 +33,12 @@ internal static partial class ZooKeeperLog
             + "number. Those of a killed run go when its session expires; if they are another "
             + "cluster's, choose another path")]
     public static partial void ZooKeeperShared(this ILogger logger, ZooKeeperUrl url, string names);
+
+    [LoggerMessage(
+        66,
+        LogLevel.Warning,
+        "{Url} tells clients the address {Ip}, which only this computer reaches; give --hostname "
+            + "the name by which clients reach the mock")]
+    public static partial void ZooKeeperHasLoopback(
+        this ILogger logger, ZooKeeperUrl url, IPAddress ip);
 }

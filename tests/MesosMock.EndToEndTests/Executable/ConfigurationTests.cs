@@ -72,6 +72,8 @@ public sealed class ConfigurationTests
         Assert.Equal("mesos.example", master.Text("hostname"));
         Assert.Equal("mesos.example", master.Text("address", "hostname"));
         Assert.Equal($"master@mesos.example:{mock.Port}", master.Text("pid"));
-        Assert.DoesNotContain("127.0.0.1", master.GetRawText());
+
+        // A master always tells a number, too. This is the one by which the client has come.
+        Assert.Equal("127.0.0.1", master.Text("address", "ip"));
     }
 }

@@ -29,6 +29,14 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
         await IsHealthyAsync(Recipe.CommandOf("HEALTHCHECK"), url);
     }
 
+    [FactWith("bash", "setsid")]
+    public async Task The_image_is_healthy_with_TLS_and_credentials()
+    {
+        var url = await StartImageAsync(["demo", "--production"]);
+
+        await IsHealthyAsync(Recipe.CommandOf("HEALTHCHECK"), url);
+    }
+
     [FactWith("bash", "setsid", "python3")]
     public async Task The_services_of_Compose_run_three_tasks_and_the_mock_answers_to_its_name()
     {
@@ -37,7 +45,7 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
         var master = new Uri(command[^1]);
 
         var url = await StartImageAsync(CommandOf(master.Host));
-        await IsHealthyAsync(services.At($"{master.Host}.healthcheck.test").Words()[1..], url);
+        await IsHealthyAsync(Recipe.CommandOf("HEALTHCHECK"), url);
         var framework = Start([.. command[..^1], $"{url}"]);
         using var control = new ControlClient(url.Port);
         var (status, body) = await control.PostAsync(

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using MesosMock.Protocol.V1;
@@ -52,6 +53,26 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
             "version":"1.11.0"}
             """.ReplaceLineEndings(""),
             nodes[0].Data);
+    }
+
+    [FactWithZooKeeper]
+    public async Task A_mock_on_all_addresses_publishes_the_address_of_its_name()
+    {
+        var options = new MasterServerOptions
+        {
+            ZooKeeper = $"zk://localhost:{server.Port}{_path}",
+            Address = IPAddress.Any,
+            Cluster = new() { Hostname = "localhost" },
+        };
+        await using var group = new ZooKeeperGroup(options, TimeProvider.System, _log);
+
+        group.Update([Master("a") with { Ip = 0, Hostname = "localhost" }]);
+
+        await UntilAsync("a");
+        var node = JsonNode.Parse((await server.AskAsync("nodes", _path))[0].Data)!;
+        Assert.Equal("127.0.0.1", (string?)node["address"]?["ip"]);
+        Assert.Equal("master@127.0.0.1:5050", (string?)node["pid"]);
+        Assert.Equal(1, _log.Count("which only this computer reaches"));
     }
 
     [FactWithZooKeeper]
