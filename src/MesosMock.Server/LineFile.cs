@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 
 namespace MesosMock.Server;
 
@@ -11,18 +12,25 @@ internal sealed class LineFile : IDisposable
     /// <summary>Bytes that are buffered before a write; one line may be longer.</summary>
     private const int BytesWaitingMax = 64 * 1024;
 
+    private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+    // F_SETFL and O_APPEND of Linux.
+    private const int SetFlags = 4;
+    private const int AppendFlag = 0x400;
+
     private readonly ArrayBufferWriter<byte> _waiting = new();
     private readonly Stream _file;
     private readonly Action<string> _warn;
     private bool _isClosed;
+    private bool _keepsOldContent;
 
-    /// <summary>Opens a file.</summary>
+    /// <summary>Opens a file. With <see cref="FileMode.Create"/>, lines wait and the old content
+    /// stays until <see cref="Replace"/>.</summary>
     /// <exception cref="IOException">The file cannot be opened.</exception>
     /// <exception cref="UnauthorizedAccessException">Access to it is denied.</exception>
     public LineFile(string path, FileMode mode, Action<string> warn)
-        : this(Open(path, mode), reason => warn(WithoutPath(reason, path)))
-    {
-    }
+        : this(Open(path, mode), reason => warn(WithoutPath(reason, path))) =>
+        _keepsOldContent = mode == FileMode.Create && _file is { CanSeek: true, Length: > 0 };
 
     /// <summary>Writes to a stream, which it owns.</summary>
     public LineFile(Stream file, Action<string> warn)
@@ -50,15 +58,30 @@ internal sealed class LineFile : IDisposable
         }
     }
 
+    /// <summary>Puts the lines so far in place of the old content, which only the user may read
+    /// from now on: a record has the environments and secrets of tasks.</summary>
+    public void Replace()
+    {
+        if (_keepsOldContent && _file is FileStream file)
+        {
+            CutBackTo(0);
+            MakePrivate(file);
+        }
+
+        _keepsOldContent = false;
+        Flush();
+    }
+
     /// <summary>Writes the buffered lines. A timer may call it after the file is closed.</summary>
     public void Flush()
     {
-        if (IsBroken || _isClosed || _waiting.WrittenCount == 0)
+        if (IsBroken || _isClosed || _keepsOldContent || _waiting.WrittenCount == 0)
         {
             return;
         }
 
-        var before = _file.CanSeek ? _file.Position : 0;
+        // Another mock may have appended to the same file.
+        var before = _file.CanSeek ? _file.Seek(0, SeekOrigin.End) : 0;
         try
         {
             _file.Write(_waiting.WrittenSpan);
@@ -80,6 +103,24 @@ internal sealed class LineFile : IDisposable
         Flush();
         _isClosed = true;
         _file.Dispose();
+    }
+
+    [DllImport("libc", EntryPoint = "fcntl")]
+    private static extern int Control(int file, int command, int argument);
+
+    private static void MakePrivate(FileStream file)
+    {
+        try
+        {
+            if (!OperatingSystem.IsWindows())
+            {
+                File.SetUnixFileMode(file.SafeFileHandle, Private);
+            }
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The file belongs to another user, who has chosen its mode.
+        }
     }
 
     /// <summary>Removes the half line that a full disk may leave.</summary>
@@ -105,20 +146,26 @@ internal sealed class LineFile : IDisposable
         var isCut = mode == FileMode.Append && File.Exists(path) && !EndsWithLine(path);
         var options = new FileStreamOptions
         {
-            Mode = mode,
+            Mode = mode == FileMode.CreateNew ? mode : FileMode.OpenOrCreate,
             Access = FileAccess.Write,
             Share = FileShare.Read,
             BufferSize = 0,
         };
         if (mode == FileMode.Create && !OperatingSystem.IsWindows())
         {
-            // A record has the environments and secrets of tasks.
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+            options.UnixCreateMode = Private;
         }
 
         var file = new FileStream(path, options);
+        if (mode == FileMode.Append && OperatingSystem.IsLinux())
+        {
+            // .NET writes at an offset of its own, also where another process has just written.
+            _ = Control((int)file.SafeFileHandle.DangerousGetHandle(), SetFlags, AppendFlag);
+        }
+
         if (isCut)
         {
+            file.Seek(0, SeekOrigin.End);
             file.Write("\n"u8);
         }
 

@@ -157,6 +157,7 @@ public sealed class MasterServer : IAsyncDisposable
         server.IsControlOpen = options.IsControlEnabled
             && !services.ControlAccess.IsRequired
             && !IPAddress.IsLoopback((server.ControlEndPoint ?? server.EndPoint).Address);
+        log?.Begin();
         opened.Release();
         return server;
     }
@@ -256,7 +257,7 @@ public sealed class MasterServer : IAsyncDisposable
             Lint = options.Lint.IsEnabled
                 ? new(cluster.StartLinter(options.Lint), hub, time, logger)
                 : null,
-            Files = new FileEffects(options.SaveRatios, journal, logger),
+            Files = new FileEffects(options.SaveRatios, journal),
         });
         var services = new EndpointServices
         {

@@ -177,6 +177,10 @@ internal sealed class Simulator
     /// <summary>Is shown the events that a fault keeps from a framework; null for nobody.</summary>
     public Action<Framework, Event, Interference>? Intercepted { get; set; }
 
+    /// <summary>Has the host carry out an effect that needs a file, and returns why that failed.
+    /// Null if the host has no files.</summary>
+    public Func<Effect, string?>? WriteFile { get; set; }
+
     /// <summary>Which master leads, and what it knows.</summary>
     public LeaderElection Masters { get; }
 
@@ -256,10 +260,23 @@ internal sealed class Simulator
         Emit(new Effect.Send(streamId, message));
     }
 
-    public void RecordJournal(string? file)
+    public ActionRefusal? RecordJournal(string? file)
     {
-        JournalRecord = file;
-        Emit(new Effect.RecordJournal(file));
+        var refusal = Write(new Effect.RecordJournal(file));
+        JournalRecord = refusal is null || file is null ? file : JournalRecord;
+        return refusal;
+    }
+
+    /// <summary>Writes a file at once, so that the action reports what really happened.</summary>
+    public ActionRefusal? Write(Effect effect)
+    {
+        if (WriteFile?.Invoke(effect) is { } failure)
+        {
+            return ActionRefusal.Impossible(failure);
+        }
+
+        Emit(effect);
+        return null;
     }
 
     public void SetClock(ClockState state)

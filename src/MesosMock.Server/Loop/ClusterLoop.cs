@@ -34,8 +34,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     private int _unfinished;
     private bool _isBroken;
 
-    // The reply of a file effect, which replaces the simulator's.
-    private CallReply? _instead;
+    // Why a file of the current action could not be written; null if nothing failed.
+    private string? _fileFailure;
 
     // Written by the current runner only.
     private long _commands;
@@ -60,6 +60,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         Masters = new(cluster);
         cluster.Simulator.Intercepted = (framework, message, interference) =>
             hub.ShowIntercepted(framework.StreamId, message, interference);
+        cluster.Simulator.WriteFile = effect => _fileFailure = Files?.Carry(effect);
         _tick = Tick;
         _wakeUp = clock.CreateWakeUp(_tick);
     }
@@ -225,14 +226,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         }
         else
         {
-            if (_log is not null)
-            {
-                TakeEffects();
-                _log.Write(now, command);
-            }
-
-            reply = _cluster.Apply(command);
-            _log?.See(command, reply);
+            reply = _log is null ? _cluster.Apply(command) : ApplyAndRecord(command, now, _log);
 
             // Timers that the command made due at this moment fire in this turn.
             _cluster.AdvanceTo(now);
@@ -254,8 +248,25 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         _log?.EndTurn(now);
         _waits?.AfterTurn(_cluster);
         _wakeUp.ArmFor(_cluster.NextDue);
-        reply = _instead ?? reply;
-        _instead = null;
+        return reply;
+    }
+
+    private CallReply ApplyAndRecord(Command command, Instant now, CommandLog log)
+    {
+        TakeEffects();
+        _fileFailure = null;
+        CallReply reply;
+        try
+        {
+            reply = _cluster.Apply(command);
+        }
+        finally
+        {
+            // A command that breaks the simulator is the one that a replay needs most.
+            log.Write(now, command, _fileFailure);
+        }
+
+        log.See(command, reply);
         return reply;
     }
 
@@ -293,9 +304,6 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
                 case Effect.SkipTime skip:
                     _clock.Skip(skip.Span);
                     isClockSet = true;
-                    break;
-                case Effect.SaveRatios or Effect.RecordJournal:
-                    _instead = Files?.Carry(effect);
                     break;
                 case Effect.Listen listen:
                     Agents?.Take(listen);

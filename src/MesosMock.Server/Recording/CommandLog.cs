@@ -37,7 +37,8 @@ internal sealed class CommandLog : IDisposable
         _json = new Utf8JsonWriter(_line, LineOptions);
     }
 
-    /// <summary>Creates the log if the options name a file.</summary>
+    /// <summary>Creates the log if the options name a file. An older record in that file stays
+    /// until <see cref="Begin"/>.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
     public static CommandLog? Create(MasterServerOptions options, Instant start, ILogger logger)
     {
@@ -62,6 +63,15 @@ internal sealed class CommandLog : IDisposable
 
     /// <summary>Whether the file could not be written completely.</summary>
     public bool IsBroken => _file.IsBroken;
+
+    /// <summary>Replaces the content of the file, since the run has begun.</summary>
+    public void Begin()
+    {
+        lock (_gate)
+        {
+            _file.Replace();
+        }
+    }
 
     public void WriteHeader(MasterServerOptions options, Instant start)
     {
@@ -99,8 +109,11 @@ internal sealed class CommandLog : IDisposable
         }
     }
 
-    /// <summary>Logs a command before the simulator applies it.</summary>
-    public void Write(Instant now, Command command)
+    /// <summary>Logs a command before its effects and its reply are seen.</summary>
+    /// <param name="now">Its moment.</param>
+    /// <param name="command">The command.</param>
+    /// <param name="fileFailure">Why it could not write a file; null if nothing failed.</param>
+    public void Write(Instant now, Command command, string? fileFailure = null)
     {
         lock (_gate)
         {
@@ -109,6 +122,11 @@ internal sealed class CommandLog : IDisposable
                 BeginLine(now);
                 _json.WriteString(RecordJson.Command, command.GetType().Name);
                 WriteParts(command);
+                if (fileFailure is not null)
+                {
+                    _json.WriteString(RecordJson.FileFailure, fileFailure);
+                }
+
                 EndLine();
             }
         }
@@ -257,6 +275,7 @@ internal static class RecordJson
     public const string Principal = "principal";
     public const string Call = "call";
     public const string Parts = "parts";
+    public const string FileFailure = "file_failure";
     public const string End = "end";
 }
 
@@ -267,4 +286,8 @@ internal static class RecordJson
 /// <param name="Digest">The digest of what the simulator did until then.</param>
 /// <param name="Command">The command; null at the end of the run.</param>
 internal sealed record RecordedLine(
-    int Number, Instant At, long Effects, string Digest, Command? Command);
+    int Number, Instant At, long Effects, string Digest, Command? Command)
+{
+    /// <summary>Why the command could not write a file; null if nothing failed.</summary>
+    public string? FileFailure { get; init; }
+}

@@ -10,13 +10,19 @@ namespace MesosMock.Server.Recording;
 /// <summary>Reads what <see cref="CommandLog"/> wrote, line by line.</summary>
 internal sealed class RecordReader : IDisposable
 {
+    /// <summary>The longest line, in bytes. JSON makes a large call a few times larger.</summary>
+    public const int LineMax = 256 << 20;
+
     private readonly StreamReader _file;
+    private readonly Stream _bytes;
     private int _number;
     private Instant _last;
 
     public RecordReader(Stream file)
     {
-        _file = new StreamReader(file, new UTF8Encoding(false, throwOnInvalidBytes: true));
+        _file = new(
+            new LineLimitStream(file, LineMax), new UTF8Encoding(false, throwOnInvalidBytes: true));
+        _bytes = file;
     }
 
     /// <summary>
@@ -95,11 +101,15 @@ internal sealed class RecordReader : IDisposable
         {
             throw new RecordException(_number, "is not UTF-8");
         }
+        catch (InvalidDataException error)
+        {
+            throw new RecordException(_number, error.Message);
+        }
     }
 
     private bool IsAtEnd(byte[]? bytes)
     {
-        var file = _file.BaseStream;
+        var file = _bytes;
         if (bytes is null || !file.CanSeek || file.Position < file.Length)
         {
             return false;
@@ -125,7 +135,12 @@ internal sealed class RecordReader : IDisposable
             at,
             line.GetProperty(RecordJson.Effects).GetInt64(),
             Text(line, RecordJson.Digest),
-            line.TryGetProperty(RecordJson.End, out _) ? null : CommandOf(line));
+            line.TryGetProperty(RecordJson.End, out _) ? null : CommandOf(line))
+        {
+            FileFailure = line.TryGetProperty(RecordJson.FileFailure, out var failure)
+                ? failure.GetString()
+                : null,
+        };
     }
 
     private static Command CommandOf(JsonElement line)

@@ -26,6 +26,7 @@ public static class Replay
         var cluster = Create(options, start, journal);
         var commands = 0L;
         RecordedLine? last = null;
+        cluster.Simulator.WriteFile = _ => last?.FileFailure;
         ReplayDifference? difference = null;
         while (reader.ReadLine() is { } line)
         {

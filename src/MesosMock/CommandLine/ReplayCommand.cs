@@ -22,7 +22,8 @@ internal static class ReplayCommand
     {
         try
         {
-            using var record = File.OpenRead(path);
+            // Windows refuses any other mode while a mock writes the file.
+            using var record = File.Open(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
             var result = Replay.Run(record);
             context.Output.WriteLine($"{path}{Describe(result)}");
             return result.Difference is null || result.IsOfOtherVersion

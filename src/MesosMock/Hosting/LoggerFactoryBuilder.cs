@@ -58,6 +58,7 @@ internal static class LoggerFactoryBuilder
                     path,
                     outputTemplate: FileTemplate,
                     formatProvider: CultureInfo.InvariantCulture,
+                    shared: true,
                     rollingInterval: RollingInterval.Day,
                     fileSizeLimitBytes: FileBytesMax,
                     rollOnFileSizeLimit: true,
@@ -82,7 +83,7 @@ internal static class LoggerFactoryBuilder
     /// <summary>The file sink opens its file late and hides errors, so check here.</summary>
     private static void CheckIsWritable(string path)
     {
-        var probe = path + ".probe";
+        var probe = $"{path}.{Environment.ProcessId}.probe";
         try
         {
             _ = Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path)) ?? ".");

@@ -87,4 +87,62 @@ public sealed class FileActionTests
         Assert.DoesNotContain(lines, line => line.Contains("agents add 2"));
         Assert.All(lines, line => JsonDocument.Parse(line).Dispose());
     }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_save_that_failed_is_refused_in_the_log_and_in_a_replay()
+    {
+        using var file = new TemporaryFile(Before);
+        using var record = new TemporaryFile();
+        await using var mock =
+            await MockProcess.StartAsync("-c", file.Path, "--record", record.Path);
+        File.Delete(file.Path);
+
+        await mock.Control.ActAsync("ratio save");
+        var (_, _, log) = await mock.StopAsync("TERM");
+        var replay = await MockProcess.RunAsync("replay", record.Path);
+
+        Assert.Contains("ratio save: refused: ", log);
+        Assert.DoesNotContain("are in the configuration file", log);
+        Assert.Contains(": the same: ", replay.Output);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task Two_mocks_with_one_configuration_lose_no_line_of_journal_or_log()
+    {
+        using var folder = new TemporaryFolder();
+        using var file = new TemporaryFile(
+            $"journal.file = '{folder.PathOf("journal")}'\nlog.file = '{folder.PathOf("log")}'");
+        await using var first = await MockProcess.StartAsync("-c", file.Path);
+        await using var second = await MockProcess.StartAsync("-c", file.Path);
+
+        await first.Control.DoAsync("agents add 3");
+        await second.Control.DoAsync("agents add 4");
+        await first.Control.DoAsync("agents add 5");
+        await Task.WhenAll(first.StopAsync("TERM"), second.StopAsync("TERM"));
+
+        Assert.All((string[])["journal*", "log*"], name => Assert.All(
+            (int[])[3, 4, 5],
+            count => Assert.Contains(
+                $"agents add {count}: ",
+                string.Concat(Directory.GetFiles(folder.Path, name).Select(File.ReadAllText)))));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task An_older_record_stays_until_the_run_has_begun_and_is_private_then()
+    {
+        using var record = new TemporaryFile(new string('x', 100_000));
+        await using var other = await MockProcess.StartAsync();
+        using var taken = new TemporaryFile($"control.port = {other.Port}");
+
+        var refused =
+            await MockProcess.RunAsync("--port", "0", "-c", taken.Path, "--record", record.Path);
+        var kept = new FileInfo(record.Path).Length;
+        await using var mock = await MockProcess.StartAsync("--record", record.Path);
+        await mock.StopAsync("TERM");
+
+        Assert.Equal((2, 100_000), (refused.ExitCode, kept));
+        Assert.Contains(": the same: ", (await MockProcess.RunAsync("replay", record.Path)).Output);
+        Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(record.Path)
+            == (UnixFileMode.UserRead | UnixFileMode.UserWrite));
+    }
 }

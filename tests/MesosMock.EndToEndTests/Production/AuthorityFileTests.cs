@@ -28,6 +28,17 @@ public sealed class AuthorityFileTests : IDisposable
     }
 
     [Fact]
+    public async Task Half_a_key_is_named_with_the_way_out()
+    {
+        await RunAsync();
+        File.WriteAllText(PathOf(Key), ReadAll()[Key][..300]);
+
+        var error = await Assert.ThrowsAsync<IOException>(RunAsync);
+
+        Assert.Contains("is cut short, as after a crash; delete it", error.Message);
+    }
+
+    [Fact]
     public async Task Mocks_that_start_together_agree_on_one_authority()
     {
         var all = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(RunAsync)));

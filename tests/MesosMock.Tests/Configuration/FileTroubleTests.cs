@@ -27,19 +27,6 @@ public sealed class FileTroubleTests
         Assert.Equal(LogEventLevel.Warning, level.MinimumLevel);
     }
 
-    [Fact]
-    public void Ratios_that_cannot_be_saved_are_warned_of()
-    {
-        var log = new HeardLogger(() => true);
-        using var journal = new JournalStore(5, null, TimeProvider.System);
-        var files = new FileEffects(_ => throw new IOException("the disk is full"), journal, log);
-
-        var reply = files.Carry(new Effect.SaveRatios([]));
-
-        Assert.False(reply!.Value.IsSuccess);
-        Assert.Equal(["the disk is full"], log.Lines);
-    }
-
     private static LoadedConfiguration Load(string text) =>
         ConfigurationLoader.Read("f", Encoding.UTF8.GetBytes(text), []);
 

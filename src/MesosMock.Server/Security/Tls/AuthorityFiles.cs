@@ -111,9 +111,14 @@ internal sealed class AuthorityFiles : IDisposable
         var text = file is { CanSeek: true, Length: <= FileBytesMax } ? reader.ReadToEnd() : null;
         return text is not null && (text.Length == 0 || IsOwn(text))
             ? text
-            : throw new IOException(
-                $"{Path.GetFileName(file.Name)} was not written by a mock, and stays as it is");
+            : throw new IOException(Path.GetFileName(file.Name) + (IsCutShort(text ?? "")
+                ? " is cut short, as after a crash; delete it to get a new authority"
+                : " was not written by a mock, and stays as it is"));
     }
+
+    private static bool IsCutShort(string text) =>
+        text.StartsWith("-----BEGIN CERTIFICATE", StringComparison.Ordinal)
+        && !text.Contains("-----END CERTIFICATE-----", StringComparison.Ordinal);
 
     private static bool IsOwn(string text)
     {
@@ -235,7 +240,17 @@ internal sealed class AuthorityFiles : IDisposable
                 _keyFile.SafeFileHandle, UnixFileMode.UserRead | UnixFileMode.UserWrite);
         }
 
-        _keyFile.Write(Encoding.ASCII.GetBytes(pem.Chain + pem.Key));
+        try
+        {
+            _keyFile.Write(Encoding.ASCII.GetBytes(pem.Chain + pem.Key));
+        }
+        catch (Exception error) when (error is IOException or ArgumentOutOfRangeException)
+        {
+            // The next start takes an empty file, but not half a key.
+            _keyFile.SetLength(0);
+            throw new IOException(error.Message, error);
+        }
+
         return authority;
     }
 

@@ -70,10 +70,7 @@ internal static class ClusterActions
         })
         {
             Act = context =>
-            {
-                context.Simulator.RecordJournal(null);
-                return ActionOutcome.Done("the record is over");
-            },
+                context.Simulator.RecordJournal(null) ?? ActionOutcome.Done("the record is over"),
         },
         new(new("time pause", "pause", "Simulated time stands still; heartbeats and answers go on.")
         {
@@ -197,7 +194,11 @@ internal static class ClusterActions
         }
 
         var simulator = context.Simulator;
-        simulator.RecordJournal(name);
+        if (simulator.RecordJournal(name) is { } refusal)
+        {
+            return refusal;
+        }
+
         return ActionOutcome.Done($"the journal is recorded in {name}") with
         {
             UndoAction = "record stop",

@@ -60,10 +60,10 @@ internal static class RatioLines
     {
         var lasting = context.Simulator.SettingOverrides.Lasting;
         var defaults = new EmulationValues(new(), new());
-        context.Simulator.Emit(new Effect.SaveRatios(
+        var refusal = context.Simulator.Write(new Effect.SaveRatios(
             [.. EmulationSettings.All.Select(key => new SavedRatio(
                 key.FullKey, key.Read(lasting), key.Read(defaults)))]));
-        return ActionOutcome.Done("the lasting ratios are in the configuration file");
+        return refusal ?? ActionOutcome.Done("the lasting ratios are in the configuration file");
     }
 }
 
