@@ -7,16 +7,20 @@ const counted = (count, noun) => `${number(count)} ${noun}${count === 1 ? "" : "
 /** All ids of a run begin alike; actions and the console use their ends, such as S2. */
 const shorten = text => text.replace(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}-(?=[SO]?\d)/g, "");
 
+/** A character that changes the writing direction would turn the rest of a sentence round. */
+const plain = text => String(text).replace(/[\u202a-\u202e\u2066-\u2069]/g, "·");
+
 function element(tag, className = "", ...children) {
   const made = document.createElement(tag);
   setClass(made, className);
-  made.append(...children);
+  made.append(...children.map(child => (child instanceof Node ? child : plain(child))));
   return made;
 }
 
 /** Leaves unchanged text alone: it may be selected, or be read aloud again. */
 function setText(node, text) {
-  if (node.textContent !== text) node.textContent = text;
+  const shown = plain(text ?? "");
+  if (node.textContent !== shown) node.textContent = shown;
 }
 
 function setClass(node, className) {

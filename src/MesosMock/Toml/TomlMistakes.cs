@@ -150,6 +150,14 @@ internal static class TomlMistakes
     private static TomlMistake Describe(string found, string text, int offset)
     {
         var (start, line) = LineAt(text, offset);
+        if (Regex.IsMatch(line, @"^\s*[\w.]*\b(token|zk|\w*credentials|\w*secret\w*)\s*="))
+        {
+            // The message may go into a log.
+            return new(
+                start + ValueIn(line).Place,
+                "the value is not shown, since it may be secret; write it as text in quotes");
+        }
+
         var slash = line.Length == 0 ? -1
             : line.LastIndexOf('\\', Math.Clamp(offset - start, 0, line.Length - 1));
         if (slash >= 0 && Regex.IsMatch(found, "escape|hex", RegexOptions.IgnoreCase))

@@ -62,10 +62,10 @@ test("the worst findings are shown as text, and only when there are any", async 
   assert.ok(await page.locator("#lint").isHidden());
 
   const ids = ["<img src=x>", "b", "c", "d", "e", "f"];
-  await launch(mock, "<img src=y>", [...ids, ...ids]);
+  await launch(mock, "<img src=y>\u202e", [...ids, ...ids]);
 
   await sees(page, "#findings-count", "5 of 6");
-  await sees(page, "#findings li", /LAUNCH-SAME-ID\s*error\s*<img src=y>, \d time/);
+  await sees(page, "#findings li", /LAUNCH-SAME-ID\s*error\s*<img src=y>·, \d time/);
   await sees(page, "#findings li", /<img src=x> is in use\s*Give each launch an id/);
   assert.equal(await page.locator("img").count(), 0);
   await assertAccessible(page);

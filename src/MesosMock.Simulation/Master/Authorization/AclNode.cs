@@ -60,7 +60,13 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
         {
             var place = (int)(error.LineNumber ?? 0);
             var offset = (int)(error.BytePositionInLine ?? 0);
-            problems.Add(new(place + 1, "not JSON" + Describe(text, place, offset)));
+
+            // A file that does not begin as JSON may be any file, so nothing of it is shown.
+            var cause = top.Children is [{ Kind: JsonTokenType.StartObject }, ..]
+                || text.AsSpan().TrimStart() is [] ? Describe(text, place, offset)
+                : text.AsSpan().TrimStart() is ['/' or '#', ..] ? ": Mesos takes no comments"
+                : ": it must begin with {";
+            problems.Add(new(place + 1, $"not JSON{cause}"));
         }
         catch (InvalidOperationException)
         {
