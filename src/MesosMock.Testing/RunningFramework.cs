@@ -32,6 +32,7 @@ public sealed class RunningFramework : IAsyncDisposable
     internal RunningFramework(ProcessStartInfo start)
     {
         Name = Path.GetFileName(start.FileName);
+        start.FileName = ProgramFinder.Complete(start.FileName, start.WorkingDirectory);
         start.UseShellExecute = false;
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;

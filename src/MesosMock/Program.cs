@@ -6,6 +6,7 @@ if (AddressSpace.FindProblem() is { } problem)
 
 using var signals = new ShutdownSignals(TimeProvider.System);
 
+using var codePage = StandardStream.UseUtf8();
 using var output = StandardStream.Output();
 using var errors = StandardStream.Error();
 var context = new CommandContext(Console.OpenStandardInput, output, errors, RunCommand.RunAsync)

@@ -46,6 +46,14 @@ internal sealed class CheckJudge(
 
     public CheckResult Judge()
     {
+        var judged = JudgeSteps();
+        return result.Standstill is { } why && judged.Verdict != Verdict.Pass
+            ? Unclear(Of(check, result, []), why)
+            : judged;
+    }
+
+    private CheckResult JudgeSteps()
+    {
         ProvenFinding[] findings =
         [
             .. FindingsOf(result).Where(one => !facts.RulesOfPeace.TryGetValue(

@@ -61,7 +61,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             own._show,
         ];
         Array.ForEach(more, command.Add);
-        command.SetAction(own.RunAsync);
+        command.SetAction(
+            (line, token) => HangUp.RunAsync(stop => own.RunAsync(line, stop), token));
         return command;
     }
 

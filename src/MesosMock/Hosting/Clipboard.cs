@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Text;
 
 namespace MesosMock.Hosting;
 
@@ -12,7 +13,11 @@ internal static class Clipboard
         ["tmux", "load-buffer", "-w", "-"],
         ["wl-copy"],
         ["xclip", "-selection", "clipboard"],
+        ["pbcopy"],
+        ["clip.exe"],
     ];
+
+    private static string? _file;
 
     /// <summary>Copies a text.</summary>
     /// <returns>Where the text went, in a few words.</returns>
@@ -26,11 +31,12 @@ internal static class Clipboard
             }
         }
 
-        var file = Path.Combine(Path.GetTempPath(), $"mesosmock-{Environment.ProcessId}.clip");
         try
         {
-            File.WriteAllText(file, text);
-            return $"to {file}";
+            // Only the user can read it: a copied message may have the secrets of a task.
+            _file ??= Path.GetTempFileName();
+            File.WriteAllText(_file, text);
+            return $"to {_file}";
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -39,13 +45,17 @@ internal static class Clipboard
         }
     }
 
-    private static bool IsUsable(string program) =>
-        Environment.GetEnvironmentVariable(program switch
-        {
-            "tmux" => "TMUX",
-            "wl-copy" => "WAYLAND_DISPLAY",
-            _ => "DISPLAY",
-        }) is { Length: > 0 };
+    private static bool IsUsable(string program) => program switch
+    {
+        "tmux" => IsSet("TMUX"),
+        "wl-copy" => IsSet("WAYLAND_DISPLAY"),
+        "xclip" => IsSet("DISPLAY"),
+        "pbcopy" => OperatingSystem.IsMacOS(),
+        _ => OperatingSystem.IsWindows(),
+    };
+
+    private static bool IsSet(string variable) =>
+        Environment.GetEnvironmentVariable(variable) is { Length: > 0 };
 
     private static bool TryGive(string[] program, string text)
     {
@@ -54,6 +64,9 @@ internal static class Clipboard
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+
+            // clip.exe takes the console's code page unless the text has this byte order mark.
+            StandardInputEncoding = program[0] == "clip.exe" ? Encoding.Unicode : null,
         };
         try
         {

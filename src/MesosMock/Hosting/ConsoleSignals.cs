@@ -15,7 +15,6 @@ internal sealed class ConsoleSignals : IDisposable
         [
             Listen(PosixSignal.SIGTSTP, host.Suspend),
             Listen(PosixSignal.SIGCONT, host.Resume),
-            Listen(PosixSignal.SIGHUP, stop),
             Listen(PosixSignal.SIGQUIT, stop),
         ];
     }

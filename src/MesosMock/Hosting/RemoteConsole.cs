@@ -107,6 +107,7 @@ internal static class RemoteConsole
         using var signals = OperatingSystem.IsLinux()
             ? new ConsoleSignals(console, stop.Cancel)
             : null;
+        using var hangUp = new HangUp(stop);
         cluster.ProblemChanged += console.ShowConnection;
         cluster.Restarted += () => _ = BeginRunAsync(console, client, stop.Token);
         console.Attach(cluster, cluster.Traffic, cluster.Journal, mock.Address.OriginalString);

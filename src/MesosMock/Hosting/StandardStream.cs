@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using System.Text;
 
 namespace MesosMock.Hosting;
 
@@ -36,6 +37,12 @@ internal sealed class StandardStream : Stream
     /// </param>
     public static StreamWriter Error(int patience = -1) =>
         Open(2, patience, System.Console.OpenStandardError);
+
+    /// <summary>Makes a console of Windows show UTF-8, until the result is disposed.</summary>
+    public static IDisposable? UseUtf8() => OperatingSystem.IsWindows()
+        && !(System.Console.IsOutputRedirected && System.Console.IsErrorRedirected)
+            ? new CodePage()
+            : null;
 
     public override void Write(byte[] buffer, int offset, int count) =>
         Write(buffer.AsSpan(offset, count));
@@ -80,4 +87,14 @@ internal sealed class StandardStream : Stream
         {
             AutoFlush = true,
         };
+
+    /// <summary>The code page belongs to the window, and outlives the process.</summary>
+    private sealed class CodePage : IDisposable
+    {
+        private readonly Encoding _before = System.Console.OutputEncoding;
+
+        public CodePage() => System.Console.OutputEncoding = new UTF8Encoding(false);
+
+        public void Dispose() => System.Console.OutputEncoding = _before;
+    }
 }

@@ -85,16 +85,17 @@ internal static partial class TerminalLines
             ];
     }
 
-    /// <summary>Words as one line for a POSIX shell.</summary>
+    /// <summary>Words as one line for a POSIX shell, or on Windows for PowerShell.</summary>
     public static string Join(IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
 
-    /// <summary>A backslash ends each line but the last, so that it can be pasted.</summary>
+    /// <summary>A backslash ends each line but the last, so that it can be pasted. The shells
+    /// of Windows have no such sign in common, so there it is one line.</summary>
     public static List<string> Again(string indent, IEnumerable<string> words)
     {
         List<string> lines = [$"{indent}again:"];
         foreach (var word in words.Select(word => SafeText.Of(Quote(word))))
         {
-            if (lines[^1].Length + word.Length + 3 > Columns)
+            if (lines[^1].Length + word.Length + 3 > Columns && !OperatingSystem.IsWindows())
             {
                 lines[^1] += " \\";
                 lines.Add($"{indent}  ");
@@ -108,8 +109,15 @@ internal static partial class TerminalLines
 
     private static string Quote(string word) =>
         PlainWord().IsMatch(word) ? word
+        : OperatingSystem.IsWindows() ? QuoteForWindows(word)
         : word.Any(char.IsControl) ? $"$'{string.Concat(word.Select(Escape))}'"
         : $"'{word.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+
+    /// <summary>Double quotes suit cmd.exe too, but PowerShell expands some signs in them.
+    /// </summary>
+    private static string QuoteForWindows(string word) => word.AsSpan().ContainsAny("$`\"")
+        ? $"'{word.Replace("'", "''", StringComparison.Ordinal)}'"
+        : $"\"{word}\"";
 
     private static string Escape(char letter) =>
         letter is '\'' or '\\' ? $"\\{letter}"

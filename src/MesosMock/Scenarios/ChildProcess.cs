@@ -22,16 +22,22 @@ internal sealed class ChildProcess : IAsyncDisposable
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
 
     private static readonly PosixSignal[] Endings =
-        [PosixSignal.SIGHUP, PosixSignal.SIGQUIT, PosixSignal.SIGINT, PosixSignal.SIGTERM];
+        [PosixSignal.SIGQUIT, PosixSignal.SIGINT, PosixSignal.SIGTERM];
 
     // .NET cannot give a child a process group, by which its orphans could be found.
-    private static readonly string? NewSession =
-        Array.Find(["/usr/bin/setsid", "/bin/setsid"], File.Exists);
+    private static readonly string? NewSession = OperatingSystem.IsWindows()
+        ? null
+        : Array.Find(["/usr/bin/setsid", "/bin/setsid"], File.Exists);
 
     // It waits for the end of its input, which comes even if this process gets SIGKILL.
     private const string Guard = "read line || kill -9 -$0";
 
+    // Prints the descendants of a process.
+    private const string Tree = "tree() { for one in $(pgrep -P $1); do echo $one; tree $one; "
+        + "done; }; tree $0";
+
     private readonly StringBuilder _output = new();
+    private readonly bool _hasGroup;
     private readonly Process? _process;
     private readonly Process? _guard;
     private readonly Task _reading = Task.CompletedTask;
@@ -44,26 +50,33 @@ internal sealed class ChildProcess : IAsyncDisposable
     private bool _isDisposed;
     private volatile bool _isEnding;
 
+    // Without a group they can only be found while the process runs.
+    private int[] _descendants = [];
+
     /// <summary>Starts a program. One that cannot be started seems to exit at once.</summary>
-    /// <param name="words">The program and its arguments.</param>
+    /// <param name="start">The program and its arguments.</param>
     /// <param name="told">What it finds in its environment.</param>
     /// <param name="time">Real time.</param>
     /// <param name="onOutput">Gets what it writes, piece by piece; null for nobody.</param>
+    /// <param name="mayHaveGroup">False acts as a system without <c>setsid</c> does.</param>
     public ChildProcess(
-        IReadOnlyList<string> words,
+        ProcessStartInfo start,
         FrameworkSettings told,
         TimeProvider time,
-        Action<string>? onOutput = null)
+        Action<string>? onOutput = null,
+        bool mayHaveGroup = true)
     {
         (_time, _onOutput) = (time, onOutput);
-        words = NewSession is null ? words : [NewSession, "--", .. words];
-        var start = new ProcessStartInfo(words[0], words.Skip(1))
+        if (mayHaveGroup && NewSession is not null)
         {
-            // The input stays open: some programs end at the end of it.
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
+            start = new(NewSession, ["--", start.FileName, .. start.ArgumentList]);
+            _hasGroup = true;
+        }
+
+        // The input stays open: some programs end at the end of it.
+        start.RedirectStandardInput = true;
+        start.RedirectStandardOutput = true;
+        start.RedirectStandardError = true;
         foreach (var (name, value) in told.Variables)
         {
             start.Environment[name] = value;
@@ -72,7 +85,7 @@ internal sealed class ChildProcess : IAsyncDisposable
         try
         {
             _process = Process.Start(start)!; // a program that cannot be started throws
-            _guard = StartGuard(_process.Id);
+            _guard = _hasGroup ? StartGuard(_process.Id) : null;
             _reading = Task.WhenAll(
                 ReadAsync(_process.StandardOutput), ReadAsync(_process.StandardError));
             _signals = [.. Endings.Select(one => PosixSignalRegistration.Create(one, OnSignal))];
@@ -136,6 +149,7 @@ internal sealed class ChildProcess : IAsyncDisposable
         }
 
         _isEnding = true;
+        _descendants = _hasGroup || _process.HasExited ? [] : await FindDescendantsAsync(_process);
         var start = _time.GetTimestamp();
         for (var signal = SignalTerminate;
             Send(_process, signal) && _time.GetElapsedTime(start) < Grace;
@@ -156,6 +170,23 @@ internal sealed class ChildProcess : IAsyncDisposable
         }
     }
 
+    private static async Task<int[]> FindDescendantsAsync(Process process)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return [];
+        }
+
+        var start = new ProcessStartInfo("/bin/sh", ["-c", Tree, $"{process.Id}"])
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        using var search = Process.Start(start)!; // a program that cannot be started throws
+        var found = await search.StandardOutput.ReadToEndAsync();
+        return [.. found.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse)];
+    }
+
     private static Process? StartGuard(int group) => NewSession is null ? null : Process.Start(
         new ProcessStartInfo(NewSession, ["--", "/bin/sh", "-c", Guard, $"{group}"])
         {
@@ -164,7 +195,7 @@ internal sealed class ChildProcess : IAsyncDisposable
             RedirectStandardError = true,
         });
 
-    private static void Kill(Process process)
+    private void Kill(Process process)
     {
         try
         {
@@ -180,32 +211,35 @@ internal sealed class ChildProcess : IAsyncDisposable
     }
 
     /// <returns>Whether anybody is left to get the signal.</returns>
-    private static bool Send(Process process, int signal)
+    private bool Send(Process process, int signal)
     {
         if (OperatingSystem.IsWindows())
         {
             return false;
         }
 
+        _descendants = Array.FindAll(_descendants, id => NativeTerminal.Kill(id, signal) == 0);
+
         // The number of an ended process is only given out again when its group is empty.
         var hasExited = process.HasExited;
         if (hasExited && NativeTerminal.Kill(process.Id, SignalNone) == 0)
         {
-            return false;
+            return _descendants.Length > 0;
         }
 
         return NativeTerminal.Kill(-process.Id, signal) == 0
-            || (!hasExited && NativeTerminal.Kill(process.Id, signal) == 0);
+            || (!hasExited && NativeTerminal.Kill(process.Id, signal) == 0)
+            || _descendants.Length > 0;
     }
 
-    /// <summary>The terminal's signals do not reach another session. This passes on those that
-    /// end this program at once, and a Ctrl-C of somebody who does not want to wait.</summary>
+    /// <summary>The terminal's signals do not reach another session. This passes on SIGQUIT, which
+    /// ends this program at once, and a Ctrl-C of somebody who does not want to wait.</summary>
     private void OnSignal(PosixSignalContext context)
     {
         lock (_disposal)
         {
             if (_process is not null && !_isDisposed
-                && (_isEnding || context.Signal is PosixSignal.SIGHUP or PosixSignal.SIGQUIT))
+                && (_isEnding || context.Signal == PosixSignal.SIGQUIT))
             {
                 Kill(_process);
             }

@@ -45,7 +45,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             own._files, own._set, own._seed, own._work,
         };
         own._reports.AddTo(run);
-        run.SetAction(own.RunAsync);
+        run.SetAction((line, token) => HangUp.RunAsync(stop => own.RunAsync(line, stop), token));
         var check = new Command("check", "Find all mistakes in scenario files; run nothing.")
         {
             own._files, own._set,
@@ -130,7 +130,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
 
         LoadedScenario[] loaded =
         [
-            .. line.GetRequiredValue(_files)
+            .. line.GetRequiredValue(_files).SelectMany(Expand)
                 .Select(path => ScenarioReader.Load(path, new(values, seed))),
         ];
         string[] known = [.. loaded.SelectMany(one => one.Variables)];
@@ -139,6 +139,18 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             $"{_set.Name}: no file has a variable \"{name}\"{NearestName.Suggest(name, known)}"));
         Print(context.Error, loaded.SelectMany(one => one.Warnings).Select(SafeText.Of));
         return [.. loaded.Select(one => one.Scenario).OfType<Scenario>()];
+    }
+
+    /// <summary>The shells of Windows leave a pattern such as <c>*.toml</c> to the program.
+    /// </summary>
+    private static string[] Expand(string path)
+    {
+        var (folder, name) = (Path.GetDirectoryName(path) ?? "", Path.GetFileName(path));
+        var parent = folder.Length == 0 ? "." : folder;
+        return name.AsSpan().ContainsAny('*', '?') && !File.Exists(path) && Directory.Exists(parent)
+            && Directory.GetFiles(parent, name, new EnumerationOptions()) is [_, ..] found
+                ? [.. found.Select(one => Path.Combine(folder, Path.GetFileName(one))).Order()]
+                : [path];
     }
 
     private IEnumerable<string> FindRunProblems(ParseResult line, List<Scenario> scenarios)

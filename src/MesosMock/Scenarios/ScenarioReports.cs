@@ -18,7 +18,7 @@ internal sealed class ScenarioReports(
         stream,
         Title,
         results.Select(result => new JUnitSuite(
-            result.Scenario.Name,
+            NameOf(result.Scenario),
             result.Duration,
             [
                 ("seed", $"{result.Scenario.Server.Cluster.Seed}"),
@@ -62,10 +62,16 @@ internal sealed class ScenarioReports(
         json.Write(result.Timeline);
     }
 
+    /// <summary>GitLab keeps only one of two cases with the same names.</summary>
+    private string NameOf(Scenario scenario) => results.Any(
+        other => other.Scenario.Name == scenario.Name && other.Scenario.File != scenario.File)
+            ? $"{scenario.Name} ({scenario.File})"
+            : scenario.Name;
+
     /// <summary>Other steps are cases only where they ended the scenario.</summary>
-    private static IEnumerable<JUnitCase> CasesOf(ScenarioResult result)
+    private IEnumerable<JUnitCase> CasesOf(ScenarioResult result)
     {
-        var className = $"scenario.{result.Scenario.Name}";
+        var className = $"scenario.{NameOf(result.Scenario)}";
         var steps = result.Steps.Where(step =>
             step.Step.Verb is Verb.Expect or Verb.Never || step.Verdict > Verdict.Pass);
         foreach (var step in steps)

@@ -33,6 +33,10 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>Whether the mock itself failed.</summary>
     public bool IsOwnFault { get; init; }
 
+    /// <summary>Why no failure can be blamed on the framework: the run stood still; else null.
+    /// </summary>
+    public string? Standstill { get; private init; }
+
     public TimeSpan Duration { get; init; }
 
     public SeenFramework Framework { get; init; } = new(null, null, null);
@@ -58,6 +62,24 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
         : results.Any(result => result.IsDeserted) ? ExitCodes.NotReachable
         : results.Any(result => result.Verdict == Verdict.Broken) ? ExitCodes.Broken
         : ExitCodes.Good;
+
+    /// <summary>The same after a standstill of the run: what has not passed is broken.</summary>
+    public ScenarioResult AfterStandstill(TimeSpan gap)
+    {
+        var why = $"the run stood still for {Watch.Text(gap)}, so the framework is not judged";
+        return this with
+        {
+            Standstill = why,
+            IsDeserted = false,
+            Trouble = Verdict == Verdict.Pass ? null : why,
+            Steps =
+            [
+                .. Steps.Select(step => step.Verdict <= Verdict.Pass
+                    ? step
+                    : step with { Verdict = Verdict.Broken, Details = [why, .. step.Details] }),
+            ],
+        };
+    }
 
     /// <summary>The word of reports for a verdict.</summary>
     public static string WordOf(Verdict verdict) =>

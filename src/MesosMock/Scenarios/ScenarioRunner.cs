@@ -21,6 +21,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     private const int RestShare = 4;
 
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan StandstillMin = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan SubscribeTime = TimeSpan.FromSeconds(60);
 
     private readonly MasterServer _server;
@@ -40,6 +41,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     private Task _restart = Task.CompletedTask;
     private volatile bool _isInterrupted;
     private TimeSpan _restUntil;
+    private TimeSpan _lastTurn;
+
+    // The time in which the process did not run, as after Ctrl-Z: in all, and in this scenario.
+    private TimeSpan _standstills;
+    private TimeSpan _standstill;
 
     private ScenarioRunner(MasterServer server, ClientSetup setup, RunPlan plan, TimeProvider time)
     {
@@ -86,7 +92,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     public async Task<ScenarioResult> PlayAsync(
         Scenario scenario, CancellationToken cancellationToken)
     {
-        _result = null;
+        (_result, _standstill, _lastTurn) = (null, TimeSpan.Zero, _time.GetElapsedTime(_start));
         _story = new(scenario, this, _server.Journal, _subject);
         using var ticks = new PeriodicTimer(TickInterval, _time);
         while (_result is null && !_server.Fault.IsCompleted)
@@ -164,14 +170,24 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
 
     private void AfterTurn(Cluster cluster)
     {
-        var now = _time.GetElapsedTime(_start);
-        if (now >= _restUntil && _story is { } story)
+        if (_story is not { } story)
         {
-            story.Advance(cluster, now, _isInterrupted);
+            return;
+        }
+
+        // A turn comes with each tick, so a long gap is no time that the framework could use.
+        var now = _time.GetElapsedTime(_start);
+        var gap = now - _lastTurn >= StandstillMin ? now - _lastTurn : TimeSpan.Zero;
+        (_lastTurn, _standstill, _standstills) = (now, _standstill + gap, _standstills + gap);
+        if (now >= _restUntil)
+        {
+            story.Advance(cluster, now - _standstills, _isInterrupted);
             if (story.Result is { } result)
             {
                 _story = null;
-                _result = result;
+                _result = _standstill > TimeSpan.Zero && !_isInterrupted
+                    ? result.AfterStandstill(_standstill)
+                    : result;
             }
 
             // One slow look, as on a busy computer, must not make it blind for long.
@@ -185,7 +201,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     {
         if (_plan.Command is { } words)
         {
-            _framework = new([.. words.Select(Fill)], Told, _time, _plan.OnOutput);
+            _framework = new(ProgramStart.Of([.. words.Select(Fill)]), Told, _time, _plan.OnOutput);
             IsStarted = true;
         }
     }
@@ -221,8 +237,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
             return new(null, "work needs --work CMD");
         }
 
-        string[] shell = OperatingSystem.IsWindows() ? ["cmd.exe", "/c"] : ["/bin/sh", "-c"];
-        var worker = new ChildProcess([.. shell, Fill(line)], Told, _time);
+        var worker = new ChildProcess(ProgramStart.OfShell(line, Fill), Told, _time);
         _workers[worker] = true;
         await worker.WaitAsync().WaitAsync(_plan.WorkTimeMax, _time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -51,6 +51,10 @@ public sealed class CompletionTests
         await screen.PressAsync("C-u");
         await screen.TypeAsync("mesosmock run -c config.ex\t--spe\t2");
         await screen.WaitForAsync("mesosmock run -c config.example.toml --speed 2");
+        await screen.PressAsync("C-u");
+        await screen.EnterAsync($"ln -s {folder} ~/bin");
+        await screen.TypeAsync("~/bin/mesosmock ctl agents rest\tS1");
+        await screen.WaitForAsync("~/bin/mesosmock ctl agents restart S1");
     }
 
     private static string LineOfThePage(string shell) => Pages.Blocks

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using MesosMock.Scenarios;
 
 namespace MesosMock.SystemTests.Commands;
 
@@ -159,8 +160,8 @@ public sealed class ScenarioTests : IDisposable
             "sh",
             [
                 "-c", "(env --default-signal=HUP \"$@\" 3>&1) | cat; echo ended", "sh",
-                MockProgram.Path, "scenario", "run", "a.toml", "--work", "kill -HUP $PPID", "--",
-                "sh", "-c", "sleep 3600 & exec python3 framework.py",
+                MockProgram.Path, "scenario", "run", "a.toml", "--work", "kill -HUP $PPID",
+                "--json", "a.json", "--", "sh", "-c", "sleep 3600 & exec python3 framework.py",
             ])
         {
             WorkingDirectory = _folder.Path,
@@ -168,6 +169,27 @@ public sealed class ScenarioTests : IDisposable
 
         Assert.EndsWith("ended\n", output);
         Assert.DoesNotContain("Exception", errors);
+        Assert.Contains("\"trouble\": \"interrupted\"", Read("a.json"));
+    }
+
+    [FactWith("sh", "pgrep")]
+    public async Task Without_a_process_group_the_framework_of_a_wrapper_ends_too()
+    {
+        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var wrapper = new ChildProcess(
+            new("sh", ["-c", "sleep 600 >/dev/null 2>&1 & echo $! > pids; echo started; wait"])
+            {
+                WorkingDirectory = _folder.Path,
+            },
+            new(["http://127.0.0.1:1"], null, null),
+            TimeProvider.System,
+            _ => started.TrySetResult(),
+            mayHaveGroup: false);
+        await started.Task.WaitAsync(Patience.Max);
+
+        await wrapper.DisposeAsync();
+
+        AssertNoProcessIsLeft();
     }
 
     /// <summary>In a container nobody may collect an orphan that has ended.</summary>

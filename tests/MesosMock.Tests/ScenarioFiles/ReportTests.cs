@@ -86,4 +86,17 @@ public sealed class ReportTests
         Assert.Equal("1", suite.Attribute("failures")!.Value);
         Assert.Contains("<script>", suite.Element("system-out")!.Value);
     }
+
+    [Fact]
+    public void Files_with_one_name_have_different_names_in_JUnit()
+    {
+        using var stream = new MemoryStream();
+        var other = _result with { Scenario = _result.Scenario with { File = "b/a.toml" } };
+
+        new ScenarioReports([_result, other], _ => Again).WriteJUnit(stream);
+
+        stream.Position = 0;
+        var cases = XDocument.Load(stream).Descendants("testcase");
+        Assert.Equal(2, cases.Select(one => one.Attribute("classname")!.Value).Distinct().Count());
+    }
 }

@@ -6,7 +6,7 @@ _mesosmock() {
         COMPREPLY=()
         return
     fi
-    COMPREPLY=($("$1" completion bash --line "$line" 2>/dev/null))
+    COMPREPLY=($("${1/#\~\//$HOME/}" completion bash --line "$line" 2>/dev/null))
     # A value follows without a space.
     if [[ ${#COMPREPLY[@]} -eq 1 && ${COMPREPLY[0]} == *[=:] ]]; then
         compopt -o nospace 2>/dev/null

@@ -2,7 +2,8 @@
 function __mesosmock_complete
     set -l before (commandline -opc)
     set -l begun (commandline -ct)
-    set -l found (command $before[1] completion fish --line "$before $begun" 2>/dev/null)
+    set -l program (string replace -r '^~/' "$HOME/" -- $before[1])
+    set -l found (command $program completion fish --line "$before $begun" 2>/dev/null)
     if set -q found[1]
         printf '%s\n' $found
     else

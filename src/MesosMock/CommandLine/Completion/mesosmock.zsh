@@ -2,8 +2,9 @@
 # Completion of mesosmock for zsh. In ~/.zshrc, after compinit: eval "$(mesosmock completion zsh)"
 _mesosmock() {
     local line="${words[1,CURRENT-1]} $PREFIX"
+    local program=${words[1]/#\~\//$HOME/}
     local -a found
-    found=(${(f)"$("${words[1]}" completion zsh --line "$line" 2>/dev/null)"})
+    found=(${(f)"$("$program" completion zsh --line "$line" 2>/dev/null)"})
     if (( ! $#found )); then
         _files
         return

@@ -1,0 +1,27 @@
+namespace MesosMock.Server;
+
+/// <summary>Finds the file of a program as the shells of Windows do. .NET only tries <c>.exe</c>,
+/// but <c>npm</c>, <c>mvn</c> and <c>gradlew</c> are <c>.cmd</c> or <c>.bat</c> files.</summary>
+internal static class ProgramFinder
+{
+    /// <summary>The file to start; the name itself on other systems, and if there is none.
+    /// </summary>
+    /// <param name="name">The program as the user wrote it.</param>
+    /// <param name="folder">The folder in which it is started; empty for the current one.</param>
+    public static string Complete(string name, string folder = "") => OperatingSystem.IsWindows()
+        ? Find(name, folder, ListOf("PATH", ""), ListOf("PATHEXT", ".EXE;.BAT;.CMD")) ?? name
+        : name;
+
+    public static string? Find(string name, string folder, string[] path, string[] extensions)
+    {
+        string[] folders = Path.GetFileName(name) == name ? [folder, .. path] : [folder];
+        var files = from one in folders
+                    from extension in extensions
+                    select Path.Combine(one, name + extension);
+        return files.FirstOrDefault(File.Exists) is { } file ? Path.GetFullPath(file) : null;
+    }
+
+    private static string[] ListOf(string variable, string fallback) =>
+        (Environment.GetEnvironmentVariable(variable) ?? fallback)
+            .Split(';', StringSplitOptions.RemoveEmptyEntries);
+}

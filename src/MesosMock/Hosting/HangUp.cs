@@ -1,0 +1,41 @@
+using System.Runtime.InteropServices;
+
+namespace MesosMock.Hosting;
+
+/// <summary>Makes a closed terminal (SIGHUP) end a run in order, as Ctrl-C does. By default it ends
+/// the process at once, without reports, and leaves port files and keys behind.</summary>
+/// <param name="stop">Ends the run; must outlive this object.</param>
+internal sealed class HangUp(CancellationTokenSource stop) : IDisposable
+{
+    private readonly PosixSignalRegistration _registration =
+        PosixSignalRegistration.Create(PosixSignal.SIGHUP, context =>
+        {
+            context.Cancel = true;
+            try
+            {
+                stop.Cancel();
+            }
+            catch (ObjectDisposedException)
+            {
+                // A handler may still run after its registration and the run have ended.
+            }
+        });
+
+    /// <summary>Runs a command with a token that SIGHUP cancels, too.</summary>
+    public static async Task<int> RunAsync(
+        Func<CancellationToken, Task<int>> command, CancellationToken cancellationToken)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var hangUp = new HangUp(stop);
+        try
+        {
+            return await command(stop.Token);
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            return ExitCodes.Interrupted;
+        }
+    }
+
+    public void Dispose() => _registration.Dispose();
+}

@@ -1,0 +1,60 @@
+using MesosMock.Scenarios;
+
+namespace MesosMock.EndToEndTests.Executable;
+
+/// <summary>How scenarios start programs, end them, and count their time.</summary>
+public sealed class ScenarioProcessTests
+{
+    private const string Awkward = "/tmp/a b/$(echo x)'\"`;.pem";
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_value_stays_text_in_the_shell_whatever_quotes_it_stands_in()
+    {
+        const string Line = """printf '%s\n' {ca_file} "<{ca_file}>" \' '<{ca_file}>' '{json}'""";
+
+        var (_, output, _) = await Programs.RunAsync(
+            ProgramStart.OfShell(Line, place => place == "{ca_file}" ? Awkward : place));
+
+        Assert.Equal($"{Awkward}\n<{Awkward}>\n'\n<{Awkward}>\n{{json}}\n", output);
+    }
+
+    [Fact]
+    public void A_path_with_a_space_gets_the_quotes_of_Windows_once()
+    {
+        var line = ProgramStart.Fill("x {file} \"{file}\"", _ => @"C:\a b", isOfWindows: true);
+
+        Assert.Equal("x \"C:\\a b\" \"C:\\a b\"", line);
+    }
+
+    [Fact]
+    public void A_script_of_Windows_is_found_without_its_extension()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder.PathOf("npm"), "");
+        File.WriteAllText(folder.PathOf("npm.cmd"), "");
+
+        Assert.Equal(folder.PathOf("npm.cmd"), Find("npm", "", folder.Path));
+        Assert.Equal(folder.PathOf("npm.cmd"), Find("./npm", folder.Path));
+        Assert.Null(Find("./npm", "", folder.Path));
+
+        static string? Find(string name, string start, params string[] path) =>
+            ProgramFinder.Find(name, start, path, [".exe", ".cmd"]);
+    }
+
+    [Fact]
+    public async Task A_standstill_of_the_run_is_not_blamed_on_the_framework()
+    {
+        var scenario = ScenarioReader.Read(
+            "a.toml", "step = [{ expect = 'call(KILL)' }]", ScenarioOverrides.None).Scenario!;
+        var clock = new TestClock();
+        var plan = new RunPlan(null, null) { PatienceByHand = TimeSpan.FromSeconds(1) };
+        await using var runner = await ScenarioRunner.StartAsync(scenario.Server, plan, clock);
+
+        var playing = runner.PlayAsync(scenario, CancellationToken.None);
+        clock.Advance(TimeSpan.FromSeconds(60));
+        var result = await clock.AdvanceUntilAsync(playing, TimeSpan.FromMilliseconds(500));
+
+        Assert.Equal((Verdict.Broken, false), (result.Verdict, result.IsDeserted));
+        Assert.StartsWith("the run stood still for ", result.Trouble);
+    }
+}
