@@ -119,8 +119,9 @@ internal static class ConfigCommands
             // Never missing here: parsing reports a missing argument.
             var path = result.GetRequiredValue(file);
             var loaded = ConfigurationLoader.Load(path, []);
-            WriteLines(context.Error, [.. loaded.Problems, .. loaded.Warnings]);
-            if (loaded.Settings is null)
+            var atStart = loaded.Settings is { } settings ? StartChecks.FindProblems(settings) : [];
+            WriteLines(context.Error, [.. loaded.Problems, .. atStart, .. loaded.Warnings]);
+            if (loaded.Settings is null || atStart.Length > 0)
             {
                 return ExitCodes.Usage;
             }
@@ -170,12 +171,10 @@ internal static class ConfigCommands
             "decode", "Read TOML on standard input and write it as JSON with types.");
         command.SetAction(_ =>
         {
-            using var content = new MemoryStream();
             using var input = context.OpenInput();
-            input.CopyTo(content);
             try
             {
-                var document = TomlDocument.Parse(content.ToArray());
+                var document = TomlDocument.Parse(ConfigurationLoader.ReadAll(input));
                 var json = TomlTypedJson.Write(document);
                 context.Output.WriteLine(Encoding.UTF8.GetString(json));
                 return ExitCodes.Good;
@@ -186,6 +185,11 @@ internal static class ConfigCommands
                     context.Error,
                     [$"{error.Position.Line}:{error.Position.Column}: {error.Message}"]);
                 return ExitCodes.Refused;
+            }
+            catch (IOException error)
+            {
+                context.Error.WriteLine($"standard input: {error.Message}");
+                return ExitCodes.Usage;
             }
         });
         return command;

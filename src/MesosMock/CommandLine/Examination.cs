@@ -32,7 +32,9 @@ internal sealed class Examination(Func<string, string?> variable)
     private static Finding[] ExamineConfiguration(
         LoadedConfiguration loaded, string? file)
     {
-        var problems = loaded.Problems.Select(line => Finding.Problem("config", line));
+        var problems = loaded.Problems
+            .Concat(loaded.Settings is { } settings ? StartChecks.FindProblems(settings) : [])
+            .Select(line => Finding.Problem("config", line));
         var warnings = loaded.Warnings.Select(line => Finding.Warn("config", line));
         Finding[] found = [.. problems, .. warnings];
         return found.Length > 0

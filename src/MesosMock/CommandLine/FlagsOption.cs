@@ -7,8 +7,9 @@ internal sealed class FlagsOption
 {
     private const string Name = "--flags-from";
 
-    // The flags may stand in the /state of a large cluster.
+    // The flags may stand in the /state of a large cluster. A pipe has no length to look at first.
     private const int FileBytesMax = 512 << 20;
+    private const int PipeBytesMax = 64 << 20;
 
     private readonly Option<string?> _file = new(Name)
     {
@@ -65,8 +66,10 @@ internal sealed class FlagsOption
         {
             _flags = new(path, Directory.Exists(path)
                 ? FlagsText.ReadFolder(path)
-                : FlagsText.Read(
-                    TextFile.Decode(ConfigurationLoader.ReadFile(path, FileBytesMax))));
+                : FlagsText.Read(TextFile.Decode(ConfigurationLoader.ReadFile(
+                    path, new FileInfo(path) is { Exists: true, Length: > 0 }
+                        ? FileBytesMax
+                        : PipeBytesMax))));
             return null;
         }
         catch (FormatException error)

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net.Sockets;
+using System.Security.Cryptography;
 using Serilog.Core;
 
 namespace MesosMock.CommandLine;
@@ -22,6 +23,12 @@ internal static class RunCommand
         if (MockAddress.FindTokenProblem(MockAddress.Token) is { } problem)
         {
             output.WriteLine($"MESOSMOCK_TOKEN: {problem}");
+            return ExitCodes.Usage;
+        }
+
+        if (StartChecks.FindPortFileProblems(settings.PortFile) is [_, ..] problems)
+        {
+            ConfigCommands.WriteLines(output, problems);
             return ExitCodes.Usage;
         }
 
@@ -52,6 +59,11 @@ internal static class RunCommand
             output.WriteLine(error.Message);
             return ExitCodes.Usage;
         }
+        catch (CryptographicException error)
+        {
+            output.WriteLine($"this system cannot make the keys for TLS: {error.Message}");
+            return ExitCodes.Usage;
+        }
     }
 
     private static string Advise(SocketException error) => error.SocketErrorCode switch
@@ -80,6 +92,9 @@ internal static class RunCommand
         using var signals = console is not null && OperatingSystem.IsLinux()
             ? new ConsoleSignals(console, stop.Cancel)
             : null;
+
+        // Without a console, SIGHUP reloads the configuration file if there is one.
+        using var hangUp = console is not null || settings.File is null ? new HangUp(stop) : null;
         var sink = console is null ? null : new ConsoleLogSink(console);
         var level = new LoggingLevelSwitch(settings.Log.Level);
         using var loggers = LoggerFactoryBuilder.Create(settings.Log, level, sink);

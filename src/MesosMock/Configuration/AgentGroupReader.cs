@@ -13,7 +13,9 @@ internal static class AgentGroupReader
     /// <summary>Why agents of the file have no effect.</summary>
     public const string Replaced = $"{StateOption.Name} has other agents";
 
-    private const int CountMax = 1_000_000;
+    /// <summary>The most agents, in one group and in all groups together.</summary>
+    public const int CountMax = 1_000_000;
+
     private const int PortMax = 65535;
     private const double AmountMax = 1e9;
     private const double CpusDefault = 64;

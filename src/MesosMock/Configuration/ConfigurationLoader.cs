@@ -75,20 +75,29 @@ internal static class ConfigurationLoader
     /// <exception cref="IOException">It is larger, or cannot be read.</exception>
     public static byte[] ReadFile(string path, int bytesMax = FileBytesMax)
     {
-        // Not File.ReadAllBytes, because a device or a pipe may be endless.
         using var stream = File.OpenRead(path);
-        using var content = new MemoryStream();
+        return ReadAll(stream, bytesMax);
+    }
+
+    /// <inheritdoc cref="ReadFile"/>
+    public static byte[] ReadAll(Stream stream, int bytesMax = FileBytesMax)
+    {
+        // A device or a pipe has no length, and may be endless.
+        var length = stream.CanSeek ? stream.Length : 0;
+        using var content = new MemoryStream(length <= bytesMax ? (int)length : throw TooLarge());
         var buffer = new byte[65536];
         for (var count = stream.Read(buffer); count > 0; count = stream.Read(buffer))
         {
             content.Write(buffer, 0, count);
             if (content.Length > bytesMax)
             {
-                throw new IOException($"it is larger than {bytesMax} bytes");
+                throw TooLarge();
             }
         }
 
-        return content.ToArray();
+        return content.Length == content.Capacity ? content.GetBuffer() : content.ToArray();
+
+        IOException TooLarge() => new($"it is larger than {bytesMax} bytes");
     }
 
     /// <summary>Tells why a file cannot be read.</summary>

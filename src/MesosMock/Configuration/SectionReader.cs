@@ -214,6 +214,17 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         return reader;
     }
 
+    /// <summary>Warns if the file gives a key another value than a variable of the environment.
+    /// </summary>
+    public void WarnOfOverriddenVariable(string key, string value)
+    {
+        if (report.FindFlag(PathOf(key)) is { IsFallback: true } flag && TryGet(key, out _)
+            && flag.Text != value)
+        {
+            Warning(key, $"overrides {flag.Flag}={flag.Text}; remove the line to use that");
+        }
+    }
+
     /// <summary>The flag that decides a key; null if the file or the default does.</summary>
     private FlagValue? FlagOf(string key) =>
         report.FindFlag(PathOf(key)) is { } flag && !(flag.IsFallback && TryGet(key, out _))

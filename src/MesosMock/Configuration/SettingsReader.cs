@@ -134,6 +134,7 @@ internal static class SettingsReader
             ExecutorRules =
                 [.. root.Sections("executor_rule").Select(ExecutorRuleReader.Read)],
         };
+        CheckCounts(root, cluster);
         server = ReadControl(root.Section("control"), server with { Cluster = cluster });
         server = ReadJournal(root.Section("journal"), server);
         server = server with { Lint = ReadLint(root.Section("lint")) };
@@ -147,6 +148,7 @@ internal static class SettingsReader
         // A short random seed is easier to type than one with 19 digits.
         var seed = root.Read("seed", null, Seed) ?? Random.Shared.Next();
         var address = root.Read("ip", server.Address, OptionTypes.IpAddress);
+        root.WarnOfOverriddenVariable("ip", $"{address}");
         var port = root.Read("port", server.Port, OptionTypes.Port);
         var cluster = server.Cluster;
         return server with
@@ -228,6 +230,23 @@ internal static class SettingsReader
                 ? [single]
                 : [.. groups.Select(group => AgentGroupReader.Read(group, cluster))],
         };
+    }
+
+    private static void CheckCounts(SectionReader root, ClusterOptions cluster)
+    {
+        var all = cluster.Agents.Sum(group => (long)group.Count);
+        if (all > AgentGroupReader.CountMax)
+        {
+            root.Problem(
+                "agents", $"has {all} agents in all; allowed: up to {AgentGroupReader.CountMax}");
+        }
+
+        if (cluster.Faults.Count > FaultRules.AliveMax)
+        {
+            root.Problem(
+                "fault",
+                $"has {cluster.Faults.Count} tables; allowed: up to {FaultRules.AliveMax}");
+        }
     }
 
     /// <summary>Each agent that listens needs a port and a socket of this computer.</summary>

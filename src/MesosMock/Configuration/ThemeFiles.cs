@@ -33,8 +33,7 @@ internal sealed class ThemeFiles
         }
         else if (!Names.Contains(name))
         {
-            return (null, $"unknown theme {name}{NearestName.Suggest(name, Names)}; use "
-                + string.Join(", ", Names) + ", or the path of a file");
+            return (null, DescribeUnknown(name));
         }
 
         return Read(name, BasesMax);
@@ -52,6 +51,10 @@ internal sealed class ThemeFiles
         _written = TimeOf(_path);
         return Read(_path, BasesMax);
     }
+
+    private static string DescribeUnknown(string name) =>
+        $"unknown theme {name}{NearestName.Suggest(name, Names)}; use "
+        + string.Join(", ", Names) + ", or the path of a file";
 
     private static DateTime TimeOf(string path)
     {
@@ -73,8 +76,13 @@ internal sealed class ThemeFiles
             var document = TomlDocument.Parse(TextFile.Decode(Bytes(name)));
             List<ThemeEntry> entries = [];
             Flatten(document, document.Root, "", name, entries);
-            var parent = entries
-                .Find(entry => entry is { Key: "base", Values.Length: > 0 })?.Values[0];
+            var first = entries.Find(entry => entry is { Key: "base", Values.Length: > 0 });
+            var parent = first?.Values[0];
+            if (parent is not null && !Names.Contains(parent) && !File.Exists(parent))
+            {
+                return (null, $"{first?.Place}: base: {DescribeUnknown(parent)}");
+            }
+
             var below = (Theme: (Theme?)Theme.Plain, Problem: "");
             if (parent is not null && parent != name && basesLeft > 0)
             {
@@ -104,7 +112,7 @@ internal sealed class ThemeFiles
 
     private static byte[] Bytes(string name) => Names.Contains(name)
         ? TextFile.ReadEmbedded($"themes/{name}{Suffix}")
-        : File.ReadAllBytes(name);
+        : ConfigurationLoader.ReadFile(name);
 
     private static void Flatten(
         TomlDocument document, TomlTable table, string prefix, string file, List<ThemeEntry> into)

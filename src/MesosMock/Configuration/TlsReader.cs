@@ -128,6 +128,11 @@ internal static class TlsReader
             section.Problem(Tls12, "no version of TLS is left; set enable_tls_v1_3 = true");
         }
 
+        if (tls.IsTls13Enabled && !tls.IsTls12Enabled && OperatingSystem.IsMacOS())
+        {
+            section.Warning(Tls12, "on macOS a server of .NET may lack TLS 1.3; set this to true");
+        }
+
         if (tls.RequiresClientCertificate && tls.SupportsDowngrade)
         {
             section.Warning(Downgrade, "clients that speak plain HTTP need no certificate");

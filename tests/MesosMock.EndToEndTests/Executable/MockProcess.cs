@@ -84,9 +84,10 @@ internal sealed class MockProcess : IAsyncDisposable
         return ValueTask.CompletedTask;
     }
 
-    // A shell that runs the tests in the background has its children ignore SIGINT.
+    // A shell that runs the tests in the background has its children ignore SIGINT, and nohup
+    // has them ignore SIGHUP.
     private static ProcessStartInfo StartOf(IEnumerable<string> arguments) =>
-        new("env", ["--default-signal=INT", MockProgram.Path, .. arguments])
+        new("env", ["--default-signal=INT,HUP", MockProgram.Path, .. arguments])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

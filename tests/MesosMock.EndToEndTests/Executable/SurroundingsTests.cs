@@ -51,6 +51,31 @@ public sealed class SurroundingsTests
         Assert.Equal((2, $"--exit-with: there is no process {int.MaxValue}\n"), (code, errors));
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_closed_terminal_ends_it_in_order()
+    {
+        using var port = new TemporaryFile(null);
+        await using var mock = await MockProcess.StartAsync("--port-file", port.Path);
+
+        var (code, _, _) = await mock.StopAsync("HUP");
+
+        Assert.Equal((0, false), (code, File.Exists(port.Path)));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_variable_that_the_file_overrides_is_named()
+    {
+        using var file = new TemporaryFile("ip = '127.0.0.1'");
+
+        var (_, _, errors) = await Programs.RunAsync(
+            new(MockProgram.Path, ["config", "explain", file.Path])
+            {
+                Environment = { ["MESOSMOCK_IP"] = "0.0.0.0" },
+            });
+
+        Assert.Contains("ip: overrides MESOSMOCK_IP=0.0.0.0", errors);
+    }
+
     private static async Task<(Process Mock, int Port)> StartAsync(params string[] options)
     {
         var mock = Process.Start(

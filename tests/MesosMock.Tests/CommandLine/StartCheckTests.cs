@@ -1,0 +1,74 @@
+namespace MesosMock.Tests.CommandLine;
+
+/// <summary>The commands that check refuse what a start refuses, and keep secrets.</summary>
+public sealed class StartCheckTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("console.theme = '{other}'", "other.toml:1:1: base: unknown theme Light; did you")]
+    [InlineData("journal.file = '{other}/x/journal'", "the folder does not exist")]
+    [InlineData("agents = [{count = 600000}, {count = 600000}]", "has 1200000 agents in all")]
+    [InlineData("fault = [{faults}]", "has 1001 tables; allowed: up to 1000")]
+    public async Task Validate_and_doctor_refuse_what_cannot_start(string text, string problem)
+    {
+        var file = Write(text, other: "base = 'Light'");
+
+        var validate = await CommandLineHarness.InvokeAsync(["config", "validate", file]);
+        var doctor = await CommandLineHarness.InvokeAsync(["doctor", "--port", "0", "-c", file]);
+
+        Assert.Equal((2, true), (validate.Code, doctor.Code > 0));
+        Assert.Contains(problem, validate.Error);
+        Assert.Contains(problem, doctor.Output);
+    }
+
+    [Theory]
+    [InlineData("[control]\ntoken = sesame")]
+    [InlineData("control.token = sesame\"")]
+    [InlineData("[master]\nzk = zk://al:sesame@host:2181/mesos")]
+    [InlineData("[master]\nacls = '{other}'")]
+    public async Task An_error_does_not_quote_what_may_be_secret(string text)
+    {
+        var answer = await CommandLineHarness.InvokeAsync(
+            ["config", "validate", Write(text, other: "sesame")]);
+
+        Assert.Equal(2, answer.Code);
+        Assert.DoesNotContain("sesame", answer.Error);
+    }
+
+    [Fact]
+    public async Task A_pattern_that_no_shell_has_expanded_names_its_files()
+    {
+        const string Scenario = "step = [{ do = 'agents add' }]";
+        Write(Scenario, other: Scenario);
+
+        var answer =
+            await CommandLineHarness.InvokeAsync(["scenario", "check", _folder.PathOf("*.toml")]);
+
+        Assert.Matches("^.*file.toml: ok\n.*other.toml: ok\n$", answer.Output);
+    }
+
+    [Fact]
+    public void A_line_without_an_end_is_refused_at_the_limit()
+    {
+        var bytes = "short\nshort\nshort\nmuch too long"u8.ToArray();
+        using var lines =
+            new MesosMock.Server.Recording.LineLimitStream(new MemoryStream(bytes), 8);
+
+        lines.ReadExactly(new byte[20]);
+
+        Assert.Throws<InvalidDataException>(() => lines.ReadExactly(new byte[11]));
+    }
+
+    private string Write(string text, string other)
+    {
+        var faults = string.Join(',', Enumerable.Repeat("{fault = 'update.duplicate'}", 1001));
+        File.WriteAllText(_folder.PathOf("other.toml"), other);
+        File.WriteAllText(
+            _folder.PathOf("file.toml"),
+            text.Replace("{other}", _folder.PathOf("other.toml")).Replace("{faults}", faults));
+        return _folder.PathOf("file.toml");
+    }
+}
