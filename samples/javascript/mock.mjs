@@ -5,7 +5,15 @@ import { createInterface } from "node:readline";
 
 export async function startMesos(test, options = ["--keep-tasks-running", "--speed", "5"]) {
   const processes = [];
-  test.after(() => processes.reverse().forEach(child => child.kill()));
+  test.after(async () => {
+    // The frameworks first, so that they can take their leave.
+    for (const child of processes.reverse()) {
+      if (!child.kill()) continue;
+      const timer = setTimeout(() => child.kill("SIGKILL"), 10_000);
+      await once(child, "exit");
+      clearTimeout(timer);
+    }
+  });
   const mock = spawn("mesosmock", [
     "--json", "--port", "0", "--seed", process.env.MESOSMOCK_SEED ?? "1",
     "--exit-with", `${process.pid}`, ...options,

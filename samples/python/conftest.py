@@ -7,6 +7,8 @@ import urllib.request
 
 import pytest
 
+__tracebackhide__ = True  # a failure shows the test's line and the report, not this file
+
 
 class Mesos:
     def __init__(self, *options):

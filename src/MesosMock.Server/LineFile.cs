@@ -14,7 +14,8 @@ internal sealed class LineFile : IDisposable
 
     private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    // F_SETFL and O_APPEND of Linux.
+    // EAGAIN, F_SETFL and O_APPEND of Linux.
+    private const int Locked = 11;
     private const int SetFlags = 4;
     private const int AppendFlag = 0x400;
 
@@ -62,14 +63,19 @@ internal sealed class LineFile : IDisposable
     /// from now on: a record has the environments and secrets of tasks.</summary>
     public void Replace()
     {
-        if (_keepsOldContent && _file is FileStream file)
+        if (_keepsOldContent)
         {
             CutBackTo(0);
-            MakePrivate(file);
         }
 
         _keepsOldContent = false;
         Flush();
+
+        // Pipes and devices have no length, and must keep their mode.
+        if (_file is FileStream { CanSeek: true, Length: > 0 } file)
+        {
+            MakePrivate(file);
+        }
     }
 
     /// <summary>Writes the buffered lines. A timer may call it after the file is closed.</summary>
@@ -163,6 +169,11 @@ internal sealed class LineFile : IDisposable
             _ = Control((int)file.SafeFileHandle.DangerousGetHandle(), SetFlags, AppendFlag);
         }
 
+        if (mode == FileMode.Create)
+        {
+            Reserve(file);
+        }
+
         if (isCut)
         {
             file.Seek(0, SeekOrigin.End);
@@ -170,6 +181,29 @@ internal sealed class LineFile : IDisposable
         }
 
         return file;
+    }
+
+    /// <summary>Keeps other mocks from writing the same record. Windows does that by itself.
+    /// </summary>
+    private static void Reserve(FileStream file)
+    {
+        try
+        {
+            if (OperatingSystem.IsLinux() && file.CanSeek
+                && !file.Name.StartsWith("/dev/", StringComparison.Ordinal))
+            {
+                file.Lock(0, 1);
+            }
+        }
+        catch (IOException error) when (error.HResult == Locked)
+        {
+            file.Dispose();
+            throw new IOException("another mock is writing it", error);
+        }
+        catch (IOException)
+        {
+            // The file system has no locks.
+        }
     }
 
     private static bool EndsWithLine(string path)

@@ -157,7 +157,11 @@ public sealed class MasterServer : IAsyncDisposable
         server.IsControlOpen = options.IsControlEnabled
             && !services.ControlAccess.IsRequired
             && !IPAddress.IsLoopback((server.ControlEndPoint ?? server.EndPoint).Address);
-        log?.Begin();
+        if (!options.BeginsRecordLater)
+        {
+            server.BeginRecord();
+        }
+
         opened.Release();
         return server;
     }
@@ -212,6 +216,9 @@ public sealed class MasterServer : IAsyncDisposable
         _services.Journal.Dispose();
         _stopping.Dispose();
     }
+
+    /// <summary>Replaces an older record, since nothing can stop the start any more.</summary>
+    internal void BeginRecord() => _log?.Begin();
 
     /// <summary>Tells the cluster what only its host knows.</summary>
     private static ClusterOptions Complete(MasterServerOptions options, IPEndPoint[] endPoints)

@@ -102,6 +102,9 @@ public sealed record MasterServerOptions
     /// <value>Default null: there is no such file.</value>
     public Action<IReadOnlyList<SavedRatio>>? SaveRatios { get; init; }
 
+    /// <summary>Whether the host calls <see cref="MasterServer.BeginRecord"/> itself.</summary>
+    internal bool BeginsRecordLater { get; init; }
+
     /// <summary>Whether the control API is at the master's own listener.</summary>
     internal bool IsControlHere => IsControlEnabled && !HasControlListener;
 

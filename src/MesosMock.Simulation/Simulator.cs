@@ -275,6 +275,7 @@ internal sealed class Simulator
             return ActionRefusal.Impossible(failure);
         }
 
+        // The host has done its part, but the digests of records include the effect.
         Emit(effect);
         return null;
     }

@@ -74,7 +74,7 @@ internal sealed record ReportedEntry(
 /// </summary>
 internal static partial class FailureText
 {
-    private const int ActionsMax = 5;
+    private const int OfOneKindMax = 5;
     private const int MessagesMax = 20;
     private const int NamesMax = 8;
     private const int OutputLinesMax = 10;
@@ -113,7 +113,8 @@ internal static partial class FailureText
         // The journal is read after the state, and simulated time runs on in between.
         var told = state.Journal
             .Where(entry => Kinds.Contains(entry.Kind) && entry.Time <= state.Clock.Now).ToArray();
-        AddActions(text, told);
+        AddLast(text, "actions", told.Where(entry => entry.Kind == "action"));
+        AddLast(text, "findings", told.Where(entry => entry.Kind == "lint"));
         AddState(text, state);
         foreach (var (status, output) in failed.Started)
         {
@@ -133,14 +134,14 @@ internal static partial class FailureText
             : count.Result("count(${kind}(${matches}))"));
 
     /// <summary>A framework's routine soon pushes them out of the last messages.</summary>
-    private static void AddActions(StringBuilder text, ReportedEntry[] told)
+    private static void AddLast(
+        StringBuilder text, string title, IEnumerable<ReportedEntry> entries)
     {
-        var actions = told.Where(entry => entry.Kind == "action").TakeLast(ActionsMax).ToArray();
-        for (var i = 0; i < actions.Length; i++)
+        foreach (var (i, entry) in entries.TakeLast(OfOneKindMax).Index())
         {
-            Add(text, i == 0 ? "actions" : "", string.Create(
+            Add(text, i == 0 ? title : "", string.Create(
                 CultureInfo.InvariantCulture,
-                $"{actions[i].Time:HH:mm:ss.fff}  {ShortId.Shorten(actions[i].Text())}"));
+                $"{entry.Time:HH:mm:ss.fff}  {ShortId.Shorten(entry.Text())}"));
         }
     }
 

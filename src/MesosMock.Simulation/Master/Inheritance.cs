@@ -18,8 +18,8 @@ internal sealed class Inheritance(Simulator simulator)
     // Their dynamic reservations and volumes.
     private readonly Dictionary<AgentId, ResourceSet> _checkpointed = [];
 
-    /// <summary>Takes a part of a state. Its agents, with only what they have checkpointed as their
-    /// resources, and its frameworks come no later than their tasks.</summary>
+    /// <summary>Takes a part of a state. Agents and frameworks come no later than their tasks. The
+    /// resources of an agent are only its dynamic reservations and volumes.</summary>
     public void Take(GetStateResponse state)
     {
         foreach (var saved in state.GetAgents?.Agents ?? [])

@@ -42,7 +42,8 @@ internal sealed class FlagRules
         return resource.Disk?.Source is { } source ? Validate(source, resource) : null;
     }
 
-    private static string? Validate(ResourceDiskInfoSource source, Resource resource) =>
+    /// <summary>What is wrong with the source of a disk; null if nothing is.</summary>
+    public static string? Validate(ResourceDiskInfoSource source, Resource resource) =>
         source.Type switch
         {
             ResourceDiskInfoSourceType.Path when source.Path?.Root is null =>

@@ -19,6 +19,9 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     // With more items than this, a search for each makes the time grow with their square.
     private const int SearchedMax = 32;
 
+    // Each addition copies the ranges so far, so more sets than this are summed in parts.
+    private const int SummedAtOnceMax = 32;
+
     private readonly ResourceItem[] items;
 
     // All are computed on first use. A second computation gives the same result, so concurrent
@@ -79,12 +82,10 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     {
         ResourceItem[] merged = [];
         var (count, added) = (0, 0);
-
-        // Each addition copies the ranges so far, so many sets are summed in parts.
         List<ResourceSet>? parts = null;
         foreach (var set in sets)
         {
-            if (added++ == SearchedMax)
+            if (added++ == SummedAtOnceMax)
             {
                 (parts ??= []).Add(new(merged[..count]));
                 (count, added) = (0, 1);

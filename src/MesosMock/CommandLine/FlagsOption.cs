@@ -5,7 +5,7 @@ namespace MesosMock.CommandLine;
 /// <summary>The option that takes over the flags of a real master.</summary>
 internal sealed class FlagsOption
 {
-    private const string Name = "--flags-from";
+    public const string Name = "--flags-from";
 
     // The flags may stand in the /state of a large cluster. A pipe has no length to look at first.
     private const int FileBytesMax = 512 << 20;

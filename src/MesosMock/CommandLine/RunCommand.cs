@@ -26,12 +26,6 @@ internal static class RunCommand
             return ExitCodes.Usage;
         }
 
-        if (StartChecks.FindPortFileProblems(settings.PortFile) is [_, ..] problems)
-        {
-            ConfigCommands.WriteLines(output, problems);
-            return ExitCodes.Usage;
-        }
-
         using var owner = FindProcess(settings.ExitWith);
         if (owner is null && settings.ExitWith is { } id)
         {
@@ -107,6 +101,7 @@ internal static class RunCommand
             ControlToken = settings.Server.ControlToken ?? MockAddress.Token,
             SaveRatios = ratios is null ? null : ratios.Save,
             LogFile = settings.Log.File,
+            BeginsRecordLater = true,
             Cluster = settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) },
         };
         options = production?.Complete(options) ?? options;
@@ -117,6 +112,7 @@ internal static class RunCommand
         using var demo = new DemoRun(settings, server, setup, loggers);
         using var watcher = Watch(settings, ratios, demo, level, loggers, console is null);
         announcement.TellScripts();
+        server.BeginRecord();
         if (console is null)
         {
             output.Write(notes.ToString());
@@ -176,7 +172,7 @@ internal static class RunCommand
     }
 
     /// <returns>Null without an id, or if there is no such process.</returns>
-    private static Process? FindProcess(int? id)
+    public static Process? FindProcess(int? id)
     {
         try
         {

@@ -181,6 +181,7 @@ internal sealed class RunOptions
             .. from option in (Option<string?>[])[_portFile, _record]
                where string.IsNullOrWhiteSpace(result.GetValue(option) ?? "-")
                select $"{option.Name}: is empty; allowed: the path of a file",
+            .. FindSharedFiles(result, path, loaded.Settings),
         ];
         if (problems.Length > 0)
         {
@@ -205,6 +206,28 @@ internal sealed class RunOptions
                     File = result.GetValue(_config),
                 },
             };
+    }
+
+    /// <summary>A file that the run writes must not be another of its files.</summary>
+    private IEnumerable<string> FindSharedFiles(
+        ParseResult result, string? path, Settings? settings)
+    {
+        (string Name, string? Path, bool IsWritten)[] named =
+        [
+            (_config.Name, path, false),
+            (StateOption.Name, result.GetValue<string?>(StateOption.Name), false),
+            (FlagsOption.Name, result.GetValue<string?>(FlagsOption.Name), false),
+            ("[journal] file", settings?.Server.JournalFile, true),
+            (_portFile.Name, result.GetValue(_portFile), true),
+            (_record.Name, result.GetValue(_record), true),
+        ];
+        return
+            from file in named
+            let full = string.IsNullOrWhiteSpace(file.Path) ? null : Path.GetFullPath(file.Path)
+            where full is not null && !UserFile.IsDevice(full)
+            group file by full into same
+            where same.Count() > 1 && same.Last().IsWritten
+            select $"{same.Last().Name}: {same.Key} is also the file of {same.First().Name}";
     }
 
     private string[] FindFailOnProblems(string? severity, Settings? settings) =>

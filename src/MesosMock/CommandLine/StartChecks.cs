@@ -1,6 +1,6 @@
 namespace MesosMock.CommandLine;
 
-/// <summary>Finds what stops a start although every key is valid. It changes no file.</summary>
+/// <summary>Finds what stops a start although every key is valid. It leaves no file.</summary>
 internal static class StartChecks
 {
     /// <summary>The problems of the theme and of the files, for commands that only check.</summary>
@@ -11,19 +11,8 @@ internal static class StartChecks
             : new ThemeFiles().Find(settings.Console.Theme).Problem
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries),
         .. FindFileProblems(settings),
-        .. FindPortFileProblems(settings.PortFile),
+        .. FindOtherProblems(settings).OfType<string>(),
     ];
-
-    /// <summary>A run asks this before it replaces a record, since it writes the port last.
-    /// </summary>
-    public static string[] FindPortFileProblems(string? path) =>
-        path is null || FindProblem(path) is null
-            ? []
-            :
-            [
-                $"--port-file: {path} cannot be written: "
-                    + (Directory.Exists(path) ? "it is a directory" : "there is no such directory"),
-            ];
 
     private static string[] FindFileProblems(Settings settings)
     {
@@ -31,6 +20,7 @@ internal static class StartChecks
         (string Name, string? Path)[] files =
         [
             ("--record", settings.Server.RecordFile),
+            ("--port-file", settings.PortFile),
             ("[journal] file", settings.Server.JournalFile),
             ("[tls] authority_file", tls is { IsEnabled: true, Certificate: null }
                 ? tls.AuthorityFile
@@ -45,9 +35,50 @@ internal static class StartChecks
         ];
     }
 
+    private static IEnumerable<string?> FindOtherProblems(Settings settings)
+    {
+        using var owner = RunCommand.FindProcess(settings.ExitWith);
+        if (owner is null && settings.ExitWith is { } id)
+        {
+            yield return $"--exit-with: there is no process {id}";
+        }
+
+        if (settings.Server.Tls is { IsEnabled: true, Certificate: null, AuthorityFile: { } file })
+        {
+            yield return AuthorityFiles.FindProblem(file);
+        }
+
+        if (settings.Log.File is { } log)
+        {
+            // A run makes the folders of its log.
+            var first = $"{Path.GetFullPath(log)}.new";
+            while (Path.GetDirectoryName(first) is { } folder && !Path.Exists(folder))
+            {
+                first = folder;
+            }
+
+            yield return TryCreate(first) is { } problem ? $"[log] file {log}: {problem}" : null;
+        }
+    }
+
     private static string? FindProblem(string path) =>
         Directory.Exists(path) ? "this is a folder, not a file"
         : !Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(path)))
             ? "the folder does not exist"
-        : null;
+        : Path.Exists(path) ? null
+        : TryCreate(path);
+
+    private static string? TryCreate(string path)
+    {
+        try
+        {
+            File.Create($"{path}.{Environment.ProcessId}", 1, FileOptions.DeleteOnClose).Dispose();
+            return null;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // A start would fail in the same way.
+            return error is IOException ? "no file can be made there" : "permission denied";
+        }
+    }
 }

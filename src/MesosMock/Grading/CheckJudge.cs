@@ -47,7 +47,8 @@ internal sealed class CheckJudge(
     public CheckResult Judge()
     {
         var judged = JudgeSteps();
-        return result.Standstill is { } why && judged.Verdict != Verdict.Pass
+        return result.Standstill is { } why && !result.HasFailure
+            && judged.Verdict is not (Verdict.Pass or Verdict.NotApplicable)
             ? Unclear(Of(check, result, []), why)
             : judged;
     }

@@ -43,7 +43,7 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
         }
         catch (OperationCanceledException)
         {
-            // Ctrl-C reports what there is.
+            // Ctrl-C stops the run, and the results so far are reported.
         }
 
         return Conclude() with { IsDeserted = isDeserted };

@@ -109,7 +109,10 @@ internal sealed class Announcement(
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            var reason = error is UnauthorizedAccessException ? "permission denied" : error.Message;
+            var reason = Directory.Exists(path) ? "it is a directory"
+                : error is DirectoryNotFoundException ? "there is no such directory"
+                : error is UnauthorizedAccessException ? "permission denied"
+                : error.Message;
             throw new IOException($"--port-file: {path} cannot be written: {reason}", error);
         }
     }

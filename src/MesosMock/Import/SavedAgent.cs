@@ -41,7 +41,7 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
     // What the mock derives from the rest, or has for every agent.
     private static readonly HashSet<string> Derived = new(StringComparer.Ordinal)
     {
-        "port", "registered_time", "reregistered_time", "version", "checkpoint",
+        "port", "registered_time", "reregistered_time", "checkpoint",
         "capabilities", "estimated_drain_start_time", "estimated_drain_start_time_seconds",
         "resources", "used_resources", "offered_resources", "reserved_resources",
         "unreserved_resources", "reserved_resources_full", "unreserved_resources_full",
@@ -53,6 +53,9 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
 
     /// <summary>The agents that have dynamic reservations or volumes, with only those.</summary>
     public List<GetAgentsResponseAgent> Checkpointed { get; } = [];
+
+    /// <summary>The version of each agent that tells one.</summary>
+    public List<string?> Versions { get; } = [];
 
     public SavedAgent Read(JsonElement agent)
     {
@@ -119,6 +122,9 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
                 break;
             case "drain_info":
                 notes.Add(Noun, "drained or draining there, not here");
+                break;
+            case "version":
+                Versions.Add(value.Text());
                 break;
             case "active" or "deactivated":
                 break;

@@ -129,6 +129,12 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
             return null;
         }
 
+        if (resource.Disk?.Source is { } disk && FlagRules.Validate(disk, resource) is not null)
+        {
+            Note("disks left out that are neither PATH nor MOUNT with a root, such as RAW ones");
+            return null;
+        }
+
         if (resource.ProviderId is not null)
         {
             Note("resources of resource providers made the agent's own");

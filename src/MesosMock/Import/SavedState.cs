@@ -113,6 +113,11 @@ internal sealed class SavedStateReader
 
     private void NoteWhatIsNotTold(bool hasTasks)
     {
+        var version = _state.Version ?? new ClusterOptions().Version;
+        Notes.Add(
+            "agent",
+            "another version there, that of the master here",
+            _agents.Versions.Count(one => one != version));
         if (_state.Domain.Region is null && _state.Agents.Exists(agent => agent.Region is not null))
         {
             Notes.Add("the file lacks the master's region, so no agent counts as remote; set "

@@ -23,6 +23,9 @@ internal static partial class ProgramStart
     public static string Fill(string line, Func<string, string> fill, bool isOfWindows)
     {
         char? open = null;
+
+        // Inside $(…) the quotes begin anew.
+        var outer = new Stack<char?>();
         return Token().Replace(line, token =>
         {
             if (token.Value is [.., '}'])
@@ -34,15 +37,28 @@ internal static partial class ProgramStart
                     : value;
             }
 
-            var quote = token.Value[^1];
-            var isEscaped = !isOfWindows && open != '\'' && token.Length % 2 == 0;
-            if (!isEscaped && !(isOfWindows && quote == '\''))
-            {
-                open = open is null ? quote : open == quote ? null : open;
-            }
-
+            open = After(token.Value);
             return token.Value;
         });
+
+        char? After(string token)
+        {
+            switch (token)
+            {
+                case [.., not '"'] when isOfWindows:
+                    return open;
+                case "$(" when open != '\'':
+                    outer.Push(open);
+                    return null;
+                case ")" when open is null:
+                    return outer.TryPop(out var around) ? around : null;
+                case [.., ('"' or '\'') and var quote]
+                    when isOfWindows || open == '\'' || token.Length % 2 == 1:
+                    return open is null ? quote : open == quote ? null : open;
+                default:
+                    return open;
+            }
+        }
     }
 
     /// <summary>Ends the user's quotes, adds the value in single ones, and opens them again.
@@ -50,8 +66,8 @@ internal static partial class ProgramStart
     private static string Quote(string value, char? open) =>
         $"{open}'{value.Replace("'", @"'\''", StringComparison.Ordinal)}'{open}";
 
-    // A place, or a quote with the backslashes before it.
-    [GeneratedRegex("""\{[a-z_]+\}|\\*['"]""")]
+    // A place, an end of $(…), or a quote with the backslashes before it.
+    [GeneratedRegex("""\{[a-z_]+\}|\$\(|\)|\\*['"]""")]
     private static partial Regex Token();
 
     [GeneratedRegex(@"^[A-Za-z0-9_./:,=@+-]*\z")]

@@ -33,8 +33,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>Whether the mock itself failed.</summary>
     public bool IsOwnFault { get; init; }
 
-    /// <summary>Why no failure can be blamed on the framework: the run stood still; else null.
-    /// </summary>
+    /// <summary>The sentence that says how long the run stood still; null if it did not.</summary>
     public string? Standstill { get; private init; }
 
     public TimeSpan Duration { get; init; }
@@ -53,7 +52,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
         .Where(verdict => verdict != Verdict.NotApplicable || !HasFailure)
         .Append(Trouble is null ? Verdict.Pass : Verdict.Broken).Max();
 
-    private bool HasFailure => Steps.Any(step => step.Verdict == Verdict.Fail);
+    public bool HasFailure => Steps.Any(step => step.Verdict == Verdict.Fail);
 
     /// <summary>The exit code of the program after these scenarios.</summary>
     public static int ExitCodeOf(IReadOnlyList<ScenarioResult> results) =>
@@ -63,22 +62,24 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
         : results.Any(result => result.Verdict == Verdict.Broken) ? ExitCodes.Broken
         : ExitCodes.Good;
 
-    /// <summary>The same after a standstill of the run: what has not passed is broken.</summary>
-    public ScenarioResult AfterStandstill(TimeSpan gap)
+    /// <summary>The same after a standstill of the run: what has failed since is broken.</summary>
+    /// <param name="gap">How long the run stood still.</param>
+    /// <param name="earlier">The numbers of the steps whose verdicts came before that.</param>
+    public ScenarioResult AfterStandstill(TimeSpan gap, IReadOnlySet<string> earlier)
     {
         var why = $"the run stood still for {Watch.Text(gap)}, so the framework is not judged";
         return this with
         {
             Standstill = why,
             IsDeserted = false,
-            Trouble = Verdict == Verdict.Pass ? null : why,
-            Steps =
-            [
-                .. Steps.Select(step => step.Verdict <= Verdict.Pass
-                    ? step
-                    : step with { Verdict = Verdict.Broken, Details = [why, .. step.Details] }),
-            ],
+            Trouble = Trouble is null ? null : $"{why}; {Trouble}",
+            Steps = [.. Steps.Select(step => IsInDoubt(step)
+                ? step with { Verdict = Verdict.Broken, Details = [why, .. step.Details] }
+                : step)],
         };
+
+        bool IsInDoubt(StepResult step) => !earlier.Contains(step.Step.Number)
+            && step.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Broken;
     }
 
     /// <summary>The word of reports for a verdict.</summary>

@@ -10,7 +10,7 @@ internal interface IScenarioRunner : IAsyncDisposable
 {
     /// <summary>Plays a scenario. Its cluster is ignored: the mock has one.</summary>
     /// <param name="scenario">The scenario.</param>
-    /// <param name="cancellationToken">Ends it early; the result has what there is.</param>
+    /// <param name="cancellationToken">Ends it early; the result has the steps so far.</param>
     Task<ScenarioResult> PlayAsync(Scenario scenario, CancellationToken cancellationToken);
 }
 
@@ -46,6 +46,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     // The time in which the process did not run, as after Ctrl-Z: in all, and in this scenario.
     private TimeSpan _standstills;
     private TimeSpan _standstill;
+    private HashSet<string> _failedBeforeStandstill = [];
 
     private ScenarioRunner(MasterServer server, ClientSetup setup, RunPlan plan, TimeProvider time)
     {
@@ -93,6 +94,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         Scenario scenario, CancellationToken cancellationToken)
     {
         (_result, _standstill, _lastTurn) = (null, TimeSpan.Zero, _time.GetElapsedTime(_start));
+        _failedBeforeStandstill = [];
         _story = new(scenario, this, _server.Journal, _subject);
         using var ticks = new PeriodicTimer(TickInterval, _time);
         while (_result is null && !_server.Fault.IsCompleted)
@@ -158,7 +160,18 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         return done.Task;
     }
 
-    public void Tell(StepResult result) => _errands.Enqueue(() => _plan.OnStep(result));
+    public void Tell(StepResult result)
+    {
+        if (_standstill == TimeSpan.Zero && result.Verdict > Verdict.Pass)
+        {
+            _failedBeforeStandstill.Add(result.Step.Number);
+        }
+
+        var isInDoubt =
+            _standstill > TimeSpan.Zero && result.Verdict is Verdict.Weak or Verdict.Fail;
+        var shown = isInDoubt ? result with { Verdict = Verdict.Broken } : result;
+        _errands.Enqueue(() => _plan.OnStep(shown));
+    }
 
     private void RunErrands()
     {
@@ -186,7 +199,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
             {
                 _story = null;
                 _result = _standstill > TimeSpan.Zero && !_isInterrupted
-                    ? result.AfterStandstill(_standstill)
+                    ? result.AfterStandstill(_standstill, _failedBeforeStandstill)
                     : result;
             }
 

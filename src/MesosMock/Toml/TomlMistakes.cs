@@ -150,7 +150,7 @@ internal static class TomlMistakes
     private static TomlMistake Describe(string found, string text, int offset)
     {
         var (start, line) = LineAt(text, offset);
-        if (Regex.IsMatch(line, @"^\s*[\w.]*\b(token|zk|\w*credentials|\w*secret\w*)\s*="))
+        if (Regex.IsMatch(line, """(?i)(token|\bzk|credentials?|secret\w*)["']?\s*[=:]"""))
         {
             // The message may go into a log.
             return new(

@@ -61,10 +61,11 @@ public sealed class FalseSuccessTests
 
         var (found, _) = await master.Control.PostAsync(
             "wait", $$"""{"expr":"lint(CALL-STREAM-ID) == 1","timeout":"2m","after":{{after}}}""");
-        var (clean, _) = await master.Control.PostAsync(
+        var (clean, refusal) = await master.Control.PostAsync(
             "wait", $$"""{"expr":"not lint(error)","timeout":"50ms","after":{{after}}}""");
 
         Assert.Equal((200, 408), (found, clean));
+        Assert.Matches("findings: .*CALL-STREAM-ID", refusal.GetProperty("report").GetString());
     }
 
     [Fact]

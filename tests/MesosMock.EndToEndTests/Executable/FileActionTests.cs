@@ -131,16 +131,16 @@ public sealed class FileActionTests
     public async Task An_older_record_stays_until_the_run_has_begun_and_is_private_then()
     {
         using var record = new TemporaryFile(new string('x', 100_000));
-        await using var other = await MockProcess.StartAsync();
-        using var taken = new TemporaryFile($"control.port = {other.Port}");
 
-        var refused =
-            await MockProcess.RunAsync("--port", "0", "-c", taken.Path, "--record", record.Path);
+        var refused = await MockProcess.RunAsync(
+            "--port", "0", "--port-file", "no/such/port", "--record", record.Path);
         var kept = new FileInfo(record.Path).Length;
         await using var mock = await MockProcess.StartAsync("--record", record.Path);
+        var second = await MockProcess.RunAsync("--port", "0", "--record", record.Path);
         await mock.StopAsync("TERM");
 
         Assert.Equal((2, 100_000), (refused.ExitCode, kept));
+        Assert.EndsWith("another mock is writing it\n", second.Errors);
         Assert.Contains(": the same: ", (await MockProcess.RunAsync("replay", record.Path)).Output);
         Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(record.Path)
             == (UnixFileMode.UserRead | UnixFileMode.UserWrite));

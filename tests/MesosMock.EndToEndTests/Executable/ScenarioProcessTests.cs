@@ -10,12 +10,13 @@ public sealed class ScenarioProcessTests
     [LinuxFact(Linux.Processes)]
     public async Task A_value_stays_text_in_the_shell_whatever_quotes_it_stands_in()
     {
-        const string Line = """printf '%s\n' {ca_file} "<{ca_file}>" \' '<{ca_file}>' '{json}'""";
+        const string Line = """printf '%s\n' {ca_file} "<{ca_file}>" \' '<{ca_file}>' '{json}'"""
+            + " \"$(printf %s {ca_file})\"";
 
         var (_, output, _) = await Programs.RunAsync(
             ProgramStart.OfShell(Line, place => place == "{ca_file}" ? Awkward : place));
 
-        Assert.Equal($"{Awkward}\n<{Awkward}>\n'\n<{Awkward}>\n{{json}}\n", output);
+        Assert.Equal($"{Awkward}\n<{Awkward}>\n'\n<{Awkward}>\n{{json}}\n{Awkward}\n", output);
     }
 
     [Fact]

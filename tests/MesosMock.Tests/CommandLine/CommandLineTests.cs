@@ -326,6 +326,19 @@ public sealed class CommandLineTests
         Assert.Equal(named, plain);
     }
 
+    [Fact]
+    public async Task A_pattern_that_no_shell_has_expanded_names_its_files()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder.PathOf("a.toml"), "step = [{ do = 'agents add' }]");
+        File.Copy(folder.PathOf("a.toml"), folder.PathOf("b.toml"));
+
+        var answer =
+            await CommandLineHarness.InvokeAsync(["scenario", "check", folder.PathOf("*.toml")]);
+
+        Assert.Matches("^.*a.toml: ok\n.*b.toml: ok\n$", answer.Output);
+    }
+
     private static Task<CommandLineAnswer> InvokeAsync(string line)
     {
         return CommandLineHarness.InvokeAsync(

@@ -10,6 +10,8 @@ public sealed class StartCheckTests : IDisposable
     [Theory]
     [InlineData("console.theme = '{other}'", "other.toml:1:1: base: unknown theme Light; did you")]
     [InlineData("journal.file = '{other}/x/journal'", "the folder does not exist")]
+    [InlineData("log.file = '{other}/x/log'", "no file can be made there")]
+    [InlineData("tls = {enabled = true, authority_file = '{other}'}", "not written by a mock")]
     [InlineData("agents = [{count = 600000}, {count = 600000}]", "has 1200000 agents in all")]
     [InlineData("fault = [{faults}]", "has 1001 tables; allowed: up to 1000")]
     public async Task Validate_and_doctor_refuse_what_cannot_start(string text, string problem)
@@ -26,6 +28,7 @@ public sealed class StartCheckTests : IDisposable
 
     [Theory]
     [InlineData("[control]\ntoken = sesame")]
+    [InlineData("control = { \"token\" = sesame }")]
     [InlineData("control.token = sesame\"")]
     [InlineData("[master]\nzk = zk://al:sesame@host:2181/mesos")]
     [InlineData("[master]\nacls = '{other}'")]
@@ -39,27 +42,14 @@ public sealed class StartCheckTests : IDisposable
     }
 
     [Fact]
-    public async Task A_pattern_that_no_shell_has_expanded_names_its_files()
+    public async Task A_record_does_not_replace_another_file_of_the_run()
     {
-        const string Scenario = "step = [{ do = 'agents add' }]";
-        Write(Scenario, other: Scenario);
+        var file = Write("", other: "");
 
-        var answer =
-            await CommandLineHarness.InvokeAsync(["scenario", "check", _folder.PathOf("*.toml")]);
+        var answer = await CommandLineHarness.InvokeAsync(["-c", file, "--record", file]);
 
-        Assert.Matches("^.*file.toml: ok\n.*other.toml: ok\n$", answer.Output);
-    }
-
-    [Fact]
-    public void A_line_without_an_end_is_refused_at_the_limit()
-    {
-        var bytes = "short\nshort\nshort\nmuch too long"u8.ToArray();
-        using var lines =
-            new MesosMock.Server.Recording.LineLimitStream(new MemoryStream(bytes), 8);
-
-        lines.ReadExactly(new byte[20]);
-
-        Assert.Throws<InvalidDataException>(() => lines.ReadExactly(new byte[11]));
+        Assert.Equal(
+            (2, $"--record: {file} is also the file of --config\n"), (answer.Code, answer.Error));
     }
 
     private string Write(string text, string other)

@@ -177,6 +177,19 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
+    public void A_disk_that_no_agent_can_start_with_is_named_and_the_rest_stays()
+    {
+        var cluster = Start(out var notes, $$"""
+            {"get_agents": {"agents": [{"agent_info": {"id": {"value": "S4"}, "hostname": "a"},
+              "total_resources": [{{Reserved("cpus", 4, "a")}}, {"name": "disk", "type": "SCALAR",
+                "scalar": {"value": 9}, "disk": {"source": {"type": "RAW"} } }]}]} }
+            """);
+
+        Assert.StartsWith("1 agent: disks left out that are neither", Assert.Single(notes));
+        Assert.Equal(4, cluster.Cluster.View.Agents.Single().Total.Cpus);
+    }
+
+    [Fact]
     public void A_sum_of_a_task_is_taken_from_several_reservations()
     {
         var cluster = Start(out _, $$"""

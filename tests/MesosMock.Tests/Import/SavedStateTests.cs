@@ -106,6 +106,7 @@ public sealed class SavedStateTests
         Assert.Equal(
             [
                 "1 agent: dynamic reservations made static, for the same role",
+                "1 agent: another version there, that of the master here",
                 "the file lacks the master's region, so no agent counts as remote; set [master] "
                     + "region and zone",
             ],

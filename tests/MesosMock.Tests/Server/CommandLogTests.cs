@@ -118,6 +118,17 @@ public sealed class CommandLogTests
         Assert.True(log.IsBroken);
     }
 
+    [Fact]
+    public void A_line_without_an_end_is_refused_at_the_limit()
+    {
+        var bytes = "short\nshort\nshort\nmuch too long"u8.ToArray();
+        using var lines = new LineLimitStream(new MemoryStream(bytes), 8);
+
+        lines.ReadExactly(new byte[20]);
+
+        Assert.Throws<InvalidDataException>(() => lines.ReadExactly(new byte[11]));
+    }
+
     private static JsonElement HeaderOf(ClusterOptions cluster)
     {
         using var file = new MemoryStream();

@@ -84,6 +84,21 @@ internal sealed class AuthorityFiles : IDisposable
         }
     }
 
+    /// <summary>Why the files that are there cannot be used; null if they can.</summary>
+    public static string? FindProblem(string path)
+    {
+        try
+        {
+            ReadOwn(path);
+            ReadOwn(KeyFileOf(path));
+            return null;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return $"the TLS authority cannot be kept in {path}: {error.Message}";
+        }
+    }
+
     public void Dispose() => _keyFile.Dispose();
 
     /// <summary>The text of a file that a mock wrote; empty if there is none.</summary>

@@ -202,9 +202,15 @@ internal sealed class FaultRules(Simulator simulator)
     private T[]? Alive<T>(T[]? before, FaultRule changed)
         where T : class
     {
-        if (changed.Fault is not T)
+        if (changed.Fault is not T fault)
         {
             return before;
+        }
+
+        // A new rule is the last one, so a file of many rules need not look at all for each.
+        if (changed == _rules[^1] && changed.IsAlive && before?[^1] != fault)
+        {
+            return [.. before ?? [], fault];
         }
 
         T[] alive = [.. _rules.Where(rule => rule.IsAlive).Select(rule => rule.Fault).OfType<T>()];
