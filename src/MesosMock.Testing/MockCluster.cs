@@ -522,6 +522,7 @@ public sealed class MockCluster : IAsyncDisposable
             FollowerPorts = [.. Enumerable.Repeat(0, options.Masters - 1)],
             Agents = [new() { Count = options.Agents }],
         };
+        cluster = options.Realistic ? cluster.AsRealistic() : cluster;
         cluster = options.Configure?.Invoke(cluster) ?? cluster;
         foreach (var group in cluster.Agents)
         {

@@ -49,6 +49,13 @@ public sealed record MockClusterOptions
     /// <value>Default false: a task finishes after 5 s.</value>
     public bool KeepTasksRunning { get; init; }
 
+    /// <summary>
+    /// Whether the cluster behaves as Mesos does where the defaults differ: finite capacity, no
+    /// TASK_STAGING, states by the framework's capabilities, and host names that resolve.
+    /// </summary>
+    /// <value>Default false. <see cref="Configure"/> can change each of these again.</value>
+    public bool Realistic { get; init; }
+
     /// <summary>Changes other settings: delays, ratios, groups of agents, ACLs.</summary>
     /// <value>Gets the defaults with seed and agents set. Default null: no change.</value>
     public Func<ClusterOptions, ClusterOptions>? Configure { get; init; }

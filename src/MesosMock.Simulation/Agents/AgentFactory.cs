@@ -66,6 +66,7 @@ internal sealed class AgentFactory
             Processes = address.Listener is null ? null : _simulator.AgentProcesses,
             RegisteredAt = _simulator.Now,
             IsRemote = IsRemote(_simulator, _domain),
+            HasHttpCommandExecutor = _group.HasHttpCommandExecutor,
         };
     }
 
@@ -81,6 +82,7 @@ internal sealed class AgentFactory
             Processes = former.Processes,
             RegisteredAt = simulator.Now,
             IsRemote = former.IsRemote,
+            HasHttpCommandExecutor = former.HasHttpCommandExecutor,
         };
     }
 

@@ -18,7 +18,7 @@ internal sealed class AgentOutages(Simulator simulator)
         {
             Detection = LoseAfter(agent, detection, TaskStatusFactory.MissedPings),
         };
-        BreakSocket(agent);
+        EndProcess(agent);
     }
 
     /// <summary>
@@ -82,7 +82,7 @@ internal sealed class AgentOutages(Simulator simulator)
                 agent, simulator.Options.AgentReregisterTimeout, NeverReregistered),
             Return = Set(back, down),
         };
-        BreakSocket(agent);
+        EndProcess(agent);
     }
 
     /// <summary>
@@ -149,9 +149,14 @@ internal sealed class AgentOutages(Simulator simulator)
         }
     }
 
-    /// <summary>During a partition, the master does not see the socket break either.</summary>
-    private void BreakSocket(Agent agent)
+    /// <summary>During a partition, the master does not see the socket break.</summary>
+    private void EndProcess(Agent agent)
     {
+        foreach (var task in agent.Tasks)
+        {
+            task.IsUpdateStateForgotten = true;
+        }
+
         if (agent.IsReachable)
         {
             simulator.Agents.Losses.Disconnect(agent);

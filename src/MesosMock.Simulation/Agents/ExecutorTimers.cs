@@ -20,6 +20,13 @@ internal sealed class IdleExit(Executor executor) : Timer
     /// </summary>
     private static readonly TimeSpan NoticeTime = TimeSpan.FromSeconds(1);
 
+    /// <summary>
+    /// The default executor exits as soon as its agent has its updates, and an agent with few
+    /// processes looks every 0.1 s (src/launcher/default_executor.cpp, _shutdown;
+    /// 3rdparty/libprocess/src/reap.cpp, MIN_REAP_INTERVAL).
+    /// </summary>
+    private static readonly TimeSpan NoticeTimeOfDefault = TimeSpan.FromMilliseconds(50);
+
     public bool HasExited { get; private set; }
 
     public void Exit(Simulator simulator)
@@ -27,7 +34,8 @@ internal sealed class IdleExit(Executor executor) : Timer
         if (!HasExited)
         {
             HasExited = true;
-            simulator.Timers.Set(this, simulator.Now + NoticeTime);
+            simulator.Timers.Set(
+                this, simulator.Now + (executor.IsDefault ? NoticeTimeOfDefault : NoticeTime));
         }
     }
 

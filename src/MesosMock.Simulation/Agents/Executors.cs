@@ -18,6 +18,9 @@ internal sealed class Executors(Simulator simulator)
     /// <summary>The wait status of a process that exited with code 1.</summary>
     private const int CrashedStatus = 256;
 
+    /// <summary>The status of an executor that was never launched.</summary>
+    private const int NoStatus = -1;
+
     public static void Add(Executor executor)
     {
         executor.Framework.Executors.Add((executor.Agent.Id, executor.Id), executor);
@@ -31,6 +34,34 @@ internal sealed class Executors(Simulator simulator)
         {
             Begin(executor, task, simulator.ExecutorRules.PlanOf(executor, task, simulator));
         }
+    }
+
+    /// <summary>
+    /// Drops the tasks of a new executor if its agent still has an earlier one with the same id
+    /// (src/slave/slave.cpp, Slave::__run).
+    /// </summary>
+    /// <returns>Whether they were dropped.</returns>
+    public bool DropIfIdInUse(Executor executor)
+    {
+        if (executor.Plan is not null || !KeptBy(executor.Agent).Exists(
+            old => old.Id == executor.Id && old.Framework == executor.Framework))
+        {
+            return false;
+        }
+
+        ClusterTask[] tasks = [.. executor.LiveTasks];
+        executor.LiveTasks.Clear();
+        foreach (var task in tasks)
+        {
+            simulator.TaskLifecycle.Finish(task, simulator.Statuses.FromAgent(
+                task,
+                task.Framework.StateFor(TaskState.Dropped),
+                TaskStatusReason.ExecutorTerminated,
+                "Master wants to launch executor, but one already exists"));
+        }
+
+        Exit(executor, NoStatus);
+        return true;
     }
 
     /// <summary>
@@ -76,6 +107,8 @@ internal sealed class Executors(Simulator simulator)
             return;
         }
 
+        executor.EndedTasks.RemoveAll(ended => ended.Updates is null);
+        executor.EndedTasks.Add(task);
         if (task.LastReport?.Source == TaskStatusSource.Executor)
         {
             // A forced state may be the first that is heard of the executor.
@@ -141,6 +174,9 @@ internal sealed class Executors(Simulator simulator)
         {
             EndWithExecutor(task);
         }
+
+        executor.EndedTasks.AddRange(tasks);
+        KeptBy(executor.Agent).Add(executor);
     }
 
     /// <summary>
@@ -243,6 +279,14 @@ internal sealed class Executors(Simulator simulator)
         {
             executor.Agent.Counters?.CountExecutor();
         }
+    }
+
+    /// <summary>The executors that have exited and still have unacknowledged updates.</summary>
+    private static List<Executor> KeptBy(Agent agent)
+    {
+        agent.ExitedExecutors.RemoveAll(
+            executor => executor.EndedTasks.TrueForAll(task => task.Updates is null));
+        return agent.ExitedExecutors;
     }
 
     private void Begin(Executor executor, ClusterTask first, ExecutorPlan plan)

@@ -155,6 +155,7 @@ internal sealed class OperationResendTimer(ClusterOperation operation)
     protected override void Deliver(Simulator simulator)
     {
         simulator.Metrics.Count(MasterCounter.MessagesOperationStatusUpdate);
+        operation.OnReported();
         if (operation.Framework is { } framework)
         {
             simulator.Operations.SendStatus(framework, operation.LatestStatus);

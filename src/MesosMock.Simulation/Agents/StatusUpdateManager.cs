@@ -111,6 +111,23 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     }
 
     /// <summary>
+    /// An agent has re-registered. The master sends it each framework that both know, and for each
+    /// the agent sends its unacknowledged updates once more (src/master/master.cpp,
+    /// Master::updateSlaveFrameworks; src/slave/slave.cpp, Slave::updateFramework).
+    /// </summary>
+    public void Repeat(Agent agent, int frameworks)
+    {
+        ClusterTask[] waiting = [.. agent.Tasks.Where(task => task.Updates is not null)];
+        foreach (var task in Enumerable.Repeat(waiting, frameworks).SelectMany(all => all))
+        {
+            if (task.Updates is { InFlight: var status } && agent.IsReachable)
+            {
+                simulator.Tasks.OnAgentUpdate(task, status, task.AgentState);
+            }
+        }
+    }
+
+    /// <summary>
     /// Every agent receives a new FrameworkInfo. Those that run the framework then resend all
     /// unacknowledged updates, including those of other frameworks.
     /// </summary>

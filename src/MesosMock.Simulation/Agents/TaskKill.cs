@@ -50,15 +50,20 @@ internal static class KillGrace
             : Default;
 
     /// <summary>
-    /// The KILL's own policy, else the task's, else the default; a drain may shorten it.
+    /// The KILL's own policy, else the task's, else the default; a drain may shorten it. The driver
+    /// of the command executor hands on neither (src/exec/exec.cpp, ExecutorProcess::killTask).
     /// </summary>
     public static TimeSpan Of(ClusterTask task, KillPolicy? policy)
     {
-        var given = policy?.GracePeriod ?? task.Info.KillPolicy?.GracePeriod;
+        var isHeard = task.Executor is not null || task.Agent.HasHttpCommandExecutor
+            || Containers.IsDockerTask(task);
+        var given = (isHeard ? policy?.GracePeriod : null) ?? task.Info.KillPolicy?.GracePeriod;
         var grace = given is { } own ? AtLeastZero(own)
             : Containers.IsDockerTask(task) ? DefaultOfDocker
             : Default;
-        return task.Agent.DrainAtHand?.MaxGracePeriod is { } cap && cap < grace ? cap : grace;
+        return isHeard && task.Agent.DrainAtHand?.MaxGracePeriod is { } cap && cap < grace
+            ? cap
+            : grace;
     }
 
     private static TimeSpan AtLeastZero(DurationInfo grace) =>

@@ -9,6 +9,7 @@ namespace MesosMock.Simulation.Agents;
 internal sealed class TaskLifecycle(Simulator simulator)
 {
     private readonly EmulatedTaskLoss _losses = new(simulator);
+    private readonly CommandExecutorExits _exits = new(simulator);
 
     private TaskStateOptions Ratios => simulator.Ratios;
 
@@ -18,7 +19,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
     /// </summary>
     public void Begin(ClusterTask task)
     {
-        if (!task.Agent.IsReachable)
+        if (!task.Agent.IsReachable || task.Stage == TaskStage.Ended
+            || (task.Executor is { } wanted && simulator.Executors.DropIfIdInUse(wanted)))
         {
             return;
         }
@@ -37,6 +39,15 @@ internal sealed class TaskLifecycle(Simulator simulator)
         if (task.Executor is { } executor)
         {
             simulator.Executors.Launch(executor, task);
+        }
+        else if (_exits.IsIdInUse(task))
+        {
+            Finish(task, simulator.Statuses.FromAgent(
+                task,
+                task.Framework.StateFor(TaskState.Dropped),
+                TaskStatusReason.TaskInvalid,
+                CommandExecutorExits.IdInUse));
+            return;
         }
 
         Wait(task, "delay_staging", Ratios.DelayTaskStaging);
@@ -132,7 +143,12 @@ internal sealed class TaskLifecycle(Simulator simulator)
     }
 
     /// <summary>A KILL reaches the agent (src/slave/slave.cpp, Slave::kill).</summary>
-    public void Kill(ClusterTask task, KillPolicy? policy)
+    public void Kill(ClusterTask task, KillPolicy? policy) =>
+        KillWithin(task, KillGrace.Of(task, policy));
+
+    /// <summary>Kills a task with this grace period, whatever its executor would make of it.
+    /// </summary>
+    public void KillWithin(ClusterTask task, TimeSpan grace)
     {
         if (task.Stage is TaskStage.Ended or TaskStage.TemporarilyLost
             || task.Executor is { IsClosed: true })
@@ -146,7 +162,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
             return;
         }
 
-        BeginKill(task, KillGrace.Of(task, policy));
+        BeginKill(task, grace);
     }
 
     /// <summary>
@@ -255,6 +271,18 @@ internal sealed class TaskLifecycle(Simulator simulator)
     public void Finish(ClusterTask task, TaskStatusInfo status)
     {
         var isByExecutor = status.Source == TaskStatusSource.Executor;
+        if (isByExecutor && task.Executor is null)
+        {
+            if (_exits.LosesResult(task))
+            {
+                simulator.Note(task.Agent, $"is down, and loses the end of task {task.Id.Value}");
+                Finish(task, simulator.Statuses.ExecutorTerminated(task));
+                return;
+            }
+
+            _exits.OnTaskEnded(task);
+        }
+
         var isUnhealthy = isByExecutor
             && (task.Kill?.Trigger == KillTrigger.Health
                 || task.Executor is { IsUnhealthy: true });
@@ -317,6 +345,15 @@ internal sealed class TaskLifecycle(Simulator simulator)
             return;
         }
 
+        if (FindFailedLaunch(task) is { } end)
+        {
+            // No executor runs, so nobody reports TASK_STARTING (src/slave/slave.cpp,
+            // Slave::executorLaunched).
+            simulator.Tasks.Ends.CountDraw(end);
+            End(task, simulator.Reasons.StatusOfEnd(task, end, end));
+            return;
+        }
+
         task.Executor?.HadTask = true;
         task.Stage = TaskStage.Starting;
         simulator.StatusUpdateManager.Report(
@@ -332,11 +369,31 @@ internal sealed class TaskLifecycle(Simulator simulator)
             return;
         }
 
+        // The executor aborts without a command, unless an image supplies one
+        // (src/launcher/executor.cpp, CommandExecutor::launch).
+        if (task is { Executor: null, Info.Command.Value: null }
+            && task.Info.Container is not ({ Docker: not null } or { Mesos.Image: not null }))
+        {
+            Finish(task, simulator.Statuses.ExecutorTerminated(task));
+            return;
+        }
+
         simulator.StatusUpdateManager.Report(
             task, simulator.Statuses.FromExecutor(task, TaskState.Running));
         simulator.TaskChecks.Begin(task);
         Wait(task, "delay_end", task.Plan?.RunFor ?? Ratios.DelayTaskNextState);
     }
+
+    /// <summary>The state in which a task's plan fails the launch of its executor's container; null
+    /// if it does not.</summary>
+    private TaskState? FindFailedLaunch(ClusterTask task) =>
+        task.Plan is { Reasons.IsEmpty: false } plan
+        && task.Executor is not { HadTask: true }
+        && (plan.Choose(Draw(task, "end")) ?? TaskOutcomes.Choose(Draw(task, "end"), Ratios))
+            is var end
+        && plan.ReasonOf(end) == TaskStatusReason.ContainerLaunchFailed
+            ? end
+            : null;
 
     private void End(ClusterTask task)
     {

@@ -138,7 +138,7 @@ internal sealed class TaskReasons(Simulator simulator)
     /// The words of src/slave/slave.cpp; null for a reason that executors give. When an agent kills
     /// a Docker container, that is told, too (src/slave/containerizer/docker.cpp, ____destroy).
     /// </summary>
-    private static string? WordsOfAgent(
+    private string? WordsOfAgent(
         ClusterTask task, TaskState state, TaskStatusReason reason) => reason switch
         {
             TaskStatusReason.ContainerLaunchFailed => LaunchFailed(task),
@@ -170,11 +170,12 @@ internal sealed class TaskReasons(Simulator simulator)
         };
 
     /// <summary>Docker does not find the image, or the agent cannot fetch a URI.</summary>
-    private static string LaunchFailed(ClusterTask task) => "Failed to launch container: "
+    private string LaunchFailed(ClusterTask task) => "Failed to launch container: "
         + (Containers.IsDockerTask(task)
             ? "Failed to run 'docker -H unix:///var/run/docker.sock pull "
                 + $"{task.Info.Container?.Docker?.Image}': exited with status 1; stderr='emulated'"
-            : "Failed to fetch all URIs: exited with status 1");
+            : "Failed to fetch all URIs for container "
+                + $"'{simulator.Containers.NextExecutorId(task)}': exited with status 1");
 
     private static string Destroyed(ClusterTask task, string why) =>
         Containers.IsInDocker(task) ? $"{why}; Container killed" : why;

@@ -9,6 +9,10 @@ internal static class AgentTexts
     /// <summary>Stands for the agent's number in a host name.</summary>
     public const string Number = "{n}";
 
+    /// <summary>The host name that stands for a loopback address of the agent's own. An address is
+    /// the only name that differs for each agent and resolves on every computer.</summary>
+    public const string Loopback = "{loopback}";
+
     public static string[] Split(string text) =>
         text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
@@ -23,5 +27,7 @@ internal static class AgentTexts
     /// <param name="index">Its place in the group, from 0.</param>
     /// <param name="number">Its number among all agents.</param>
     public static string HostnameOf(string[] patterns, int index, int number) =>
-        Of(patterns, index).Replace(Number, $"{number}", StringComparison.Ordinal);
+        Of(patterns, index) is not Loopback and var pattern
+            ? pattern.Replace(Number, $"{number}", StringComparison.Ordinal)
+            : $"127.{1 + (number / 62_500)}.{number / 250 % 250}.{1 + (number % 250)}";
 }

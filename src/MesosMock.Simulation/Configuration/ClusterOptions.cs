@@ -289,6 +289,15 @@ public sealed record ClusterOptions
             },
         ],
     };
+
+    /// <summary>The same with the behaviour of Mesos wherever the defaults differ from it.
+    /// </summary>
+    internal ClusterOptions AsRealistic() => this with
+    {
+        Capacity = CapacityMode.Finite,
+        TaskState = TaskState with { SendTaskStaging = false, FollowCapabilities = true },
+        Agents = [.. Agents.Select(group => group with { Hostname = AgentTexts.Loopback })],
+    };
 }
 
 /// <summary>The options that may change while a cluster runs.</summary>
@@ -412,6 +421,14 @@ public sealed record AgentGroupOptions
     /// </summary>
     /// <value>A role. Default <c>*</c>: they are unreserved.</value>
     public string DefaultRole { get; init; } = "*";
+
+    /// <summary>
+    /// Whether the executors of command tasks use the HTTP API. They then get the grace period of a
+    /// KILL or a drain, exit at once after their task, and wait a minute for an agent that is down.
+    /// Mesos flag <c>--http_command_executor</c>.
+    /// </summary>
+    /// <value>Default false.</value>
+    public bool HasHttpCommandExecutor { get; init; }
 
     /// <summary>
     /// Resources that tasks may use until the agent wants them back, as its resource estimator

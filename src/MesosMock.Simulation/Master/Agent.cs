@@ -91,6 +91,9 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>Whether it is in another region than the master.</summary>
     public bool IsRemote { get; init; }
 
+    /// <summary>Its flag <c>--http_command_executor</c>.</summary>
+    public bool HasHttpCommandExecutor { get; init; }
+
     public Instant RegisteredAt
     {
         get;
@@ -179,6 +182,10 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     public LinkedDictionary<(FrameworkId Framework, ExecutorId Executor), Executor> Executors =>
         field ??= new(this);
+
+    /// <summary>Executors that have exited. The agent keeps each until all updates of its tasks are
+    /// acknowledged (src/slave/slave.cpp, Slave::executorTerminated).</summary>
+    public List<Executor> ExitedExecutors => field ??= [];
 
     public LinkedDictionary<string, ClusterOperation> Operations => field ??= new(this);
 

@@ -227,7 +227,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         switch (agent.Status)
         {
             case AgentStatus.Registered when wasCutOff:
-                Resume(agent);
+                Resume(agent, repeats: 0);
                 break;
             case AgentStatus.Disconnected:
                 Reconnect(agent);
@@ -249,12 +249,12 @@ internal sealed class AgentRegistration(Simulator simulator)
         CountReturn(agent);
         simulator.Note(agent, "is back before it was given up");
         simulator.ForcedStates.FindLostByMaster(agent);
-        Resume(agent);
+        Resume(agent, CountKnownFrameworks(agent));
         simulator.Allocator.Reconsider(agent);
     }
 
     /// <summary>Both sides send what waited, the removal of frameworks first.</summary>
-    private void Resume(Agent agent)
+    private void Resume(Agent agent, int repeats)
     {
         foreach (var task in agent.Tasks
             .Where(task => task.Framework.UnregisteredAt is not null).ToArray())
@@ -263,6 +263,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         }
 
         simulator.StatusUpdateManager.ResendAll(agent);
+        simulator.StatusUpdateManager.Repeat(agent, repeats);
         simulator.Operations.ResendAll(agent);
         foreach (var task in agent.Tasks.Where(task => task.IsUndelivered).ToArray())
         {
@@ -299,6 +300,7 @@ internal sealed class AgentRegistration(Simulator simulator)
             PublishAdded(agent);
         }
 
+        var repeats = CountKnownFrameworks(agent);
         foreach (var framework in agent.Frameworks.Distinct().ToArray())
         {
             simulator.Frameworks.Recover(framework.Id);
@@ -335,10 +337,14 @@ internal sealed class AgentRegistration(Simulator simulator)
         }
 
         simulator.StatusUpdateManager.ResendAll(agent);
+        simulator.StatusUpdateManager.Repeat(agent, repeats);
         simulator.Operations.ResendAll(agent);
         GoOnDraining(agent);
         simulator.Allocator.RunFor(agent);
     }
+
+    private int CountKnownFrameworks(Agent agent) => agent.Frameworks.Distinct()
+        .Count(framework => simulator.FrameworkTable.Known.Contains(framework.Id));
 
     private void CountReturn(Agent agent)
     {

@@ -6,6 +6,9 @@ namespace MesosMock.Simulation.Master;
 /// <summary>An offer operation other than a launch, as the master tracks it.</summary>
 internal sealed class ClusterOperation
 {
+    private OperationView? _view;
+    private bool _isReported;
+
     /// <summary>The master's own key of the operation: a UUID in text form.</summary>
     public required string Key { get; init; }
 
@@ -19,9 +22,16 @@ internal sealed class ClusterOperation
 
     public required OfferOperation Info { get; init; }
 
-    public required OperationStatus LatestStatus { get; init; }
+    /// <summary>The status that its agent reports.</summary>
+    public required OperationStatus Result { get; init; }
 
-    public OperationView View => field ??= new(this);
+    /// <summary>The status that the master has: OPERATION_PENDING until the agent has reported
+    /// (src/master/master.cpp, Master::_apply).</summary>
+    public OperationStatus LatestStatus => _isReported
+        ? Result
+        : new() { OperationId = Info.Id, State = OperationState.Pending, AgentId = Agent.Id };
+
+    public OperationView View => _view ??= new(this);
 
     /// <summary>
     /// The uuid of the status that waits for its acknowledgement; null if none does.
@@ -29,4 +39,11 @@ internal sealed class ClusterOperation
     public Bytes? StatusUuid { get; set; }
 
     public OperationResendTimer? Resend { get; set; }
+
+    /// <summary>Its result reaches the master.</summary>
+    public void OnReported()
+    {
+        (_isReported, _view) = (true, null);
+        Agent.Changed();
+    }
 }

@@ -131,6 +131,10 @@ internal sealed class ClusterTask
     /// <summary>The latest state that its executor, or the agent for it, reported.</summary>
     public TaskState AgentState => LastReport?.State ?? TaskState.Staging;
 
+    /// <summary>Whether its agent's process has sent no update of it since a restart, and so has
+    /// no <see cref="StatusUpdateState"/> (src/slave/slave.cpp, Slave::forward).</summary>
+    public bool IsUpdateStateForgotten { get; set; }
+
     /// <summary>Its container as the agent describes it; null until an executor has it.</summary>
     public ContainerStatus? Container { get; set; }
 

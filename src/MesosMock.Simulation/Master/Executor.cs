@@ -27,6 +27,9 @@ internal sealed class Executor
     /// <summary>Its tasks that have not ended, in the order of their launch.</summary>
     public List<ClusterTask> LiveTasks { get; } = [];
 
+    /// <summary>Its tasks that have ended, while their updates may be unacknowledged.</summary>
+    public List<ClusterTask> EndedTasks { get; } = [];
+
     /// <summary>Whether the master still lists it and counts its resources.</summary>
     public bool IsTracked
     {

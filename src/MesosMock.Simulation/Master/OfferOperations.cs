@@ -35,7 +35,7 @@ internal sealed class OfferOperations(Simulator simulator)
             Framework = framework,
             Agent = agent,
             Info = info,
-            LatestStatus = new()
+            Result = new()
             {
                 OperationId = id,
                 State = OperationState.Finished,

@@ -50,6 +50,7 @@ internal sealed class TaskTable(Simulator simulator)
         simulator.Metrics.Count(task.Framework.IsConnected && task.Place == TaskPlace.Tracked
             ? MasterCounter.ValidStatusUpdates
             : MasterCounter.InvalidStatusUpdates);
+        task.IsUpdateStateForgotten = false;
         Forward(task, status);
         if (task.Place != TaskPlace.Tracked)
         {
@@ -314,6 +315,11 @@ internal sealed class TaskTable(Simulator simulator)
     /// </summary>
     private static void TakeAgentStatuses(ClusterTask task)
     {
+        if (task.IsUpdateStateForgotten)
+        {
+            (task.StatusUpdateState, task.StatusUpdateUuid) = (null, null);
+        }
+
         var known = task.Statuses;
         if (known.Any(status => status.Uuid is null))
         {

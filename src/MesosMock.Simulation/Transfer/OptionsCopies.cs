@@ -103,6 +103,7 @@ internal static class OptionsCopies
         Revocable = codec.Text(source?.Revocable),
         Region = codec.TextOrNull(source?.Region),
         Zone = codec.TextOrNull(source?.Zone),
+        HasHttpCommandExecutor = codec.Flag(source?.HasHttpCommandExecutor),
     };
 
     private static ResourceEmulationOptions Of(

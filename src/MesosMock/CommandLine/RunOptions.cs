@@ -27,6 +27,12 @@ internal sealed class RunOptions
             + "otherwise. Without it they finish after a few seconds.",
     };
 
+    private readonly Option<bool> _realistic = new("--realistic")
+    {
+        Description = "Behave as Mesos does where the defaults differ: finite capacity, no "
+            + "TASK_STAGING, states by capabilities, and host names that resolve.",
+    };
+
     private readonly Option<string?> _record = new("--record")
     {
         Description = "Write every command of the run to a file, as JSON lines.",
@@ -123,6 +129,7 @@ internal sealed class RunOptions
             command.Add(option);
         }
 
+        command.Add(_realistic);
         command.Add(_keepsTasks);
         command.Add(_headless);
         command.Add(_portFile);
@@ -153,6 +160,11 @@ internal sealed class RunOptions
             {
                 flags.Add(new(key, option.Name, text, isNumber));
             }
+        }
+
+        if (result.GetValue(_realistic))
+        {
+            flags.Add(new("realistic", _realistic.Name, "true", IsNumber: false));
         }
 
         // An image sets it, since arguments of "docker run" replace those of the image.

@@ -121,6 +121,8 @@ internal static class AgentGroupReader
             Attributes = section.Read("attributes", defaults.Attributes, Attributes),
             Resources = section.Read("resources", defaults.Resources, Resources),
             DefaultRole = section.Read("default_role", defaults.DefaultRole, Role),
+            HasHttpCommandExecutor = section.Read(
+                "http_command_executor", defaults.HasHttpCommandExecutor, OptionTypes.Boolean),
             Revocable = section.Read("revocable", defaults.Revocable, Revocable),
             Region = section.Read("region", defaults.Region, DomainName),
             Zone = section.Read("zone", defaults.Zone, DomainName),
@@ -168,6 +170,8 @@ internal static class AgentGroupReader
         var name = new AgentGroupOptions().Hostname;
         return cluster is { AgentPort: not null, Hostname: "localhost" }
             ? $"{name}.localhost"
+            : cluster is { AgentPort: null, Agents: [{ Hostname: AgentTexts.Loopback }] }
+                ? AgentTexts.Loopback
             : name;
     }
 
@@ -242,8 +246,8 @@ internal static class AgentGroupReader
         }
     }
 
-    private static bool IsHostname(string name) =>
-        Uri.CheckHostName(name.Replace(AgentTexts.Number, "1", StringComparison.Ordinal))
+    private static bool IsHostname(string name) => name == AgentTexts.Loopback
+        || Uri.CheckHostName(name.Replace(AgentTexts.Number, "1", StringComparison.Ordinal))
             != UriHostNameType.Unknown;
 
     /// <summary>

@@ -150,7 +150,9 @@ internal static class SettingsReader
         var address = root.Read("ip", server.Address, OptionTypes.IpAddress);
         root.WarnOfOverriddenVariable("ip", $"{address}");
         var port = root.Read("port", server.Port, OptionTypes.Port);
-        var cluster = server.Cluster;
+        var cluster = root.Read("realistic", false, OptionTypes.Boolean)
+            ? server.Cluster.AsRealistic()
+            : server.Cluster;
         return server with
         {
             Address = address,

@@ -6,8 +6,9 @@ internal static class ChangedKeys
 {
     private const string Tls = "tls.";
 
-    // They concern the user's terminal, or have a place of their own in a scenario.
-    private static readonly string[] Unrelated = ["seed", "log.", "console.", "keys."];
+    // They concern the user's terminal, or have a place of their own in a scenario, or only set the
+    // defaults of other keys.
+    private static readonly string[] Unrelated = ["seed", "log.", "console.", "keys.", "realistic"];
 
     private static readonly string[] Secrets = ["master.credentials", "master.jwt_secret_key"];
 

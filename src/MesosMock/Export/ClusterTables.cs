@@ -70,6 +70,7 @@ internal static class ClusterTables
                 ("attributes", Unless(usual.Attributes, group.Attributes)),
                 ("resources", Unless(usual.Resources, group.Resources)),
                 ("default_role", Unless(usual.DefaultRole, group.DefaultRole)),
+                ("http_command_executor", group.HasHttpCommandExecutor ? "true" : null),
                 ("revocable", Unless(usual.Revocable, group.Revocable)),
                 ("region", Unless(null, group.Region)),
                 ("zone", Unless(null, group.Zone)),

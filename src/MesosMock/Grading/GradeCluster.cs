@@ -9,13 +9,11 @@ internal static class GradeCluster
     // A configuration file may replace each of them.
     private static readonly (string Key, string Value)[] Defaults =
     [
+        ("realistic", "true"),
         ("master.heartbeat_interval", "3s"),
         ("mesos.agent_count", "4"),
-        ("mesos.capacity", "finite"),
         ("emulation.task_state.delay_task_starting", "250ms"),
         ("emulation.task_state.delay_task_next_state", "250ms"),
-        ("emulation.task_state.send_task_staging", "false"),
-        ("emulation.task_state.follow_capabilities", "true"),
     ];
 
     // The starts of keys.

@@ -16,6 +16,16 @@ public sealed class MockClusterTests
     };
 
     [Fact]
+    public async Task A_realistic_cluster_has_host_names_that_resolve()
+    {
+        await using var cluster = await MockCluster.StartAsync(new() { Realistic = true });
+
+        var state = await cluster.Control.GetStateAsync("agents");
+
+        Assert.Equal(["127.1.0.1", "127.1.0.2"], state.Agents.Select(agent => agent.Hostname));
+    }
+
+    [Fact]
     public async Task Clusters_at_the_same_time_do_not_meet()
     {
         await using var one = await MockCluster.StartAsync(Patient with { Seed = 7, Agents = 3 });

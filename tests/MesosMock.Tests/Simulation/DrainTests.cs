@@ -9,7 +9,8 @@ public sealed class DrainTests
     [Fact]
     public void Drain_shortens_the_grace()
     {
-        var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
+        var story = new TaskStory([], options: TaskStory.OverHttp())
+            .Launch().Advance(TaskStory.UntilRunning);
         story.Task.ExitAfterKill = TimeSpan.FromHours(1);
 
         story.Drain(grace: TimeSpan.FromSeconds(1));
@@ -49,7 +50,7 @@ public sealed class DrainTests
     [Fact]
     public void Draining_again_begins_anew_and_may_shorten_the_grace()
     {
-        var story = new TaskStory([]).Launch(task => task with
+        var story = new TaskStory([], options: TaskStory.OverHttp()).Launch(task => task with
         {
             KillPolicy = new() { GracePeriod = new DurationInfo(600_000_000_000) },
         }).Advance(TaskStory.UntilRunning);

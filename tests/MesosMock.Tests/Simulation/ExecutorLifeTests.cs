@@ -57,7 +57,7 @@ public sealed class ExecutorLifeTests
     public void Group_given_to_a_default_executor_that_has_just_exited_fails_with_it()
     {
         // src/launcher/default_executor.cpp: nothing is left that could take the group.
-        var story = Group([], "a").Advance(201.5);
+        var story = Group([], "a").Advance(201.01);
         Assert.Equal(TaskState.Finished, story.Last.State);
         var offer = story.Framework.Offers.Last(offer => offer.AgentId == story.AgentId);
         story.Clear();
@@ -71,6 +71,31 @@ public sealed class ExecutorLifeTests
         Assert.Equal(
             (TaskState.Failed, TaskStatusReason.ExecutorTerminated, "Executor terminated"),
             (story.Last.State, story.Last.Reason, story.Last.Message));
+    }
+
+    [Theory]
+    [Trait("Fact", "P-133")]
+    [InlineData(true, TaskState.Starting)]
+    [InlineData(false, TaskState.Dropped)]
+    public void Id_of_a_default_executor_is_free_once_it_is_gone_and_its_updates_are_acknowledged(
+        bool acknowledges, TaskState first)
+    {
+        var story = new TaskStory([TaskStory.Aware]);
+        var earlier = story.Framework.Offers.First(offer => offer.AgentId == story.AgentId);
+        story.Framework.Accept(earlier, GroupOf(story, earlier, "a"));
+        story.Advance(200);
+        story.Framework.Acknowledges = acknowledges;
+        story.Advance(1.1);
+        var offer = story.Framework.Offers.Last(offer => offer.AgentId == story.AgentId);
+        story.Clear();
+
+        story.Framework.Accept(offer, GroupOf(story, offer, "b", "c"));
+        story.Advance(2);
+
+        Assert.Equal([first, first], story.States);
+        Assert.Equal(
+            acknowledges ? [] : [-1],
+            story.Framework.Events.Select(one => one.Failure?.Status).OfType<int>());
     }
 
     [Theory]

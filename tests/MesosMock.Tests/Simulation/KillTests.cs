@@ -13,7 +13,8 @@ public sealed class KillTests
     public void Process_that_ignores_the_signal_is_killed_after_its_grace(
         double? given, double grace)
     {
-        var story = new TaskStory([TaskStory.Killing]).Launch().Advance(TaskStory.UntilRunning);
+        var story = new TaskStory([TaskStory.Killing], options: TaskStory.OverHttp())
+            .Launch().Advance(TaskStory.UntilRunning);
         story.Task.ExitAfterKill = TimeSpan.FromHours(1);
 
         story.Framework.Call(KillOf(given));
@@ -48,7 +49,8 @@ public sealed class KillTests
     [Trait("Fact", "S-169")]
     public void Second_kill_can_only_shorten_the_grace()
     {
-        var story = new TaskStory([TaskStory.Killing]).Launch().Advance(TaskStory.UntilRunning);
+        var story = new TaskStory([TaskStory.Killing], options: TaskStory.OverHttp())
+            .Launch().Advance(TaskStory.UntilRunning);
         story.Task.ExitAfterKill = TimeSpan.FromHours(1);
 
         story.Framework.Call(KillOf(20));

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
@@ -113,7 +114,8 @@ public sealed class TaskReasonTests
     [Theory]
     [Trait("Fact", "P-119")]
     [InlineData("FAILED", "CONTAINER_LAUNCH_FAILED", TaskStatusSource.Agent,
-        "Failed to launch container: Failed to fetch all URIs: exited with status 1")]
+        "Failed to launch container: Failed to fetch all URIs for container 'ID': exited with "
+        + "status 1")]
     [InlineData("FAILED", "EXECUTOR_TERMINATED", TaskStatusSource.Agent, "Executor terminated")]
     [InlineData("GONE", "CONTAINER_PREEMPTED", TaskStatusSource.Agent,
         "Container preempted by QoS correction")]
@@ -131,7 +133,9 @@ public sealed class TaskReasonTests
     {
         var end = Ended(state, $"REASON_{reason}");
 
-        Assert.Equal((source, message), (end.Source!.Value, end.Message));
+        Assert.Equal(
+            (source, message),
+            (end.Source!.Value, Regex.Replace(end.Message!, "'[0-9a-f-]{36}'", "'ID'")));
         Assert.Equal(source == TaskStatusSource.Master, end.Uuid is null);
         Assert.True(EnumNames<TaskStatusReason>.TryParse(reason, out var expected));
         Assert.Equal(expected, end.Reason);

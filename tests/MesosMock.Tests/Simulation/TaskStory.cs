@@ -66,6 +66,12 @@ internal sealed class TaskStory
             },
         };
 
+    /// <summary>The same with <c>--http_command_executor</c> on all agents.</summary>
+    public static ClusterOptions OverHttp() => Options() with
+    {
+        Agents = [.. Options().Agents.Select(one => one with { HasHttpCommandExecutor = true })],
+    };
+
     /// <summary>Launches the task, changed as wanted.</summary>
     public TaskStory Launch(Func<TaskInfo, TaskInfo>? change = null)
     {

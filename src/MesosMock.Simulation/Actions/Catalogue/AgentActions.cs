@@ -144,7 +144,10 @@ internal sealed class AgentAction(ActionInfo info)
         {
             Parameters =
             [
-                new(Grace, ParameterType.Duration, "upper limit of the tasks' kill grace"),
+                new(
+                    Grace,
+                    ParameterType.Duration,
+                    "upper limit of the kill grace; as in Mesos, command tasks ignore it"),
                 new(MarkGone, ParameterType.Flag, "mark the agent gone once it is drained"),
             ],
             Undo = UndoKind.Healing,

@@ -74,11 +74,8 @@ internal sealed class TaskAction(ActionInfo info)
                     + (Delay(tasks) is { Length: > 0 } delay ? $", told{delay}" : "")
                 : null,
             Describe = (_, _) => "killed",
-            Act = (task, context) => context.Simulator.TaskLifecycle.Kill(
-                task,
-                context.Arguments.OptionalDuration(Grace) is { } grace
-                    ? new KillPolicy { GracePeriod = grace.ToDurationInfo() }
-                    : null),
+            Act = (task, context) => context.Simulator.TaskLifecycle.KillWithin(
+                task, context.Arguments.OptionalDuration(Grace) ?? KillGrace.Of(task, null)),
         },
         new(new(
             "tasks message",

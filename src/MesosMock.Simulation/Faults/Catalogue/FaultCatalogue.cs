@@ -39,6 +39,7 @@ public static class FaultCatalogue
             Of<UpdateAfterTerminal>(),
             Of<UpdateReorder>(),
             Of<TaskCrashLoop>(),
+            Of<TaskResultLost>(),
             Of<AgentBlackHole>(),
             Of<OfferTimeout>(),
             Of<ReconInterrupted>(),

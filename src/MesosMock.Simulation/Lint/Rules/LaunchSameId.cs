@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Lint;
 
 internal sealed class LaunchSameId : FrameworkRule
@@ -7,7 +9,7 @@ internal sealed class LaunchSameId : FrameworkRule
         Id = "LAUNCH-SAME-ID",
         Severity = Severity.Error,
         Fires = "A launch has the id of a live or unreachable task. It is a warning for the id of "
-            + "a task that has ended.",
+            + "a task that has ended; within a second, the same agent drops such a launch.",
         Spares = "The first repetition of an ACCEPT that got no answer.",
         Remedy = "Give each launch an id of its own, such as web-1.2.",
         Source = MasterValidation,
@@ -39,6 +41,15 @@ internal sealed class LaunchSameId : FrameworkRule
             {
                 Report(id, $"the task id {id} is in use", former?.LaunchEntry ?? 0, seen.Entry);
             }
+            else if (IsDroppedForId(info.TaskId))
+            {
+                var message = $"{Name} launched {id} again within a second of its end, and the "
+                    + "agent dropped it, since the first executor was still there";
+                Report(new($"{id} too soon", message, former?.StateEntry ?? 0, seen.Entry)
+                {
+                    Severity = Severity.Warning,
+                });
+            }
             else if (former is { IsEnded: true, IsDisturbed: false, LaunchedAt: not null })
             {
                 var message = $"{Name} launched {id} again after its end; late updates of the "
@@ -55,4 +66,7 @@ internal sealed class LaunchSameId : FrameworkRule
     public static bool IsAboutId(string why, string id = "") =>
         why.Contains($"duplicate ID: {id}", StringComparison.Ordinal)
         || why.Contains($"ID of an unreachable task: {id}", StringComparison.Ordinal);
+
+    private bool IsDroppedForId(TaskId id) =>
+        Framework.Record.Tasks.Find(id)?.LastReport?.Message == CommandExecutorExits.IdInUse;
 }

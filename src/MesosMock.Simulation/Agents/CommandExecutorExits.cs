@@ -1,0 +1,60 @@
+namespace MesosMock.Simulation.Agents;
+
+/// <summary>
+/// What follows from the way in which the executor of a command task exits: a second after its
+/// task, whether or not its agent has heard of the end (src/launcher/executor.cpp,
+/// CommandExecutor::reaped; src/docker/executor.cpp, _stop).
+/// </summary>
+internal sealed class CommandExecutorExits(Simulator simulator)
+{
+    /// <summary>Why an agent drops a task (src/slave/slave.cpp, Slave::__run).</summary>
+    public const string IdInUse = "Cannot reuse an already existing executor for a command task";
+
+    private static readonly TimeSpan Stay = TimeSpan.FromSeconds(1);
+
+    // With --http_command_executor it exits when its agent has the update, or else after this.
+    private static readonly TimeSpan WaitOverHttp = TimeSpan.FromSeconds(60);
+
+    // The executors whose tasks ended within the last second, the oldest first.
+    private readonly HashSet<(Agent, Framework, ulong)> _staying = [];
+    private readonly Queue<((Agent, Framework, ulong) Key, Instant Until)> _exits = new();
+
+    /// <summary>The executor has reported the end of its task.</summary>
+    public void OnTaskEnded(ClusterTask task)
+    {
+        RemoveExited();
+        if (!SpeaksHttp(task) && _staying.Add(KeyOf(task)))
+        {
+            _exits.Enqueue((KeyOf(task), simulator.Now + Stay));
+        }
+    }
+
+    /// <summary>Whether the executor of an earlier task with this id is still on the agent.
+    /// </summary>
+    public bool IsIdInUse(ClusterTask task)
+    {
+        RemoveExited();
+        return _staying.Contains(KeyOf(task));
+    }
+
+    /// <summary>Whether the executor of a task that ends now exits before its agent's process is
+    /// back, so that nobody learns how the task ended.</summary>
+    public bool LosesResult(ClusterTask task) =>
+        task.Agent.Trouble is { Kind: not AgentOutageKind.Partitioned } outage
+        && !(outage.ReturnsAt < simulator.Now + (SpeaksHttp(task) ? WaitOverHttp : Stay));
+
+    /// <summary>The flag is for the executor of the Mesos containerizer only.</summary>
+    private static bool SpeaksHttp(ClusterTask task) =>
+        task.Agent.HasHttpCommandExecutor && !Containers.IsDockerTask(task);
+
+    private static (Agent, Framework, ulong) KeyOf(ClusterTask task) =>
+        (task.Agent, task.Framework, task.Subject);
+
+    private void RemoveExited()
+    {
+        while (_exits.TryPeek(out var exit) && exit.Until <= simulator.Now)
+        {
+            _staying.Remove(_exits.Dequeue().Key);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+using System.Net;
+
+namespace MesosMock.Tests.Configuration;
+
+/// <summary>The switch that makes the defaults those of Mesos.</summary>
+public sealed class RealisticTests
+{
+    [Theory]
+    [InlineData("", "--realistic")]
+    [InlineData("realistic = true\n[[agents]]\ncount = 2", "--headless")]
+    public async Task It_changes_all_defaults_that_differ_from_Mesos(string text, string flag)
+    {
+        using var file = new TemporaryFile(text);
+
+        var answer = await CommandLineHarness.InvokeAsync(["-c", file.Path, flag]);
+
+        var options = answer.Started!.Cluster;
+        Assert.Equal(
+            (CapacityMode.Finite, false, true),
+            (options.Capacity, options.TaskState.SendTaskStaging,
+                options.TaskState.FollowCapabilities));
+        var names = new TestCluster(options).Cluster.View.Agents.Select(agent => agent.Hostname);
+        Assert.Equal(2, names.Distinct().Select(IPAddress.Parse).Count(IPAddress.IsLoopback));
+    }
+
+    [Fact]
+    public async Task A_key_of_the_file_ranks_above_it()
+    {
+        using var file = new TemporaryFile("mesos.capacity = 'infinite'");
+
+        var answer = await CommandLineHarness.InvokeAsync(["-c", file.Path, "--realistic"]);
+
+        var options = answer.Started!.Cluster;
+        Assert.Equal(
+            (CapacityMode.Infinite, false), (options.Capacity, options.TaskState.SendTaskStaging));
+    }
+}

@@ -1,0 +1,116 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Tests.Simulation;
+
+/// <summary>What a framework sees of the executor that an agent makes for a command task.</summary>
+public sealed class CommandExecutorTests
+{
+    // A task of a story finishes this long after its launch.
+    private const double Life = 201;
+
+    [Theory]
+    [Trait("Fact", "P-132")]
+    [InlineData(0.6, false, TaskState.Dropped)]
+    [InlineData(1.1, false, TaskState.Starting)]
+    [InlineData(0.6, true, TaskState.Starting)]
+    public void An_id_is_in_use_for_a_second_after_the_end_of_its_task(
+        double pause, bool overHttp, TaskState first)
+    {
+        var story = Start(overHttp).Advance(Life + pause);
+
+        story.Launch().Advance(TaskStory.UntilStarting);
+
+        Assert.Equal([TaskState.Finished, first], story.States.Skip(2));
+        Assert.Equal(
+            first == TaskState.Dropped ? TaskStatusReason.TaskInvalid : null, story.Last.Reason);
+    }
+
+    [Theory]
+    [Trait("Fact", "P-132")]
+    [InlineData("4s", false, TaskState.Failed)]
+    [InlineData("1.5s", false, TaskState.Finished)]
+    [InlineData("4s", true, TaskState.Finished)]
+    [InlineData("70s", true, TaskState.Failed)]
+    public void A_result_is_lost_if_the_executor_exits_before_its_agent_is_back(
+        string down, bool overHttp, TaskState end)
+    {
+        var story = Start(overHttp).Advance(Life - 1);
+
+        story.Cluster.Act($"agents restart agent:S0 --down {down}");
+        story.Advance(80);
+
+        Assert.Equal(end, story.Last.State);
+        Assert.Equal(
+            end == TaskState.Failed ? "Executor terminated" : "Command exited with status 0",
+            story.Last.Message);
+    }
+
+    [Theory]
+    [Trait("Fact", "S-169")]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_grace_period_of_a_KILL_or_a_drain_does_not_reach_it(bool isDrain)
+    {
+        var story = Start(overHttp: false).Advance(TaskStory.UntilRunning);
+        story.Task.ExitAfterKill = TimeSpan.FromHours(1);
+
+        if (isDrain)
+        {
+            story.Drain(grace: TimeSpan.FromSeconds(1));
+        }
+        else
+        {
+            story.Framework.Call("""
+                {"type": "KILL", "kill": {"task_id": {"value": "t"},
+                 "kill_policy": {"grace_period": {"nanoseconds": 1000000000}}}}
+                """);
+        }
+
+        Assert.Equal(TaskState.Running, story.Advance(2.9).Last.State);
+        Assert.Equal(TaskState.Killed, story.Advance(0.2).Last.State);
+    }
+
+    [Fact]
+    public void It_aborts_without_a_command()
+    {
+        var story = new TaskStory([]).Launch(task => task with { Command = new() });
+
+        story.Advance(TaskStory.UntilRunning);
+
+        Assert.Equal([TaskState.Starting, TaskState.Failed], story.States);
+        Assert.Equal(TaskStatusReason.ExecutorTerminated, story.Last.Reason);
+    }
+
+    [Fact]
+    [Trait("Fact", "P-119")]
+    public void It_reports_nothing_if_its_container_cannot_be_launched()
+    {
+        var options = TaskStory.Options() with { AllowTaskDirectives = true };
+        Label[] labels =
+        [
+            new() { Key = "mesosmock.end", Value = "FAILED" },
+            new() { Key = "mesosmock.reason", Value = "REASON_CONTAINER_LAUNCH_FAILED" },
+        ];
+
+        var story = new TaskStory([], options: options)
+            .Launch(task => task with { Labels = new() { Items = [.. labels] } }).Advance(Life);
+
+        Assert.Equal([TaskState.Failed], story.States);
+    }
+
+    [Fact]
+    public void An_agent_that_has_restarted_does_not_know_the_last_update_that_it_sent()
+    {
+        var story = Start(overHttp: false).Advance(TaskStory.UntilRunning);
+        story.Cluster.Act("agents restart agent:S0 --down 1s");
+        var before = story.Advance(2).Task.StatusUpdateState;
+
+        story.Lose();
+        story.Return();
+
+        Assert.Equal((TaskState.Running, null), (before, story.Task.StatusUpdateState));
+    }
+
+    private static TaskStory Start(bool overHttp) =>
+        new TaskStory([TaskStory.Aware], options: overHttp ? TaskStory.OverHttp() : null).Launch();
+}
