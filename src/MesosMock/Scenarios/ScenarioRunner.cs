@@ -21,8 +21,14 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     private const int RestShare = 4;
 
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan StandstillMin = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan SubscribeTime = TimeSpan.FromSeconds(60);
+
+    // A longer gap between two turns counts towards no limit.
+    private static readonly TimeSpan GapMin = TimeSpan.FromSeconds(2);
+
+    // After so long a gap, heartbeats are missing and the cluster's own limits run out. A busy
+    // computer has shorter ones, which must not change a verdict.
+    private static readonly TimeSpan StandstillMin = TimeSpan.FromSeconds(15);
 
     private readonly MasterServer _server;
     private readonly ClientSetup _setup;
@@ -43,8 +49,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     private TimeSpan _restUntil;
     private TimeSpan _lastTurn;
 
-    // The time in which the process did not run, as after Ctrl-Z: in all, and in this scenario.
-    private TimeSpan _standstills;
+    // The time in which the process did not run, as after Ctrl-Z: all gaps, and the long ones of
+    // this scenario.
+    private TimeSpan _gaps;
     private TimeSpan _standstill;
     private HashSet<string> _failedBeforeStandstill = [];
 
@@ -190,11 +197,13 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
 
         // A turn comes with each tick, so a long gap is no time that the framework could use.
         var now = _time.GetElapsedTime(_start);
-        var gap = now - _lastTurn >= StandstillMin ? now - _lastTurn : TimeSpan.Zero;
-        (_lastTurn, _standstill, _standstills) = (now, _standstill + gap, _standstills + gap);
+        var gap = now - _lastTurn;
+        _lastTurn = now;
+        _gaps += gap >= GapMin ? gap : TimeSpan.Zero;
+        _standstill += gap >= StandstillMin ? gap : TimeSpan.Zero;
         if (now >= _restUntil)
         {
-            story.Advance(cluster, now - _standstills, _isInterrupted);
+            story.Advance(cluster, now - _gaps, _isInterrupted);
             if (story.Result is { } result)
             {
                 _story = null;
