@@ -19,7 +19,7 @@ internal sealed class CallReader(EndpointServices services)
         }
 
         var isLenient = services.Options.IsContentTypeLenient;
-        if (MediaType.Read(contentType.ToString(), isLenient) is not { } format)
+        if (MediaType.Read(RequestHeader.ValueOf(contentType), isLenient) is not { } format)
         {
             const string Text =
                 $"Expecting 'Content-Type' of {MediaType.Json} or {MediaType.Protobuf}";

@@ -36,6 +36,7 @@ internal sealed class EndpointMap
         }
     }
 
+    /// <summary>The endpoint of a path as it was sent, with its percent escapes.</summary>
     public ServedEndpoint Find(string path)
     {
         if (_endpoints.TryGetValue(path, out var exact))
@@ -49,14 +50,16 @@ internal sealed class EndpointMap
         }
 
         // A master skips slashes before an endpoint's name, but not before that of a process.
-        var process = FirstSegment(path);
+        // It decodes the name of a process, and nothing else.
+        var first = FirstSegment(path);
+        var process = first.Contains('%') ? Uri.UnescapeDataString(first) : first;
         var hasProcess = _processLookup.Contains(process);
         if (hasProcess && path.StartsWith("//", StringComparison.Ordinal))
         {
             return _unknown;
         }
 
-        var name = path.AsSpan(hasProcess ? process.Length + 1 : 0).TrimStart('/');
+        var name = path.AsSpan(hasProcess ? first.Length + 1 : 0).TrimStart('/');
         var rest = $"/{(hasProcess ? process : _main)}/{name}".AsSpan();
         while (rest.Length > 0)
         {

@@ -122,7 +122,9 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
     }
 
     private static string? StreamIdOf(HttpContext context) =>
-        context.Request.Headers[StreamIdHeader] is { Count: > 0 } header ? header.ToString() : null;
+        context.Request.Headers[StreamIdHeader] is { Count: > 0 } header
+            ? RequestHeader.ValueOf(header)
+            : null;
 
     /// <summary>An answer that a fault holds back also ends when its client gives up.</summary>
     private async Task<bool> IsLateAsync(Task answer)

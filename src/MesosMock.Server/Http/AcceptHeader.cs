@@ -37,7 +37,7 @@ internal static class AcceptHeader
     }
 
     private static string[] Entries(StringValues header) =>
-        header.ToString()
+        RequestHeader.ValueOf(header)
             .Replace(" ", "", StringComparison.Ordinal)
             .Replace("\t", "", StringComparison.Ordinal)
             .Split(',');
@@ -87,6 +87,16 @@ internal static class AcceptedFormat
             ? WireFormat.Protobuf
             : null;
     }
+}
+
+/// <summary>Reads a header as libprocess does.</summary>
+internal static class RequestHeader
+{
+    /// <summary>
+    /// Its value; empty if it is missing. Of several lines the last one counts
+    /// (3rdparty/libprocess/src/decoder.hpp, on_header_field).
+    /// </summary>
+    public static string ValueOf(StringValues header) => header is [.., { } last] ? last : "";
 }
 
 /// <summary>The two media types of the v1 API (include/mesos/http.hpp).</summary>

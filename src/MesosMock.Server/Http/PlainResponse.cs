@@ -17,10 +17,14 @@ internal static class PlainResponse
 
     private const string Text = "text/plain; charset=utf-8";
 
-    /// <summary>Answers without a body and therefore without a content type.</summary>
+    /// <summary>
+    /// Answers without a body. Only an error has a content type then: libprocess makes each from a
+    /// text, even from an empty one.
+    /// </summary>
     public static Task SendEmpty(HttpContext context, int status)
     {
         context.Response.StatusCode = status;
+        context.Response.ContentType = status >= StatusCodes.Status400BadRequest ? Text : null;
         context.Response.ContentLength = 0;
         return Task.CompletedTask;
     }

@@ -134,12 +134,12 @@ internal static class RequestPath
     {
         var target = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
         _ = TryRead(target, out var path);
-        return path;
+        return Uri.UnescapeDataString(path);
     }
 
-    /// <summary>Reads the decoded path from a request target.</summary>
+    /// <summary>Reads the path from a request target.</summary>
     /// <param name="target">The target as it was sent: a path with query, or a whole URL.</param>
-    /// <param name="path">The path, decoded and without query.</param>
+    /// <param name="path">The path as it was sent, without query.</param>
     /// <returns>Whether its percent escapes are valid.</returns>
     public static bool TryRead(string target, out string path)
     {
@@ -157,10 +157,10 @@ internal static class RequestPath
             path = path[..end];
         }
 
-        return !path.Contains('%') || TryDecode(ref path);
+        return HasValidEscapes(path);
     }
 
-    private static bool TryDecode(ref string path)
+    private static bool HasValidEscapes(string path)
     {
         for (var i = path.IndexOf('%'); i >= 0; i = path.IndexOf('%', i + 1))
         {
@@ -172,7 +172,6 @@ internal static class RequestPath
             }
         }
 
-        path = Uri.UnescapeDataString(path);
         return true;
     }
 }

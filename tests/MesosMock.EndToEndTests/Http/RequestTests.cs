@@ -57,6 +57,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [InlineData("/api/v1/operator")]
     [InlineData("/master/api/v1/operator")]
     [InlineData("/api/v1?jsonp=callback")]
+    [InlineData("/%6daster/api/v1")]
     public async Task Every_form_of_the_path_reaches_the_operators_endpoint(string path)
     {
         var response = await AskAsync("POST", path, Health, Json);
@@ -68,6 +69,9 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [Theory]
     [InlineData("/nowhere")]
     [InlineData("/api/v1/../v1/scheduler")]
+    [InlineData("/%61pi/v1")]
+    [InlineData("/master/api/%761")]
+    [InlineData("/master%2Fapi/v1")]
     public async Task A_path_that_leads_nowhere_is_404(string path) =>
         AssertIs(await AskAsync("POST", path, Unsubscribable, Json), 404, "404 Not Found.");
 
@@ -282,6 +286,33 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
             small.Port, "POST", Scheduler, new string(' ', 101), Json);
 
         Assert.Equal(413, response.Status);
+    }
+
+    [Theory]
+    [InlineData(Json, Json, 200)]
+    [InlineData("Content-Type: text/plain", Json, 200)]
+    [InlineData(Json, "Content-Type: text/plain", 415)]
+    [InlineData("Accept: text/html", "Accept: application/json", 200)]
+    [InlineData("Accept: application/json", "Accept: text/html", 406)]
+    public async Task Of_a_header_that_comes_twice_the_last_counts(
+        string first, string last, int expected)
+    {
+        var response = await AskAsync("POST", Operator, Health, Json, first, last);
+
+        Assert.Equal(expected, response.Status);
+    }
+
+    [Theory]
+    [InlineData("GET", "/files/browse?path=x", "")]
+    [InlineData("GET", "/files/read?path=x", "")]
+    [InlineData("POST", Operator, """{"type":"LIST_FILES","list_files":{"path":"x"}}""")]
+    public async Task An_error_without_a_text_has_a_content_type(
+        string method, string path, string body)
+    {
+        var response = await AskAsync(method, path, body, Json);
+
+        Assert.Equal(
+            (404, "text/plain; charset=utf-8"), (response.Status, response.Header("Content-Type")));
     }
 
     [Fact]

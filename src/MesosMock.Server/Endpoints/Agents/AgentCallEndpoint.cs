@@ -40,7 +40,7 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
             return (refusal, null, default);
         }
 
-        if (context.Request.Headers.ContentType == RecordIo)
+        if (RequestHeader.ValueOf(context.Request.Headers.ContentType) == RecordIo)
         {
             // Only ATTACH_CONTAINER_INPUT comes like this.
             return (CallReply.NotImplemented(), null, default);
@@ -64,7 +64,7 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
 
     private async ValueTask<(Call? Call, CallReply Refusal)> ReadAsync(HttpContext context)
     {
-        var header = context.Request.Headers.ContentType.ToString();
+        var header = RequestHeader.ValueOf(context.Request.Headers.ContentType);
 
         // RefuseContent refused all others.
         var format = MediaType.Read(header, services.Options.IsContentTypeLenient)!.Value;
@@ -82,9 +82,9 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
 
     private CallReply? RefuseContent(HttpRequest request)
     {
-        var type = request.Headers.ContentType;
+        var type = RequestHeader.ValueOf(request.Headers.ContentType);
         var ofMessages = request.Headers[MessageContentType];
-        if (type.Count == 0)
+        if (request.Headers.ContentType.Count == 0)
         {
             return CallReply.BadRequest("Expecting 'Content-Type' to be present");
         }
@@ -94,13 +94,13 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
             return ofMessages.Count == 0
                 ? CallReply.BadRequest(
                     $"Expecting '{MessageContentType}' to be set for streaming requests")
-                : MediaType.Read(ofMessages.ToString(), isLenient: false) is null
+                : MediaType.Read(RequestHeader.ValueOf(ofMessages), isLenient: false) is null
                     ? Unsupported($"Expecting '{MessageContentType}' of {MediaType.Json} or "
                         + MediaType.Protobuf)
                     : null;
         }
 
-        if (MediaType.Read(type.ToString(), services.Options.IsContentTypeLenient) is null)
+        if (MediaType.Read(type, services.Options.IsContentTypeLenient) is null)
         {
             return Unsupported(
                 $"Expecting 'Content-Type' of {MediaType.Json} or {MediaType.Protobuf} or "
