@@ -289,6 +289,12 @@ internal sealed class TaskCounts
     /// <summary>Tasks that were lost with their agent.</summary>
     public int Unreachable { get; private set; }
 
+    /// <summary>
+    /// Those of them in TASK_UNREACHABLE; without PARTITION_AWARE they are in TASK_LOST
+    /// (src/master/master.cpp, Master::_tasks_unreachable).
+    /// </summary>
+    public int InUnreachableState { get; private set; }
+
     /// <summary>Tasks on registered agents that have not ended.</summary>
     public int Living => LivingStates.Sum(Tracked);
 
@@ -306,6 +312,7 @@ internal sealed class TaskCounts
                 break;
             case TaskPlace.Unreachable:
                 Unreachable += sign;
+                InUnreachableState += task.State == TaskState.Unreachable ? sign : 0;
                 break;
         }
     }

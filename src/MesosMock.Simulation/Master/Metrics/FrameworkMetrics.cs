@@ -44,7 +44,7 @@ internal sealed class FrameworkMetrics
                 .. TaskStates.Active.Select(state => (
                     $"tasks/active/{MetricNames.OfState(state)}",
                     (double)framework.TaskCounts.Tracked(state))),
-                ("tasks/active/task_unreachable", framework.TaskCounts.Unreachable),
+                ("tasks/active/task_unreachable", framework.TaskCounts.InUnreachableState),
                 .. TaskStates.Terminal.Select(state => (
                     $"tasks/terminal/{MetricNames.OfState(state)}", (double)_ends[(int)state])),
                 ("operations", _operations.Sum()),

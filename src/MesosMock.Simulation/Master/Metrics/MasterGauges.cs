@@ -61,7 +61,7 @@ internal static class MasterGauges
         }
 
         yield return (
-            "tasks_unreachable", known.Sum(framework => framework.TaskCounts.Unreachable));
+            "tasks_unreachable", known.Sum(framework => framework.TaskCounts.InUnreachableState));
     }
 
     private static IEnumerable<(string Name, double Value)> Resources(Simulator simulator)
