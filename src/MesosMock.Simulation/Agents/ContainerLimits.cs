@@ -116,7 +116,7 @@ internal static class ContainerLimits
     {
         foreach (var limit in task.Info.Limits)
         {
-            if (limit.Key == "mem" && double.IsFinite(limit.Value.Value))
+            if (limit.Key == "mem" && limit.Value.Value is >= 0 and < double.PositiveInfinity)
             {
                 return FixedPoint.FromDouble(limit.Value.Value);
             }

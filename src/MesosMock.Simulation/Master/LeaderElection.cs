@@ -161,6 +161,7 @@ internal sealed class LeaderElection(Simulator simulator)
         var run = simulator.AgentTable.All.Where(agent => agent.IsPresent)
             .SelectMany(agent => agent.Frameworks)
             .ToHashSet();
+        simulator.Maintenance.ForgetFormerMachines();
         simulator.FrameworkTable.ForgetCompleted();
         foreach (var framework in simulator.FrameworkTable.Known
             .Concat(simulator.FrameworkTable.Unheard).ToArray())

@@ -13,6 +13,9 @@ internal sealed class MaintenancePlan(Simulator simulator)
     // Machines that are part of the schedule; all others are up.
     private readonly Dictionary<MachineKey, Machine> _machines = [];
 
+    // Machines that were ever part of this master's schedule. It never forgets one.
+    private readonly HashSet<MachineKey> _everScheduled = [];
+
     // Agents that were shut down because their machine is down.
     private readonly List<Agent> _shutDown = [];
 
@@ -62,6 +65,7 @@ internal sealed class MaintenancePlan(Simulator simulator)
                 var key = MachineKey.Of(id);
                 var isDown = old.TryGetValue(key, out var known) && known.IsDown;
                 _machines.Add(key, new(known?.Id ?? id, window.Unavailability, isDown));
+                _everScheduled.Add(key);
             }
         }
 
@@ -71,14 +75,18 @@ internal sealed class MaintenancePlan(Simulator simulator)
     public bool IsScheduled(Agent agent) => _machines.ContainsKey(MachineKey.Of(agent));
 
     /// <summary>
-    /// Whether the master knows a machine, from the schedule or from an agent on it.
+    /// Whether the master knows a machine: from the schedule, from an earlier one, or from an agent
+    /// on it (src/master/master.hpp, Master::machines).
     /// </summary>
     public bool IsKnown(MachineId id)
     {
         var key = MachineKey.Of(id);
-        return _machines.ContainsKey(key)
+        return _everScheduled.Contains(key)
             || simulator.AgentTable.All.Any(agent => MachineKey.Of(agent) == key);
     }
+
+    /// <summary>The registry has only the machines of the present schedule.</summary>
+    public void ForgetFormerMachines() => _everScheduled.IntersectWith(_machines.Keys);
 
     /// <summary>Whether a machine is part of the schedule, and down.</summary>
     /// <returns>Null if the machine is not part of the schedule.</returns>

@@ -37,7 +37,7 @@ public static class MasterFlags
         ("offer_constraints_re2_max_mem", "4KB"),
         ("quiet", "false"),
         ("recovery_agent_removal_limit", "100%"),
-        ("registry", "in_memory"),
+        ("registry", "replicated_log"),
         ("registry_fetch_timeout", "1mins"),
         ("registry_gc_interval", "15mins"),
         ("registry_max_agent_age", "2weeks"),

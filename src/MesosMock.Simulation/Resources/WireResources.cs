@@ -69,6 +69,62 @@ internal static class WireResources
         }
     }
 
+    /// <summary>
+    /// Resources as a master keeps those of a call: as sent, neither merged nor rounded, but with
+    /// <c>reservations</c> and allocated (src/common/resources_utils.cpp, upgradeResources;
+    /// src/common/protobuf_utils.cpp, injectAllocationInfo).
+    /// </summary>
+    /// <param name="sent">The resources of the call.</param>
+    /// <param name="role">The role of the offers; null to allocate nothing.</param>
+    public static Repeated<Resource> Upgrade(Repeated<Resource> sent, string? role)
+    {
+        var allocation = role is null ? null : new ResourceAllocationInfo { Role = role };
+        var upgraded = new List<Resource>(sent.Count);
+        foreach (var resource in sent)
+        {
+            upgraded.Add(resource with
+            {
+                Role = null,
+                Reservation = null,
+                Reservations = ReservationsOf(resource),
+                AllocationInfo = resource.AllocationInfo ?? allocation,
+            });
+        }
+
+        return upgraded.ToRepeated();
+    }
+
+    /// <summary>The same for an operation that an agent carries out, other than a launch.</summary>
+    public static OfferOperation Upgrade(OfferOperation sent, string role) => sent with
+    {
+        Reserve = sent.Reserve is { } reserve
+            ? reserve with
+            {
+                Source = Upgrade(reserve.Source, null),
+                Resources = Upgrade(reserve.Resources, role),
+            }
+            : null,
+        Unreserve = sent.Unreserve is { } unreserve
+            ? unreserve with { Resources = Upgrade(unreserve.Resources, role) }
+            : null,
+        Create = sent.Create is { } create
+            ? create with { Volumes = Upgrade(create.Volumes, role) }
+            : null,
+        Destroy = sent.Destroy is { } destroy
+            ? destroy with { Volumes = Upgrade(destroy.Volumes, role) }
+            : null,
+        GrowVolume = sent.GrowVolume is { } grow
+            ? grow with
+            {
+                Volume = Upgrade([grow.Volume], role)[0],
+                Addition = Upgrade([grow.Addition], role)[0],
+            }
+            : null,
+        ShrinkVolume = sent.ShrinkVolume is { } shrink
+            ? shrink with { Volume = Upgrade([shrink.Volume], role)[0] }
+            : null,
+    };
+
     public static ValueRanges Write(RangeSet ranges)
     {
         var written = new ValueRange[ranges.RangeCount];

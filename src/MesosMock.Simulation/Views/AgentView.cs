@@ -94,6 +94,14 @@ public sealed partial class AgentView : HolderView
     /// <summary>Its drain, from DRAIN_AGENT until it is reactivated; null without one.</summary>
     public Drain? Drain { get; }
 
+    /// <summary>
+    /// When the master told the agent to drain; null if it does not know. The time is not in the
+    /// registry, so it is lost when the agent is added anew, after a failover or after it was
+    /// unreachable (src/master/http.cpp, Master::Http::_drainAgent).
+    /// </summary>
+    internal Instant? DrainToldAt =>
+        Drain is { StartedAt: var start } && start >= RegisteredAt ? start : null;
+
     /// <summary>When it registered, or re-registered after it was unreachable.</summary>
     public Instant RegisteredAt { get; }
 

@@ -57,7 +57,9 @@ public sealed class ResourcesView
     /// The resources as v1 messages with <c>reservations</c>, without <c>allocation_info</c> and
     /// without <c>role</c>.
     /// </summary>
-    public Repeated<Resource> ToWire() => ToWire(null);
+    public Repeated<Resource> ToWire() => _written is { Role: null } written
+        ? written.Resources
+        : Keep(null, [], Set.ToWire(new(null, HasRefinement: true)));
 
     /// <summary>
     /// The resources as v1 messages in the form of the answers to operators: with <c>role</c>,
@@ -70,20 +72,26 @@ public sealed class ResourcesView
     /// <inheritdoc/>
     public override string ToString() => Text;
 
-    /// <summary>As <see cref="ToWire()"/>, with <c>allocation_info</c> for a role.</summary>
-    internal Repeated<Resource> ToWire(string? role)
+    /// <summary>
+    /// The resources as their task asked for them: a master keeps those, not their sum
+    /// (src/common/protobuf_utils.cpp, createTask).
+    /// </summary>
+    /// <param name="sent">The resources in the task's description; this is their sum.</param>
+    /// <param name="role">The role that they are allocated to.</param>
+    internal Repeated<Resource> AsSent(Repeated<Resource> sent, string role) =>
+        _written is { } written && written.Role == role && written.Sent == sent
+            ? written.Resources
+            : Keep(role, sent, WireResources.Upgrade(sent, role));
+
+    private Repeated<Resource> Keep(
+        string? role, Repeated<Resource> sent, Repeated<Resource> resources)
     {
         // With sums that need no dictionaries, it saved 40 % of the time of a large /state.
         // Any thread may read and write it; the worst is that the work is done twice.
-        if (_written is { } written && written.Role == role)
-        {
-            return written.Resources;
-        }
-
-        var resources = Set.ToWire(new(role, HasRefinement: true));
-        _written = IsShared ? new(role, resources) : null;
+        _written = IsShared ? new(role, sent, resources) : null;
         return resources;
     }
 
-    private sealed record Written(string? Role, Repeated<Resource> Resources);
+    private sealed record Written(
+        string? Role, Repeated<Resource> Sent, Repeated<Resource> Resources);
 }

@@ -11,7 +11,7 @@ public sealed record RoleView
     /// <summary>Its name; <c>a/b</c> is below <c>a</c>.</summary>
     public required string Name { get; init; }
 
-    /// <summary>The frameworks that are subscribed to it, oldest first.</summary>
+    /// <summary>The frameworks that are subscribed to it or still use it, oldest first.</summary>
     public required IReadOnlyList<FrameworkId> FrameworkIds { get; init; }
 
     /// <summary>Those of them that suppress offers for it.</summary>
@@ -114,6 +114,13 @@ internal sealed class RoleViews
         foreach (var used in framework.UsedByRole)
         {
             ForEachUpwards(used.Role, role => role.Used.Add(used.Resources.Set));
+
+            // src/master/framework.cpp, Framework::update and Framework::recoverResources: a
+            // framework stays under a role that it left until it uses nothing there.
+            if (!framework.Roles.Any(role => role.Role == used.Role))
+            {
+                At(used.Role).FrameworkIds.Add(framework.Id);
+            }
         }
 
         foreach (var offered in framework.OfferedByRole)

@@ -23,11 +23,12 @@ public sealed class LastLaunchTests
     [Fact]
     public void Shared_resources_are_written_for_the_role_that_is_asked_for()
     {
-        var resources = ResourceSet.FromWire(TestFramework.ResourcesOf("cpus:1"));
-        var view = new ResourcesView(resources) { IsShared = true };
+        var sent = TestFramework.ResourcesOf("cpus:1");
+        var view = new ResourcesView(ResourceSet.FromWire(sent)) { IsShared = true };
         string?[] roles = ["web", "web", "batch", null];
 
-        var written = roles.Select(role => view.ToWire(role)[0].AllocationInfo?.Role);
+        var written = roles.Select(role => role is null ? view.ToWire() : view.AsSent(sent, role))
+            .Select(resources => resources[0].AllocationInfo?.Role);
 
         Assert.Equal(roles, written);
     }

@@ -103,6 +103,11 @@ internal static class AgentModel
         {
             WriteDrain(drain, ref json);
         }
+
+        if (agent.DrainToldAt is { } start)
+        {
+            Json.Member("estimated_drain_start_time_seconds"u8, start.UnixSeconds, ref json);
+        }
     }
 
     public static void WriteAttributes(
@@ -161,8 +166,6 @@ internal static class AgentModel
         Json.Member("state"u8, drain.IsComplete ? "DRAINED" : "DRAINING", ref json);
         WriteDrainConfig("config"u8, drain, ref json);
         json.EndObject();
-        Json.Member(
-            "estimated_drain_start_time_seconds"u8, drain.StartedAt.UnixSeconds, ref json);
     }
 
     public static void WriteDrainConfig(

@@ -18,7 +18,8 @@ internal static class StateItems
 
     /// <summary>The recovered agents, for which a new master waits.</summary>
     public static IEnumerable<AgentInfo> RecoveredAgents(ClusterView cluster) =>
-        cluster.AwaitedAgents.Select(agent => Filter(agent.Info, cluster.Rights));
+        cluster.AwaitedAgents.Select(
+            agent => Filter(AgentMessage.InfoOf(agent), cluster.Rights));
 
     public static IEnumerable<GetFrameworksResponseFramework> Frameworks(ClusterView cluster) =>
         cluster.Rights.Filter(cluster.Frameworks).Select(FrameworkMessage.Of);
@@ -36,8 +37,7 @@ internal static class StateItems
                 ExecutorInfo = executor.Info with
                 {
                     FrameworkId = executor.FrameworkId,
-                    Resources =
-                        executor.Resources.Set.ToWire(new(executor.Role, HasRefinement: true)),
+                    Resources = WireResources.Upgrade(executor.Info.Resources, executor.Role),
                 },
                 AgentId = executor.AgentId,
             });
@@ -90,12 +90,15 @@ internal static class AgentMessage
         new() { Type = AgentInfoCapabilityType.TaskResourceLimits },
     ];
 
+    /// <summary>As in answers.</summary>
+    public static GetAgentsResponseAgent Of(AgentView agent, string version) =>
+        News(agent, version) with { AgentInfo = InfoOf(agent) };
+
     /// <summary>
-    /// As in answers: these are made from v0 messages, in which every agent reports that it keeps
+    /// A master's answers are made from v0 messages, in which every agent reports that it keeps
     /// checkpoints (src/slave/slave.cpp, Slave::initialize).
     /// </summary>
-    public static GetAgentsResponseAgent Of(AgentView agent, string version) =>
-        News(agent, version) with { AgentInfo = agent.Info with { Checkpoint = true } };
+    public static AgentInfo InfoOf(AgentView agent) => agent.Info with { Checkpoint = true };
 
     /// <summary>As in events.</summary>
     public static GetAgentsResponseAgent News(AgentView agent, string version) => new()
@@ -112,7 +115,7 @@ internal static class AgentMessage
         OfferedResources = RoleSums.ToOperatorWire(agent.OfferedByRole),
         Capabilities = AllCapabilities,
         DrainInfo = agent.Drain is { } drain ? InfoOf(drain) : null,
-        EstimatedDrainStartTime = agent.Drain is { StartedAt: var start }
+        EstimatedDrainStartTime = agent.DrainToldAt is { } start
             ? new((long)start.UnixSeconds * 1_000_000_000)
             : null,
     };
@@ -137,8 +140,8 @@ internal static class FrameworkMessage
         Active = framework.IsActive,
         Connected = framework.IsConnected,
         Recovered = framework.IsRecovered,
-        RegisteredTime = framework.RegisteredAt.ToTimeInfo(),
-        ReregisteredTime = framework.ReregisteredAt.ToTimeInfo(),
+        RegisteredTime = UnlessZero(framework.RegisteredAt),
+        ReregisteredTime = UnlessZero(framework.ReregisteredAt),
         UnregisteredTime = framework.UnregisteredAt is { } at ? at.ToTimeInfo() : null,
         Offers = [.. framework.Offers.Select(offer => offer.Record)],
         InverseOffers = [.. framework.InverseOffers.Select(offer => offer.Record)],
@@ -161,6 +164,11 @@ internal static class FrameworkMessage
         ReregisteredTime = framework.ReregisteredAt.ToTimeInfo(),
         UnregisteredTime = new TimeInfo(0),
     };
+
+    /// <summary>
+    /// A recovered framework has no times yet (src/master/readonly_handler.cpp, model).
+    /// </summary>
+    private static TimeInfo? UnlessZero(Instant time) => time == default ? null : time.ToTimeInfo();
 }
 
 /// <summary>A task as operators see it (src/common/protobuf_utils.cpp, createTask).</summary>
@@ -174,7 +182,7 @@ internal static class TaskMessage
         ExecutorId = task.ExecutorId,
         AgentId = task.AgentId,
         State = task.State,
-        Resources = task.Resources.ToWire(task.Role),
+        Resources = task.Resources.AsSent(task.Info.Resources, task.Role),
         Statuses = task.Statuses,
         StatusUpdateState = task.StatusUpdateState,
         StatusUpdateUuid = task.StatusUpdateUuid,

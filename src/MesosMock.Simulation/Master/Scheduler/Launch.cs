@@ -386,7 +386,7 @@ internal static class ResourceOperation
         }
 
         Convert(operation, grant, simulator);
-        grant.Carry(operation);
+        grant.Carry(WireResources.Upgrade(operation, grant.Role));
     }
 
     private static OperationValidationContext ContextOf(OfferedResources grant) => new()

@@ -199,6 +199,12 @@ internal sealed record RequestedResource(ResourceItem Item, string? Role)
     public ResourceKey Key => Item.Key;
 
     /// <summary>
+    /// Whether it came with an <c>allocation_info</c> without a role, which a master does not fill
+    /// in (src/common/protobuf_utils.cpp, injectAllocationInfo).
+    /// </summary>
+    public bool HasEmptyAllocation { get; private init; }
+
+    /// <summary>
     /// Reads resources in their order; those without allocation get the offer's role
     /// (src/master/master.cpp, <c>Master::accept</c>, injectAllocationInfo).
     /// </summary>
@@ -215,8 +221,12 @@ internal sealed record RequestedResource(ResourceItem Item, string? Role)
     }
 
     public static RequestedResource Read(Resource resource, string? offerRole) =>
-        new(WireResources.Read(resource), resource.AllocationInfo?.Role ?? offerRole);
+        new(WireResources.Read(resource), resource.AllocationInfo?.Role ?? offerRole)
+        {
+            HasEmptyAllocation = resource.AllocationInfo is { Role: null },
+        };
 
     public override string ToString() => ResourcePrinter.Print(
-        Item, Role is null ? null : new ResourceAllocationInfo { Role = Role });
+        Item,
+        HasEmptyAllocation ? new() : Role is null ? null : new() { Role = Role });
 }

@@ -268,13 +268,13 @@ internal static class ReserveValidation
     {
         if (framework is null)
         {
-            return resource.Role is null
+            return resource is { Role: null, HasEmptyAllocation: false }
                 ? null
                 : "A reserve operation was attempted with an allocated resource, but the operator"
                     + " API only allows reservations to be made to unallocated resources";
         }
 
-        if (resource.Role is not { } allocated)
+        if (resource is not { Role: { } allocated, HasEmptyAllocation: false })
         {
             return $"A reserve operation was attempted on unallocated resource {resource}, but"
                 + " frameworks can only perform reservations on allocated resources";

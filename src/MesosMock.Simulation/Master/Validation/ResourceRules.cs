@@ -141,7 +141,7 @@ internal static class ResourceRules
                 continue;
             }
 
-            if (resource.Role is null)
+            if (resource.Role is null || resource.HasEmptyAllocation)
             {
                 return "The resources are not allocated to a role";
             }

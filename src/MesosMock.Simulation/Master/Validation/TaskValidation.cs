@@ -202,7 +202,7 @@ internal static class TaskLimitsValidation
             : null;
     }
 
-    // Mesos compares whole megabytes; an infinite limit is one.
+    // Mesos compares whole megabytes without a sign, so a limit of -1 or less is a huge one.
     private static string? ValidateMem(double? limit, ResourceSet resources)
     {
         if (limit is null)
@@ -216,6 +216,7 @@ internal static class TaskLimitsValidation
         }
 
         return double.IsFinite(limit.Value)
+            && limit > -1
             && Math.Truncate(limit.Value) < requested / FixedPoint.One
             ? "The memory limit must be greater than or equal to the memory request"
             : null;
