@@ -69,6 +69,13 @@ internal sealed class AgentCounters(Instant startedAt)
     /// <summary>Executors that a QoS controller ended, those of command tasks included.</summary>
     public long ExecutorsPreempted { get; private set; }
 
+    /// <summary>Containers that were launched; the fetcher runs for each, with URIs or not.
+    /// </summary>
+    public long Fetches { get; private set; }
+
+    /// <summary>Tasks whose URIs could not be fetched.</summary>
+    public long FetchesFailed { get; private set; }
+
     /// <summary>Tasks that reached a terminal state.</summary>
     public IReadOnlyDictionary<TaskState, long> Ends => _ends;
 
@@ -76,12 +83,26 @@ internal sealed class AgentCounters(Instant startedAt)
 
     public void CountPreemption() => ExecutorsPreempted++;
 
+    /// <summary>
+    /// Counts the containers that a task needs to start: its executor's unless that has one, and in
+    /// a group its own (src/slave/containerizer/fetcher.cpp, FetcherProcess::__fetch).
+    /// </summary>
+    public void CountContainers(ClusterTask task) => Fetches +=
+        (task.Executor?.Container is null ? 1 : 0) + (task.Executor?.IsDefault == true ? 1 : 0);
+
     /// <summary>Counts a task's update.</summary>
-    /// <param name="state">The state in the update.</param>
+    /// <param name="status">The update.</param>
     /// <param name="isCommand">Whether the task's executor ends with it.</param>
-    public void Count(TaskState state, bool isCommand)
+    public void Count(TaskStatusInfo status, bool isCommand)
     {
+        var state = status.State;
         Updates++;
+        if (status is { Reason: TaskStatusReason.ContainerLaunchFailed, Message: { } message }
+            && message.Contains("Failed to fetch", StringComparison.Ordinal))
+        {
+            FetchesFailed++;
+        }
+
         if (state.IsTerminal())
         {
             _ends[state] = _ends.GetValueOrDefault(state) + 1;

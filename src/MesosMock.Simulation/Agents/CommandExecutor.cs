@@ -19,6 +19,9 @@ internal static class CommandExecutor
     /// </summary>
     public const long Mem = 32 * FixedPoint.One;
 
+    // What it has beyond its task's grace period: a second to reap the process, and one to report.
+    private const long ShutdownBufferNanoseconds = 2_000_000_000;
+
     private const int CommandLengthMax = 15;
     private const int CommandLengthCut = 12;
 
@@ -35,6 +38,10 @@ internal static class CommandExecutor
             Container = info.Container,
             Labels = info.Labels,
             Discovery = info.Discovery,
+            ShutdownGracePeriod = info.KillPolicy?.GracePeriod is { } grace
+                ? new DurationInfo(
+                    long.CreateSaturating((Int128)grace.Nanoseconds + ShutdownBufferNanoseconds))
+                : null,
             Command = new()
             {
                 Uris = info.Command?.Uris ?? default,

@@ -81,6 +81,7 @@ internal sealed class Containers(Simulator simulator)
 
     private ContainerStatus Describe(ClusterTask task)
     {
+        task.Agent.Counters?.CountContainers(task);
         if (task.Executor is not { } executor)
         {
             return Make(task, task.Info.Container) with

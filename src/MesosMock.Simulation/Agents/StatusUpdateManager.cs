@@ -22,7 +22,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
 
         var status = DrainWords.Apply(task, report);
         task.LastReport = TaskTable.WithoutData(status);
-        task.Agent.Counters?.Count(status.State, isCommand: task.Executor is null);
+        task.Agent.Counters?.Count(status, isCommand: task.Executor is null);
         ReportAgain(task, status);
     }
 

@@ -26,6 +26,8 @@ public sealed class AgentProcessView
         Updates = agent.Counters?.Updates ?? 0;
         ExecutorsEnded = agent.Counters?.ExecutorsEnded ?? 0;
         ExecutorsPreempted = agent.Counters?.ExecutorsPreempted ?? 0;
+        Fetches = agent.Counters?.Fetches ?? 0;
+        FetchesFailed = agent.Counters?.FetchesFailed ?? 0;
         Ends = agent.Counters?.Ends.ToDictionary() ?? [];
         _tasks =
         [
@@ -74,6 +76,23 @@ public sealed class AgentProcessView
 
     /// <summary>The frameworks that have executors here, or had some.</summary>
     public IReadOnlyList<AgentFrameworkView> Frameworks => field ??= Group();
+
+    /// <summary>For how many containers its fetcher ran well.</summary>
+    internal long Fetches { get; }
+
+    /// <summary>For how many it failed.</summary>
+    internal long FetchesFailed { get; }
+
+    /// <summary>
+    /// What its executors and tasks hold. Unlike the master, it counts what it gives to command
+    /// executors (src/slave/slave.cpp, Slave::_resources_used).
+    /// </summary>
+    internal ResourcesView Used => new(ResourceSet.Sum(
+        Frameworks.SelectMany(framework => framework.Executors)
+            .Where(executor => !executor.IsCompleted)
+            .SelectMany(executor => executor.Tasks.Where(task => task.IsLive)
+                .Select(task => task.Task.Resources.Set)
+                .Append(ResourceSet.FromWire(executor.Info.Resources)))));
 
     /// <summary>
     /// The tasks that the master remembers of an agent; the agent itself keeps no others.
@@ -184,10 +203,17 @@ public sealed class AgentExecutorView
 
     /// <summary>Whether its process runs.</summary>
     public bool IsRunning =>
-        _isAlive || Tasks.Any(task => task is { IsKept: true, HasEnded: false });
+        _isAlive || Tasks.Any(task => task.IsLive);
 
     /// <summary>Whether the agent keeps it for its history only.</summary>
     public bool IsCompleted => !_isAlive && !Tasks.Any(task => task.IsKept);
+
+    /// <summary>Its description as the master passed it on.</summary>
+    internal ExecutorInfo Record => Info with
+    {
+        FrameworkId = FrameworkId,
+        Resources = WireResources.Upgrade(Info.Resources, Role),
+    };
 }
 
 /// <summary>A task as its agent knows it.</summary>
@@ -256,6 +282,18 @@ public sealed class AgentTaskView
 
     /// <summary>The task as a v1 message (src/common/protobuf_utils.cpp, createTask).</summary>
     public TaskRecord Record => Task.Record with { State = State, Statuses = Statuses };
+
+    /// <summary>Whether it is queued or launched, and so holds resources.</summary>
+    internal bool IsLive => IsKept && !HasEnded;
+
+    /// <summary>
+    /// Whether it is over and nobody has acknowledged that. The agent takes no more updates of a
+    /// framework that is removed, so its tasks stay like this, in their last state
+    /// (src/slave/slave.cpp, Slave::statusUpdate and Slave::executorTerminated).
+    /// </summary>
+    internal bool IsTerminated => IsKept
+        ? HasEnded
+        : !HasEnded || Task.Statuses is [.., { Reason: TaskStatusReason.FrameworkRemoved }];
 
     /// <summary>When it reached a state first; null if it did not.</summary>
     public Instant? ReachedAt(TaskState state)

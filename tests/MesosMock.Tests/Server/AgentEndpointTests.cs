@@ -333,6 +333,84 @@ public sealed class AgentEndpointTests
         Assert.Equal("cpus(web):4;mem:64", Text(state.GetProperty("flags"), "resources"));
     }
 
+    [Theory]
+    [InlineData("slave/cpus_used", 2.3)] // four tasks, and three executors
+    [InlineData("slave/mem_used", 352)]
+    [InlineData("containerizer/fetcher/task_fetches_succeeded", 6)]
+    [InlineData("containerizer/fetcher/task_fetches_failed", 0)]
+    [InlineData("gc/path_removals_pending", 4)] // a run and its executor, with checkpoints
+    [InlineData("resource_provider_manager/subscribed", 0)]
+    public async Task Its_metrics_count_command_executors_and_their_folders(
+        string name, double expected)
+    {
+        using var agent = new EndpointHarness(Everything());
+
+        var (_, body) = await agent.AskAgentAsync("/metrics/snapshot");
+
+        Assert.Equal(expected, Parse(body).GetProperty(name).GetDouble());
+    }
+
+    [Fact]
+    public async Task A_fetch_that_fails_is_counted()
+    {
+        Label[] labels =
+        [
+            new() { Key = "mesosmock.run_for", Value = "0s" },
+            new() { Key = "mesosmock.end", Value = "FAILED" },
+            new() { Key = "mesosmock.reason", Value = "REASON_CONTAINER_LAUNCH_FAILED" },
+        ];
+        var options = TaskStory.Options() with { AgentPort = 5051, AllowTaskDirectives = true };
+        var story = new TaskStory([], options: options)
+            .Launch(task => task with { Labels = new() { Items = [.. labels] } })
+            .Advance(1000);
+        using var agent = new EndpointHarness(story.Cluster);
+
+        var (_, body) = await agent.AskAgentAsync("/metrics/snapshot");
+
+        Assert.Equal(
+            1, Parse(body).GetProperty("containerizer/fetcher/task_fetches_failed").GetDouble());
+    }
+
+    [Fact]
+    public void A_container_shows_its_addresses_in_named_networks_only()
+    {
+        var status = new ContainerStatus { NetworkInfos = [new(), new() { Name = "overlay" }] };
+
+        var shown = ExecutorUsage.WithNamedNetworks(status);
+
+        Assert.Equal(["overlay"], shown.NetworkInfos.Select(network => network.Name));
+    }
+
+    [Fact]
+    public async Task Tasks_of_a_removed_framework_are_terminated_in_their_last_state()
+    {
+        var story = new TaskStory([], options: TaskStory.Options() with { AgentPort = 5051 })
+            .Launch().Advance(TaskStory.UntilRunning);
+        story.Framework.Send(MesosMock.Protocol.V1.Scheduler.CallType.Teardown);
+        using var agent = new EndpointHarness(story.Cluster);
+
+        var (_, body) = await CallAsync(agent, "GET_TASKS", "");
+
+        Assert.Equal(
+            ["terminated_tasks TASK_RUNNING"],
+            Parse(body).GetProperty("get_tasks").EnumerateObject().SelectMany(list =>
+                list.Value.EnumerateArray().Select(task => $"{list.Name} {Text(task, "state")}")));
+    }
+
+    [Theory]
+    [InlineData(3_000_000_000, 5_000_000_000)]
+    [InlineData(long.MaxValue, long.MaxValue)]
+    public void A_command_executor_has_two_seconds_more_than_its_task(long grace, long expected)
+    {
+        var story = new TaskStory([])
+            .Launch(task => task with { KillPolicy = new() { GracePeriod = new(grace) } });
+
+        var agent = new AgentProcessView(story.Agent, story.Cluster.Simulator);
+
+        Assert.Equal(
+            expected, agent.Frameworks[0].Executors[0].Info.ShutdownGracePeriod?.Nanoseconds);
+    }
+
     /// <summary>A task that ended, one of a command, one of an executor, and a pod.</summary>
     private static TestCluster Everything()
     {

@@ -38,6 +38,7 @@ internal static class AgentFlags
         ("docker_registry", "https://registry-1.docker.io"),
         ("docker_remove_delay", "6hrs"),
         ("docker_socket", "/var/run/docker.sock"),
+        ("docker_stop_timeout", "0ns"),
         ("docker_store_dir", "/tmp/mesos/store/docker"),
         ("docker_volume_checkpoint_dir", "/var/run/mesos/isolators/docker/volume"),
         ("docker_volume_chown", "false"),
@@ -55,6 +56,7 @@ internal static class AgentFlags
         ("help", "false"),
         ("hostname_lookup", "true"),
         ("http_command_executor", "false"),
+        ("http_executor_domain_sockets", "false"),
         ("http_heartbeat_interval", "30secs"),
         ("initialize_driver_logging", "true"),
         ("isolation", "posix/cpu,posix/mem"),
@@ -64,6 +66,8 @@ internal static class AgentFlags
         ("logging_level", "INFO"),
         ("max_completed_executors_per_framework", "150"),
         ("memory_profiling", "false"),
+        ("network_cni_metrics", "true"),
+        ("network_cni_root_dir_persist", "false"),
         ("oversubscribed_resources_interval", "15secs"),
         ("perf_duration", "10secs"),
         ("perf_interval", "1mins"),
@@ -82,6 +86,7 @@ internal static class AgentFlags
         ("systemd_runtime_directory", "/run/systemd/system"),
         ("version", "false"),
         ("work_dir", SandboxPaths.WorkDirectory),
+        ("zk_session_timeout", "10secs"),
     ];
 
     /// <summary>All flags with a value, by name.</summary>

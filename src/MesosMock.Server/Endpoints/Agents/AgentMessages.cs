@@ -11,10 +11,10 @@ internal static class AgentMessages
         var tasks = Executors(agent, _ => true).SelectMany(executor => executor.Tasks).ToArray();
         return new()
         {
-            QueuedTasks = Records(tasks, task => task is { IsQueued: true, HasEnded: false }),
-            LaunchedTasks = Records(tasks, task => task is { IsQueued: false, HasEnded: false }),
-            TerminatedTasks = Records(tasks, task => task is { IsKept: true, HasEnded: true }),
-            CompletedTasks = Records(tasks, task => task is { IsKept: false, HasEnded: true }),
+            QueuedTasks = Records(tasks, task => task is { IsQueued: true, IsLive: true }),
+            LaunchedTasks = Records(tasks, task => task is { IsQueued: false, IsLive: true }),
+            TerminatedTasks = Records(tasks, task => task.IsTerminated),
+            CompletedTasks = Records(tasks, task => task is { IsKept: false, IsTerminated: false }),
         };
     }
 
@@ -32,8 +32,8 @@ internal static class AgentMessages
 
     public static GetAgentResponse Agent(AgentProcessView agent) => new()
     {
-        // src/slave/slave.cpp, Slave::initialize: every agent reports that it keeps checkpoints.
-        AgentInfo = agent.Agent.Info with { Checkpoint = true },
+        // Unlike a master, an agent answers with a v1 message, which has no `checkpoint`.
+        AgentInfo = agent.Agent.Info,
         DrainConfig = agent.Drain is { } drain
             ? new()
             {
@@ -72,13 +72,13 @@ internal static class AgentMessages
     private static IEnumerable<GetContainersResponseContainer> Nested(AgentProcessView agent) =>
         from executor in ExecutorUsage.Running(agent)
         from task in executor.Tasks
-        where !task.HasEnded
+        where task.IsLive
         let status = task.Container
         where status?.ContainerId?.Parent is not null
         select new GetContainersResponseContainer
         {
             ContainerId = new() { Value = status.ContainerId!.Value }, // it has a parent
-            ContainerStatus = status,
+            ContainerStatus = ExecutorUsage.WithNamedNetworks(status),
         };
 
     private static IEnumerable<AgentExecutorView> Executors(
@@ -90,7 +90,7 @@ internal static class AgentMessages
         [.. tasks.Where(isWanted).Select(task => task.Record)];
 
     private static GetExecutorsResponseExecutor Describe(AgentExecutorView executor) =>
-        new() { ExecutorInfo = executor.Info with { FrameworkId = executor.FrameworkId } };
+        new() { ExecutorInfo = executor.Record };
 
     private static GetFrameworksResponseFramework Describe(AgentFrameworkView framework) =>
         new() { FrameworkInfo = framework.Info with { Id = framework.Id } };

@@ -34,6 +34,9 @@ internal sealed class AgentMetricsEndpoint(EndpointServices services)
 /// <summary>An agent's metrics, and those of the computer that the mock runs on.</summary>
 internal static class AgentMetrics
 {
+    // src/slave/constants.hpp: DEFAULT_FETCHER_CACHE_SIZE.
+    private const double FetcherCacheBytes = 2L << 30;
+
     private static readonly (string Name, TaskState State)[] LivingStates =
     [
         ("tasks_staging", TaskState.Staging), ("tasks_starting", TaskState.Starting),
@@ -59,7 +62,8 @@ internal static class AgentMetrics
     {
         var executors = agent.Frameworks.SelectMany(framework => framework.Executors)
             .Where(executor => !executor.IsCompleted).ToArray();
-        var states = executors.SelectMany(executor => executor.Tasks).ToLookup(task => task.State);
+        var states = executors.SelectMany(executor => executor.Tasks)
+            .Where(task => task.IsLive).ToLookup(task => task.State);
         (string Name, double Value)[] values =
         [
             ("uptime_secs", (agent.Now - agent.StartedAt).TotalSeconds),
@@ -74,20 +78,54 @@ internal static class AgentMetrics
             .. LivingStates.Select(one => (one.Name, (double)states[one.State].Count())),
             .. EndStates.Select(one => (one.Name, (double)agent.Ends.GetValueOrDefault(one.State))),
             .. Zeros.Select(name => (name, 0.0)),
-            .. ResourceMetrics(agent.Agent),
+            .. ResourceMetrics(agent.Agent.Total, agent.Used),
         ];
         return values.Select(one => MetricGroup.Of(WireNames.AgentMetrics + one.Name, one.Value))
+            .Concat(OfParts(agent).Select(one => MetricGroup.Of(one.Name, one.Value)))
             .Concat(HostMetrics.Take());
+    }
+
+    /// <summary>The metrics of an agent's containerizer, garbage collector and so on.</summary>
+    private static (string Name, double Value)[] OfParts(AgentProcessView agent) =>
+    [
+        ("containerizer/fetcher/cache_size_total_bytes", FetcherCacheBytes),
+        ("containerizer/fetcher/cache_size_used_bytes", 0),
+        ("containerizer/fetcher/task_fetches_failed", agent.FetchesFailed),
+        ("containerizer/fetcher/task_fetches_succeeded", agent.Fetches),
+        ("containerizer/mesos/container_destroy_errors", 0),
+        ("containerizer/mesos/provisioner/remove_container_errors", 0),
+        ("gc/path_removals_failed", 0),
+        ("gc/path_removals_pending", agent.Frameworks.Sum(PathsToRemove)),
+        ("gc/path_removals_succeeded", 0),
+        ("resource_provider_manager/subscribed", 0),
+    ];
+
+    /// <summary>
+    /// The folders of each run that is over, of its executor and of its framework; with
+    /// checkpoints, each has a twin (src/slave/slave.cpp, Slave::removeExecutor and
+    /// Slave::removeFramework).
+    /// </summary>
+    private static int PathsToRemove(AgentFrameworkView framework)
+    {
+        var paths = (framework.IsCompleted ? 1 : 0) + framework.Executors.Sum(executor =>
+        {
+            var folder = executor.IsCompleted ? 1 : 0;
+            return folder + (executor.IsCommand ? executor.Tasks.Count(IsGone) : folder);
+        });
+        return framework.Info.Checkpoint ? 2 * paths : paths;
+
+        static bool IsGone(AgentTaskView task) => !task.IsKept;
     }
 
     private static bool IsRegistering(AgentExecutorView executor) =>
         executor.IsRunning && executor.Tasks.Count > 0
         && executor.Tasks.All(task => task.IsQueued || task.HasEnded);
 
-    private static IEnumerable<(string Name, double Value)> ResourceMetrics(AgentView agent) =>
+    private static IEnumerable<(string Name, double Value)> ResourceMetrics(
+        ResourcesView total, ResourcesView used) =>
     [
-        .. ResourceMetrics("", agent.Total.NonRevocable, agent.Used.NonRevocable),
-        .. ResourceMetrics("_revocable", agent.Total.Revocable, agent.Used.Revocable),
+        .. ResourceMetrics("", total.NonRevocable, used.NonRevocable),
+        .. ResourceMetrics("_revocable", total.Revocable, used.Revocable),
     ];
 
     private static IEnumerable<(string Name, double Value)> ResourceMetrics(

@@ -138,7 +138,7 @@ internal static class AgentSideModel
     /// <summary>What an executor and its tasks hold, without tasks that ended.</summary>
     public static IEnumerable<Resource> AllocatedTo(AgentExecutorView executor) =>
         executor.Info.Resources.Concat(
-            executor.Tasks.Where(task => !task.HasEnded)
+            executor.Tasks.Where(task => task.IsLive)
                 .SelectMany(task => task.Task.Resources.ToWire()));
 
     private static void Write(AgentExecutorView executor, ref JsonOutput json)
@@ -164,13 +164,13 @@ internal static class AgentSideModel
 
         var tasks = executor.Tasks;
         Json.List(
-            "tasks"u8, [.. tasks.Where(task => task is { IsQueued: false, HasEnded: false })],
+            "tasks"u8, [.. tasks.Where(task => task is { IsQueued: false, IsLive: true })],
             WriteTask, ref json);
         Json.List(
-            "queued_tasks"u8, [.. tasks.Where(task => task is { IsQueued: true, HasEnded: false })],
+            "queued_tasks"u8, [.. tasks.Where(task => task is { IsQueued: true, IsLive: true })],
             WriteQueued, ref json);
         Json.List(
-            "completed_tasks"u8, [.. tasks.Where(task => task.HasEnded)], WriteTask, ref json);
+            "completed_tasks"u8, [.. tasks.Where(task => !task.IsLive)], WriteTask, ref json);
         json.EndObject();
     }
 

@@ -100,24 +100,40 @@ internal static class ExecutorUsage
         Json.Member("source"u8, executor.Info.Source ?? "", ref json);
     }
 
-    /// <summary>The container of an executor itself, whatever is inside it.</summary>
+    /// <summary>
+    /// The container of an executor itself, whatever is inside it. Docker tells only its id
+    /// (src/slave/containerizer/docker.cpp, DockerContainerizerProcess::status).
+    /// </summary>
     public static ContainerStatus StatusOf(AgentExecutorView executor) =>
-        executor.Container ?? new() { ContainerId = new() { Value = executor.ContainerId } };
+        executor.Container is { } known && executor.Info.Container?.Type != ContainerInfoType.Docker
+            ? WithNamedNetworks(known)
+            : new() { ContainerId = new() { Value = executor.ContainerId } };
+
+    /// <summary>
+    /// A container as its containerizer knows it. The agent adds the host's address to updates only
+    /// (src/slave/containerizer/mesos/isolators/network/cni/cni.cpp, status).
+    /// </summary>
+    public static ContainerStatus WithNamedNetworks(ContainerStatus status) => status with
+    {
+        NetworkInfos = [.. status.NetworkInfos.Where(network => network.Name is not null)],
+    };
 
     public static ResourceStatistics Of(AgentExecutorView executor, Instant now)
     {
         var limits = new ResourceTotals(AgentSideModel.AllocatedTo(executor));
         var seconds = executor.Tasks.Sum(task => BusySeconds(task, now));
-        var used = executor.Tasks.Where(task => task is { IsQueued: false, HasEnded: false })
+        var used = executor.Tasks.Where(task => task is { IsQueued: false, IsLive: true })
             .Sum(task => task.MemoryShare * task.Task.Resources.Mem);
         return new()
         {
             Timestamp = now.UnixSeconds,
-            Processes = 1 + (uint)executor.Tasks.Count(task => !task.HasEnded),
+            Processes = 1 + (uint)executor.Tasks.Count(task => task.IsLive),
             CpusUserTimeSecs = Math.Round(seconds * (1 - SystemShare), 2),
             CpusSystemTimeSecs = Math.Round(seconds * SystemShare, 2),
             CpusLimit = limits.Cpus,
+            CpusSoftLimit = limits.Cpus,
             MemLimitBytes = (ulong)(limits.Mem * Megabyte),
+            MemSoftLimitBytes = (ulong)(limits.Mem * Megabyte),
             MemTotalBytes = (ulong)(used * Megabyte),
             MemRssBytes = (ulong)(used * Megabyte),
         };
