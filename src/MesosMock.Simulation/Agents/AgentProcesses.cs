@@ -92,13 +92,13 @@ internal sealed class AgentCounters(Instant startedAt)
 
     /// <summary>Counts a task's update.</summary>
     /// <param name="status">The update.</param>
-    /// <param name="isCommand">Whether the task's executor ends with it.</param>
-    public void Count(TaskStatusInfo status, bool isCommand)
+    /// <param name="task">Its task.</param>
+    public void Count(TaskStatusInfo status, ClusterTask task)
     {
         var state = status.State;
         Updates++;
-        if (status is { Reason: TaskStatusReason.ContainerLaunchFailed, Message: { } message }
-            && message.Contains("Failed to fetch", StringComparison.Ordinal))
+        if (status.Reason == TaskStatusReason.ContainerLaunchFailed
+            && !Containers.IsDockerTask(task))
         {
             FetchesFailed++;
         }
@@ -106,7 +106,7 @@ internal sealed class AgentCounters(Instant startedAt)
         if (state.IsTerminal())
         {
             _ends[state] = _ends.GetValueOrDefault(state) + 1;
-            if (isCommand)
+            if (task.Executor is null)
             {
                 CountExecutor();
             }

@@ -22,6 +22,13 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     /// <summary>The executor has reported the end of its task.</summary>
     public void OnTaskEnded(ClusterTask task)
     {
+        if (IsDown(task.Agent))
+        {
+            simulator.Timers.Set(
+                new ExitWithResult(task, task.Agent.ReregisteredAt),
+                simulator.Now + (SpeaksHttp(task) ? WaitOverHttp : Stay));
+        }
+
         RemoveExited();
         if (!SpeaksHttp(task) && _staying.Add(KeyOf(task)))
         {
@@ -37,11 +44,8 @@ internal sealed class CommandExecutorExits(Simulator simulator)
         return _staying.Contains(KeyOf(task));
     }
 
-    /// <summary>Whether the executor of a task that ends now exits before its agent's process is
-    /// back, so that nobody learns how the task ended.</summary>
-    public bool LosesResult(ClusterTask task) =>
-        task.Agent.Trouble is { Kind: not AgentOutageKind.Partitioned } outage
-        && !(outage.ReturnsAt < simulator.Now + (SpeaksHttp(task) ? WaitOverHttp : Stay));
+    private static bool IsDown(Agent agent) =>
+        agent.Trouble is { Kind: not AgentOutageKind.Partitioned };
 
     /// <summary>The flag is for the executor of the Mesos containerizer only.</summary>
     private static bool SpeaksHttp(ClusterTask task) =>
@@ -55,6 +59,22 @@ internal sealed class CommandExecutorExits(Simulator simulator)
         while (_exits.TryPeek(out var exit) && exit.Until <= simulator.Now)
         {
             _staying.Remove(_exits.Dequeue().Key);
+        }
+    }
+
+    /// <summary>The executor exits. If its agent has been down since the task ended, nobody learns
+    /// how it ended.</summary>
+    private sealed class ExitWithResult(ClusterTask task, Instant? registeredAt) : Timer
+    {
+        public override void Fire(Simulator simulator)
+        {
+            if (IsDown(task.Agent) && task.Agent.ReregisteredAt == registeredAt
+                && task is { Updates: { } updates, LastReport: { } end })
+            {
+                simulator.Note(task.Agent, $"is down, and loses the end of task {task.Id.Value}");
+                task.LastReport = simulator.Statuses.ExecutorTerminated(task);
+                updates.Replace(end, task.LastReport);
+            }
         }
     }
 }

@@ -22,7 +22,8 @@ internal sealed class IdleExit(Executor executor) : Timer
 
     /// <summary>
     /// The default executor exits as soon as its agent has its updates, and an agent with few
-    /// processes looks every 0.1 s (src/launcher/default_executor.cpp, _shutdown;
+    /// processes looks every 0.1 s, so after half of that on average
+    /// (src/launcher/default_executor.cpp, _shutdown;
     /// 3rdparty/libprocess/src/reap.cpp, MIN_REAP_INTERVAL).
     /// </summary>
     private static readonly TimeSpan NoticeTimeOfDefault = TimeSpan.FromMilliseconds(50);

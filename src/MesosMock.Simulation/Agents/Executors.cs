@@ -30,6 +30,11 @@ internal sealed class Executors(Simulator simulator)
     /// <summary>An agent receives a task and launches its executor if it is the first.</summary>
     public void Launch(Executor executor, ClusterTask task)
     {
+        if (task.Agent.Tasks.Find((task.Framework.Id, task.Id)) == task)
+        {
+            executor.TasksOfAgent.Add(task);
+        }
+
         if (executor.Plan is null)
         {
             Begin(executor, task, simulator.ExecutorRules.PlanOf(executor, task, simulator));
@@ -43,8 +48,8 @@ internal sealed class Executors(Simulator simulator)
     /// <returns>Whether they were dropped.</returns>
     public bool DropIfIdInUse(Executor executor)
     {
-        if (executor.Plan is not null || !KeptBy(executor.Agent).Exists(
-            old => old.Id == executor.Id && old.Framework == executor.Framework))
+        if (executor.Plan is not null
+            || !executor.Agent.ExitedExecutors.ContainsKey((executor.Framework, executor.Id)))
         {
             return false;
         }
@@ -57,11 +62,27 @@ internal sealed class Executors(Simulator simulator)
                 task,
                 task.Framework.StateFor(TaskState.Dropped),
                 TaskStatusReason.ExecutorTerminated,
-                "Master wants to launch executor, but one already exists"));
+                executor.End is null
+                    ? "Master wants to launch executor, but one already exists"
+                    : "No executor is expected to launch and there is none running"));
         }
 
-        Exit(executor, NoStatus);
+        // The master hears of that only after the call, which may have more tasks for it.
+        simulator.Timers.Set(executor.End ??= new(executor, NoStatus), simulator.Now);
         return true;
+    }
+
+    /// <summary>An agent forgets a task, and with the last one an executor that has exited.
+    /// </summary>
+    public static void OnTaskForgotten(ClusterTask task)
+    {
+        if (task.Executor is { } executor && executor.TasksOfAgent.Remove(task)
+            && executor.TasksOfAgent.Count == 0
+            && task.Agent.ExitedExecutors.GetValueOrDefault((task.Framework, executor.Id))
+                == executor)
+        {
+            task.Agent.ExitedExecutors.Remove((task.Framework, executor.Id));
+        }
     }
 
     /// <summary>
@@ -71,6 +92,7 @@ internal sealed class Executors(Simulator simulator)
     public void Inherit(Executor executor, ClusterTask task)
     {
         executor.LiveTasks.Add(task);
+        executor.TasksOfAgent.Add(task);
         executor.HadTask = true;
         if (executor.Plan is null)
         {
@@ -107,8 +129,6 @@ internal sealed class Executors(Simulator simulator)
             return;
         }
 
-        executor.EndedTasks.RemoveAll(ended => ended.Updates is null);
-        executor.EndedTasks.Add(task);
         if (task.LastReport?.Source == TaskStatusSource.Executor)
         {
             // A forced state may be the first that is heard of the executor.
@@ -174,9 +194,6 @@ internal sealed class Executors(Simulator simulator)
         {
             EndWithExecutor(task);
         }
-
-        executor.EndedTasks.AddRange(tasks);
-        KeptBy(executor.Agent).Add(executor);
     }
 
     /// <summary>
@@ -273,20 +290,17 @@ internal sealed class Executors(Simulator simulator)
             }
         }
 
+        if (executor.TasksOfAgent.Count > 0)
+        {
+            executor.Agent.ExitedExecutors[(executor.Framework, executor.Id)] = executor;
+        }
+
         Untrack(executor);
         executor.Agent.TasksLostByMaster.RemoveAll(task => task.Executor == executor);
         if (executor.Agent.Executors.Remove((executor.Framework.Id, executor.Id)))
         {
             executor.Agent.Counters?.CountExecutor();
         }
-    }
-
-    /// <summary>The executors that have exited and still have unacknowledged updates.</summary>
-    private static List<Executor> KeptBy(Agent agent)
-    {
-        agent.ExitedExecutors.RemoveAll(
-            executor => executor.EndedTasks.TrueForAll(task => task.Updates is null));
-        return agent.ExitedExecutors;
     }
 
     private void Begin(Executor executor, ClusterTask first, ExecutorPlan plan)

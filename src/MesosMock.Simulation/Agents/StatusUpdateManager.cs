@@ -22,7 +22,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
 
         var status = DrainWords.Apply(task, report);
         task.LastReport = TaskTable.WithoutData(status);
-        task.Agent.Counters?.Count(status, isCommand: task.Executor is null);
+        task.Agent.Counters?.Count(status, task);
         ReportAgain(task, status);
     }
 
@@ -189,6 +189,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     /// <summary>A newer task with the same id may have replaced it on the agent.</summary>
     private static void Forget(ClusterTask task)
     {
+        Executors.OnTaskForgotten(task);
         var key = (task.Framework.Id, task.Id);
         if (task.Agent.Tasks.TryGet(key, out var known) && ReferenceEquals(known, task))
         {
@@ -225,6 +226,15 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
 
     public void Add(TaskStatusInfo status, long cause) =>
         (_waiting ??= new()).Enqueue((status, cause));
+
+    /// <summary>Puts another update in the place of one that was not sent yet.</summary>
+    public void Replace(TaskStatusInfo old, TaskStatusInfo status)
+    {
+        InFlight = InFlight.Uuid == old.Uuid ? status : InFlight;
+        _waiting = _waiting is null
+            ? null
+            : new(_waiting.Select(one => one.Status.Uuid == old.Uuid ? (status, one.Cause) : one));
+    }
 
     /// <summary>Goes on to the next update; false if there is none, so that it is over.</summary>
     public bool Next()

@@ -273,13 +273,6 @@ internal sealed class TaskLifecycle(Simulator simulator)
         var isByExecutor = status.Source == TaskStatusSource.Executor;
         if (isByExecutor && task.Executor is null)
         {
-            if (_exits.LosesResult(task))
-            {
-                simulator.Note(task.Agent, $"is down, and loses the end of task {task.Id.Value}");
-                Finish(task, simulator.Statuses.ExecutorTerminated(task));
-                return;
-            }
-
             _exits.OnTaskEnded(task);
         }
 
@@ -345,12 +338,11 @@ internal sealed class TaskLifecycle(Simulator simulator)
             return;
         }
 
-        if (FindFailedLaunch(task) is { } end)
+        if (FailsToLaunch(task))
         {
             // No executor runs, so nobody reports TASK_STARTING (src/slave/slave.cpp,
             // Slave::executorLaunched).
-            simulator.Tasks.Ends.CountDraw(end);
-            End(task, simulator.Reasons.StatusOfEnd(task, end, end));
+            End(task);
             return;
         }
 
@@ -384,16 +376,18 @@ internal sealed class TaskLifecycle(Simulator simulator)
         Wait(task, "delay_end", task.Plan?.RunFor ?? Ratios.DelayTaskNextState);
     }
 
-    /// <summary>The state in which a task's plan fails the launch of its executor's container; null
-    /// if it does not.</summary>
-    private TaskState? FindFailedLaunch(ClusterTask task) =>
-        task.Plan is { Reasons.IsEmpty: false } plan
-        && task.Executor is not { HadTask: true }
-        && (plan.Choose(Draw(task, "end")) ?? TaskOutcomes.Choose(Draw(task, "end"), Ratios))
-            is var end
-        && plan.ReasonOf(end) == TaskStatusReason.ContainerLaunchFailed
-            ? end
-            : null;
+    /// <summary>Whether a task's plan fails the launch of its executor's container.</summary>
+    private bool FailsToLaunch(ClusterTask task)
+    {
+        if (task is not { Plan: { Reasons.IsEmpty: false } plan, Executor: not { HadTask: true } })
+        {
+            return false;
+        }
+
+        var draw = Draw(task, "end");
+        var end = plan.Choose(draw) ?? TaskOutcomes.Choose(draw, Ratios);
+        return plan.ReasonOf(end) == TaskStatusReason.ContainerLaunchFailed;
+    }
 
     private void End(ClusterTask task)
     {

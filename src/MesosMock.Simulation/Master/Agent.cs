@@ -185,7 +185,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     /// <summary>Executors that have exited. The agent keeps each until all updates of its tasks are
     /// acknowledged (src/slave/slave.cpp, Slave::executorTerminated).</summary>
-    public List<Executor> ExitedExecutors => field ??= [];
+    public Dictionary<(Framework, ExecutorId), Executor> ExitedExecutors => field ??= [];
 
     public LinkedDictionary<string, ClusterOperation> Operations => field ??= new(this);
 

@@ -27,8 +27,9 @@ internal sealed class Executor
     /// <summary>Its tasks that have not ended, in the order of their launch.</summary>
     public List<ClusterTask> LiveTasks { get; } = [];
 
-    /// <summary>Its tasks that have ended, while their updates may be unacknowledged.</summary>
-    public List<ClusterTask> EndedTasks { get; } = [];
+    /// <summary>Its tasks that its agent has: live ones, and those with an unacknowledged end.
+    /// </summary>
+    public HashSet<ClusterTask> TasksOfAgent { get; } = [];
 
     /// <summary>Whether the master still lists it and counts its resources.</summary>
     public bool IsTracked

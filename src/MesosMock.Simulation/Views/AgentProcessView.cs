@@ -17,6 +17,7 @@ public sealed class AgentProcessView
     {
         Agent = agent.View;
         Listener = agent.Listener;
+        HasHttpCommandExecutor = agent.HasHttpCommandExecutor;
         Now = simulator.Now;
         Options = simulator.Options;
         LoggingLevel = simulator.LoggingLevel.Current;
@@ -43,6 +44,8 @@ public sealed class AgentProcessView
 
     /// <summary>Where its process listens; null if nobody listens for it.</summary>
     public AgentEndPoint? Listener { get; }
+
+    internal bool HasHttpCommandExecutor { get; }
 
     /// <summary>The simulated time of the snapshot.</summary>
     public Instant Now { get; }

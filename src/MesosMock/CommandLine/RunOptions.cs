@@ -30,7 +30,8 @@ internal sealed class RunOptions
     private readonly Option<bool> _realistic = new("--realistic")
     {
         Description = "Behave as Mesos does where the defaults differ: finite capacity, no "
-            + "TASK_STAGING, states by capabilities, and host names that resolve.",
+            + "TASK_STAGING, states by capabilities, and host names that resolve (with "
+            + "--agent-port they end in .localhost).",
     };
 
     private readonly Option<string?> _record = new("--record")

@@ -170,8 +170,7 @@ internal static class AgentGroupReader
         var name = new AgentGroupOptions().Hostname;
         return cluster is { AgentPort: not null, Hostname: "localhost" }
             ? $"{name}.localhost"
-            : cluster is { AgentPort: null, Agents: [{ Hostname: AgentTexts.Loopback }] }
-                ? AgentTexts.Loopback
+            : cluster.Agents is [{ Hostname: AgentTexts.Loopback }] ? AgentTexts.Loopback
             : name;
     }
 

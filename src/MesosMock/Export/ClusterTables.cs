@@ -53,7 +53,9 @@ internal static class ClusterTables
     /// <summary>The key for agents that differ only in their number; null for others.</summary>
     private static KeyValuePair<string, string>[]? FindSingle(ClusterOptions options)
     {
-        var usual = AgentGroupReader.ReadSingle(new(new(null, null, []), "mesos", null), options);
+        // The scenario will not have the key realistic, which changes the default host names.
+        var usual = AgentGroupReader.ReadSingle(
+            new(new(null, null, []), "mesos", null), options with { Agents = [] });
         return options.Agents is not [var only] || only != usual with { Count = only.Count } ? null
             : only.Count == new ClusterOptions().Agents[0].Count ? []
             : [new($"mesos.{AgentGroupReader.SingleKeys[0]}", $"{only.Count}")];

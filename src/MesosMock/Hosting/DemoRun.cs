@@ -124,7 +124,13 @@ internal static class DemoCluster
         {
             IsDemo = true,
             Cluster = settings is { File: null, IsCopy: false }
-                ? cluster with { Capacity = CapacityMode.Finite, Agents = [SmallAgents] }
+                ? cluster with
+                {
+                    Capacity = CapacityMode.Finite,
+                    Agents = [cluster.Agents is [{ Hostname: AgentTexts.Loopback }]
+                        ? SmallAgents with { Hostname = AgentTexts.Loopback }
+                        : SmallAgents],
+                }
                 : cluster,
         };
     }

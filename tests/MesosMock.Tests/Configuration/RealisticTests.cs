@@ -23,6 +23,17 @@ public sealed class RealisticTests
         Assert.Equal(2, names.Distinct().Select(IPAddress.Parse).Count(IPAddress.IsLoopback));
     }
 
+    [Theory]
+    [InlineData("run")]
+    [InlineData("demo")]
+    public async Task Its_host_names_reach_the_demo_and_an_exported_scenario(string command)
+    {
+        var answer = await CommandLineHarness.InvokeAsync([command, "--realistic"]);
+
+        var view = new TestCluster(answer.Started!.Cluster).Cluster.View;
+        Assert.Contains("hostname = \"{loopback}\"", Export.ClusterTables.LinesOf(view));
+    }
+
     [Fact]
     public async Task A_key_of_the_file_ranks_above_it()
     {

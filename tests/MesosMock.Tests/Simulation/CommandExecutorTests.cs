@@ -45,6 +45,18 @@ public sealed class CommandExecutorTests
             story.Last.Message);
     }
 
+    [Fact]
+    [Trait("Fact", "P-132")]
+    public void A_result_is_kept_if_a_killed_agent_is_healed_in_time()
+    {
+        var story = Start(overHttp: true).Advance(Life - 1);
+
+        story.Cluster.Act("agents kill agent:S0");
+        story.Advance(3).Cluster.Act("agents heal agent:S0");
+
+        Assert.Equal(TaskState.Finished, story.Advance(80).Last.State);
+    }
+
     [Theory]
     [Trait("Fact", "S-169")]
     [InlineData(false)]

@@ -89,10 +89,10 @@ public sealed class ExecutorLifeTests
         var offer = story.Framework.Offers.Last(offer => offer.AgentId == story.AgentId);
         story.Clear();
 
-        story.Framework.Accept(offer, GroupOf(story, offer, "b", "c"));
+        story.Framework.Accept(offer, GroupOf(story, offer, "b", "c"), GroupOf(story, offer, "d"));
         story.Advance(2);
 
-        Assert.Equal([first, first], story.States);
+        Assert.Equal([first, first, first], story.States);
         Assert.Equal(
             acknowledges ? [] : [-1],
             story.Framework.Events.Select(one => one.Failure?.Status).OfType<int>());

@@ -55,7 +55,6 @@ internal static class AgentFlags
         ("gc_non_executor_container_sandboxes", "false"),
         ("help", "false"),
         ("hostname_lookup", "true"),
-        ("http_command_executor", "false"),
         ("http_executor_domain_sockets", "false"),
         ("http_heartbeat_interval", "30secs"),
         ("initialize_driver_logging", "true"),
@@ -103,6 +102,7 @@ internal static class AgentFlags
         var (agent, master) = (process.Agent, process.Options);
         var listener = process.Listener ?? new(agent.Ip, agent.Port);
         flags.Add("hostname", agent.Hostname);
+        flags.Add("http_command_executor", process.HasHttpCommandExecutor ? "true" : "false");
         flags.Add("ip", listener.Ip);
         flags.Add("port", Print(listener.Port));
         flags.Add("master", $"{master.Ip}:{Print(master.Port)}");

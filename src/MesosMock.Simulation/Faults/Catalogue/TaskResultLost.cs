@@ -13,7 +13,8 @@ internal sealed class TaskResultLost : Fault, ITaskStageFault
         Target = FaultTargetKind.Task,
         Does = "The agent restarts just as a command task ends, and the executor exits with the "
             + "result. A framework with checkpointing gets TASK_FAILED with "
-            + "REASON_EXECUTOR_TERMINATED, although the task may have finished its work.",
+            + "REASON_EXECUTOR_TERMINATED, although the task may have finished its work. With "
+            + "http_command_executor that takes an agent that is down for a minute.",
         Must = "Make sure that work can run twice, or look for its result before running it again.",
         Heals = "Tasks end as usual. An agent that is down is back after its time.",
         Evidence = ["src/launcher/executor.cpp", "MESOS-4111"],
