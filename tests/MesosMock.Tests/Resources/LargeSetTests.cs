@@ -1,6 +1,4 @@
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Master;
-using MesosMock.Simulation.Resources;
 
 namespace MesosMock.Tests.Resources;
 

@@ -1,4 +1,3 @@
-using MesosMock.Server.Control;
 using MesosMock.Testing;
 
 namespace MesosMock.Tests.Testing;
