@@ -14,7 +14,7 @@ namespace MesosMock.Server;
 internal static class KestrelFactory
 {
     // Twice the size seen from a Java client with long tokens.
-    private const int HeaderBytesMax = 64 * 1024;
+    public const int HeaderBytesMax = 64 * 1024;
 
     // Not Timeout.InfiniteTimeSpan: Kestrel adds that to the current time, which overflows, and
     // then closes idle connections at its next heartbeat.
@@ -77,6 +77,8 @@ internal static class KestrelFactory
             {
                 listener.Use(http => connection => tls.ServeAsync(connection, http));
             }
+
+            listener.Use(http => connection => MissingHost.ServeAsync(connection, http));
         });
         return kestrel;
     }

@@ -40,6 +40,21 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
         Assert.Equal("POST", response.Header("Allow"));
     }
 
+    [Fact]
+    public async Task Requests_without_a_Host_header_are_answered_one_after_the_other()
+    {
+        using var connection = new RawConnection(master.Port);
+        var call = $"POST {Operator} HTTP/1.1\r\n{Json}\r\nContent-Length: {Health.Length}\r\n\r\n";
+
+        connection.Send($"GET /health HTTP/1.1\r\n\r\n{call}{Health}{call[..9]}");
+        var (first, second) =
+            (await connection.ReadResponseAsync(), await connection.ReadResponseAsync());
+        connection.Send(call[9..] + Health);
+        var third = await connection.ReadResponseAsync();
+
+        Assert.Equal((200, Healthy, Healthy), (first.Status, second.Body, third.Body));
+    }
+
     [Theory]
     [Trait("Fact", "S-003, S-004")]
     [InlineData("/api/v1/scheduler")]

@@ -1,0 +1,142 @@
+using System.Buffers;
+using System.IO.Pipelines;
+using System.Text;
+using System.Text.RegularExpressions;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+
+namespace MesosMock.Server.Http;
+
+/// <summary>
+/// Adds an empty Host header to the HTTP/1.1 requests of a client that sends none, such as the
+/// health check of a load balancer. A master does not look at that header (libprocess,
+/// decoder.hpp), but Kestrel refuses a request without it. Other connections are not touched.
+/// </summary>
+internal static partial class MissingHost
+{
+    public static async Task ServeAsync(ConnectionContext connection, ConnectionDelegate http)
+    {
+        var transport = connection.Transport;
+        var stopping = connection.Features.Get<IConnectionLifetimeNotificationFeature>()
+            ?.ConnectionClosedRequested ?? default;
+        if (await PeekHeadAsync(transport.Input, stopping) is not { } head || HasHost(head))
+        {
+            await http(connection);
+            return;
+        }
+
+        var pipe = new Pipe();
+        using var end = new CancellationTokenSource();
+        var copying = CopyRequestsAsync(transport.Input, pipe.Writer, end.Token);
+        try
+        {
+            connection.Transport = new Duplex(pipe.Reader, transport.Output);
+            await http(connection);
+        }
+        finally
+        {
+            await end.CancelAsync();
+            await copying;
+            connection.Transport = transport;
+        }
+    }
+
+    /// <returns>
+    /// The next request's line and headers; null for anything but HTTP/1.1, which Kestrel then
+    /// answers.
+    /// </returns>
+    private static async Task<string?> PeekHeadAsync(
+        PipeReader input, CancellationToken cancellationToken)
+    {
+        try
+        {
+            while (true)
+            {
+                var result = await input.ReadAsync(cancellationToken);
+                var bytes = result.Buffer;
+                var head = FindHead(bytes, out var needsMore);
+                if (!needsMore || result.IsCompleted || result.IsCanceled)
+                {
+                    input.AdvanceTo(bytes.Start);
+                    return head;
+                }
+
+                input.AdvanceTo(bytes.Start, bytes.End);
+            }
+        }
+        catch (Exception error) when (error is IOException or OperationCanceledException)
+        {
+            // Kestrel meets the same end of the connection.
+            return null;
+        }
+    }
+
+    private static string? FindHead(ReadOnlySequence<byte> bytes, out bool needsMore)
+    {
+        var reader = new SequenceReader<byte>(bytes);
+        needsMore = bytes.Length < KestrelFactory.HeaderBytesMax;
+        for (var isFirst = true; reader.TryReadTo(out ReadOnlySpan<byte> line, (byte)'\n');)
+        {
+            if (isFirst ? !line.EndsWith(" HTTP/1.1\r"u8) : line.Length <= 1)
+            {
+                needsMore = false;
+                return isFirst ? null : Encoding.Latin1.GetString(bytes.Slice(0, reader.Consumed));
+            }
+
+            isFirst = false;
+        }
+
+        return null;
+    }
+
+    private static bool HasHost(string head) =>
+        head.Contains("\nHost:", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>After a chunked body, whose end is unknown here, the rest is copied as it is.
+    /// </summary>
+    private static async Task CopyRequestsAsync(
+        PipeReader input, PipeWriter output, CancellationToken cancellationToken)
+    {
+        try
+        {
+            while (await PeekHeadAsync(input, cancellationToken) is { } head)
+            {
+                var line = head.IndexOf('\n', StringComparison.Ordinal) + 1;
+                await CopyAsync(input, output, line, cancellationToken);
+                output.Write(HasHost(head) ? [] : "Host:\r\n"u8);
+                if (head.Contains("\nTransfer-Encoding:", StringComparison.OrdinalIgnoreCase))
+                {
+                    break;
+                }
+
+                _ = long.TryParse(ContentLength().Match(head).Groups[1].Value, out var body);
+                await CopyAsync(input, output, head.Length - line + body, cancellationToken);
+            }
+
+            await input.CopyToAsync(output, cancellationToken);
+            await output.CompleteAsync();
+        }
+        catch (Exception error) when (error is IOException or OperationCanceledException)
+        {
+            await output.CompleteAsync(error);
+        }
+    }
+
+    private static async Task CopyAsync(
+        PipeReader input, PipeWriter output, long count, CancellationToken cancellationToken)
+    {
+        for (var isAtEnd = false; count > 0 && !isAtEnd;)
+        {
+            var result = await input.ReadAsync(cancellationToken);
+            var bytes = result.Buffer.Slice(0, Math.Min(count, result.Buffer.Length)).ToArray();
+            input.AdvanceTo(result.Buffer.GetPosition(bytes.Length));
+            (count, isAtEnd) = (count - bytes.Length, result.IsCompleted);
+            await output.WriteAsync(bytes, cancellationToken);
+        }
+    }
+
+    [GeneratedRegex(@"\nContent-Length:[ \t]*(\d{1,18})", RegexOptions.IgnoreCase)]
+    private static partial Regex ContentLength();
+
+    private sealed record Duplex(PipeReader Input, PipeWriter Output) : IDuplexPipe;
+}
