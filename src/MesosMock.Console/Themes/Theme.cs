@@ -142,14 +142,6 @@ internal readonly record struct ThemeColor(
     }
 }
 
-internal enum ColorDepth
-{
-    Mono,
-    Ansi16,
-    Indexed256,
-    TrueColor,
-}
-
 internal enum RowLook
 {
     Normal,

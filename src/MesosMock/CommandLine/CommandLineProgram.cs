@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
-using System.Reflection;
 using System.Runtime.InteropServices;
 
 namespace MesosMock.CommandLine;
@@ -17,12 +16,6 @@ internal static class CommandLineProgram
         EnablePosixBundling = false,
         ResponseFileTokenReplacer = null,
     };
-
-    /// <summary>Version of the executable, without the commit hash.</summary>
-    public static string Version =>
-        typeof(CommandLineProgram).Assembly
-            .GetCustomAttribute<AssemblyInformationalVersionAttribute>()
-            ?.InformationalVersion.Split('+')[0] ?? "unknown";
 
     /// <summary>Runs a command line.</summary>
     /// <returns>The exit code; see <see cref="ExitCodes"/>.</returns>
@@ -179,29 +172,6 @@ internal sealed record CommandContext(
 /// <summary>Runs the mock master until it is stopped.</summary>
 internal delegate Task<int> Runner(Settings settings, CancellationToken cancellationToken);
 
-/// <summary>Exit codes of the process.</summary>
-internal static class ExitCodes
-{
-    public const int Good = 0;
-
-    /// <summary>The request failed, for example because a file is not valid TOML.</summary>
-    public const int Refused = 1;
-
-    /// <summary>Invalid command line or configuration.</summary>
-    public const int Usage = 2;
-
-    /// <summary>No mock master is reachable, or no framework came to be judged.</summary>
-    public const int NotReachable = 3;
-
-    /// <summary>No step or check failed, but one could not be carried out.</summary>
-    public const int Broken = 4;
-
-    public const int Internal = 5;
-
-    /// <summary>Interrupted by Ctrl-C; the usual code in shells.</summary>
-    public const int Interrupted = 130;
-}
-
 /// <summary>Prints the version of this assembly, even in another process.</summary>
 internal sealed class PrintVersionAction : SynchronousCommandLineAction
 {
@@ -210,7 +180,7 @@ internal sealed class PrintVersionAction : SynchronousCommandLineAction
     public override int Invoke(ParseResult parseResult)
     {
         parseResult.InvocationConfiguration.Output.WriteLine(
-            $"{CommandLineProgram.Name} {CommandLineProgram.Version}");
+            $"{CommandLineProgram.Name} {ProgramVersion.Text}");
         return ExitCodes.Good;
     }
 }

@@ -22,7 +22,7 @@ internal static class ConfigCommands
     }
 
     /// <summary>Reads the example file with all keys.</summary>
-    public static byte[] ReadExample() => TextFile.ReadEmbedded("config.example.toml");
+    public static byte[] ReadExample() => EmbeddedFiles.Read("config.example.toml");
 
     /// <summary>Writes each message on one line.</summary>
     public static void WriteLines(TextWriter writer, IEnumerable<string> lines)
@@ -118,7 +118,7 @@ internal static class ConfigCommands
         {
             // Never missing here: parsing reports a missing argument.
             var path = result.GetRequiredValue(file);
-            var loaded = ConfigurationLoader.Load(path, []);
+            var loaded = KeyLines.Check(ConfigurationLoader.Load(path, []));
             var atStart = loaded.Settings is { } settings ? StartChecks.FindProblems(settings) : [];
             WriteLines(context.Error, [.. loaded.Problems, .. atStart, .. loaded.Warnings]);
             if (loaded.Settings is null || atStart.Length > 0)
@@ -174,7 +174,7 @@ internal static class ConfigCommands
             using var input = context.OpenInput();
             try
             {
-                var document = TomlDocument.Parse(ConfigurationLoader.ReadAll(input));
+                var document = TomlDocument.Parse(InputFile.ReadAll(input));
                 var json = TomlTypedJson.Write(document);
                 context.Output.WriteLine(Encoding.UTF8.GetString(json));
                 return ExitCodes.Good;

@@ -258,15 +258,15 @@ internal sealed class RunOptions
     {
         if (state is null)
         {
-            return ConfigurationLoader.Load(path, [.. flags, .. below]);
+            return KeyLines.Check(ConfigurationLoader.Load(path, [.. flags, .. below]));
         }
 
         var keys = ImportedConfiguration.KeysOf(state)
             .Select(key => new FlagValue(key.Key, StateOption.Name, key.Value, IsNumber: false));
-        var loaded = ConfigurationLoader.Load(
+        var loaded = KeyLines.Check(ConfigurationLoader.Load(
             path,
             [.. flags, .. keys, .. below],
-            AgentGroups.Of(state.Agents, withIds: state.KeepsIds));
+            AgentGroups.Of(state.Agents, withIds: state.KeepsIds)));
         var notes = state.Notes.Lines.Select(line => $"{StateOption.Name}: {line}");
         return loaded with
         {

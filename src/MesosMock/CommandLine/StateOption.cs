@@ -6,7 +6,7 @@ namespace MesosMock.CommandLine;
 internal sealed class StateOption
 {
     /// <summary>Its name.</summary>
-    public const string Name = "--from-state";
+    public const string Name = AgentGroupReader.StateFlag;
 
     /// <summary>The name of the option for running tasks.</summary>
     public const string Tasks = "--with-tasks";
@@ -72,7 +72,7 @@ internal sealed class StateOption
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // The user has to choose another path.
-            return (null, $"{path} {ConfigurationLoader.DescribeTrouble(path, error)}");
+            return (null, $"{path} {InputFile.DescribeError(path, error)}");
         }
     }
 }

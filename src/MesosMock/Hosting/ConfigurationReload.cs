@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Serilog.Core;
-using Serilog.Events;
+using Serilog.Extensions.Logging;
 
 namespace MesosMock.Hosting;
 
@@ -20,7 +20,7 @@ internal sealed class ConfigurationReload(
 
     private IReadOnlyList<ConfigurationRow> _rows = settings.Rows;
     private IReadOnlyList<string> _problems = [];
-    private LogEventLevel _level = settings.Log.Level;
+    private LogLevel _level = settings.Log.Level;
 
     /// <summary>Reads file and flags like at the start.</summary>
     public required Func<LoadedConfiguration> Read { get; init; }
@@ -52,13 +52,13 @@ internal sealed class ConfigurationReload(
         if (news.Live.Count + news.Restart.Count > 0)
         {
             // If the change lowers the log level, it is still logged.
-            level.MinimumLevel =
-                (LogEventLevel)Math.Min((int)_level, (int)changed.Log.Level);
+            var lower = changed.Log.Level < _level ? changed.Log.Level : _level;
+            level.MinimumLevel = LevelConvert.ToSerilogLevel(lower);
             Tell(news, loaded.Warnings);
         }
 
         _level = changed.Log.Level;
-        level.MinimumLevel = _level;
+        level.MinimumLevel = LevelConvert.ToSerilogLevel(_level);
     }
 
     private void Tell(ConfigurationChanges changes, IReadOnlyList<string> warnings)

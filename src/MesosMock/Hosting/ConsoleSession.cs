@@ -95,7 +95,7 @@ internal static class ConsoleSession
     {
         Seed = settings.Cluster.Seed,
         IsReadOnly = settings.Console.IsReadOnly,
-        Themes = ThemeFiles.Names,
+        Themes = ThemeNames.All,
         Keys = settings.Console.Keys.ToDictionary(
             pair => KeyNames.Find(pair.Key) ?? pair.Key,
             pair => pair.Value),

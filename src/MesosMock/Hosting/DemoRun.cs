@@ -83,7 +83,7 @@ internal sealed class DemoRun(
                 CertFile = setup.CertFile,
                 NameOf = property => property switch
                 {
-                    nameof(ClientAccess.Insecure) => $"ctl {AccessFlags.Insecure}",
+                    nameof(ClientAccess.Insecure) => "ctl --insecure",
                     nameof(ClientAccess.Credential) or nameof(ClientAccess.Token) =>
                         "[master] and the faults",
                     _ => "[tls]",

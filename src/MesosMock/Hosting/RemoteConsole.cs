@@ -25,8 +25,8 @@ internal static class RemoteConsole
     {
         if (TerminalCapabilities.Refuse(Environment.GetEnvironmentVariable("TERM")) is { } reason)
         {
-            errors.WriteLine($"{CommandLineProgram.Name}: cannot open a console: {reason}; "
-                + $"{CommandLineProgram.Name} {CtlCommand.Name} works without one");
+            errors.WriteLine($"mesosmock: cannot open a console: {reason}; "
+                + "mesosmock ctl works without one");
             return ExitCodes.Usage;
         }
 
@@ -42,7 +42,7 @@ internal static class RemoteConsole
             var answer = await client.SendAsync(SeedRequest, cancellationToken);
             if (answer.Denial is { } denial)
             {
-                errors.WriteLine($"{CommandLineProgram.Name}: {denial}");
+                errors.WriteLine($"mesosmock: {denial}");
                 return ExitCodes.Refused;
             }
 
@@ -51,7 +51,7 @@ internal static class RemoteConsole
                 Seed = SeedOf(answer),
                 IsReadOnly = settings.IsReadOnly,
                 IsRemote = true,
-                Themes = ThemeFiles.Names,
+                Themes = ThemeNames.All,
             };
             if (await OpenAsync(
                 settings, facts, client, (address, access), cancellationToken)

@@ -57,9 +57,9 @@ internal sealed class PageWriter
             : url.Contains(':', StringComparison.Ordinal) ? $" ({url})"
             : path.EndsWith(".md", StringComparison.Ordinal)
                 && Topics.Names.Contains(Topics.NameOf(path))
-                ? $" ({CommandLineProgram.Name} help {Topics.NameOf(path)})"
+                ? $" (mesosmock help {Topics.NameOf(path)})"
             : path.EndsWith("config.example.toml", StringComparison.Ordinal)
-                ? $" ({CommandLineProgram.Name} config init -)"
+                ? " (mesosmock config init -)"
             : $" ({path.Replace("../", "", StringComparison.Ordinal)} in the source)";
     }
 

@@ -25,7 +25,7 @@ internal static class Topics
     /// <returns>Its Markdown; null if there is no such topic.</returns>
     public static string? Read(string name) =>
         Resources.FirstOrDefault(resource => NameOf(resource) == name) is { } found
-            ? Encoding.UTF8.GetString(TextFile.ReadEmbedded(found))
+            ? Encoding.UTF8.GetString(EmbeddedFiles.Read(found))
             : null;
 
     public static bool Mentions(string name, string text) =>

@@ -1,4 +1,6 @@
-using MesosMock.Scenarios;
+using MesosMock.Scenarios.Files;
+using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Running;
 
 namespace MesosMock.EndToEndTests.Executable;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
-using MesosMock.Scenarios;
+using MesosMock.Scenarios.Processes;
 
 namespace MesosMock.SystemTests.Commands;
 

@@ -1,4 +1,4 @@
-using Serilog.Events;
+using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Tests.CommandLine;
 
@@ -42,7 +42,7 @@ public sealed class CommandLineTests
     {
         var answer = await InvokeAsync(line);
 
-        Assert.Equal(LogEventLevel.Debug, answer.Started?.Log.Level);
+        Assert.Equal(LogLevel.Debug, answer.Started?.Log.Level);
     }
 
     [Fact]
@@ -148,8 +148,8 @@ public sealed class CommandLineTests
         var answer = await InvokeAsync("--version");
 
         Assert.Equal(
-            (0, $"mesosmock {CommandLineProgram.Version}\n"), (answer.Code, answer.Output));
-        Assert.Matches(@"^\d+\.\d+\.\d+$", CommandLineProgram.Version);
+            (0, $"mesosmock {ProgramVersion.Text}\n"), (answer.Code, answer.Output));
+        Assert.Matches(@"^\d+\.\d+\.\d+$", ProgramVersion.Text);
     }
 
     [Theory]

@@ -14,7 +14,7 @@ public sealed class DoctorCommandTests
         Assert.All(
             answer.Output.TrimEnd().Split('\n'),
             line => Assert.Matches("^(ok|warn) +[a-z ]+ .+", line));
-        Assert.Contains($"mesosmock {CommandLineProgram.Version}", answer.Output);
+        Assert.Contains($"mesosmock {ProgramVersion.Text}", answer.Output);
     }
 
     [Fact]

@@ -1,5 +1,5 @@
 using System.Text;
-using Serilog.Events;
+using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Tests.Configuration;
 
@@ -122,7 +122,7 @@ public sealed class ConfigurationLoaderTests
 
         Assert.Equal((42UL, "::1"), (settings.Cluster.Seed, $"{settings.Server.Address}"));
         Assert.Equal(
-            new LogSettings { File = "mock.log", Level = LogEventLevel.Fatal }, settings.Log);
+            new LogSettings { File = "mock.log", Level = LogLevel.Critical }, settings.Log);
         Assert.Equal((TimeSpan.FromSeconds(90), 1000L, true), (settings.Cluster.OfferTimeout,
             settings.Server.BodyBytesMax, settings.Server.IsContentTypeLenient));
         Assert.Equal((CapacityMode.Finite, true),

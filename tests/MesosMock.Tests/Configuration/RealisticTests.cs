@@ -31,7 +31,7 @@ public sealed class RealisticTests
         var answer = await CommandLineHarness.InvokeAsync([command, "--realistic"]);
 
         var view = new TestCluster(answer.Started!.Cluster).Cluster.View;
-        Assert.Contains("hostname = \"{loopback}\"", Export.ClusterTables.LinesOf(view));
+        Assert.Contains("hostname = \"{loopback}\"", ClusterTables.LinesOf(view));
     }
 
     [Fact]

@@ -16,7 +16,7 @@ public sealed class ThemeTests
     private static readonly ThemeColor[] Dark = [Black, new(ThemeColorKind.Rgb, 30, 30, 30)];
     private static readonly ThemeColor[] Light = [White, new(ThemeColorKind.Rgb, 253, 246, 227)];
 
-    public static TheoryData<string> Names => [.. ThemeFiles.Names];
+    public static TheoryData<string> Names => [.. ThemeNames.All];
 
     [Theory]
     [MemberData(nameof(Names))]

@@ -2,22 +2,20 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Conventions;
 
-/// <summary>Which project may see which, and which folder of the console: one direction
-/// only.</summary>
+/// <summary>Which project may see which, and which folder: one direction only.</summary>
 public sealed partial class LayerTests
 {
-    // From the lowest on.
-    private static readonly string[] FoldersOfConsole =
-        ["Themes", "Data", "Commands", "Panes", "Shell"];
-
     [Theory]
     [InlineData("MesosMock.Protocol")]
+    [InlineData("MesosMock.Client")]
+    [InlineData("MesosMock.Demo", "MesosMock.Client")]
     [InlineData("MesosMock.Simulation", "MesosMock.Protocol")]
     [InlineData("MesosMock.Server", "MesosMock.Simulation")]
-    [InlineData("MesosMock.Console", "MesosMock.Simulation")]
-    [InlineData("MesosMock.Demo")]
-    [InlineData("MesosMock", "MesosMock.Console", "MesosMock.Demo", "MesosMock.Server")]
-    [InlineData("MesosMock.Testing", "MesosMock.Demo", "MesosMock.Server")]
+    [InlineData("MesosMock.Configuration", "MesosMock.Server")]
+    [InlineData("MesosMock.Scenarios", "MesosMock.Configuration")]
+    [InlineData("MesosMock.Console", "MesosMock.Client", "MesosMock.Simulation")]
+    [InlineData("MesosMock", "MesosMock.Console", "MesosMock.Demo", "MesosMock.Scenarios")]
+    [InlineData("MesosMock.Testing", "MesosMock.Demo", "MesosMock.Scenarios")]
     public void A_project_refers_to_the_layers_below_it_only(
         string project, params string[] allowed)
     {
@@ -39,26 +37,33 @@ public sealed partial class LayerTests
         Assert.Empty(offenders);
     }
 
-    [Fact]
-    public void A_folder_of_the_console_never_names_a_type_of_one_above_it()
+    /// <param name="project">The project.</param>
+    /// <param name="order">All its folders from the lowest on; a dot is the project's own.</param>
+    [Theory]
+    [InlineData("MesosMock", "Hosting Manual CommandLine .")]
+    [InlineData("MesosMock.Client", "Access Control")]
+    [InlineData("MesosMock.Configuration", "Toml Tables Keys Import .")]
+    [InlineData("MesosMock.Console", "Remote Themes Data Commands Panes Shell")]
+    [InlineData("MesosMock.Scenarios", "Files Processes Running Reports Export Grading")]
+    public void A_folder_never_names_a_type_of_a_folder_above_it(string project, string order)
     {
-        var folders = Array.ConvertAll(FoldersOfConsole, folder => SourceTree.Files
-            .Where(file => file.Path.StartsWith(
-                $"src/MesosMock.Console/{folder}/", StringComparison.Ordinal))
-            .ToArray());
+        var files = SourceTree.Files
+            .Where(file => file.Path.StartsWith($"src/{project}/", StringComparison.Ordinal))
+            .ToLookup(file => file.Path.Split('/') is [_, _, var folder, _, ..] ? folder : ".");
+        var folders = order.Split(' ');
 
-        var offenders = folders.SelectMany((files, layer) =>
+        var offenders = folders.SelectMany((folder, layer) =>
         {
-            var unseen = folders.Skip(layer + 1).SelectMany(above => above)
+            var unseen = folders.Skip(layer + 1).SelectMany(above => files[above])
                 .SelectMany(file => file.Types).ToHashSet(StringComparer.Ordinal);
-            return files.SelectMany(file => file.Code.SelectMany(line => NameOrText()
+            return files[folder].SelectMany(file => file.Code.SelectMany(line => NameOrText()
                 .Matches(line.Text)
                 .Where(name => unseen.Contains(name.Value))
                 .Select(name => $"{file.Path}:{line.Number} names {name.Value}")));
         });
 
-        Assert.All(folders, Assert.NotEmpty);
-        Assert.Empty(offenders);
+        Assert.Equal(folders.Order(), files.Select(folder => folder.Key).Order());
+        Assert.Equal("", string.Join('\n', offenders));
     }
 
     /// <summary>A name that is no member of another, or a text in quotes, which has none.</summary>

@@ -9,9 +9,11 @@ namespace MesosMock.Tests.Conventions;
 /// </summary>
 public sealed class PublicApiTests
 {
-    private static readonly string[] Programs = ["mesosmock", "MesosMock.Console"];
+    private static readonly string[] WithoutPublicTypes =
+        ["mesosmock", "MesosMock.Configuration", "MesosMock.Console", "MesosMock.Scenarios"];
 
     [Theory]
+    [InlineData("MesosMock.Client")]
     [InlineData("MesosMock.Demo")]
     [InlineData("MesosMock.Protocol")]
     [InlineData("MesosMock.Server")]
@@ -29,6 +31,6 @@ public sealed class PublicApiTests
     }
 
     [Fact]
-    public void The_executable_and_the_console_have_no_public_type() =>
-        Assert.Empty(Programs.SelectMany(name => Assembly.Load(name).GetExportedTypes()));
+    public void The_other_assemblies_have_no_public_type() =>
+        Assert.Empty(WithoutPublicTypes.SelectMany(name => Assembly.Load(name).GetExportedTypes()));
 }

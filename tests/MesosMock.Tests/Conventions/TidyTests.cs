@@ -12,7 +12,7 @@ public sealed partial class TidyTests
     private static readonly string[] FilesWithOldWords =
     [
         "src/MesosMock.Simulation/WireNames.cs", "src/MesosMock.Server/WireText.cs",
-        "src/MesosMock.Server/WireNames.cs", "src/MesosMock/Import/WireNames.cs",
+        "src/MesosMock.Server/WireNames.cs", "src/MesosMock.Configuration/Import/WireNames.cs",
     ];
 
     [Fact]

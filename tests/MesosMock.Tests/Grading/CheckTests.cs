@@ -1,5 +1,3 @@
-using MesosMock.Grading;
-using MesosMock.Scenarios;
 using MesosMock.Simulation.Lint;
 using static MesosMock.Tests.Grading.SimulatedGrade;
 

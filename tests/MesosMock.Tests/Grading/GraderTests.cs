@@ -1,5 +1,3 @@
-using MesosMock.Grading;
-using MesosMock.Scenarios;
 using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;

@@ -1,5 +1,3 @@
-using MesosMock.Grading;
-using MesosMock.Scenarios;
 
 namespace MesosMock.Tests.Grading;
 

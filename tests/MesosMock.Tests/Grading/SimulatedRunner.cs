@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Scenarios;
 using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Tests.Grading;

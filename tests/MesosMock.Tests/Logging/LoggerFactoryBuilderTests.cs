@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Serilog.Core;
+using Serilog.Extensions.Logging;
 using Serilog.Events;
 
 namespace MesosMock.Tests.Logging;
@@ -20,8 +21,8 @@ public sealed class LoggerFactoryBuilderTests
     {
         var loaded = ConfigurationLoader.Load(null, [new("log.level", "", level, false)]);
 
-        using var factory = LoggerFactoryBuilder.Create(
-            new(), new LoggingLevelSwitch(loaded.Settings!.Log.Level)); // a valid level
+        var read = LevelConvert.ToSerilogLevel(loaded.Settings!.Log.Level); // a valid level
+        using var factory = LoggerFactoryBuilder.Create(new(), new LoggingLevelSwitch(read));
 
         var logger = factory.CreateLogger("x");
         Assert.True(logger.IsEnabled(least));

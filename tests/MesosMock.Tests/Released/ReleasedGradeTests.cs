@@ -1,6 +1,4 @@
 using System.Text.Json;
-using MesosMock.Grading;
-using MesosMock.Scenarios;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Released;

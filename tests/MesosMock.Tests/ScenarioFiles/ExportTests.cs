@@ -1,5 +1,3 @@
-using MesosMock.Export;
-using MesosMock.Scenarios;
 using MesosMock.Tests.Journal;
 
 namespace MesosMock.Tests.ScenarioFiles;

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Xml.Linq;
-using MesosMock.Scenarios;
 
 namespace MesosMock.Tests.ScenarioFiles;
 

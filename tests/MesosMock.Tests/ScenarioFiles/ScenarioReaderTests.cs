@@ -1,5 +1,4 @@
 using System.Net;
-using MesosMock.Scenarios;
 
 namespace MesosMock.Tests.ScenarioFiles;
 

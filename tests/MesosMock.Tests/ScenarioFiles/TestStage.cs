@@ -1,4 +1,3 @@
-using MesosMock.Scenarios;
 using MesosMock.Tests.Journal;
 
 namespace MesosMock.Tests.ScenarioFiles;

@@ -1,4 +1,3 @@
-using MesosMock.Scenarios;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;

@@ -1,5 +1,3 @@
-using MesosMock.Export;
-using MesosMock.Scenarios;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;

@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Scenarios;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;

@@ -55,7 +55,7 @@ internal static class CompletionCommand
             return ExitCodes.Usage;
         }
 
-        context.Output.Write(Encoding.UTF8.GetString(TextFile.ReadEmbedded($"completion/{file}")));
+        context.Output.Write(Encoding.UTF8.GetString(EmbeddedFiles.Read($"completion/{file}")));
         return ExitCodes.Good;
     }
 
@@ -103,7 +103,7 @@ internal static class CompletionCommand
     private static IEnumerable<string> ValuesOf(string option) => option switch
     {
         "--fail-on" => Severities.Names,
-        "--theme" => ThemeFiles.Names,
+        "--theme" => ThemeNames.All,
         "--log-level" => SettingsReader.LevelNames,
         _ => [],
     };

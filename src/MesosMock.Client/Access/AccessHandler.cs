@@ -1,0 +1,194 @@
+using System.Net;
+using System.Net.Http.Headers;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+
+namespace MesosMock.Client.Access;
+
+/// <summary>
+/// Sends the credential with each request, checks the certificates of servers, and says in plain
+/// words why TLS failed.
+/// </summary>
+internal sealed class AccessHandler : DelegatingHandler
+{
+    private readonly ClientAccess _access;
+    private volatile AuthenticationHeaderValue? _authorization;
+    private volatile X509Certificate2Collection? _authorities;
+    private volatile bool _wasAnswered;
+
+    /// <summary>Creates one above a handler that does TLS by itself.</summary>
+    public AccessHandler(ClientAccess access, HttpMessageHandler inner)
+        : base(inner) => (_access, _authorization) = (access, access.ReadAuthorization());
+
+    /// <summary>Creates one that sets up TLS, too.</summary>
+    public AccessHandler(ClientAccess access, SocketsHttpHandler sockets)
+        : this(access, (HttpMessageHandler)sockets)
+    {
+        _authorities = AccessFiles.ReadAuthorities(access);
+        sockets.SslOptions = new()
+        {
+            ClientCertificateContext = AccessFiles.ReadCertificate(access),
+            RemoteCertificateValidationCallback = Validate,
+
+            // A resumed session would hide that the server's certificate has changed.
+            AllowTlsResume = false,
+        };
+        if (_authorities is not null)
+        {
+            sockets.SslOptions.CertificateChainPolicy = new()
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+                DisableCertificateDownloads = true,
+            };
+        }
+    }
+
+    protected override async Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        request.Headers.Authorization ??= _authorization;
+        try
+        {
+            var (asked, authorization) = (request.RequestUri, request.Headers.Authorization);
+            var response = await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
+            if (response.StatusCode == HttpStatusCode.Unauthorized
+                && IsOtherMaster(asked, request.RequestUri))
+            {
+                // .NET has followed a redirect to the leader, and has dropped the header.
+                response.Dispose();
+                request.Headers.Authorization = authorization;
+                response = await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
+            }
+
+            _wasAnswered = true;
+            if (response.StatusCode == HttpStatusCode.Unauthorized)
+            {
+                // The secret may have been changed.
+                _authorization = ReadAgain(_access.ReadAuthorization, _authorization);
+            }
+
+            return response;
+        }
+        catch (HttpRequestException error) when (request.RequestUri is { } url
+            && Explain(error, url.Scheme == Uri.UriSchemeHttps) is { } reason)
+        {
+            throw new AccessException($"{url.GetLeftPart(UriPartial.Authority)} {reason}", error);
+        }
+    }
+
+    /// <summary>Only the same computer is told the secret again, in the same scheme.</summary>
+    private static bool IsOtherMaster(Uri? asked, Uri? reached) =>
+        asked is not null && reached is not null
+        && asked.Port != reached.Port && asked.Scheme == reached.Scheme
+        && (asked.Host == reached.Host || (asked.IsLoopback && reached.IsLoopback));
+
+    /// <returns>Null if TLS is surely not the cause.</returns>
+    private string? Explain(HttpRequestException error, bool isHttps)
+    {
+        var cause = error.GetBaseException();
+        var isClosed = error.HttpRequestError == HttpRequestError.ResponseEnded
+            || cause is SocketException
+            {
+                SocketErrorCode: SocketError.ConnectionReset or SocketError.Shutdown,
+            };
+        var certificate = _access.NameOf(nameof(ClientAccess.CertFile));
+        var advice = _access.CertFile is null
+            ? $"if it asks for a client certificate, give one with {certificate}"
+            : $"check that it trusts the certificate of {certificate}";
+        return cause switch
+        {
+            CertificateException => cause.Message,
+
+            // Scheme and client certificate were right before, so the server has gone.
+            _ when _wasAnswered => null,
+
+            // .NET could not read the answer as TLS. An alert of the server has an inner cause.
+            AuthenticationException => "does not speak TLS; use http://",
+            _ when error.HttpRequestError == HttpRequestError.SecureConnectionError =>
+                $"broke off the TLS handshake; if it does not speak TLS, use http://; {advice}",
+            _ when isClosed => "closed the connection without an answer; "
+                + (isHttps ? advice : "if it speaks TLS, use https://"),
+            _ => null,
+        };
+    }
+
+    // It throws, since false would not say why.
+    private bool Validate(
+        object sender, X509Certificate? shown, X509Chain? chain, SslPolicyErrors errors)
+    {
+        if (shown is not X509Certificate2 certificate || chain is null)
+        {
+            return false;
+        }
+
+        var isPinned = false;
+        _authorities = ReadAgain(() => AccessFiles.ReadAuthorities(_access), _authorities);
+        if (_authorities is { } authorities)
+        {
+            isPinned = authorities.Any(
+                one => one.RawDataMemory.Span.SequenceEqual(certificate.RawDataMemory.Span));
+            chain.ChainPolicy.CustomTrustStore.AddRange(authorities);
+            errors = chain.Build(certificate)
+                ? errors & ~SslPolicyErrors.RemoteCertificateChainErrors
+                : errors | SslPolicyErrors.RemoteCertificateChainErrors;
+        }
+
+        var problem = FindProblem(certificate, chain, errors, isPinned);
+        return problem is null || _access.Insecure
+            ? true
+            : throw new CertificateException(problem + DescribeWayOut());
+    }
+
+    private string? FindProblem(
+        X509Certificate2 certificate, X509Chain chain, SslPolicyErrors errors, bool isPinned)
+    {
+        var flaws = chain.ChainStatus.Aggregate(
+            X509ChainStatusFlags.NoError, (all, one) => all | one.Status);
+        var caFile = _access.NameOf(nameof(ClientAccess.CaFile));
+        if (!isPinned && errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors)
+            && flaws != X509ChainStatusFlags.NotTimeValid)
+        {
+            return "has a certificate of an authority that is not "
+                + (_access.CaFile is null ? "trusted" : $"in {_access.CaFile}")
+                + $"; give that authority's file with {caFile}";
+        }
+
+        if (!isPinned && errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch))
+        {
+            return "has a certificate for another name; use a name or an address that is in it";
+        }
+
+        if (!flaws.HasFlag(X509ChainStatusFlags.NotTimeValid))
+        {
+            return null;
+        }
+
+        return certificate.NotBefore > DateTime.Now
+            ? "has a certificate that is not valid yet"
+            : "has a certificate that has expired";
+    }
+
+    // Only a client that has an authority can have met a fault; others lack that authority.
+    private string DescribeWayOut() => _access.CaFile is null
+        ? ""
+        : $"; if a fault causes this, {_access.NameOf(nameof(ClientAccess.Insecure))} skips the "
+            + "check, so that you can end it";
+
+    private static T ReadAgain<T>(Func<T> read, T before)
+    {
+        try
+        {
+            return read();
+        }
+        catch (ArgumentException)
+        {
+            // The file is being replaced. What it had before still counts.
+            return before;
+        }
+    }
+
+    private sealed class CertificateException(string message) : AuthenticationException(message);
+}

@@ -1,0 +1,70 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Client.Control;
+
+/// <summary>Address of a running mock master, the same for all commands.</summary>
+internal static partial class MockAddress
+{
+    public const string UrlHelp = "Address of the mock master. Default $MESOSMOCK_URL, "
+        + "else http://127.0.0.1:5050.";
+
+    public const string PortHelp = "Port of a mock master on this machine.";
+
+    private const string UrlVariable = "MESOSMOCK_URL";
+
+    /// <summary>The token if nothing else says one; null for none.</summary>
+    public static string? Token => new ClientAccess().WithEnvironment().Token;
+
+    /// <summary>The error in a token; null if a header takes it.</summary>
+    public static string? FindTokenProblem(string? token) =>
+        new ClientAccess { Token = token }.FindProblems() is [var problem] ? problem : null;
+
+    /// <summary>Address without an option.</summary>
+    public static string Default =>
+        Environment.GetEnvironmentVariable(UrlVariable) is { Length: > 0 } set
+            ? set
+            : OfPort("5050");
+
+    /// <summary>Address for a port on this machine.</summary>
+    public static string OfPort(string port) => $"127.0.0.1:{port}";
+
+    /// <summary>Error message for an invalid port; null if the port is valid.</summary>
+    public static string? FindProblem(string port) =>
+        ushort.TryParse(port, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        && number > 0
+            ? null
+            : $"--port: \"{port}\" is not a port; use 1 to 65535";
+
+    /// <summary>Parses a URL with or without a scheme; null if it is invalid.</summary>
+    public static Uri? Read(string url, ClientAccess access) => Uri.TryCreate(
+            url.Contains("://", StringComparison.Ordinal) ? url : $"{SchemeOf(access)}://{url}",
+            UriKind.Absolute,
+            out var address)
+        && address.Scheme is "http" or "https"
+        ? new(WithoutUser(address.OriginalString))
+        : null;
+
+    /// <summary>Error message for a text that <see cref="Read"/> refuses.</summary>
+    public static string DescribeInvalid(string url) =>
+        $"invalid URL \"{WithoutUser(url)}\"; use http://HOST:PORT";
+
+    /// <summary>Error message for a mock that does not answer.</summary>
+    public static string Describe(Uri address, HttpRequestException error) =>
+        error is AccessException
+            ? $"mesosmock: {error.Message}"
+            : $"mesosmock: cannot reach {address.OriginalString}: "
+                + $"{error.InnerException?.Message ?? error.Message}; "
+                + "mesosmock starts a mock; --url selects another address";
+
+    /// <summary>Messages repeat the URL, so it must not have a password.</summary>
+    private static string WithoutUser(string url) => UserInfo().Replace(url, "");
+
+    [GeneratedRegex("(?<=^|://)[^/]*@")]
+    private static partial Regex UserInfo();
+
+    private static string SchemeOf(ClientAccess access) =>
+        access is { CaFile: null, CertFile: null, Insecure: false }
+            ? Uri.UriSchemeHttp
+            : Uri.UriSchemeHttps;
+}

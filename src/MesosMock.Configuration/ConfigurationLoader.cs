@@ -1,0 +1,75 @@
+namespace MesosMock.Configuration;
+
+/// <summary>Loads the configuration of a run.</summary>
+internal static class ConfigurationLoader
+{
+    /// <summary>Loads a file and the flags that override it.</summary>
+    /// <param name="path">The file; null for the built-in defaults.</param>
+    /// <param name="flags">Flags that override keys.</param>
+    /// <param name="agents">Agents of a saved state, which replace all others.</param>
+    public static LoadedConfiguration Load(
+        string? path,
+        IReadOnlyList<FlagValue> flags,
+        IReadOnlyList<AgentGroupOptions>? agents = null)
+    {
+        if (path is null)
+        {
+            return Read(null, null, flags, agents);
+        }
+
+        if (path.Length == 0)
+        {
+            return Refused("--config: is empty; allowed: the path of a file");
+        }
+
+        try
+        {
+            return Read(path, InputFile.Read(path), flags, agents);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // An unreadable file is an error of the user, not an internal one.
+            return Refused($"{path}: {InputFile.DescribeError(path, error)}");
+        }
+    }
+
+    /// <summary>Reads a configuration from bytes.</summary>
+    /// <param name="name">Name of the file for messages.</param>
+    /// <param name="bytes">The file; null for the built-in defaults.</param>
+    /// <param name="flags">Flags that override keys.</param>
+    /// <param name="agents">Agents of a saved state, which replace all others.</param>
+    public static LoadedConfiguration Read(
+        string? name,
+        byte[]? bytes,
+        IReadOnlyList<FlagValue> flags,
+        IReadOnlyList<AgentGroupOptions>? agents = null)
+    {
+        TomlDocument? document;
+        try
+        {
+            document = bytes is null ? null : TomlDocument.Read(TextFile.Decode(bytes));
+        }
+        catch (FormatException error)
+        {
+            return Refused($"{name}: {error.Message}");
+        }
+
+        var report = new ConfigurationReport(name, document, flags);
+        foreach (var mistake in document?.Mistakes ?? [])
+        {
+            report.Problem(mistake);
+        }
+
+        var settings = SettingsReader.Read(report, document?.Root, agents);
+        return new(
+            report.Problems.Count == 0 ? settings : null,
+            report.Rows,
+            report.Problems,
+            report.Warnings);
+    }
+
+    private static LoadedConfiguration Refused(string problem)
+    {
+        return new(null, [], [problem], []);
+    }
+}

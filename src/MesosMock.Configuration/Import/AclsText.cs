@@ -1,0 +1,88 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Configuration.Import;
+
+/// <summary>
+/// Turns the ACLs as <c>/flags</c> shows them, in protobuf's text format, back into the JSON that
+/// the master was given (src/authorizer/acls.cpp, the output operator).
+/// </summary>
+internal static partial class AclsText
+{
+    // The ACLs, a rule, and its subject or object.
+    private const int DepthMax = 3;
+
+    /// <summary>Whether a value of the flag is in this format, and not a path or JSON.</summary>
+    public static bool Is(string text) => Start().IsMatch(text);
+
+    /// <returns>The JSON; null if the text is damaged.</returns>
+    public static string? ToJson(string text)
+    {
+        var root = new JsonObject();
+        var open = new Stack<JsonObject>([root]);
+        var end = 0;
+        foreach (Match part in Part().Matches(text))
+        {
+            end += part.Length;
+            var (name, value) = (part.Groups["name"].Value, part.Groups["value"]);
+            if (value.Success)
+            {
+                Add(open.Peek(), name, ValueOf(value.Value), isRepeated: name == "values");
+            }
+            else if (name.Length > 0 && open.Count < DepthMax)
+            {
+                var child = new JsonObject();
+                Add(open.Peek(), name, child, isRepeated: open.Count == 1);
+                open.Push(child);
+            }
+            else if (name.Length > 0 || open.Pop() == root)
+            {
+                return null;
+            }
+        }
+
+        return open.Count == 1 && text.AsSpan(end).IsWhiteSpace() ? root.ToJsonString() : null;
+    }
+
+    private static void Add(JsonObject parent, string name, JsonNode value, bool isRepeated)
+    {
+        if (isRepeated && parent[name] is JsonArray list)
+        {
+            list.Add(value);
+        }
+        else
+        {
+            parent[name] = isRepeated ? new JsonArray(value) : value;
+        }
+    }
+
+    private static JsonValue ValueOf(string text) => text switch
+    {
+        "true" or "false" => JsonValue.Create(text == "true"),
+        ['"', .., '"'] => JsonValue.Create(Unescape(text[1..^1])),
+        _ => JsonValue.Create(text),
+    };
+
+    /// <summary>Bytes beyond ASCII are written as octal numbers.</summary>
+    private static string Unescape(string text) => Escape().Replace(
+        text,
+        escape => escape.Value[1] switch
+        {
+            _ when escape.Groups["octal"].Captures is { Count: > 0 } bytes =>
+                Encoding.UTF8.GetString([.. bytes.Select(one => Convert.ToByte(one.Value, 8))]),
+            'n' => "\n",
+            'r' => "\r",
+            't' => "\t",
+            var other => $"{other}",
+        });
+
+    [GeneratedRegex(@"\A\s*[a-z_]+(: | \{)")]
+    private static partial Regex Start();
+
+    [GeneratedRegex("""\G\s*(\}|(?<name>[a-z_]+)( \{|: (?<value>\w+|"([^"\\]|\\.)*")))""")]
+    private static partial Regex Part();
+
+    [GeneratedRegex(@"(\\(?<octal>[0-3][0-7]{2}))+|\\.")]
+    private static partial Regex Escape();
+}

@@ -1,0 +1,216 @@
+using System.Globalization;
+using System.Net;
+using System.Text.Json;
+using MesosMock.Protocol.V1.Master;
+
+namespace MesosMock.Configuration.Import;
+
+/// <summary>An agent of a saved state.</summary>
+internal sealed record SavedAgent
+{
+    /// <summary>Its id; empty if the file has none.</summary>
+    public string Id { get; init; } = "";
+
+    public string Hostname { get; init; } = "";
+
+    /// <summary>Its address; null if the file has none.</summary>
+    public string? Ip { get; init; }
+
+    /// <summary>Its port; null if the file has none.</summary>
+    public int? Port { get; init; }
+
+    /// <summary>Its attributes as the configuration takes them.</summary>
+    public string Attributes { get; init; } = "";
+
+    /// <summary>Its resources as the configuration takes them.</summary>
+    public string Resources { get; init; } = "";
+
+    public string? Region { get; init; }
+
+    public string? Zone { get; init; }
+}
+
+/// <summary>
+/// Reads agents of <c>/state</c>, <c>/slaves</c> and <c>/state-summary</c>
+/// (src/master/readonly_handler.cpp, SlaveWriter), and of GET_STATE and GET_AGENTS.
+/// </summary>
+internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
+{
+    private const string Noun = "agent";
+
+    // What the mock derives from the rest, or has for every agent.
+    private static readonly HashSet<string> Derived = new(StringComparer.Ordinal)
+    {
+        "port", "registered_time", "reregistered_time", "checkpoint",
+        "capabilities", "estimated_drain_start_time", "estimated_drain_start_time_seconds",
+        "resources", "used_resources", "offered_resources", "reserved_resources",
+        "unreserved_resources", "reserved_resources_full", "unreserved_resources_full",
+        "used_resources_full", "offered_resources_full", "total_resources",
+        "allocated_resources", "framework_ids", "webui_hostname", "webui_port",
+    };
+
+    private readonly SavedResources _resources = new(notes, Noun, isForRun);
+
+    /// <summary>The agents that have dynamic reservations or volumes, with only those.</summary>
+    public List<GetAgentsResponseAgent> Checkpointed { get; } = [];
+
+    /// <summary>The version of each agent that tells one.</summary>
+    public List<string?> Versions { get; } = [];
+
+    public SavedAgent Read(JsonElement agent)
+    {
+        var read = new SavedAgent();
+        foreach (var member in agent.EnumerateObject())
+        {
+            read = member.Name == "agent_info"
+                ? member.Value.EnumerateObject().Aggregate(read, Read)
+                : Read(read, member);
+        }
+
+        if (Uri.CheckHostName(read.Hostname) == UriHostNameType.Unknown)
+        {
+            notes.Add(Noun, "no host name that is one, so the mock makes it up");
+            read = read with { Hostname = "" };
+        }
+
+        var (text, kept) = _resources.Of(agent, hasId: read.Id.Length > 0);
+        if (!kept.IsEmpty)
+        {
+            Checkpointed.Add(new()
+            {
+                AgentInfo = new() { Id = new(read.Id), Hostname = read.Hostname },
+                Active = true,
+                Version = "",
+                TotalResources = kept.ToWire(new(null, HasRefinement: true)),
+            });
+        }
+
+        return read with { Resources = text };
+    }
+
+    /// <summary>Reads the fault domain of a master or an agent.</summary>
+    public static (string? Region, string? Zone) DomainOf(JsonElement domain) =>
+        domain.Find("fault_domain") is { } fault
+        && fault.Find("region")?.Find("name")?.Text() is { Length: > 0 } region
+        && fault.Find("zone")?.Find("name")?.Text() is { Length: > 0 } zone
+            ? (region, zone)
+            : (null, null);
+
+    private SavedAgent Read(SavedAgent agent, JsonProperty member)
+    {
+        var value = member.Value;
+        switch (member.Name)
+        {
+            case "id":
+                return agent with { Id = value.Find("value")?.Text() ?? value.Text() ?? "" };
+            case "hostname":
+                return agent with { Hostname = value.Text() ?? "" };
+            case "pid":
+                return IPEndPoint.TryParse(value.Text()?.Split('@')[^1] ?? "", out var address)
+                    ? agent with { Ip = $"{address.Address}", Port = address.Port }
+                    : agent;
+            case "attributes":
+                return agent with { Attributes = AttributesOf(value) };
+            case "domain":
+                var (region, zone) = DomainOf(value);
+                return agent with { Region = region, Zone = zone };
+            case "active" when value.ValueKind == JsonValueKind.False:
+                notes.Add(Noun, "disconnected there, connected here");
+                break;
+            case "deactivated" when value.ValueKind == JsonValueKind.True:
+                notes.Add(Noun, "deactivated there, active here");
+                break;
+            case "drain_info":
+                notes.Add(Noun, "drained or draining there, not here");
+                break;
+            case "version":
+                Versions.Add(value.Text());
+                break;
+            case "active" or "deactivated":
+                break;
+            case "resource_providers" when value.ValueKind == JsonValueKind.Array:
+                notes.Add(
+                    Noun, "resource providers left out",
+                    value.GetArrayLength() > 0 ? 1 : 0);
+                break;
+            default:
+                if (!Derived.Contains(member.Name) && !member.Name.StartsWith("TASK_"))
+                {
+                    notes.LeaveOut(Noun, member.Name);
+                }
+
+                break;
+        }
+
+        return agent;
+    }
+
+    /// <summary>An object of plain values, or a list of messages.</summary>
+    private string AttributesOf(JsonElement attributes)
+    {
+        var pairs = attributes.ValueKind switch
+        {
+            JsonValueKind.Object =>
+                attributes.EnumerateObject().Select(one => (one.Name, one.Value)),
+            JsonValueKind.Array => attributes.EnumerateArray()
+                .Select(one => (Name: one.Find("name")?.Text() ?? "", Value: ValueOf(one))),
+            _ => [],
+        };
+        return string.Join(
+            ';', pairs.Select(one => $"{one.Name}:{TextOf(one.Value)}").Where(IsAttribute));
+    }
+
+    private bool IsAttribute(string text)
+    {
+        var isGood = AttributeText.TryParse(text, out var items, out _) && items.Count == 1;
+        if (!isGood)
+        {
+            notes.Add(Noun, $"attribute {text} left out, as no agent takes it");
+        }
+
+        return isGood;
+    }
+
+    private static JsonElement ValueOf(JsonElement attribute) =>
+        attribute.Find("scalar")?.Find("value") ?? attribute.Find("text")?.Find("value")
+            ?? attribute.Find("ranges") ?? attribute;
+
+    private static string TextOf(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.String => value.Text() ?? "",
+        JsonValueKind.Number => value.GetDouble().ToString("R", CultureInfo.InvariantCulture),
+        JsonValueKind.Object when value.Find("range") is { } ranges =>
+            $"[{string.Join(',', ranges.ItemsOf().Select(TextOfRange))}]",
+        _ => value.GetRawText(),
+    };
+
+    private static string TextOfRange(JsonElement range) =>
+        $"{range.Find("begin")}-{range.Find("end")}";
+}
+
+/// <summary>Looks into JSON that may have any form.</summary>
+internal static class JsonLookup
+{
+    private static readonly JsonElement NoItems = JsonElement.Parse("[]");
+    private static readonly JsonElement NoMembers = JsonElement.Parse("{}");
+
+    /// <summary>Finds a member; null if there is none, or if this is no object.</summary>
+    public static JsonElement? Find(this JsonElement element, string name) =>
+        element.ValueKind == JsonValueKind.Object
+        && element.TryGetProperty(name, out var value)
+        && value.ValueKind != JsonValueKind.Null
+            ? value
+            : null;
+
+    /// <summary>The items of a list; none for other values.</summary>
+    public static JsonElement.ArrayEnumerator ItemsOf(this JsonElement element) =>
+        (element.ValueKind == JsonValueKind.Array ? element : NoItems).EnumerateArray();
+
+    /// <summary>The members of an object; none for other values.</summary>
+    public static JsonElement.ObjectEnumerator MembersOf(this JsonElement element) =>
+        (element.ValueKind == JsonValueKind.Object ? element : NoMembers).EnumerateObject();
+
+    /// <summary>The text of a string; null for other values.</summary>
+    public static string? Text(this JsonElement element) =>
+        element.ValueKind == JsonValueKind.String ? element.GetString() : null;
+}

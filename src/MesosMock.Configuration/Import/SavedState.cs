@@ -1,0 +1,227 @@
+using System.Text.Json;
+using MesosMock.Protocol.V1.Master;
+
+namespace MesosMock.Configuration.Import;
+
+/// <summary>What a saved answer of a master tells of its cluster.</summary>
+internal sealed class SavedState
+{
+    /// <summary>The master's version; null if the answer does not tell it.</summary>
+    public string? Version { get; set; }
+
+    /// <summary>The master's fault domain; null if it has none.</summary>
+    public (string? Region, string? Zone) Domain { get; set; }
+
+    /// <summary>The master's flags that the mock has, too, by their keys in the file.</summary>
+    public Dictionary<string, string> Flags { get; } = [];
+
+    public List<SavedAgent> Agents { get; } = [];
+
+    /// <summary>Dynamic reservations, volumes, frameworks and running tasks, in parts.</summary>
+    public IReadOnlyList<GetStateResponse> Running { get; set; } = [];
+
+    /// <summary>Whether agents keep their ids, as tasks, reservations and volumes need.</summary>
+    public bool KeepsIds { get; set; }
+
+    /// <summary>What the mock will not have.</summary>
+    public ImportNotes Notes { get; } = new();
+
+    /// <summary>Reads a file, whatever saved it.</summary>
+    /// <param name="file">The bytes of the file.</param>
+    /// <param name="withTasks">Whether running tasks are wanted.</param>
+    /// <param name="isForRun">Whether a mock starts from it; else a file is written.</param>
+    /// <exception cref="FormatException">It is no state; the message says why, without the name of
+    /// the file.</exception>
+    public static SavedState Read(Stream file, bool withTasks = false, bool isForRun = false)
+    {
+        JsonPuller? json = null;
+        try
+        {
+            using var content = SavedAnswer.Open(file);
+            json = new(content);
+            var reader = new SavedStateReader(json, withTasks, isForRun || withTasks);
+            return reader.Read();
+        }
+        catch (JsonException)
+        {
+            throw new FormatException($"is not JSON after {json?.Taken:N0} bytes");
+        }
+        catch (InvalidDataException)
+        {
+            throw new FormatException("is compressed, and cut off or damaged; save it again");
+        }
+        catch (InvalidOperationException)
+        {
+            // The library's way to say that a text is not UTF-8.
+            throw new FormatException($"is not UTF-8 after {json?.Taken:N0} bytes");
+        }
+    }
+}
+
+/// <summary>
+/// Reads <c>/state</c>, <c>/slaves</c> and <c>/state-summary</c> of a master, and the answers to
+/// GET_STATE and GET_AGENTS.
+/// </summary>
+internal sealed class SavedStateReader
+{
+    private const string GetState = "get_state";
+    private const string GetAgents = "get_agents";
+
+    // Facts about the master's process and build, and what is told by the lists as well.
+    private static readonly HashSet<string> Derived = new(
+        WireNames.AgentCounts, StringComparer.Ordinal)
+    {
+        "git_sha", "git_branch", "git_tag", "build_date", "build_time", "build_user", "start_time",
+        "elected_time", "id", "pid", "hostname", "capabilities", "leader", "leader_info", "log_dir",
+        "external_log_file", "type", "executors", "staged_tasks", "started_tasks",
+        "finished_tasks", "killed_tasks", "failed_tasks", "lost_tasks",
+    };
+
+    // Flags that are keys of [master].
+    private static readonly string[] SameFlags = ["allocation_interval", "offer_timeout"];
+
+    private readonly JsonPuller _json;
+    private readonly SavedState _state = new();
+    private readonly SavedAgentReader _agents;
+    private readonly SavedTasks? _tasks;
+    private readonly List<string> _names = [];
+    private bool _hasAgents;
+
+    public SavedStateReader(JsonPuller json, bool withTasks, bool isForRun)
+    {
+        _json = json;
+        _tasks = withTasks ? new(_state.Notes) : null;
+        _agents = new(_state.Notes, isForRun);
+    }
+
+    private ImportNotes Notes => _state.Notes;
+
+    public SavedState Read()
+    {
+        _json.Object(ReadMember);
+        var running = _tasks?.Parts() ?? [];
+        _state.Running =
+        [
+            .. _agents.Checkpointed.Chunk(SavedTasks.PartMax).Select(
+                part => new GetStateResponse { GetAgents = new() { Agents = [.. part] } }),
+            .. running,
+        ];
+        _state.KeepsIds = _tasks is not null || _agents.Checkpointed.Count > 0;
+        NoteWhatIsNotTold(hasTasks: running.Count > 0);
+        return _state.Agents.Count > 0 ? _state : throw new FormatException(FindProblem());
+    }
+
+    private void NoteWhatIsNotTold(bool hasTasks)
+    {
+        var version = _state.Version ?? new ClusterOptions().Version;
+        Notes.Add(
+            "agent",
+            "another version there, that of the master here",
+            _agents.Versions.Count(one => one != version));
+        if (_state.Domain.Region is null && _state.Agents.Exists(agent => agent.Region is not null))
+        {
+            Notes.Add("the file lacks the master's region, so no agent counts as remote; set "
+                + "[master] region and zone");
+        }
+
+        // The text of a reserved resource has its role in parentheses, or in JSON.
+        var hasReserved = _agents.Checkpointed.Count > 0 || _state.Agents.Exists(
+            agent => agent.Resources.Contains('(') || agent.Resources.Contains("\"role\""));
+        if (hasTasks && hasReserved && !_names.Contains("get_tasks"))
+        {
+            Notes.Add("tasks take unreserved resources, since /state does not tell which "
+                + "reservations they hold; GET_STATE does");
+        }
+    }
+
+    private string FindProblem() => _hasAgents
+        ? "has no agents; was the master asked before they registered?"
+        : _names.Contains("master_hostname") || _names.Contains("executors")
+            ? "is the state of one agent; ask the master for /state"
+            : "has no list of agents; save /state, /" + WireNames.Agents
+                + " or the answer to GET_STATE";
+
+    private void ReadMember(string name)
+    {
+        _names.Add(name);
+        switch (name)
+        {
+            case "subscribed" or GetState or "get_frameworks" or "get_tasks" or "get_executors":
+                _json.Object(ReadMember);
+                break;
+            case GetAgents:
+                _json.Object(part => ReadMember(part switch
+                {
+                    "agents" => WireNames.Agents,
+                    "recovered_agents" => WireNames.RecoveredAgents,
+                    _ => part,
+                }));
+                break;
+            case WireNames.Agents:
+                _hasAgents = true;
+                _json.Each(agent => _state.Agents.Add(_agents.Read(agent)));
+                break;
+            case WireNames.RecoveredAgents:
+                Notes.Add("agent", "not registered again, so left out", _json.Count());
+                break;
+            case "version":
+                _json.Take(version => _state.Version = version.Text());
+                break;
+            case "domain":
+                _json.Take(domain => _state.Domain = SavedAgentReader.DomainOf(domain));
+                break;
+            case "flags":
+                _json.Take(ReadFlags);
+                break;
+            case "frameworks" when _tasks is not null:
+                _json.Array(() => _tasks.ReadFramework(_json));
+                break;
+            case "tasks" when _tasks is not null:
+                _json.Each(_tasks.Add);
+                break;
+            case "executors" when _tasks is not null:
+                _json.Each(_tasks.AddExecutor);
+                break;
+            case "tasks":
+                Notes.LeaveOut("task", _json.Count());
+                break;
+            case "frameworks":
+                Notes.Add(
+                    "framework",
+                    "left out with its tasks, which --from-state starts --with-tasks",
+                    _json.Count());
+                break;
+            case "completed_frameworks":
+                Notes.LeaveOut("completed framework", _json.Count());
+                break;
+            case "orphan_tasks" or "completed_tasks" or "unreachable_tasks" or "pending_tasks":
+                Notes.LeaveOut(name[..^1].Replace('_', ' '), _json.Count());
+                break;
+            case "unregistered_frameworks":
+                Notes.LeaveOut("unregistered framework", _json.Count());
+                break;
+            default:
+                if (!Derived.Contains(name))
+                {
+                    Notes.Add($"{name} left out");
+                }
+
+                _json.Skip();
+                break;
+        }
+    }
+
+    private void ReadFlags(JsonElement flags)
+    {
+        foreach (var name in SameFlags)
+        {
+            if (flags.Find(name)?.Text() is { } value
+                && DurationText.TryParse(value, out TimeSpan _, out _))
+            {
+                _state.Flags.Add($"master.{name}", value);
+            }
+        }
+
+        Notes.Add($"the master's flags left out, but for {string.Join(" and ", SameFlags)}");
+    }
+}

@@ -1,0 +1,309 @@
+using System.Net;
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Configuration.Keys;
+
+/// <summary>Reads the groups of agents.</summary>
+internal static class AgentGroupReader
+{
+    /// <summary>Keys of <c>[mesos]</c> that have no effect if there are groups.</summary>
+    public static readonly IReadOnlyList<string> SingleKeys =
+        ["agent_count", "resources_cpu_offered", "resources_mem_offered"];
+
+    /// <summary>The flag that takes the agents from a saved state.</summary>
+    public const string StateFlag = "--from-state";
+
+    /// <summary>Why agents of the file have no effect.</summary>
+    public const string Replaced = $"{StateFlag} has other agents";
+
+    /// <summary>The most agents, in one group and in all groups together.</summary>
+    public const int CountMax = 1_000_000;
+
+    // Whether agents that listen also report the addresses of their table.
+    private const string AdvertiseListening = "advertise_with_agent_port";
+
+    private const int PortMax = 65535;
+    private const double AmountMax = 1e9;
+    private const double CpusDefault = 64;
+    private const double MemDefault = 65536;
+
+    /// <summary>The name of a region or a zone.</summary>
+    public static readonly OptionType<string?> DomainName =
+        OptionTypes.OptionalText("a name, or \"\" for none");
+
+    private static readonly OptionType<string> Hostname = OptionTypes.Text(
+        "a host name, in which {n} stands for the agent's number, or a name for each agent",
+        text => AgentTexts.Split(text) is { Length: > 0 } names
+            ? names.FirstOrDefault(name => !IsHostname(name)) is { } wrong
+                ? $"\"{wrong}\" is not a host name"
+                : null
+            : "is empty");
+
+    private static readonly OptionType<IPAddress?> Ip =
+        OptionTypes.OrWord(OptionTypes.IpAddress, "own", value => value);
+
+    private static readonly OptionType<string?> AdvertiseIp = OptionTypes.OrWord(
+        OptionTypes.Text(
+            "an IPv4 or IPv6 address such as \"127.0.0.1\", or one for each agent",
+            text => AgentTexts.Split(text) is { Length: > 0 } all
+                ? all.Select(OptionTypes.IpAddress.Text.Check).OfType<string>().FirstOrDefault()
+                : "is empty"),
+        SettingsReader.Same,
+        value => (string?)value);
+
+    private static readonly OptionType<int> Port = OptionTypes.Integer(1, PortMax);
+
+    private static readonly OptionType<int?> AdvertisePort =
+        OptionTypes.OrWord(Port, SettingsReader.Same, value => (int?)value);
+
+    private static readonly OptionType<string> Attributes = OptionTypes.Text(new(
+        AttributeText.Allowed,
+        (string text, out string result) =>
+        {
+            result = ValueOf(text, "attributes");
+            return AttributeText.TryParse(result, out _, out var error) ? null : error;
+        }));
+
+    private static readonly OptionType<string> Resources = OptionTypes.Text(new(
+        ResourceText.Allowed,
+        (string text, out string result) =>
+        {
+            result = ValueOf(text, "resources");
+            if (string.IsNullOrWhiteSpace(result))
+            {
+                return "is empty";
+            }
+
+            if (!ResourceText.TryParse(result, out _, out var error))
+            {
+                return error;
+            }
+
+            // Like a Mesos agent, add default amounts for resources that the text does not name.
+            result = ResourceText.Complete(result);
+            return null;
+        }));
+
+    private static readonly OptionType<string> Role = OptionTypes.Text(
+        "a role, or \"*\" for none", Simulation.Master.RoleValidation.Validate);
+
+    private static readonly OptionType<string> Revocable = OptionTypes.Text(
+        "resources as above, or \"\" for none",
+        text => ResourceText.TryParse(text, out _, out var error) ? null : error);
+
+    // Resources that frameworks usually use.
+    private static readonly string[] UsualNames = ["cpus", "mem", "disk", "ports", "gpus"];
+
+    private static readonly Dictionary<string, string> OtherWords = new()
+    {
+        ["cores"] = "cpus",
+        ["memory"] = "mem",
+        ["ram"] = "mem",
+    };
+
+    /// <summary>Reads the group that the keys of <c>[mesos]</c> describe.</summary>
+    public static AgentGroupOptions ReadSingle(SectionReader section, ClusterOptions cluster)
+    {
+        var count = section.Read(SingleKeys[0], 2, OptionTypes.Integer(1, CountMax));
+        var cpus = section.Read(SingleKeys[1], CpusDefault, OptionTypes.Number(0, AmountMax));
+        var mem = section.Read(SingleKeys[2], MemDefault, OptionTypes.Number(0, AmountMax));
+        return new()
+        {
+            Count = count,
+            Hostname = HostnameIn(cluster),
+            Resources = ResourceText.Complete(
+                FormattableString.Invariant($"cpus:{cpus};mem:{mem}")),
+        };
+    }
+
+    /// <summary>Reads one <c>[[agents]]</c> table.</summary>
+    public static AgentGroupOptions Read(SectionReader section, ClusterOptions cluster)
+    {
+        var defaults = new AgentGroupOptions();
+        var group = ReadAddress(section, cluster.AgentPort) with
+        {
+            Count = section.Read("count", defaults.Count, OptionTypes.Integer(1, CountMax)),
+            Hostname = section.Read("hostname", HostnameIn(cluster), Hostname),
+            Attributes = section.Read("attributes", defaults.Attributes, Attributes),
+            Resources = section.Read("resources", defaults.Resources, Resources),
+            DefaultRole = section.Read("default_role", defaults.DefaultRole, Role),
+            HasHttpCommandExecutor = section.Read(
+                "http_command_executor", defaults.HasHttpCommandExecutor, OptionTypes.Boolean),
+            Revocable = section.Read("revocable", defaults.Revocable, Revocable),
+            Region = section.Read("region", defaults.Region, DomainName),
+            Zone = section.Read("zone", defaults.Zone, DomainName),
+        };
+
+        CheckOneForEach("hostname", group.Hostname, section, group);
+        CheckOneForEach("advertise_ip", group.AdvertiseIp ?? "", section, group);
+        CheckPorts(section, group);
+        CheckDomain(section, group.Region, group.Zone);
+        if (cluster.Region is null && group is { Region: not null, Zone: not null })
+        {
+            section.Warning(
+                "region",
+                "a real master without a domain ignores such agents; set [master] region and zone");
+        }
+
+        WarnOfNames(section, group.Resources);
+        return group;
+    }
+
+    /// <summary>
+    /// Agents that listen are not where those of the saved state were: they tell their own address.
+    /// </summary>
+    public static AgentGroupOptions WithoutSavedAddress(AgentGroupOptions group, int? agentPort) =>
+        agentPort is null ? group : group with { AdvertiseIp = null, AdvertisePort = null };
+
+    /// <summary>The keys that an agent of a saved state has, with their values as TOML.</summary>
+    public static IEnumerable<(string Key, string Value)> SavedKeysOf(AgentGroupOptions group)
+    {
+        var hasAddress = group is not { AdvertiseIp: null, AdvertisePort: null };
+        (string Key, string Value)[] keys =
+        [
+            ("count", $"{group.Count}"),
+            ("hostname", TomlText.Quote(group.Hostname)),
+            ("advertise_ip", TomlText.Quote(group.AdvertiseIp ?? "")),
+            ("advertise_port", $"{group.AdvertisePort}"),
+            (AdvertiseListening, hasAddress ? "false" : ""),
+            ("attributes", TomlText.Quote(group.Attributes)),
+            ("resources", TomlText.Quote(group.Resources)),
+            ("region", TomlText.Quote(group.Region ?? "")),
+            ("zone", TomlText.Quote(group.Zone ?? "")),
+        ];
+        return keys.Where(key => key.Value is not ("" or "\"\""));
+    }
+
+    /// <summary>Shows the agents of a saved state among the keys.</summary>
+    public static void Show(ConfigurationReport report, IReadOnlyList<AgentGroupOptions> groups)
+    {
+        foreach (var (index, group) in groups.Index())
+        {
+            foreach (var (key, value) in SavedKeysOf(group))
+            {
+                report.Add(new($"agents[{index}]", key, value, StateFlag));
+            }
+        }
+    }
+
+    /// <summary>
+    /// The default host names. Browsers find this computer by any name that ends in localhost.
+    /// </summary>
+    private static string HostnameIn(ClusterOptions cluster)
+    {
+        var name = new AgentGroupOptions().Hostname;
+        return cluster is { AgentPort: not null, Hostname: "localhost" }
+            ? $"{name}.localhost"
+            : cluster.Agents is [{ Hostname: AgentTexts.Loopback }] ? AgentTexts.Loopback
+            : name;
+    }
+
+    private static AgentGroupOptions ReadAddress(SectionReader section, int? agentPort)
+    {
+        var ip = section.Read("ip", null, Ip);
+        var portDefault = agentPort ?? AgentGroupOptions.PortDefault;
+        var port = section.Read("port", portDefault, Port);
+        var advertiseIp = section.Read("advertise_ip", null, AdvertiseIp);
+        var advertised = AgentTexts.Split(advertiseIp ?? "").Select(IPAddress.Parse);
+        if (advertiseIp is null ? IsWildcard(ip) : advertised.Any(IsWildcard))
+        {
+            section.Problem(
+                advertiseIp is null ? "ip" : "advertise_ip",
+                "is no address that others can use; allowed: one address as advertise_ip");
+        }
+
+        var group = new AgentGroupOptions
+        {
+            Ip = ip?.ToString(),
+            Port = port == portDefault ? null : port,
+            AdvertiseIp = advertiseIp,
+            AdvertisePort = section.Read("advertise_port", null, AdvertisePort),
+        };
+        return section.Read(AdvertiseListening, true, OptionTypes.Boolean)
+            ? group
+            : WithoutSavedAddress(group, agentPort);
+    }
+
+    private static bool IsWildcard(IPAddress? address) =>
+        IPAddress.Any.Equals(address) || IPAddress.IPv6Any.Equals(address);
+
+    private static void CheckOneForEach(
+        string key, string text, SectionReader section, AgentGroupOptions group)
+    {
+        var count = AgentTexts.Split(text).Length;
+        if (count > 1 && count != group.Count)
+        {
+            section.Problem(
+                key, $"has {count} for {group.Count} agents; allowed: one, or one for each agent");
+        }
+    }
+
+    /// <summary>Agents with one address have ports one after the other.</summary>
+    private static void CheckPorts(SectionReader section, AgentGroupOptions group)
+    {
+        if (AgentTexts.Split(group.AdvertiseIp ?? "").Length > 1)
+        {
+            return;
+        }
+
+        var first = Math.Max(
+            group.Port ?? AgentGroupOptions.PortDefault, group.AdvertisePort ?? 1);
+        if ((group.Ip ?? group.AdvertiseIp) is not null && first + group.Count - 1 > PortMax)
+        {
+            section.Problem(
+                "count",
+                $"is {group.Count}, too many for one address; allowed from port {first}: "
+                    + $"1 to {PortMax - first + 1}");
+        }
+    }
+
+    /// <summary>
+    /// Mesos include/mesos/mesos.proto, DomainInfo.FaultDomain: both parts are required.
+    /// </summary>
+    public static void CheckDomain(SectionReader section, string? region, string? zone)
+    {
+        if (region is null != zone is null)
+        {
+            var (set, missing) = zone is null ? ("region", "zone") : ("zone", "region");
+            section.Problem(set, $"is set without {missing}; allowed: both, or neither");
+        }
+    }
+
+    private static bool IsHostname(string name) => name == AgentTexts.Loopback
+        || Uri.CheckHostName(name.Replace(AgentTexts.Number, "1", StringComparison.Ordinal))
+            != UriHostNameType.Unknown;
+
+    /// <summary>
+    /// The value of an agent's flag, which may be copied from a start script:
+    /// <c>--resources='cpus:4'</c> or only <c>cpus:4</c>.
+    /// </summary>
+    private static string ValueOf(string text, string flag)
+    {
+        var named = Regex.Match(text, $@"^\s*(?:--{flag}[=\s]|MESOS_{flag.ToUpperInvariant()}=)");
+        var value = named.Success ? text[named.Length..].Trim() : text;
+        return value.Trim() is ['"' or '\'', .., var last] quoted && quoted[0] == last
+            ? quoted[1..^1]
+            : value;
+    }
+
+    /// <summary>Warns if a resource name looks like a typing error. Other names are
+    /// allowed.</summary>
+    private static void WarnOfNames(SectionReader section, string text)
+    {
+        if (!ResourceText.TryParse(text, out var items, out _))
+        {
+            return;
+        }
+
+        foreach (var name in items.Select(item => item.Name).Except(UsualNames))
+        {
+            var suggestion = OtherWords.TryGetValue(name.ToLowerInvariant(), out var usual)
+                ? $"; did you mean \"{usual}\"?"
+                : NearestName.Suggest(name, UsualNames);
+            if (suggestion.Length > 0)
+            {
+                section.Warning("resources", $"unknown resource \"{name}\"{suggestion}");
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+using System.Text;
+
+namespace MesosMock.Configuration.Keys;
+
+/// <summary>Reads who must authenticate: keys of <c>[master]</c>, named as Mesos's flags.</summary>
+internal static class AuthenticationReader
+{
+    private const string FrameworksKey = "authenticate_http_frameworks";
+    private const string ReadWriteKey = "authenticate_http_readwrite";
+    private const string ReadOnlyKey = "authenticate_http_readonly";
+    private const string CredentialsKey = "credentials";
+    private const string JwtKey = "jwt_secret_key";
+
+    private static readonly OptionType<IReadOnlyList<AuthenticationScheme>> Schemes =
+        OptionTypes.List(
+            OptionTypes.Choice(
+                ("basic", AuthenticationScheme.Basic), ("jwt", AuthenticationScheme.Jwt)),
+            "a list of \"basic\" and \"jwt\"");
+
+    // People put the credentials themselves here, as they may with acls: no list may show them.
+    private static readonly OptionType<string?> CredentialsText = OptionTypes.OptionalText(
+        "a path, JSON text, or \"\" for none") with
+    {
+        Format = value => TomlText.Quote(NamedFile.IsJson(value ?? "") ? "***" : value ?? ""),
+    };
+
+    public static MasterServerOptions Read(SectionReader section, MasterServerOptions server)
+    {
+        var defaults = server.Authentication;
+        var options = new AuthenticationOptions
+        {
+            AuthenticatesFrameworks = section.Read(FrameworksKey, false, OptionTypes.Boolean),
+            AuthenticatesReadWrite = section.Read(ReadWriteKey, false, OptionTypes.Boolean),
+            AuthenticatesReadOnly = section.Read(ReadOnlyKey, false, OptionTypes.Boolean),
+            Schemes = ReadSchemes(section, "http_authenticators", defaults.Schemes),
+            FrameworkSchemes =
+                ReadSchemes(section, "http_framework_authenticators", defaults.FrameworkSchemes),
+        };
+        var credentials = section.Read(CredentialsKey, null, CredentialsText);
+        var key = section.Read(JwtKey, null, OptionTypes.File);
+        RequireSecrets(section, options, credentials is not null, key is not null);
+        options = credentials is null ? options : ReadCredentials(section, credentials, options);
+        options = key is null ? options : options with { JwtSecretKey = ReadKey(section, key) };
+        return server with { Authentication = options };
+    }
+
+    private static IReadOnlyList<AuthenticationScheme> ReadSchemes(
+        SectionReader section, string key, IReadOnlyList<AuthenticationScheme> fallback)
+    {
+        var schemes = section.Read(key, fallback, Schemes);
+        if (schemes.Count == 0)
+        {
+            section.Problem(key, $"is empty; allowed: {Schemes.Text.Allowed}");
+        }
+
+        return schemes;
+    }
+
+    /// <summary>A master does not start either (src/common/http.cpp,
+    /// initializeHttpAuthenticators).</summary>
+    private static void RequireSecrets(
+        SectionReader section, AuthenticationOptions options, bool hasCredentials, bool hasKey)
+    {
+        Require(FrameworksKey, options.AuthenticatesFrameworks, options.FrameworkSchemes);
+        Require(ReadWriteKey, options.AuthenticatesReadWrite, options.Schemes);
+        Require(ReadOnlyKey, options.AuthenticatesReadOnly, options.Schemes);
+
+        void Require(string key, bool isOn, IReadOnlyList<AuthenticationScheme> schemes)
+        {
+            if (isOn && schemes.Contains(AuthenticationScheme.Basic) && !hasCredentials)
+            {
+                section.Problem(
+                    key, $"needs {CredentialsKey} = \"FILE\", with a principal and its secret");
+            }
+
+            if (isOn && schemes.Contains(AuthenticationScheme.Jwt) && !hasKey)
+            {
+                section.Problem(key, $"needs {JwtKey} = \"FILE\", with the key that signs tokens");
+            }
+        }
+    }
+
+    private static AuthenticationOptions ReadCredentials(
+        SectionReader section, string value, AuthenticationOptions options)
+    {
+        var isText = NamedFile.IsJson(value);
+        var file = isText ? null : NamedFile.Read(section, CredentialsKey, value, isOfSecret: true);
+        if (file is null && !isText)
+        {
+            return options;
+        }
+
+        var read = new CredentialsFile(file?.Text ?? value);
+        var place = file is null ? "" : $"{file.Path}: ";
+        read.Problems.ForEach(problem => section.Problem(CredentialsKey, place + problem));
+        read.Warnings.ForEach(warning => section.Warning(CredentialsKey, place + warning));
+        return options with { Credentials = read.Credentials, CredentialsFile = file?.Path };
+    }
+
+    /// <summary>
+    /// Differs from Mesos, where the line end that an editor adds is part of the key.
+    /// </summary>
+    private static byte[] ReadKey(SectionReader section, string path)
+    {
+        var file = NamedFile.Read(section, JwtKey, path, isOfSecret: true);
+        var key = file?.Text.TrimEnd('\r', '\n') ?? "";
+        if (file is not null && key.Length == 0)
+        {
+            section.Problem(JwtKey, $"{file.Path} is empty");
+        }
+
+        return Encoding.UTF8.GetBytes(key);
+    }
+}

@@ -1,0 +1,72 @@
+using MesosMock.Simulation.Master;
+
+namespace MesosMock.Configuration.Keys;
+
+/// <summary>Reads who may do what.</summary>
+internal static class AuthorizationReader
+{
+    private const string Acls = "acls";
+
+    public static MasterServerOptions Read(SectionReader section, MasterServerOptions server)
+    {
+        var cluster = server.Cluster;
+        var acls = section.Read(
+            Acls,
+            cluster.Acls,
+            OptionTypes.OptionalText("a path, JSON text, or \"\" for none", CheckPath));
+        var role = OptionTypes.Text("a role", RoleValidation.Validate);
+        return server with
+        {
+            Cluster = cluster with
+            {
+                Acls = acls is null ? null : ReadAcls(section, acls),
+                Roles = section.Read(
+                    "roles", cluster.Roles, OptionTypes.List(role, "roles such as [\"dev\"]")),
+                AllowRootSubmissions = section.Read(
+                    "root_submissions", cluster.AllowRootSubmissions, OptionTypes.Boolean),
+            },
+        };
+    }
+
+    private static string? CheckPath(string value) =>
+        NamedFile.IsJson(value) ? null : OptionTypes.File.Text.Check(value);
+
+    /// <returns>The JSON text; null after a problem.</returns>
+    private static string? ReadAcls(SectionReader section, string value)
+    {
+        if (NamedFile.IsJson(value))
+        {
+            return Check(section, value, "line ");
+        }
+
+        return NamedFile.Read(section, Acls, value) is { } file
+            ? Check(section, file.Text, $"{file.Path}:")
+            : null;
+    }
+
+    private static string? Check(SectionReader section, string text, string place)
+    {
+        var read = new AclReader(text);
+        foreach (var problem in read.Problems.OrderBy(one => one.Line))
+        {
+            section.Problem(Acls, $"{place}{problem.Line}: {problem.Text}");
+        }
+
+        foreach (var warning in read.Warnings.OrderBy(one => one.Line))
+        {
+            section.Warning(Acls, $"{place}{warning.Line}: {warning.Text}");
+        }
+
+        if (read.Authorizer is { AgentPrincipal: null } rules
+            && !rules.Allows(null, AclAction.RegisterAgents))
+        {
+            section.Warning(
+                Acls,
+                "no agent may register, so there will be no offers; put this rule first in "
+                + "register_agents: "
+                + """{"principals": {"type": "ANY"}, "agents": {"type": "ANY"}}""");
+        }
+
+        return read.Authorizer is null ? null : text;
+    }
+}

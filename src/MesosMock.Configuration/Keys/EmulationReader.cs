@@ -1,0 +1,97 @@
+using MesosMock.Simulation.Emulation;
+
+namespace MesosMock.Configuration.Keys;
+
+/// <summary>Reads <c>[emulation]</c>: the behaviour of tasks, agents and resources.</summary>
+internal static class EmulationReader
+{
+    public static ClusterOptions Read(SectionReader section, ClusterOptions cluster)
+    {
+        var requiresAcknowledgement = section.Read(
+            "require_acknowledgement", cluster.RequireAcknowledgement, OptionTypes.Boolean);
+        var values = new EmulationValues(cluster.TaskState, cluster.Agent);
+        values = ReadSettings(section.Section("task_state"), values, isOfAgents: false);
+        return cluster with
+        {
+            RequireAcknowledgement = requiresAcknowledgement,
+            TaskState = values.Tasks,
+            Agent = ReadAgent(section.Section("agent"), values),
+            Resources = ReadResources(
+                section.Section("resources"), cluster.Resources, cluster.Capacity),
+        };
+    }
+
+    /// <summary>Reports ratios that exclude each other, but exceed 1 together.</summary>
+    public static void CheckSum(SectionReader section, IReadOnlyList<string> keys, double sum)
+    {
+        if (!EmulationValues.FitsInOne(sum))
+        {
+            var shown = TomlText.Format(Math.Round(sum, 9));
+            section.Problem(
+                keys, $"the sum of {string.Join(", ", keys)} is {shown}; allowed: at most 1");
+        }
+    }
+
+    private static AgentEmulationOptions ReadAgent(SectionReader section, EmulationValues values)
+    {
+        var interval = section.Read("interval", values.Agents.Interval, OptionTypes.Interval);
+        var agents = ReadSettings(section, values, isOfAgents: true).Agents;
+        return agents with
+        {
+            Interval = interval,
+            DelayAgentDetected = Delay("delay_agent_detected", agents.DelayAgentDetected),
+            DelayAgentReturn = Delay("delay_agent_return", agents.DelayAgentReturn),
+            DelayAgentRegistration = Delay(
+                "delay_agent_registration", agents.DelayAgentRegistration),
+        };
+
+        DurationDistribution Delay(string key, DurationDistribution fallback)
+        {
+            return section.Read(key, fallback, OptionTypes.Distribution);
+        }
+    }
+
+    /// <summary>Reads the keys that actions can change as well.</summary>
+    private static EmulationValues ReadSettings(
+        SectionReader section, EmulationValues values, bool isOfAgents)
+    {
+        EmulationSetting[] settings =
+            [.. EmulationSettings.InFiles.Where(setting => setting.IsOfAgents == isOfAgents)];
+        foreach (var setting in settings)
+        {
+            var fallback = setting.Read(values);
+            values = setting.Write(values, section.Read(
+                setting.ConfigurationName, fallback, OptionTypes.Emulated(fallback)));
+        }
+
+        CheckSum(
+            section,
+            [.. EmulationSettings.All.Intersect(settings).Where(setting => setting.IsShare)
+                .Select(setting => setting.ConfigurationName)],
+            isOfAgents ? values.Agents.RatioSum : values.Tasks.EndRatioSum);
+        return values;
+    }
+
+    private static ResourceEmulationOptions ReadResources(
+        SectionReader section, ResourceEmulationOptions defaults, CapacityMode capacity)
+    {
+        var amount = OptionTypes.Number(0, 1e9);
+        var options = new ResourceEmulationOptions
+        {
+            RatioLost = section.Read("ratio_lost", defaults.RatioLost, OptionTypes.Ratio),
+            Interval = section.Read("interval", defaults.Interval, OptionTypes.Interval),
+            DelayReturn = section.Read(
+                "delay_return", defaults.DelayReturn, OptionTypes.Distribution),
+            Competitors = section.Read(
+                "competitors", defaults.Competitors, OptionTypes.Integer(0, 10_000)),
+            CompetitorCpus = section.Read("competitor_cpus", defaults.CompetitorCpus, amount),
+            CompetitorMem = section.Read("competitor_mem", defaults.CompetitorMem, amount),
+        };
+        if (capacity == CapacityMode.Infinite && options != defaults)
+        {
+            section.Warning("has no effect without capacity = \"finite\" in [mesos]");
+        }
+
+        return options;
+    }
+}

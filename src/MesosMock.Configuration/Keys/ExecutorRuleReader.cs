@@ -1,0 +1,39 @@
+namespace MesosMock.Configuration.Keys;
+
+/// <summary>Reads one <c>[[executor_rule]]</c> table.</summary>
+internal static class ExecutorRuleReader
+{
+    private const string ById = "by id";
+
+    private static readonly OptionType<string> Match = OptionTypes.Text(
+        "a selector such as \"framework(aurora)\", for the first task of an executor", _ => null);
+
+    private static readonly OptionType<TimeSpan?> IdleTimeout = OptionTypes.OrWord(
+        OptionTypes.DurationOrOff,
+        ById,
+        value => (TimeSpan?)(value ?? ExecutorRuleOptions.Never)) with
+    {
+        Format = value => value is null ? TomlText.Quote(ById)
+            : value == ExecutorRuleOptions.Never ? TomlText.Quote("never")
+            : OptionTypes.Duration.Format(value.Value),
+    };
+
+    public static ExecutorRuleOptions Read(SectionReader section)
+    {
+        var match = section.ReadRequired("match", "all", Match);
+        if (!Selector.TryParse(match, out _, out var error))
+        {
+            section.Problem("match", error);
+        }
+
+        return new()
+        {
+            Match = match,
+            IdleTimeout = section.Read("idle_timeout", null, IdleTimeout),
+            RegisterAfter = section.Read("register_after", null, OptionTypes.DistributionOrOff),
+            RunFor = section.Read("run_for", null, OptionTypes.DistributionOrOff),
+            CrashAfter = section.Read("crash_after", null, OptionTypes.DistributionOrOff),
+            Echo = section.Read("echo", false, OptionTypes.Boolean),
+        };
+    }
+}

@@ -1,0 +1,113 @@
+namespace MesosMock.Configuration.Keys;
+
+/// <summary>Reads one <c>[[fault]]</c> table.</summary>
+internal static class FaultReader
+{
+    private const string ParameterPrefix = "parameters.";
+
+    private static readonly OptionType<string> Id = OptionTypes.Text(
+        "the id of a fault, such as \"update.duplicate\"",
+        text => text.Length > 0 && text.All(IsIdCharacter)
+            ? null
+            : $"\"{text}\" is not the id of a fault");
+
+    private static readonly OptionType<string?> Target = OptionTypes.OptionalText(
+        "a selector such as \"agent(S2)\", or \"\" for whatever the fault applies to");
+
+    private static readonly OptionType<string> Mode = OptionTypes.Text(TextTypes.Mode) with
+    {
+        Takes = value => value is TomlString or TomlInteger,
+    };
+
+    private static readonly OptionType<int?> Max = OptionTypes.OrWord(
+        OptionTypes.Integer(1, int.MaxValue), "off", value => (int?)value);
+
+    /// <summary>Any single value; the catalogue checks parameters.</summary>
+    private static readonly OptionType<string> Parameter =
+        OptionTypes.Text("a string, a number, true or false", _ => null) with
+        {
+            Takes = value => TomlText.TextOf(value) is not null,
+        };
+
+    public static FaultOptions Read(SectionReader section)
+    {
+        var fault = new FaultOptions { Fault = section.ReadRequired("fault", "", Id) };
+        foreach (var setting in FaultSettings.InFiles)
+        {
+            fault = Read(section, fault, setting);
+        }
+
+        var parameters = section.Section("parameters");
+        fault = fault with { Parameters = parameters.ReadAll("", Parameter) };
+        if (!parameters.HasProblem)
+        {
+            Check(fault, section, parameters);
+        }
+
+        return fault;
+    }
+
+    /// <summary>The keys that all faults have, with the values of this one.</summary>
+    public static IReadOnlyList<ConfigurationRow> RowsOf(FaultOptions fault)
+    {
+        var report = new ConfigurationReport(null, null, []);
+        foreach (var setting in FaultSettings.InFiles)
+        {
+            _ = Read(new(report, "", null), fault, setting);
+        }
+
+        return report.Rows;
+    }
+
+    private static FaultOptions Read(
+        SectionReader section, FaultOptions fault, FaultSetting setting)
+    {
+        return setting switch
+        {
+            FaultSetting<bool> one => Set(one, OptionTypes.Boolean),
+            FaultSetting<double> one => Set(one, OptionTypes.Ratio),
+            FaultSetting<int> one => Set(one, OptionTypes.Integer(0, int.MaxValue)),
+            FaultSetting<int?> one => Set(one, Max),
+            FaultSetting<TimeSpan> one => Set(one, OptionTypes.Duration),
+            FaultSetting<TimeSpan?> { Key: "for" } one => Set(one, OptionTypes.IntervalOrOff),
+            FaultSetting<TimeSpan?> one => Set(one, OptionTypes.DurationOrOff),
+            FaultSetting<DurationDistribution?> one => Set(one, OptionTypes.DistributionOrOff),
+            FaultSetting<string> { Key: "mode" } one => Set(one, Mode),
+            FaultSetting<string> one => Set(one, Target!), // patterns do not tell string? apart
+            _ => throw new InvalidOperationException($"{setting.Key} has no type in files."),
+        };
+
+        FaultOptions Set<T>(FaultSetting<T> one, OptionType<T> type) =>
+            one.Set(fault, section.Read(one.Key, one.Get(fault), type));
+    }
+
+    /// <summary>Checks the fault against the catalogue, after its values were valid.</summary>
+    private static void Check(
+        FaultOptions fault, SectionReader section, SectionReader parameters)
+    {
+        if (fault.Fault.Length == 0)
+        {
+            return;
+        }
+
+        foreach (var problem in FaultCatalogue.Check(fault))
+        {
+            var message = problem.Given is { } given
+                ? problem.Message + NearestName.Suggest(given, problem.Known ?? [])
+                : problem.Message;
+            if (problem.Key.StartsWith(ParameterPrefix, StringComparison.Ordinal))
+            {
+                parameters.Problem(problem.Key[ParameterPrefix.Length..], message);
+            }
+            else
+            {
+                section.Problem(problem.Key, message);
+            }
+        }
+    }
+
+    private static bool IsIdCharacter(char character)
+    {
+        return char.IsAsciiLetterOrDigit(character) || character is '.' or '-' or '_';
+    }
+}

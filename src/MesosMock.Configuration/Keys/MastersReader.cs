@@ -1,0 +1,60 @@
+namespace MesosMock.Configuration.Keys;
+
+/// <summary>Reads how many masters there are, and their ports: keys of <c>[master]</c>.</summary>
+internal static class MastersReader
+{
+    private const string CountKey = "count";
+    private const string PortsKey = "ports";
+
+    private static readonly OptionType<int> Count =
+        OptionTypes.Integer(1, ClusterOptions.MastersMax);
+
+    private static readonly OptionType<IReadOnlyList<int>> Ports = OptionTypes.List(
+        OptionTypes.Port, "a list of ports, one for each master, such as [5050, 5060, 5070]");
+
+    public static MasterServerOptions Read(SectionReader section, MasterServerOptions server)
+    {
+        var count = section.Read(CountKey, 1 + server.Cluster.FollowerPorts.Count, Count);
+        var ports = section.Read(PortsKey, [], Ports);
+        if (ports.Count == 0)
+        {
+            var step = server.Port == 0 ? 0 : 1;
+            ports = [.. Enumerable.Range(0, count).Select(i => server.Port + (i * step))];
+            if (ports[^1] > ushort.MaxValue)
+            {
+                section.Problem(CountKey, $"needs {count} ports from {server.Port} on; see ports");
+            }
+        }
+        else if (FindProblem(ports, count) is { } problem)
+        {
+            section.Problem(PortsKey, problem);
+        }
+        else if (section.HasFlag("port"))
+        {
+            // The flag outranks the file; 0 asks that no port is fixed.
+            ports = [server.Port, .. ports.Skip(1).Select(port => server.Port == 0 ? 0 : port)];
+        }
+
+        return server with
+        {
+            Port = ports[0],
+            Cluster = server.Cluster with { Port = ports[0], FollowerPorts = [.. ports.Skip(1)] },
+        };
+    }
+
+    private static string? FindProblem(IReadOnlyList<int> ports, int count)
+    {
+        if (ports.Count > ClusterOptions.MastersMax)
+        {
+            return $"has {ports.Count} ports; allowed: at most {ClusterOptions.MastersMax}";
+        }
+
+        if (count > 1 && count != ports.Count)
+        {
+            return $"has {ports.Count} ports, and {CountKey} is {count}; one of the two is enough";
+        }
+
+        var twice = ports.FirstOrDefault(port => port > 0 && ports.Count(port.Equals) > 1);
+        return twice > 0 ? $"has {twice} twice" : null;
+    }
+}

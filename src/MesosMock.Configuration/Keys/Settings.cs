@@ -1,0 +1,107 @@
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Configuration.Keys;
+
+/// <summary>The configuration of a run, from file and flags.</summary>
+internal sealed record Settings
+{
+    /// <summary>The server with its cluster.</summary>
+    public MasterServerOptions Server { get; init; } = new();
+
+    public ClusterOptions Cluster
+    {
+        get => Server.Cluster;
+        init => Server = Server with { Cluster = value };
+    }
+
+    /// <summary>Whether to run without the console. Flag <c>--headless</c>.</summary>
+    public bool IsHeadless { get; init; }
+
+    /// <summary>The file that gets the port. Flag <c>--port-file</c>.</summary>
+    /// <value>A path. Default null: none.</value>
+    public string? PortFile { get; init; }
+
+    /// <summary>Whether to print where the mock listens as JSON. Flag <c>--json</c>.</summary>
+    public bool PrintsJson { get; init; }
+
+    /// <summary>The mildest finding that makes the exit code 1. Flag <c>--fail-on</c>.</summary>
+    /// <value>Default null: none does.</value>
+    public Severity? FailOn { get; init; }
+
+    /// <summary>Whether to run the demo framework as well. Command <c>demo</c>.</summary>
+    public bool IsDemo { get; init; }
+
+    /// <summary>Whether the agents are those of a saved state.</summary>
+    public bool IsCopy { get; init; }
+
+    /// <summary>The configuration file.</summary>
+    /// <value>A path. Default null: none.</value>
+    public string? File { get; init; }
+
+    /// <summary>The process whose end ends the run; null for none.</summary>
+    public int? ExitWith { get; init; }
+
+    /// <summary>The keys from file and flags.</summary>
+    public IReadOnlyList<ConfigurationRow> Rows { get; init; } = [];
+
+    /// <summary>The warnings about the configuration, which a console would hide.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>Reads file and flags again.</summary>
+    /// <value>Default null: no file.</value>
+    public Func<LoadedConfiguration>? Read { get; init; }
+
+    public LogSettings Log { get; init; } = new();
+
+    public ConsoleSettings Console { get; init; } = new();
+}
+
+/// <summary>The console: the tables <c>[console]</c> and <c>[keys]</c> with their flags.</summary>
+internal sealed record ConsoleSettings
+{
+    /// <summary>Name or path of the theme. Flag <c>--theme</c>.</summary>
+    public string Theme { get; init; } = "terminal";
+
+    /// <summary>Maximum frames per second; keys are handled at once.</summary>
+    public int FramesPerSecondMax { get; init; } = 10;
+
+    /// <summary>Lines by the key that runs them.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> Keys { get; init; } = [];
+
+    /// <summary>Whether to draw ASCII only. Flag <c>--ascii</c>.</summary>
+    public bool IsAscii { get; init; }
+
+    /// <summary>Colours. Flag <c>--color</c>.</summary>
+    /// <value>Default null: as supported by the terminal.</value>
+    public ColorDepth? Color { get; init; }
+
+    /// <summary>Whether the console allows no actions. Flag <c>--read-only</c>.</summary>
+    public bool IsReadOnly { get; init; }
+
+    /// <summary>
+    /// Whether a guard restores the terminal after SIGKILL. Flag <c>--no-guard</c>.
+    /// </summary>
+    public bool IsGuarded { get; init; } = true;
+}
+
+/// <summary>Log settings: the table <c>[log]</c>.</summary>
+internal sealed record LogSettings
+{
+    /// <summary>Log file; a new one starts every day and after 100 MB.</summary>
+    /// <value>A path. Default null: no file.</value>
+    public string? File { get; init; }
+
+    /// <summary>Minimum level of log entries. Flag <c>--log-level</c>.</summary>
+    public LogLevel Level { get; init; } = LogLevel.Information;
+}
+
+/// <summary>The result of reading a configuration.</summary>
+/// <param name="Settings">The settings; null if there are problems.</param>
+/// <param name="Rows">All keys with value and origin.</param>
+/// <param name="Problems">The problems, one line each.</param>
+/// <param name="Warnings">The warnings, one line each.</param>
+internal sealed record LoadedConfiguration(
+    Settings? Settings,
+    IReadOnlyList<ConfigurationRow> Rows,
+    IReadOnlyList<string> Problems,
+    IReadOnlyList<string> Warnings);

@@ -1,0 +1,320 @@
+using System.Net;
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Configuration.Keys;
+
+/// <summary>Reads the settings from the root table of a file and from flags.</summary>
+internal static class SettingsReader
+{
+    /// <summary>The word for a value that another key has.</summary>
+    public const string Same = "same";
+
+    private const string AgentPortKey = "agent_port";
+
+    private static readonly OptionType<long?> Seed =
+        OptionTypes.OrWord(OptionTypes.Long(0, long.MaxValue), "random", value => (long?)value);
+
+    // The words of the original tool.
+    private static readonly (string Word, LogLevel Meaning)[] Levels =
+    [
+        ("panic", LogLevel.Critical),
+        ("fatal", LogLevel.Critical),
+        ("error", LogLevel.Error),
+        ("warn", LogLevel.Warning),
+        ("info", LogLevel.Information),
+        ("debug", LogLevel.Debug),
+        ("trace", LogLevel.Trace),
+    ];
+
+    private static readonly OptionType<LogLevel> Level = OptionTypes.Choice(Levels);
+
+    private static readonly OptionType<CapacityMode> Capacity = OptionTypes.Choice(
+        ("infinite", CapacityMode.Infinite), ("finite", CapacityMode.Finite));
+
+    private static readonly OptionType<string> Version = OptionTypes.Text(
+        "numbers with dots, such as \"1.11.0\"",
+        text => System.Version.TryParse(text, out _) ? null : $"\"{text}\" is not a version");
+
+    private static readonly OptionType<string> Hostname = OptionTypes.Text(
+        "a host name such as \"localhost\"",
+        text => Uri.CheckHostName(text) == UriHostNameType.Unknown
+            ? $"\"{text}\" is not a host name"
+            : null);
+
+    private static readonly OptionType<IReadOnlyList<string>> Hosts = OptionTypes.List(
+        Hostname, "a list of host names or addresses without ports, such as [\"mock\"]");
+
+    private static readonly OptionType<IReadOnlyList<string>> IgnoredRules = OptionTypes.List(
+        OptionTypes.Text("a rule", text => LintCatalogue.FindProblem(text.Split('@')[0])),
+        "a list of RULE or RULE@FRAMEWORK, such as [\"OFFER-HELD\", \"SUB-*@spark*\"]");
+
+    private static readonly OptionType<string> ThemeName = OptionTypes.Text(
+        TextTypes.Text(
+            $"{string.Join(", ", ThemeNames.All)}, or the path of a file",
+            name => ThemeNames.All.Contains(name) || ThemeNames.IsPath(name)
+                ? null
+                : $"unknown theme \"{name}\"") with
+        {
+            Words = ThemeNames.All,
+        });
+
+    private static readonly OptionType<string> CommandLine = OptionTypes.Text(
+        "a command line", text => string.IsNullOrWhiteSpace(text) ? "is empty" : null);
+
+    private static readonly OptionType<IPAddress?> OptionalIp =
+        OptionTypes.OrWord(OptionTypes.IpAddress, Same, value => value);
+
+    private static readonly OptionType<int?> AgentPort =
+        OptionTypes.OrWord(OptionTypes.Port, "off", value => (int?)value);
+
+    private static readonly OptionType<int?> OptionalPort =
+        OptionTypes.OrWord(OptionTypes.Port, Same, value => (int?)value);
+
+    // A header takes only these characters. Listings of the configuration hide the token.
+    private static readonly OptionType<string?> Token = OptionTypes.OptionalText(
+        "visible ASCII letters without spaces, or \"\"",
+        text => text.All(character => character is > ' ' and <= '~')
+            ? null
+            : "has a character that no header takes") with
+    {
+        Format = value => value is null ? "\"\"" : "\"***\"",
+    };
+
+    /// <summary>The words for the level of the log.</summary>
+    public static IEnumerable<string> LevelNames => Levels.Select(level => level.Word);
+
+    /// <summary>Reads the settings.</summary>
+    /// <param name="report">Collects the results.</param>
+    /// <param name="table">The root table; null if there is no file.</param>
+    /// <param name="agents">Agents of a saved state, which replace all others.</param>
+    /// <param name="defaults">The values of keys that are not given; null for the usual ones.
+    /// </param>
+    /// <returns>The settings; only valid if the report has no problems.</returns>
+    public static Settings Read(
+        ConfigurationReport report,
+        TomlTable? table,
+        IReadOnlyList<AgentGroupOptions>? agents,
+        MasterServerOptions? defaults = null)
+    {
+        var root = new SectionReader(report, "", table);
+        var server = ReadRoot(root, defaults ?? new());
+        var log = ReadLog(root.Section("log"));
+        var master = root.Section("master");
+        server = ReadMaster(master, server);
+        server = MastersReader.Read(master, server);
+        server = AuthenticationReader.Read(master, server);
+        server = AuthorizationReader.Read(master, server);
+        server = server with { Cluster = MasterFlagsReader.Read(master, server.Cluster) };
+        server = ZooKeeperReader.Read(master, server);
+        server = TlsReader.Read(root.Section("tls"), server);
+
+        // In a real cluster what is used is gone.
+        var mesos = root.Section("mesos");
+        var cluster = ReadMesos(root, mesos, agents is null
+            ? server.Cluster
+            : server.Cluster with { Capacity = CapacityMode.Finite });
+        if (agents is not null)
+        {
+            agents =
+            [
+                .. agents.Select(group =>
+                    AgentGroupReader.WithoutSavedAddress(group, cluster.AgentPort)),
+            ];
+            cluster = cluster with { Agents = agents };
+            root.Ignore(["agents"], AgentGroupReader.Replaced);
+            mesos.Ignore(AgentGroupReader.SingleKeys, AgentGroupReader.Replaced);
+            AgentGroupReader.Show(report, agents);
+        }
+
+        CheckListeners(root, cluster);
+        cluster = EmulationReader.Read(root.Section("emulation"), cluster) with
+        {
+            Faults = [.. root.Sections("fault").Select(FaultReader.Read)],
+            TaskRules = [.. root.Sections("task_rule").Select(TaskRuleReader.Read)],
+            ExecutorRules =
+                [.. root.Sections("executor_rule").Select(ExecutorRuleReader.Read)],
+        };
+        CheckCounts(root, cluster);
+        server = ReadControl(root.Section("control"), server with { Cluster = cluster });
+        server = ReadJournal(root.Section("journal"), server);
+        server = server with { Lint = ReadLint(root.Section("lint")) };
+        var console = ReadConsole(root.Section("console"), root.Section("keys"));
+        root.Finish();
+        return new() { Server = server, Log = log, Console = console };
+    }
+
+    private static MasterServerOptions ReadRoot(SectionReader root, MasterServerOptions server)
+    {
+        // A short random seed is easier to type than one with 19 digits.
+        var seed = root.Read("seed", null, Seed) ?? Random.Shared.Next();
+        var address = root.Read("ip", server.Address, OptionTypes.IpAddress);
+        root.WarnOfOverriddenVariable("ip", $"{address}");
+        var port = root.Read("port", server.Port, OptionTypes.Port);
+        var cluster = root.Read("realistic", false, OptionTypes.Boolean)
+            ? server.Cluster.AsRealistic()
+            : server.Cluster;
+        return server with
+        {
+            Address = address,
+            Port = port,
+            Cluster = cluster with
+            {
+                Seed = (ulong)seed,
+                Ip = $"{address}",
+                Port = port,
+                Hostname = root.Read("hostname", cluster.Hostname, Hostname),
+                AgentPort = root.Read(AgentPortKey, cluster.AgentPort, AgentPort),
+                AllowTaskDirectives = root.Read(
+                    "allow_task_directives", cluster.AllowTaskDirectives, OptionTypes.Boolean),
+            },
+            Speed = root.Read("speed", server.Speed, OptionTypes.Number(0.001, 10_000)),
+        };
+    }
+
+    private static LogSettings ReadLog(SectionReader section)
+    {
+        var defaults = new LogSettings();
+        return new()
+        {
+            File = section.Read("file", defaults.File, OptionTypes.File),
+            Level = section.Read("level", defaults.Level, Level),
+        };
+    }
+
+    private static MasterServerOptions ReadMaster(
+        SectionReader section, MasterServerOptions server)
+    {
+        var cluster = server.Cluster;
+        cluster = cluster with
+        {
+            Version = section.Read("version", cluster.Version, Version),
+            Region = section.Read("region", cluster.Region, AgentGroupReader.DomainName),
+            Zone = section.Read("zone", cluster.Zone, AgentGroupReader.DomainName),
+            HeartbeatInterval = section.Read(
+                "heartbeat_interval", cluster.HeartbeatInterval, OptionTypes.Interval),
+            AllocationInterval = section.Read(
+                "allocation_interval", cluster.AllocationInterval, OptionTypes.Interval),
+            OfferTimeout = section.Read(
+                "offer_timeout", cluster.OfferTimeout, OptionTypes.IntervalOrOff),
+            FilterGpuResources = section.Read(
+                "filter_gpu_resources", cluster.FilterGpuResources, OptionTypes.Boolean),
+        };
+        AgentGroupReader.CheckDomain(section, cluster.Region, cluster.Zone);
+        return server with
+        {
+            Cluster = cluster,
+            IsContentTypeLenient = section.Read(
+                "lenient_content_type", server.IsContentTypeLenient, OptionTypes.Boolean),
+            IsJsonpEnabled = section.Read("jsonp", server.IsJsonpEnabled, OptionTypes.Boolean),
+            BodyBytesMax = section.Read(
+                "max_body_bytes", server.BodyBytesMax, OptionTypes.Long(1, 1L << 30)),
+            StreamBacklogBytesMax = section.Read(
+                "max_stream_backlog_bytes",
+                server.StreamBacklogBytesMax,
+                OptionTypes.Long(1, 1L << 36)),
+        };
+    }
+
+    private static ClusterOptions ReadMesos(
+        SectionReader root, SectionReader section, ClusterOptions cluster)
+    {
+        var single = AgentGroupReader.ReadSingle(section, cluster);
+        var groups = root.Sections("agents");
+        if (groups.Count > 0)
+        {
+            section.Ignore(AgentGroupReader.SingleKeys, "there are [[agents]] groups");
+        }
+
+        return cluster with
+        {
+            Capacity = section.Read("capacity", cluster.Capacity, Capacity),
+            Agents = groups.Count == 0
+                ? [single]
+                : [.. groups.Select(group => AgentGroupReader.Read(group, cluster))],
+        };
+    }
+
+    private static void CheckCounts(SectionReader root, ClusterOptions cluster)
+    {
+        var all = cluster.Agents.Sum(group => (long)group.Count);
+        if (all > AgentGroupReader.CountMax)
+        {
+            root.Problem(
+                "agents", $"has {all} agents in all; allowed: up to {AgentGroupReader.CountMax}");
+        }
+
+        if (cluster.Faults.Count > FaultRules.AliveMax)
+        {
+            root.Problem(
+                "fault",
+                $"has {cluster.Faults.Count} tables; allowed: up to {FaultRules.AliveMax}");
+        }
+    }
+
+    /// <summary>Each agent that listens needs a port and a socket of this computer.</summary>
+    private static void CheckListeners(SectionReader root, ClusterOptions cluster)
+    {
+        var count = cluster.Agents.Sum(group => (long)group.Count);
+        if (cluster.AgentPort is { } first
+            && Math.Min(ClusterOptions.ListeningAgentsMax, 65536 - first) is var most
+            && count > most)
+        {
+            root.Problem(
+                AgentPortKey,
+                $"is for at most {most} agents, and there are {count}; allowed: \"off\"");
+        }
+
+        if (cluster is { AgentPort: > 0 and var start }
+            && cluster.Agents.All(group => group is { Ip: null, Port: null })
+            && cluster.FollowerPorts.FirstOrDefault(port => port >= start && port < start + count)
+                is > 0 and var taken)
+        {
+            root.Problem(
+                AgentPortKey,
+                $"an agent and a master would both have port {taken}; move it, or [master] ports");
+        }
+    }
+
+    private static MasterServerOptions ReadControl(
+        SectionReader section, MasterServerOptions server) => server with
+        {
+            IsControlEnabled = section.Read(
+                "enabled", server.IsControlEnabled, OptionTypes.Boolean),
+            ControlAddress = section.Read("ip", server.ControlAddress, OptionalIp),
+            ControlPort = section.Read("port", server.ControlPort, OptionalPort),
+            ControlToken = section.Read("token", server.ControlToken, Token),
+            ControlHosts = section.Read("hosts", server.ControlHosts, Hosts),
+            IsControlReadOnly = section.Read(
+                "read_only", server.IsControlReadOnly, OptionTypes.Boolean),
+        };
+
+    private static MasterServerOptions ReadJournal(
+        SectionReader section, MasterServerOptions server) => server with
+        {
+            JournalFile = section.Read("file", server.JournalFile, OptionTypes.File),
+            JournalEntriesMax = section.Read(
+                "keep", server.JournalEntriesMax, OptionTypes.Integer(1, 10_000_000)),
+        };
+
+    private static LintOptions ReadLint(SectionReader section)
+    {
+        var defaults = new LintOptions();
+        return new()
+        {
+            IsEnabled = section.Read("enabled", defaults.IsEnabled, OptionTypes.Boolean),
+            Ignore = section.Read("ignore", defaults.Ignore, IgnoredRules),
+        };
+    }
+
+    private static ConsoleSettings ReadConsole(SectionReader section, SectionReader keys)
+    {
+        var defaults = new ConsoleSettings();
+        return new()
+        {
+            Theme = section.Read("theme", defaults.Theme, ThemeName),
+            FramesPerSecondMax = section.Read(
+                "fps", defaults.FramesPerSecondMax, OptionTypes.Integer(1, 60)),
+            Keys = keys.ReadAll("", CommandLine),
+        };
+    }
+}

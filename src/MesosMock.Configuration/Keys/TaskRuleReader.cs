@@ -1,0 +1,72 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Configuration.Keys;
+
+/// <summary>Reads one <c>[[task_rule]]</c> table.</summary>
+internal static class TaskRuleReader
+{
+    private static readonly string[] EndStates =
+    [
+        .. new[]
+        {
+            TaskState.Finished, TaskState.Failed, TaskState.Killed, TaskState.Error,
+            TaskState.Lost, TaskState.Dropped, TaskState.Unreachable, TaskState.Gone,
+            TaskState.GoneByOperator,
+        }.Select(EnumNames<TaskState>.ShortName),
+    ];
+
+    private static readonly OptionType<string> Match =
+        OptionTypes.Text("a selector of tasks such as \"task(web-*)\"", _ => null);
+
+    private static readonly OptionType<string> Reason =
+        OptionTypes.Text(TextTypes.Reason.To(EnumNames<TaskStatusReason>.Name));
+
+    public static TaskRuleOptions Read(SectionReader section)
+    {
+        var match = section.ReadRequired("match", "all", Match);
+        if (!Selector.TryParse(match, out _, out var error))
+        {
+            section.Problem("match", error);
+        }
+
+        var runFor = section.Read("run_for", null, OptionTypes.DistributionOrOff);
+
+        var ends = section.Section("end");
+        var end = ends.ReadAll(0, OptionTypes.Ratio);
+        EmulationReader.CheckSum(
+            ends, [.. end.Select(share => share.Key)], end.Sum(share => share.Value));
+
+        var reasons = section.Section("reason");
+        var reason = reasons.ReadAll("", Reason);
+        return new()
+        {
+            Match = match,
+            RunFor = runFor,
+            End = ByState(ends, end),
+            Reason = ByState(reasons, reason),
+        };
+    }
+
+    private static List<KeyValuePair<string, T>> ByState<T>(
+        SectionReader section, IReadOnlyList<KeyValuePair<string, T>> entries)
+    {
+        var named = new List<KeyValuePair<string, T>>();
+        foreach (var (key, value) in entries)
+        {
+            var state = EnumNames<TaskState>.TryParse(key, out var known)
+                ? EnumNames<TaskState>.ShortName(known)
+                : key;
+            if (!EndStates.Contains(state, StringComparer.Ordinal))
+            {
+                section.Problem(
+                    key,
+                    $"is not an end state; allowed: {string.Join(", ", EndStates)}"
+                        + NearestName.Suggest(state, EndStates));
+            }
+
+            named.Add(new(state, value));
+        }
+
+        return named;
+    }
+}

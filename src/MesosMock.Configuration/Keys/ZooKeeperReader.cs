@@ -1,0 +1,63 @@
+using MesosMock.Server.ZooKeeper;
+
+namespace MesosMock.Configuration.Keys;
+
+/// <summary>Reads the keys of <c>[master]</c> that concern ZooKeeper.</summary>
+internal static class ZooKeeperReader
+{
+    private const string UrlKey = "zk";
+    private const string TimeoutKey = "zk_session_timeout";
+
+    private static readonly OptionType<string?> Url = OptionTypes.OptionalText(
+        "a URL such as \"zk://host:2181/mesos\", \"file://\" and a file that has one, or \"\"",
+        text => text.Length == 0 || IsFile(text) ? null : FindProblem(text)) with
+    {
+        Format = value => TomlText.Quote(value is null ? "" : Shown(value)),
+    };
+
+    public static MasterServerOptions Read(SectionReader section, MasterServerOptions server)
+    {
+        var given = section.Read(UrlKey, server.ZooKeeper, Url);
+        var timeout = section.Read(
+            TimeoutKey,
+            server.ZooKeeperSessionTimeout,
+            OptionTypes.Between(TimeSpan.FromMilliseconds(1), TimeSpan.FromDays(1)));
+        List<KeyValuePair<string, string>> flags = [.. server.Cluster.HostFlags];
+        if (given is not null)
+        {
+            flags.Add(new(UrlKey, Shown(given)));
+        }
+
+        if (timeout != server.ZooKeeperSessionTimeout)
+        {
+            flags.Add(new(TimeoutKey, MasterFlags.Print(timeout)));
+        }
+
+        return server with
+        {
+            ZooKeeper = given is not null && IsFile(given) ? ReadFile(section, given) : given,
+            ZooKeeperSessionTimeout = timeout,
+            Cluster = server.Cluster with { HostFlags = flags },
+        };
+    }
+
+    private static bool IsFile(string text) =>
+        text.StartsWith(NamedFile.Scheme, StringComparison.Ordinal);
+
+    private static string? FindProblem(string text) =>
+        ZooKeeperUrl.TryParse(text, out _, out var problem) ? null : problem;
+
+    private static string Shown(string given) =>
+        ZooKeeperUrl.TryParse(given, out var url, out _) ? url.ToString() : given;
+
+    private static string? ReadFile(SectionReader section, string name)
+    {
+        var file = NamedFile.Read(section, UrlKey, name);
+        if (file is not null && FindProblem(file.Text) is { } problem)
+        {
+            section.Problem(UrlKey, $"the URL in {file.Path}: {problem}");
+        }
+
+        return file?.Text.Trim();
+    }
+}

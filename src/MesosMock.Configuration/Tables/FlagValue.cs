@@ -1,0 +1,34 @@
+namespace MesosMock.Configuration.Tables;
+
+/// <summary>A command-line flag that overrides a key of the file.</summary>
+/// <param name="Key">Path of the key, such as <c>log.level</c>.</param>
+/// <param name="Flag">The flag, such as <c>--log-level</c>.</param>
+/// <param name="Text">The given value.</param>
+/// <param name="IsNumber">Whether the key is a number.</param>
+internal sealed record FlagValue(string Key, string Flag, string Text, bool IsNumber)
+{
+    /// <summary>Whether it only replaces the default, and not a value of the file.</summary>
+    public bool IsFallback { get; init; }
+
+    /// <summary>Why it cannot be used, unless something overrides it; null if it can.</summary>
+    public string? Problem { get; init; }
+
+    /// <summary>The value; a number may have any form of TOML, such as <c>0x13ba</c>.</summary>
+    public string Value
+    {
+        get
+        {
+            try
+            {
+                return (IsNumber
+                    ? TomlText.TextOf(TomlDocument.Parse($"x = {Text}").Root.Entries[0].Value)
+                    : null) ?? Text;
+            }
+            catch (Exception error) when (error is TomlSyntaxException or ArgumentException)
+            {
+                // Not a number. The type of the key reports the error.
+                return Text;
+            }
+        }
+    }
+}

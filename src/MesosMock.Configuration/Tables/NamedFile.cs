@@ -1,0 +1,48 @@
+namespace MesosMock.Configuration.Tables;
+
+/// <summary>A text file that a key of the configuration names.</summary>
+/// <param name="Path">Its path, as the process opens it.</param>
+/// <param name="Text">Its content, without a byte order mark.</param>
+internal sealed record NamedFile(string Path, string Text)
+{
+    /// <summary>What Mesos allows before a path.</summary>
+    public const string Scheme = "file://";
+
+    /// <summary>Reads the file, or reports why that is not possible.</summary>
+    /// <param name="section">The table of the key.</param>
+    /// <param name="key">The key.</param>
+    /// <param name="name">Its value: a path, with or without <c>file://</c> as in Mesos.</param>
+    /// <param name="isOfSecret">Whether the user may have written the secret instead.</param>
+    /// <returns>The file; null after a problem.</returns>
+    public static NamedFile? Read(
+        SectionReader section, string key, string name, bool isOfSecret = false)
+    {
+        var path = Resolve(section, key, name);
+        try
+        {
+            var text = TextFile.Decode(InputFile.Read(path));
+            return new(path, text.TrimStart('\uFEFF'));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException
+            or FormatException or ArgumentException)
+        {
+            var shown = isOfSecret && !LooksLikePath(name) ? "names a file, and that" : path;
+            section.Problem(key, $"{shown} {InputFile.DescribeError(path, error)}");
+            return null;
+        }
+    }
+
+    /// <summary>Whether a value is JSON text, which Mesos takes in place of some files.</summary>
+    public static bool IsJson(string value) => value.AsSpan().TrimStart() is ['{' or '[', ..];
+
+    /// <summary>The path that a key means: one in a file is relative to that file.</summary>
+    public static string Resolve(SectionReader section, string key, string name) =>
+        System.IO.Path.Combine(
+            section.FolderOf(key),
+            name.StartsWith(Scheme, StringComparison.Ordinal) ? name[Scheme.Length..] : name);
+
+    private static bool LooksLikePath(string name) =>
+        name is ['/', ..] or ['.', '/', ..]
+        || name.StartsWith(Scheme, StringComparison.Ordinal)
+        || System.IO.Path.GetExtension(name) is ".json" or ".txt" or ".key";
+}

@@ -1,0 +1,59 @@
+namespace MesosMock.Configuration.Toml;
+
+/// <summary>Reads the files that a user names.</summary>
+internal static class InputFile
+{
+    /// <summary>Maximum size of a configuration file.</summary>
+    public const int BytesMax = 16 << 20;
+
+    /// <summary>Reads a file up to a size.</summary>
+    /// <exception cref="IOException">It is larger, or cannot be read.</exception>
+    public static byte[] Read(string path, int bytesMax = BytesMax)
+    {
+        using var stream = File.OpenRead(path);
+        return ReadAll(stream, bytesMax);
+    }
+
+    /// <inheritdoc cref="Read"/>
+    public static byte[] ReadAll(Stream stream, int bytesMax = BytesMax)
+    {
+        // A device or a pipe has no length, and may be endless.
+        var length = stream.CanSeek ? stream.Length : 0;
+        using var content = new MemoryStream(length <= bytesMax ? (int)length : throw TooLarge());
+        var buffer = new byte[65536];
+        for (var count = stream.Read(buffer); count > 0; count = stream.Read(buffer))
+        {
+            content.Write(buffer, 0, count);
+            if (content.Length > bytesMax)
+            {
+                throw TooLarge();
+            }
+        }
+
+        return content.Length == content.Capacity ? content.GetBuffer() : content.ToArray();
+
+        IOException TooLarge() => new($"it is larger than {bytesMax} bytes");
+    }
+
+    /// <summary>Tells why a file cannot be read.</summary>
+    public static string DescribeError(string path, Exception error)
+    {
+        return "cannot be read: " + error switch
+        {
+            _ when Directory.Exists(path) => "it is a directory",
+            FileNotFoundException => "there is no such file" + NearestFile(path),
+            DirectoryNotFoundException => "there is no such file",
+            UnauthorizedAccessException => "permission denied",
+            _ => error.Message,
+        };
+    }
+
+    /// <summary>Suggests a file with a similar name.</summary>
+    private static string NearestFile(string path)
+    {
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path)) ?? ".";
+        var names = Directory.EnumerateFiles(folder, "*", new EnumerationOptions())
+            .Take(1_000).Select(Path.GetFileName);
+        return NearestName.Suggest(Path.GetFileName(path), names.OfType<string>());
+    }
+}

@@ -1,0 +1,74 @@
+using System.Text;
+
+namespace MesosMock.Configuration.Toml;
+
+/// <summary>Reads and writes text files in UTF-8, or UTF-16 as on Windows.</summary>
+internal static class TextFile
+{
+    private static readonly Encoding[] Encodings =
+    [
+        // UTF-32 first, because its byte order mark starts with that of UTF-16.
+        new UTF32Encoding(bigEndian: false, byteOrderMark: true, throwOnInvalidCharacters: true),
+        new UnicodeEncoding(bigEndian: false, byteOrderMark: true, throwOnInvalidBytes: true),
+        new UnicodeEncoding(bigEndian: true, byteOrderMark: true, throwOnInvalidBytes: true),
+        new UTF8Encoding(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true),
+    ];
+
+    private static readonly Encoding Plain =
+        new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
+
+    /// <summary>Decodes a file; a byte order mark stays in the text. Old Mac line ends become
+    /// newlines.</summary>
+    /// <exception cref="FormatException">The bytes are not text.</exception>
+    public static string Decode(byte[] bytes)
+    {
+        var encoding = EncodingOf(bytes);
+        try
+        {
+            var text = encoding.GetString(bytes);
+            return text.Contains('\n') ? text : text.Replace('\r', '\n');
+        }
+        catch (DecoderFallbackException error)
+        {
+            var good = bytes.AsSpan(0, Math.Clamp(error.Index, 0, bytes.Length));
+            var line = good.Count((byte)'\n') + 1;
+            throw new FormatException(
+                $"line {line} is not UTF-8; save the file in that encoding", error);
+        }
+    }
+
+    /// <summary>Encodes a text like the previous file, with the same line ends.</summary>
+    public static byte[] Encode(string text, byte[] before)
+    {
+        var encoding = EncodingOf(before);
+        var isOfOldMac = !encoding.GetString(before).Contains('\n') && text.Contains('\n');
+        return encoding.GetBytes(isOfOldMac ? text.Replace('\n', '\r') : text);
+    }
+
+    /// <summary>Reads a file that is embedded in the assembly of a type.</summary>
+    public static byte[] ReadEmbedded(Type owner, string name)
+    {
+        using var stream = owner.Assembly.GetManifestResourceStream(name)
+            ?? throw new InvalidOperationException($"{name} is not embedded.");
+        var bytes = new byte[stream.Length];
+        stream.ReadExactly(bytes);
+        return bytes;
+    }
+
+    /// <summary>Finds the encoding of a text by its first bytes.</summary>
+    public static Encoding EncodingOf(ReadOnlySpan<byte> bytes)
+    {
+        foreach (var encoding in Encodings)
+        {
+            if (bytes.StartsWith(encoding.Preamble))
+            {
+                return encoding;
+            }
+        }
+
+        // Without a byte order mark, every second byte of English text is 0.
+        return bytes is [> 0, 0, > 0, 0, ..] ? Encodings[1]
+            : bytes is [0, > 0, 0, > 0, ..] ? Encodings[2]
+            : Plain;
+    }
+}

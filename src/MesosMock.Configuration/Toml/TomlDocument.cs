@@ -1,0 +1,94 @@
+using System.Text;
+
+namespace MesosMock.Configuration.Toml;
+
+/// <summary>
+/// A parsed TOML text with the positions of its values. All configuration is read with this type;
+/// only this folder uses the library behind it.
+/// </summary>
+internal sealed class TomlDocument
+{
+    /// <summary>Maximum nesting of tables and arrays.</summary>
+    public const int DepthMax = 200;
+
+    private static readonly UTF8Encoding StrictUtf8 = new(false, throwOnInvalidBytes: true);
+
+    private readonly List<int> _lineStarts = [0];
+
+    private TomlDocument(string text)
+    {
+        Text = text;
+        for (var at = text.IndexOf('\n'); at >= 0; at = text.IndexOf('\n', at + 1))
+        {
+            _lineStarts.Add(at + 1);
+        }
+
+        (Root, Mistakes) = TomlReader.Read(text);
+    }
+
+    /// <summary>The text, with comments and layout.</summary>
+    public string Text { get; }
+
+    /// <summary>The readable content; values with an error are
+    /// <see cref="TomlUnreadable"/>.</summary>
+    public TomlTable Root { get; }
+
+    /// <summary>Syntax errors, in the order of the text.</summary>
+    public IReadOnlyList<TomlMistake> Mistakes { get; }
+
+    /// <summary>Parses a text as far as possible.</summary>
+    public static TomlDocument Read(string text) => new(text);
+
+    /// <summary>Parses the bytes of a file.</summary>
+    /// <exception cref="TomlSyntaxException">The bytes are not TOML in UTF-8.</exception>
+    public static TomlDocument Parse(ReadOnlySpan<byte> bytes)
+    {
+        try
+        {
+            return Parse(StrictUtf8.GetString(bytes));
+        }
+        catch (DecoderFallbackException error)
+        {
+            // The exception only has a byte offset; line and column are more useful.
+            var good = Encoding.UTF8.GetString(bytes[..Math.Max(0, error.Index)]);
+            throw new TomlSyntaxException(
+                "the text is not UTF-8", PositionOf(good, good.Length));
+        }
+    }
+
+    /// <summary>Parses a text.</summary>
+    /// <exception cref="TomlSyntaxException">The text is not TOML.</exception>
+    public static TomlDocument Parse(string text)
+    {
+        var document = new TomlDocument(text);
+        return document.Mistakes is [var first, ..]
+            ? throw new TomlSyntaxException(first.Message, document.PositionOf(first.Offset))
+            : document;
+    }
+
+    /// <summary>Line and column of an offset, as editors show them.</summary>
+    public (int Line, int Column) PositionOf(int offset)
+    {
+        var found = _lineStarts.BinarySearch(offset);
+        var line = found < 0 ? ~found - 1 : found;
+
+        // Editors do not show a byte order mark.
+        var mark = line == 0 && offset > 0 && Text.StartsWith('\uFEFF') ? 1 : 0;
+        return (line + 1, offset - _lineStarts[line] + 1 - mark);
+    }
+
+    private static (int Line, int Column) PositionOf(string text, int offset) => (
+        text.AsSpan(0, offset).Count('\n') + 1, offset - text.AsSpan(0, offset).LastIndexOf('\n'));
+}
+
+/// <summary>A syntax error.</summary>
+internal sealed record TomlMistake(int Offset, string Message);
+
+/// <summary>A text that is not valid TOML.</summary>
+/// <param name="message">The first error.</param>
+/// <param name="position">Its position.</param>
+internal sealed class TomlSyntaxException(string message, (int Line, int Column) position)
+    : Exception(message)
+{
+    public (int Line, int Column) Position => position;
+}

@@ -1,0 +1,197 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Configuration.Toml;
+
+/// <summary>Changes single values in a TOML text.</summary>
+internal static class TomlEditor
+{
+    /// <summary>Finds a value by its path.</summary>
+    /// <returns>The value; null if there is none.</returns>
+    public static TomlValue? Find(this TomlDocument document, params IReadOnlyList<string> path)
+    {
+        TomlValue? value = document.Root;
+        foreach (var key in path)
+        {
+            value = Child(value, key);
+        }
+
+        return value;
+    }
+
+    /// <summary>
+    /// Sets one value without other changes to the text. A missing key is added at the end of its
+    /// table, a missing table at the end of the document.
+    /// </summary>
+    /// <param name="document">The document, which does not change.</param>
+    /// <param name="path">Keys from the root, at least one.</param>
+    /// <param name="valueText">The value in TOML, such as <c>0.05</c>.</param>
+    /// <exception cref="TomlSyntaxException">The value is not one TOML value.</exception>
+    /// <exception cref="InvalidOperationException">The key cannot be added.</exception>
+    public static TomlDocument WithValue(
+        this TomlDocument document, IReadOnlyList<string> path, string valueText)
+    {
+        CheckIsOneValue(valueText);
+        if (InsertAtComment(document, path, valueText) is { } beside
+            && TomlDocument.Read(beside) is { Mistakes.Count: 0 } found
+            && found.Find(path) is not null)
+        {
+            return found;
+        }
+
+        var edited = TomlDocument.Parse(Edit(document, path, valueText));
+
+        // Check that the key did not land in another table.
+        return edited.Find(path) is { } value
+            && edited.Text[value.Span.Start..value.Span.End] == valueText
+            ? edited
+            : throw new InvalidOperationException(
+                $"There is no place for {TomlText.FormatKey(path)} in the document.");
+    }
+
+    private static TomlValue? Child(TomlValue? value, string key) =>
+        value is TomlTable table && table.TryGet(key, out var entry) ? entry.Value : null;
+
+    private static void CheckIsOneValue(string valueText)
+    {
+        const string Before = "x = ";
+        var probe = TomlDocument.Parse(Before + valueText);
+        var span = probe.Root.Entries[0].Value.Span;
+        if (probe.Root.Entries.Count != 1 || span != new TomlSpan(Before.Length, probe.Text.Length))
+        {
+            throw new TomlSyntaxException("more than one value", (1, span.End));
+        }
+    }
+
+    private static string Edit(
+        TomlDocument document, IReadOnlyList<string> path, string valueText)
+    {
+        if (document.Find(path) is { } present)
+        {
+            return Replace(document.Text, present, valueText);
+        }
+
+        var known = 0;
+        var table = document.Root;
+        while (known < path.Count - 1 && Child(table, path[known]) is TomlTable next)
+        {
+            table = next;
+            known++;
+        }
+
+        var isWhole = known == path.Count - 1;
+        var isInText = table.Insertion.Form != TomlInsertionForm.NewHeader;
+        return (isWhole && isInText) || table.Origin == TomlTableOrigin.Inline
+            ? Insert(document.Text, table.Insertion, path.Skip(known), valueText)
+            : AppendTable(document.Text, path, valueText);
+    }
+
+    /// <summary>Inserts a key below its comment, in files that list all keys as comments.</summary>
+    /// <returns>The text; null if there is no such comment, or the key exists.</returns>
+    private static string? InsertAtComment(
+        TomlDocument document, IReadOnlyList<string> path, string valueText)
+    {
+        if (document.Find(path) is not null
+            || document.Find([.. path.SkipLast(1)]) is not TomlTable table
+            || table.Origin != TomlTableOrigin.Header
+            || table.Insertion.Form == TomlInsertionForm.NewHeader)
+        {
+            return null;
+        }
+
+        var key = TomlText.FormatKey(path[^1]);
+        var start = EndOfLine(document.Text, table.Span.End);
+        var next = document.Text.IndexOf("\n[", start, StringComparison.Ordinal);
+        var comment = new Regex($@"\n[ \t]*#[ \t]*{Regex.Escape(key)}[ \t]*=").Match(
+            document.Text, start, (next < 0 ? document.Text.Length : next) - start);
+        return comment.Success
+            ? document.Text.Insert(
+                EndOfLine(document.Text, comment.Index + 1),
+                $"{NewlineOf(document.Text)}{key} = {valueText}")
+            : null;
+    }
+
+    private static string Replace(string text, TomlValue present, string valueText)
+    {
+        var isWrittenAsValue = present switch
+        {
+            TomlTable table =>
+                table.Origin == TomlTableOrigin.Inline && text[table.Span.Start] == '{',
+            TomlArray array => !array.IsOfHeaders,
+            _ => true,
+        };
+        return isWrittenAsValue
+            ? text[..present.Span.Start] + valueText + text[present.Span.End..]
+            : throw new InvalidOperationException("A table of several lines is not one value.");
+    }
+
+    private static string Insert(
+        string text, TomlInsertion insertion, IEnumerable<string> keys, string valueText)
+    {
+        var line = $"{insertion.Prefix}{TomlText.FormatKey(keys)} = {valueText}";
+        var newline = NewlineOf(text);
+        switch (insertion.Form)
+        {
+            case TomlInsertionForm.LineAfter:
+                return text.Insert(EndOfLine(text, insertion.Offset), newline + line);
+            case TomlInsertionForm.LineBefore:
+                return InsertBefore(text, insertion.Offset, line, newline);
+            case TomlInsertionForm.FirstInBraces:
+                return text.Insert(insertion.Offset, $" {line} ");
+            default:
+                return text.Insert(insertion.Offset, $", {line}");
+        }
+    }
+
+    /// <summary>Adds the first root key above the first header and its comment.</summary>
+    private static string InsertBefore(string text, int offset, string line, string newline)
+    {
+        if (offset == text.Length)
+        {
+            var isLineOpen = text.TrimStart('\uFEFF').Length > 0 && !text.EndsWith('\n');
+            return $"{text}{(isLineOpen ? newline : "")}{line}{newline}";
+        }
+
+        var start = StartOfLine(text, offset);
+        while (start > 0 && IsComment(text, StartOfLine(text, start - 1)))
+        {
+            start = StartOfLine(text, start - 1);
+        }
+
+        if (start == 0 && text.StartsWith('\uFEFF'))
+        {
+            start = 1;
+        }
+
+        return text.Insert(start, line + newline + newline);
+    }
+
+    private static bool IsComment(string text, int lineStart)
+    {
+        return text.AsSpan(lineStart).TrimStart("\uFEFF \t").StartsWith("#");
+    }
+
+    private static string AppendTable(string text, IReadOnlyList<string> path, string valueText)
+    {
+        var newline = NewlineOf(text);
+        var header = TomlText.FormatKey(path.SkipLast(1));
+        var before = text.Length == 0 ? "" : text.EndsWith('\n') ? newline : newline + newline;
+        return $"{text}{before}[{header}]{newline}"
+            + $"{TomlText.FormatKey([path[^1]])} = {valueText}{newline}";
+    }
+
+    private static int StartOfLine(string text, int offset) =>
+        text.AsSpan(0, offset).LastIndexOf('\n') + 1;
+
+    /// <summary>End of a line or of the text.</summary>
+    private static int EndOfLine(string text, int offset)
+    {
+        var length = text.AsSpan(offset).IndexOf('\n');
+        var end = length < 0 ? text.Length : offset + length;
+        return length > 0 && text[end - 1] == '\r' ? end - 1 : end;
+    }
+
+    private static string NewlineOf(string text)
+    {
+        return text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
+    }
+}

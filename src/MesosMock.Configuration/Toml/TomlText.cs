@@ -1,0 +1,111 @@
+using System.Globalization;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using Tomlyn.Helpers;
+using Tomlyn.Model;
+using Tomlyn.Syntax;
+
+namespace MesosMock.Configuration.Toml;
+
+/// <summary>Formats values as TOML.</summary>
+internal static class TomlText
+{
+    /// <summary>Formats a string on one line.</summary>
+    public static string Quote(string value) =>
+        TomlFormatHelper.ToString(value, TomlPropertyDisplayKind.Default);
+
+    /// <summary>Formats a key, with quotes and dots if needed.</summary>
+    /// <returns>For example <c>keys."page up"</c>.</returns>
+    public static string FormatKey(params IEnumerable<string> parts)
+    {
+        return string.Join('.', parts.Select(part =>
+            BareKeySyntax.IsBareKey(part) ? part : Quote(part)));
+    }
+
+    /// <summary>Formats a single value as on a command line.</summary>
+    /// <returns>The text without quotes; null for tables, arrays, dates and times.</returns>
+    public static string? TextOf(TomlValue value) => value switch
+    {
+        TomlString text => text.Value,
+        TomlInteger number => number.Value.ToString(CultureInfo.InvariantCulture),
+        TomlFloat number => number.Value.ToString("R", CultureInfo.InvariantCulture),
+        TomlBoolean boolean => boolean.Value ? "true" : "false",
+        _ => null,
+    };
+
+    /// <summary>Formats a float so that it stays a float.</summary>
+    /// <param name="value">Any number, infinities and NaN included.</param>
+    /// <returns>For example <c>1.0</c> or <c>inf</c>.</returns>
+    public static string Format(double value) =>
+        TomlFormatHelper.ToString(value).Replace('E', 'e').TrimStart('+');
+}
+
+/// <summary>
+/// Writes a document in the JSON format of the public TOML test suite: tables are objects, arrays
+/// are arrays, and every other value is <c>{"type": …, "value": …}</c> with text.
+/// </summary>
+internal static class TomlTypedJson
+{
+    public static byte[] Write(TomlDocument document)
+    {
+        var options = new JsonWriterOptions
+        {
+            Indented = true,
+            Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        };
+        var buffer = new System.Buffers.ArrayBufferWriter<byte>();
+        using (var writer = new Utf8JsonWriter(buffer, options))
+        {
+            WriteValue(writer, document.Root);
+        }
+
+        return buffer.WrittenSpan.ToArray();
+    }
+
+    private static void WriteValue(Utf8JsonWriter writer, TomlValue value)
+    {
+        switch (value)
+        {
+            case TomlTable table:
+                writer.WriteStartObject();
+                foreach (var entry in table.Entries)
+                {
+                    writer.WritePropertyName(entry.Key);
+                    WriteValue(writer, entry.Value);
+                }
+
+                writer.WriteEndObject();
+                break;
+            case TomlArray array:
+                writer.WriteStartArray();
+                foreach (var item in array.Items)
+                {
+                    WriteValue(writer, item);
+                }
+
+                writer.WriteEndArray();
+                break;
+            default:
+                WriteScalar(writer, value);
+                break;
+        }
+    }
+
+    private static void WriteScalar(Utf8JsonWriter writer, TomlValue value)
+    {
+        var (type, text) = value switch
+        {
+            TomlString scalar => ("string", scalar.Value),
+            TomlInteger scalar =>
+                ("integer", scalar.Value.ToString(CultureInfo.InvariantCulture)),
+            TomlFloat scalar => ("float", TomlText.Format(scalar.Value)),
+            TomlBoolean scalar => ("bool", scalar.Value ? "true" : "false"),
+            TomlDateTime scalar => (scalar.Kind, scalar.Value),
+            _ => throw new InvalidOperationException($"{value.TypeName} is no scalar."),
+        };
+        writer.WriteStartObject();
+        writer.WriteString("type", type);
+        writer.WriteString("value", text);
+        writer.WriteEndObject();
+    }
+}

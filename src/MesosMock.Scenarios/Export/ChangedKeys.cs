@@ -1,0 +1,74 @@
+namespace MesosMock.Scenarios.Export;
+
+/// <summary>The keys of a configuration that differ from their defaults. The readers of the
+/// configuration list all keys, so a new one is exported without a change here.</summary>
+internal static class ChangedKeys
+{
+    private const string Tls = "tls.";
+
+    // They concern the user's terminal, or have a place of their own in a scenario, or only set the
+    // defaults of other keys.
+    private static readonly string[] Unrelated = ["seed", "log.", "console.", "keys.", "realistic"];
+
+    private static readonly string[] Secrets = ["master.credentials", "master.jwt_secret_key"];
+
+    // They name files or addresses, or decide who may act on the mock.
+    private static readonly string[] Local = ["control.", "master.whitelist", "master.zk"];
+
+    private static readonly string[] TlsFiles =
+        ["tls.cert_file", "tls.key_file", "tls.ca_file", "tls.ca_dir"];
+
+    // The options alone decide these: a reload changes them, or other keys stand for them.
+    private static readonly string[] OfOptions =
+        ["emulation.", "mesos.", "master.agent_ping_timeout", "master.max_agent_ping_timeouts"];
+
+    /// <summary>Finds the changed keys. One that a scenario must not have gets an empty value.
+    /// </summary>
+    public static List<KeyValuePair<string, string>> Of(IEnumerable<ConfigurationRow> rows)
+    {
+        var defaults = ConfigurationLoader.Load(null, []).Rows
+            .Select(row => (row.Path, row.Value)).ToHashSet();
+        ConfigurationRow[] changed =
+        [
+            .. rows.Where(row => !row.Section.Contains('[') && !IsAmong(row.Path, Unrelated)
+                && !defaults.Contains((row.Path, row.Value))),
+        ];
+
+        // Without its secrets nobody could authenticate, and without its files TLS would differ.
+        var hasSecrets = changed.Any(row => Secrets.Contains(row.Path));
+        var hasTlsFiles = changed.Any(row => TlsFiles.Contains(row.Path));
+        bool IsLeftOut(string path) => ScenarioReader.IgnoredKeys.Contains(path)
+            || Secrets.Contains(path) || IsAmong(path, Local)
+            || (hasSecrets && path.Contains("authenticat", StringComparison.Ordinal))
+            || (hasTlsFiles && path.StartsWith(Tls, StringComparison.Ordinal));
+        return [.. changed.Select(row => KeyValuePair.Create(
+            row.Path, IsLeftOut(row.Path) ? "" : row.Value))];
+    }
+
+    /// <summary>The changed keys of a running cluster. Its options are newer than its configuration
+    /// after a reload, and have the text of the ACLs instead of their file.</summary>
+    public static List<KeyValuePair<string, string>> Of(ClusterView view)
+    {
+        var options = view.Options;
+        var usual = new ClusterOptions();
+        var report = new ConfigurationReport(null, null, []);
+        SettingsReader.Read(report, null, null, new()
+        {
+            Cluster = options with { Hostname = usual.Hostname, Agents = usual.Agents },
+            Speed = options.Speed,
+            Lint = new()
+            {
+                IsEnabled = view.Lint.IsEnabled,
+                Ignore = options.ChangedKeys is null ? FindIgnoredRules(view.Lint) : [],
+            },
+        });
+        var configured = (options.ChangedKeys ?? []).Where(key => !IsAmong(key.Key, OfOptions));
+        return [.. Of(report.Rows).Concat(configured).DistinctBy(key => key.Key)];
+    }
+
+    private static string[] FindIgnoredRules(LintView lint) =>
+        [.. lint.Findings.Where(one => one.IsIgnored).Select(one => one.Rule).Distinct()];
+
+    private static bool IsAmong(string path, string[] starts) =>
+        starts.Any(start => path.StartsWith(start, StringComparison.Ordinal));
+}

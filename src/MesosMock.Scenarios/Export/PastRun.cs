@@ -1,0 +1,131 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Journal;
+
+namespace MesosMock.Scenarios.Export;
+
+/// <summary>What the journal still has of a run: its actions, and what came of them.</summary>
+internal sealed class PastRun
+{
+    private const int PageSize = 4_096;
+
+    private static readonly string Running = EnumNames<TaskState>.Name(TaskState.Running);
+
+    private static readonly string[] LostStates =
+    [
+        .. new[]
+        {
+            TaskState.Failed, TaskState.Killed, TaskState.Error, TaskState.Lost, TaskState.Dropped,
+            TaskState.Unreachable, TaskState.Gone, TaskState.GoneByOperator,
+        }.Select(EnumNames<TaskState>.Name),
+    ];
+
+    private readonly List<DoneAction> _actions = [];
+    private readonly List<Change> _changes = [];
+    private readonly Dictionary<(string? Framework, string Task), string?> _states = [];
+    private JournalEntry? _asked;
+    private int _losses;
+
+    public PastRun(IClusterJournal journal, ClusterView view)
+    {
+        var (page, after, last) = (new JournalEntry[PageSize], 0L, journal.Last);
+        while (after < last && journal.Read(after, page) is > 0 and var count)
+        {
+            foreach (var entry in page.AsSpan(0, count))
+            {
+                HasGaps |= entry.Sequence != after + 1;
+                after = entry.Sequence;
+                Take(entry);
+            }
+        }
+
+        FrameworkView[] real =
+            [.. view.Frameworks.Concat(view.CompletedFrameworks).Where(one => !one.IsPhantom)];
+        IsIdle = real.Length > 0 && _states.Count == 0 && real.All(
+            one => one.Tasks.Count + one.UnreachableTasks.Count + one.CompletedTasks.Count == 0);
+    }
+
+    /// <summary>The actions that were not refused, the oldest first.</summary>
+    public IReadOnlyList<DoneAction> Actions => _actions;
+
+    /// <summary>What frameworks were told, the oldest first.</summary>
+    public IReadOnlyList<Change> Changes => _changes;
+
+    /// <summary>Whether the journal has forgotten entries.</summary>
+    public bool HasGaps { get; }
+
+    /// <summary>Whether there was a framework, but never a task.</summary>
+    public bool IsIdle { get; }
+
+    private void Take(in JournalEntry entry)
+    {
+        switch (entry)
+        {
+            case { Kind: JournalKind.Action }:
+                _asked = entry;
+                break;
+            case { Kind: JournalKind.Note }
+                when _asked is { } asked && ActionNote.Read(asked, entry) is { } note:
+                _asked = null;
+                if (!note.IsRefusal && ActionLineParser.Parse(asked.Detail ?? "", out var parsed)
+                    is null)
+                {
+                    _actions.Add(new(asked, parsed!, note.Text)); // not refused, so parsed
+                }
+
+                break;
+            case { Kind: JournalKind.Event, Type: "SUBSCRIBED" }:
+                Add(ChangeKind.Subscribed, entry);
+                break;
+            case { Kind: JournalKind.Event, Task: { } task, State: { } state }:
+                TakeUpdate(entry, task, state);
+                break;
+        }
+    }
+
+    private void TakeUpdate(in JournalEntry entry, string task, string state)
+    {
+        // Reconciliation and missing acknowledgements repeat a state.
+        var before = _states.GetValueOrDefault((entry.Framework, task));
+        _states[(entry.Framework, task)] = state;
+        if (_actions.Count == 0 && _asked is null)
+        {
+            return;
+        }
+
+        if (state == Running && before != Running)
+        {
+            Add(_losses > 0 ? ChangeKind.RanAgain : ChangeKind.Ran, entry);
+            _losses = Math.Max(0, _losses - 1);
+        }
+        else if (LostStates.Contains(state) && !LostStates.Contains(before))
+        {
+            Add(ChangeKind.Lost, entry);
+            _losses++;
+        }
+    }
+
+    private void Add(ChangeKind kind, in JournalEntry entry) => _changes.Add(new(kind, entry));
+}
+
+/// <summary>An action that the cluster has carried out.</summary>
+/// <param name="Entry">Its entry in the journal.</param>
+/// <param name="Parsed">Its line.</param>
+/// <param name="Effect">What the cluster said that it did.</param>
+internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, string Effect)
+{
+    public string Name => Parsed.Action.Info.Name;
+
+    public string Line => Entry.Detail ?? "";
+}
+
+internal sealed record Change(ChangeKind Kind, JournalEntry Entry);
+
+internal enum ChangeKind
+{
+    Subscribed,
+    Lost,
+    Ran,
+
+    /// <summary>A task began to run while a lost one was not yet made up for.</summary>
+    RanAgain,
+}

@@ -1,0 +1,204 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Scenarios.Export;
+
+/// <summary>Turns the actions of a run into steps.</summary>
+internal sealed partial class StepList
+{
+    private const string Jumps = "time jumps by ";
+
+    private static readonly string[] Lengths = ["for", "return-after", "down", "gap", "detect"];
+
+    private readonly LastingNames _names;
+    private readonly List<WrittenStep> _steps = [];
+    private readonly List<DoneAction> _standing = [];
+    private readonly Dictionary<long, WrittenStep> _written = [];
+    private readonly Dictionary<string, int> _ids = [];
+
+    // The numbers of rules for faults: as they were, and as they will be.
+    private readonly Dictionary<int, int> _rules = [];
+    private int _lastRule;
+    private double _speed;
+
+    // The time of the cluster at which the newest step is over.
+    private Instant? _now;
+
+    public StepList(PastRun run, ClusterView view, IReadOnlySet<long> marked)
+    {
+        bool IsMeant(DoneAction action) => !action.Parsed.Action.Info.IsQuestion
+            && (marked.Count == 0 || marked.Contains(action.Entry.Sequence));
+        (_speed, _lastRule) = (view.Options.Speed, view.Options.Faults.Count);
+        _names = new(run, view, run.Actions.FirstOrDefault(IsMeant)?.Entry ?? default);
+        foreach (var number in Enumerable.Range(1, _lastRule))
+        {
+            _rules[number] = number;
+        }
+
+        foreach (var action in run.Actions)
+        {
+            Take(action, IsMeant(action));
+        }
+
+        var stories = view.Stories.ToDictionary(story => story.Sequence);
+        foreach (var (sequence, step) in _written)
+        {
+            step.Story = stories.GetValueOrDefault(sequence);
+        }
+    }
+
+    public IReadOnlyList<WrittenStep> Steps => _steps;
+
+    /// <summary>The framework under test; null without one.</summary>
+    public FrameworkView? Framework => _names.Tested;
+
+    /// <summary>The time of the cluster at which the newest step is over; null without steps.
+    /// </summary>
+    public Instant? End => _now;
+
+    /// <summary>The lowest speed of simulated time in the steps.</summary>
+    public double Speed => _speed;
+
+    /// <summary>How long the pauses take.</summary>
+    public TimeSpan RealTime { get; private set; }
+
+    /// <summary>When the trouble of a step comes and goes by itself.</summary>
+    public static IEnumerable<Instant> FindPlannedChanges(WrittenStep step) =>
+        LengthsOf(step.Action).Select(span => step.Action.Entry.Time + span);
+
+    /// <summary>Whether a later step ends the trouble of a step.</summary>
+    public bool IsEnded(WrittenStep step) => step.Id is not null || _steps.Exists(later =>
+        later.Action.Name == "panic" && later.Action.Entry.Sequence > step.Action.Entry.Sequence);
+
+    private void Take(DoneAction action, bool isMeant)
+    {
+        var undone = FindUndone(action);
+        _standing.RemoveAll(one => ReferenceEquals(one, undone));
+        if (undone is null)
+        {
+            _standing.Add(action);
+        }
+
+        var rule = RuleOf(action);
+        if (!isMeant)
+        {
+            return;
+        }
+
+        var step = new WrittenStep(action);
+        _steps.Add(step);
+        if (Write(step, undone) is { } whyNot)
+        {
+            step.Notes.Add($"left out, since {whyNot}: {ShortId.Shorten(action.Line)}");
+            return;
+        }
+
+        _written[action.Entry.Sequence] = step;
+        if (rule is { } number)
+        {
+            _rules[number] = _rules.Count + 1;
+        }
+
+        KeepTime(step);
+    }
+
+    /// <returns>Why the action cannot be a step; null if it is one now.</returns>
+    private string? Write(WrittenStep step, DoneAction? undone)
+    {
+        var action = step.Action;
+        switch (action.Name)
+        {
+            case var _ when ActionLines.FindDanger(action.Line) is not null:
+                return "a scenario writes no file";
+            case "time pause" or "time resume":
+                return "after needs the time to run";
+            case "messages send" or "messages drop":
+                return "the message has another number next time";
+            case "time next":
+                step.Line = $"time step {DurationText.Format(JumpOf(action))}";
+                return null;
+            case "undo":
+                var first = _written.GetValueOrDefault(undone?.Entry.Sequence ?? 0);
+                step.Line = first is null ? null : $"undo {{{first.Id ??= IdOf(first.Action)}}}";
+                return first is null ? "it undoes what is no step here" : null;
+            case "fault arm" or "fault fire" or "fault disarm" or "fault heal":
+                var isKnown = _rules.TryGetValue(action.Parsed.Arguments.Integer("n"), out var now);
+                step.Line = isKnown ? $"{action.Name} {now}" : null;
+                return isKnown ? null : "no step here adds that fault";
+            default:
+                _names.Write(step);
+                return null;
+        }
+    }
+
+    private DoneAction? FindUndone(DoneAction action) => action.Name != "undo" ? null
+        : action.Parsed.Arguments.Text("seq") is { } number
+            ? _standing.Find(one => $"{one.Entry.Sequence}" == number.TrimStart('0'))
+        : _standing.FindLast(
+            one => action.Effect.StartsWith($"undid {one.Line}: ", StringComparison.Ordinal));
+
+    /// <summary>The number of the rule that an action has added; null for none.</summary>
+    private int? RuleOf(DoneAction action) => action.Name == "master failover" ? ++_lastRule
+        : action.Parsed.Action is AddFault or FaultShortcut
+            && AddedRule().Match(action.Effect) is { Success: true } match
+            ? _lastRule = int.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture)
+        : null;
+
+    private string IdOf(DoneAction action)
+    {
+        var word = action.Name.Split(' ') is [var noun, "add" or "set"] ? noun
+            : action.Name.Split(' ')[^1];
+        var count = _ids[word] = _ids.GetValueOrDefault(word) + 1;
+        return count == 1 ? word : $"{word}-{count}";
+    }
+
+    private void KeepTime(WrittenStep step)
+    {
+        var action = step.Action;
+        step.After = action.Entry.Time > _now ? action.Entry.Time - _now.Value : TimeSpan.Zero;
+        _now = action.Entry.Time + JumpOf(action);
+        RealTime += step.After / _speed;
+
+        // An undo may slow the time down again, so this stays on the safe side.
+        _speed = action.Name == "time speed" ? Math.Min(_speed, action.Parsed.Arguments.Number("x"))
+            : action.Name == "panic" ? Math.Min(_speed, 1)
+            : _speed;
+    }
+
+    private static TimeSpan JumpOf(DoneAction action) =>
+        action.Effect.StartsWith(Jumps, StringComparison.Ordinal)
+            ? SpanOf(action.Effect[Jumps.Length..].Split(' ')[0])
+            : TimeSpan.Zero;
+
+    private static TimeSpan SpanOf(string text) =>
+        DurationText.TryParse(text, out TimeSpan span, out _) ? span : TimeSpan.Zero;
+
+    private static IEnumerable<TimeSpan> LengthsOf(DoneAction action) =>
+        Lengths.Select(action.Parsed.Arguments.Text).OfType<string>().Select(SpanOf);
+
+    [GeneratedRegex(@"\bfault ([0-9]{1,9}) added: ", RegexOptions.RightToLeft)]
+    private static partial Regex AddedRule();
+}
+
+/// <summary>An action as a step of a scenario.</summary>
+internal sealed class WrittenStep(DoneAction action)
+{
+    public DoneAction Action => action;
+
+    /// <summary>The value of <c>do</c>; null if the action is left out.</summary>
+    public string? Line { get; set; }
+
+    public TimeSpan After { get; set; }
+
+    /// <summary>What must hold first; null for nothing.</summary>
+    public string? When { get; set; }
+
+    /// <summary>Its name; null unless a later step undoes it.</summary>
+    public string? Id { get; set; }
+
+    /// <summary>Comments that stand before it.</summary>
+    public List<string> Notes { get; } = [];
+
+    /// <summary>What followed the action; null if that is not known.</summary>
+    public ActionStory? Story { get; set; }
+}

@@ -1,0 +1,122 @@
+namespace MesosMock.Scenarios.Files;
+
+/// <summary>A scenario file without mistakes.</summary>
+internal sealed record Scenario
+{
+    /// <summary>The file, as it was given.</summary>
+    public required string File { get; init; }
+
+    public required string Name { get; init; }
+
+    /// <summary>Real time for all of it.</summary>
+    public required TimeSpan Timeout { get; init; }
+
+    /// <summary>Its mock, which listens on a free port of the loopback and writes no file.
+    /// </summary>
+    public required MasterServerOptions Server { get; init; }
+
+    /// <summary>The values of <c>[variables]</c>, after <c>--set</c>.</summary>
+    public required IReadOnlyDictionary<string, string> Variables { get; init; }
+
+    public required IReadOnlyList<Step> Steps { get; init; }
+
+    public Assumptions Assumptions { get; init; } = new();
+
+    /// <summary>Whether a step needs the command of <c>--work</c>.</summary>
+    public bool NeedsWork => AllSteps.Any(step => step.Lines.Contains(Step.Work));
+
+    /// <summary>Whether a step asks for the framework's process.</summary>
+    public required bool NeedsProcess { get; init; }
+
+    /// <summary>All steps in the order of the file, also those within others.</summary>
+    public IEnumerable<Step> AllSteps => Flatten(Steps);
+
+    private static IEnumerable<Step> Flatten(IEnumerable<Step> steps) =>
+        steps.SelectMany(step => Flatten(step.Steps).Prepend(step));
+}
+
+internal enum Verb
+{
+    Do,
+    Wait,
+    Need,
+    Expect,
+    Never,
+    Let,
+    Repeat,
+}
+
+/// <summary>One step. Its texts still have their variables; the keys are in docs/SCENARIOS.md.
+/// </summary>
+/// <param name="Number">Its place, such as <c>3</c>, or <c>3.1</c> within a repeat.</param>
+/// <param name="Line">Its line in the file.</param>
+/// <param name="Verb">What it does.</param>
+internal sealed record Step(string Number, int Line, Verb Verb)
+{
+    /// <summary>The line of a <c>do</c> that runs the command of <c>--work</c>.</summary>
+    public const string Work = "work";
+
+    /// <summary>The line of a <c>do</c> that kills the framework and starts it again.</summary>
+    public const string Restart = "restart";
+
+    public static readonly TimeSpan WithinDefault = TimeSpan.FromSeconds(30);
+
+    public IReadOnlyList<string> Lines { get; init; } = [];
+
+    /// <summary>The expression of its verb or of <c>when</c>; null for none.</summary>
+    public string? Expression { get; init; }
+
+    /// <summary>Names, and the selectors whose targets they count.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> Counts { get; init; } = [];
+
+    public IReadOnlyList<Step> Steps { get; init; } = [];
+
+    /// <summary>The number of <c>repeat</c> or <c>times</c>; null for no limit.</summary>
+    public int? Times { get; init; }
+
+    public TimeSpan? After { get; init; }
+
+    public TimeSpan? At { get; init; }
+
+    public DurationDistribution? Every { get; init; }
+
+    public TimeSpan Within { get; init; } = WithinDefault;
+
+    public TimeSpan? Late { get; init; }
+
+    public TimeSpan Hold { get; init; }
+
+    public Verdict Otherwise { get; init; } = Verdict.Fail;
+
+    public string? Id { get; init; }
+
+    public string? Since { get; init; }
+
+    public string? Until { get; init; }
+
+    public string? Because { get; init; }
+
+    /// <summary>Whether it makes no sense before a framework has subscribed.</summary>
+    public bool NeedsFramework { get; init; }
+
+    /// <summary>The verb and what follows it.</summary>
+    public string Text => $"{Verb.ToString().ToLowerInvariant()} " + Verb switch
+    {
+        Verb.Do => string.Join("; ", Lines),
+        Verb.Let => string.Join(", ", Counts.Select(one => $"{one.Key} = count({one.Value})")),
+        Verb.Repeat => $"{Times} times",
+        _ => Expression,
+    };
+}
+
+/// <summary>What came of a step or a file; of two the later one counts.</summary>
+internal enum Verdict
+{
+    /// <summary>The scenario ended before the step was decided.</summary>
+    Skipped,
+    Pass,
+    Weak,
+    Fail,
+    Broken,
+    NotApplicable,
+}

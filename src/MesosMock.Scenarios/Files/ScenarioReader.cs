@@ -1,0 +1,199 @@
+using System.Net;
+
+namespace MesosMock.Scenarios.Files;
+
+/// <summary>Reads a scenario file, and finds all its mistakes.</summary>
+internal static class ScenarioReader
+{
+    private const string SeedKey = "seed";
+
+    public static readonly TimeSpan TimeoutDefault = TimeSpan.FromMinutes(10);
+
+    private static readonly string[] Keys =
+        ["name", SeedKey, "timeout", "config", "cluster", "variables", "step"];
+
+    /// <summary>What <see cref="Confine"/> drops: a file from somebody else must be safe to try.
+    /// </summary>
+    public static IReadOnlyList<string> IgnoredKeys { get; } =
+    [
+        "ip", "port", "hostname", "agent_port", "log.file", "journal.file", "control.ip",
+        "control.port", "control.hosts", "master.ports", "master.zk", "tls.authority_file",
+    ];
+
+    /// <summary>Reads a file.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="overrides">What the command line replaces.</param>
+    public static LoadedScenario Load(string path, ScenarioOverrides overrides) =>
+        ReadText(path, out var problem) is { } text
+            ? Read(path, text, overrides)
+            : new(null, [problem]);
+
+    /// <summary>The text of a file; null if it cannot be read.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="problem">Why it cannot be read; else empty.</param>
+    public static string? ReadText(string path, out string problem)
+    {
+        try
+        {
+            problem = "";
+            return TextFile.Decode(InputFile.Read(path));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            problem = $"{path}: {InputFile.DescribeError(path, error)}";
+        }
+        catch (FormatException error)
+        {
+            problem = $"{path}: {error.Message}";
+        }
+
+        return null;
+    }
+
+    /// <summary>Reads a text.</summary>
+    /// <param name="path">Names it in messages; <c>config</c> is relative to it.</param>
+    /// <param name="text">The text.</param>
+    /// <param name="overrides">What the command line replaces.</param>
+    public static LoadedScenario Read(string path, string text, ScenarioOverrides overrides)
+    {
+        var document = TomlDocument.Read(text);
+        var file = new ScenarioFile(path, document);
+        ReadVariables(file, document.Root, overrides);
+        var root = new ScenarioTable(file, document.Root, "");
+        root.RefuseOthersThan(Keys);
+        var name = root.Read("name", OptionTypes.Text("a text", _ => null), out var given)
+            ? given
+            : Path.GetFileNameWithoutExtension(path);
+        var timeout = root.ReadDuration("timeout") ?? TimeoutDefault;
+        var cluster = ReadCluster(file, root, overrides.Seed);
+        var steps = new StepReader(
+            file, cluster.Settings?.Server.Lint.IsEnabled ?? true, overrides.IsLearned);
+        var all = steps.ReadAll(root);
+        string[] problems = [.. file.Problems, .. cluster.Problems];
+        var scenario = problems.Length > 0 || cluster.Settings is null
+            ? null
+            : new Scenario
+            {
+                File = path,
+                Name = name,
+                Timeout = timeout,
+                Server = Confine(cluster.Settings.Server),
+                Variables = file.Variables,
+                Steps = all,
+                NeedsProcess = steps.NeedsProcess,
+            };
+        return new(scenario, problems)
+        {
+            Warnings = [.. cluster.Warnings, .. WarnOfIgnored(cluster.Rows)],
+            Variables = file.Variables.Keys,
+        };
+    }
+
+    /// <summary>Takes over only what stays within the mock.</summary>
+    public static MasterServerOptions Confine(MasterServerOptions server) => server with
+    {
+        Address = IPAddress.Loopback,
+        Port = 0,
+        ControlAddress = null,
+        ControlPort = null,
+        ControlHosts = [],
+        JournalFile = null,
+        ZooKeeper = null,
+        Tls = server.Tls with { AuthorityFile = null },
+        Cluster = server.Cluster.KeepingTasksRunning() with
+        {
+            Ip = $"{IPAddress.Loopback}",
+            Hostname = new ClusterOptions().Hostname,
+            AgentPort = null,
+            FollowerPorts = [.. server.Cluster.FollowerPorts.Select(_ => 0)],
+        },
+    };
+
+    private static IEnumerable<string> WarnOfIgnored(IEnumerable<ConfigurationRow> rows) =>
+        from row in rows
+        where IgnoredKeys.Contains(row.Path) && row.Source != ConfigurationRow.DefaultSource
+        select $"{row.Source}: {row.Path} is ignored: the mock of a scenario listens on a free "
+            + "port of 127.0.0.1 and writes no file";
+
+    private static void ReadVariables(
+        ScenarioFile file, TomlTable root, ScenarioOverrides overrides)
+    {
+        if (new ScenarioTable(file, root, "").Table("variables") is not { } table)
+        {
+            return;
+        }
+
+        foreach (var entry in table.Entries)
+        {
+            if (file.FindNameProblem(entry.Key) is { } problem)
+            {
+                file.Problem(entry.KeySpan, $"variables: {problem}");
+            }
+            else if (entry.Value is not (TomlString or TomlInteger or TomlFloat or TomlUnreadable))
+            {
+                file.Problem(
+                    entry.KeySpan,
+                    $"variables: {entry.Key} is {entry.Value.TypeName}; allowed: a text or a "
+                        + "number");
+            }
+
+            file.Variables[entry.Key] = overrides.Variables.GetValueOrDefault(entry.Key)
+                ?? TomlText.TextOf(entry.Value) ?? "";
+        }
+    }
+
+    private static LoadedConfiguration ReadCluster(
+        ScenarioFile file, ScenarioTable root, long? seed)
+    {
+        if (root.Read(SeedKey, OptionTypes.Long(0, long.MaxValue), out var own))
+        {
+            seed ??= own;
+        }
+
+        FlagValue[] flags =
+        [
+            new(SeedKey, "--seed", $"{seed ?? 1}", IsNumber: true) { IsFallback = seed is null },
+            new("emulation.task_state.follow_capabilities", file.Path, "true", IsNumber: false)
+            {
+                IsFallback = true,
+            },
+        ];
+        var table = root.Table("cluster");
+        if (root.Read("config", OptionTypes.File, out var config) && config is not null)
+        {
+            if (table is not null)
+            {
+                root.Problem("config", "config and [cluster] cannot stand together");
+            }
+
+            return ConfigurationLoader.Load(
+                Path.Combine(Path.GetDirectoryName(file.Path) ?? "", config), flags);
+        }
+
+        var report = new ConfigurationReport(file.Path, file.Document, flags);
+        var settings = SettingsReader.Read(report, table, null);
+        return new(settings, report.Rows, report.Problems, report.Warnings);
+    }
+}
+
+/// <summary>What the command line replaces in scenario files.</summary>
+/// <param name="Variables">The values of <c>--set</c>.</param>
+/// <param name="Seed">The value of <c>--seed</c>; null without it.</param>
+internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Variables, long? Seed)
+{
+    public static ScenarioOverrides None { get; } = new(new Dictionary<string, string>(), null);
+
+    /// <summary>Whether it is known from before what is healthy.</summary>
+    public bool IsLearned { get; init; }
+}
+
+/// <summary>The result of reading a scenario file.</summary>
+/// <param name="Scenario">The scenario; null if there are problems.</param>
+/// <param name="Problems">The mistakes, one line each.</param>
+internal sealed record LoadedScenario(Scenario? Scenario, IReadOnlyList<string> Problems)
+{
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>The names in its <c>[variables]</c>.</summary>
+    public IReadOnlyCollection<string> Variables { get; init; } = [];
+}

@@ -1,0 +1,327 @@
+using MesosMock.Simulation.Journal;
+
+namespace MesosMock.Scenarios.Files;
+
+/// <summary>Reads the steps of a file in their order, with action lines and expressions.</summary>
+/// <param name="file">Collects names and mistakes.</param>
+/// <param name="hasLinter">Whether the cluster has a linter.</param>
+/// <param name="isLearned">Whether it is known from before what is healthy.</param>
+internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearned)
+{
+    private const string StepKey = "step";
+    private const string CountStart = "count(";
+
+    private static readonly string[] ForAll = ["after", "at", "id"];
+    private static readonly string[] ForExpressions = ["since", "because"];
+
+    // In the order of the enum Verb.
+    private static readonly (string Verb, string[] Keys)[] Verbs =
+    [
+        ("do", ["when", "every", "times", "within", .. ForExpressions]),
+        ("wait", ["within", "hold", .. ForExpressions]),
+        ("need", ["within", .. ForExpressions]),
+        ("expect", ["within", "late", "hold", "otherwise", .. ForExpressions]),
+        ("never", ["until", "otherwise", .. ForExpressions]),
+        ("let", []),
+        ("repeat", [StepKey]),
+    ];
+
+    private static readonly string[] AllKeys =
+    [
+        .. Verbs.Select(one => one.Verb), .. ForAll,
+        .. Verbs.SelectMany(one => one.Keys).Distinct(),
+    ];
+
+    private static readonly OptionType<string> Word = OptionTypes.Text("a name", _ => null);
+    private static readonly OptionType<int> Rounds = OptionTypes.Integer(1, 1_000_000);
+
+    private static readonly OptionType<Verdict> Otherwise =
+        OptionTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
+
+    private readonly HashSet<string> _ids = [];
+    private readonly List<(ScenarioTable Table, string Id)> _awaited = [];
+    private bool _isDisturbed;
+    private bool _isLearned = isLearned;
+
+    /// <summary>Whether a step asks for the framework's process.</summary>
+    public bool NeedsProcess { get; private set; }
+
+    public IReadOnlyList<Step> ReadAll(ScenarioTable root)
+    {
+        var steps = ReadSteps(root, "");
+        foreach (var (table, id) in _awaited)
+        {
+            table.Problem(
+                "until", $"until: no later step has the id \"{id}\""
+                    + (_ids.Contains(id) ? "" : NearestName.Suggest(id, _ids)));
+        }
+
+        return steps;
+    }
+
+    private List<Step> ReadSteps(ScenarioTable parent, string prefix)
+    {
+        var value = parent.Find(StepKey);
+        if (value is not TomlArray { Items: [_, ..] items }
+            || !items.TrueForAll(item => item is TomlTable or TomlUnreadable))
+        {
+            if (value is not TomlUnreadable)
+            {
+                parent.Problem(
+                    StepKey, "steps are missing; allowed: step = [{…}, {…}] or tables [[step]]");
+            }
+
+            return [];
+        }
+
+        var steps = new List<Step>();
+        foreach (var (index, item) in items.Index())
+        {
+            var number = $"{prefix}{index + 1}";
+            if (item is TomlTable table
+                && Read(new(file, table, $"step {number}: "), number) is { } step)
+            {
+                steps.Add(step);
+            }
+        }
+
+        return steps;
+    }
+
+    private Step? Read(ScenarioTable table, string number)
+    {
+        var areKnown = table.RefuseOthersThan(AllKeys);
+        string[] verbs = [.. table.Keys.Where(key => Verbs.Any(one => one.Verb == key))];
+        if (verbs.Length > 1)
+        {
+            table.Problem(
+                verbs[1], $"{verbs[0]} and {verbs[1]} cannot stand together; a step has one verb");
+        }
+        else if (verbs.Length == 0 && areKnown)
+        {
+            table.Problem("", "has no verb; allowed: "
+                + string.Join(", ", Verbs.Select(one => one.Verb)));
+        }
+
+        var verb = (Verb)Math.Max(0, Array.FindIndex(Verbs, one => verbs.Contains(one.Verb)));
+        var step = ReadTimes(table, new(number, table.Line, verb));
+        step = ReadLinks(table, step);
+        if (verbs.Length == 1)
+        {
+            CheckKeys(table, step);
+            step = ReadVerb(table, step, verbs[0]);
+        }
+
+        step = ReadId(table, step);
+        return verbs.Length == 1 ? step : null;
+    }
+
+    private static Step ReadTimes(ScenarioTable table, Step step) => step with
+    {
+        After = table.ReadDuration("after"),
+        At = table.ReadDuration("at"),
+        Within = table.ReadDuration("within") ?? Step.WithinDefault,
+        Late = table.ReadDuration("late"),
+        Hold = table.ReadDuration("hold") ?? TimeSpan.Zero,
+        Every = table.HasUnit("every")
+            && table.Read("every", OptionTypes.Distribution, out var every) ? every : null,
+        Times = table.Read(step.Verb == Verb.Repeat ? "repeat" : "times", Rounds, out var times)
+            ? times
+            : null,
+        Otherwise = table.Read("otherwise", Otherwise, out var worst) ? worst : Verdict.Fail,
+    };
+
+    private Step ReadLinks(ScenarioTable table, Step step)
+    {
+        if (table.Read("since", Word, out var since) && !_ids.Contains(since))
+        {
+            table.Problem("since", $"since: no earlier step has the id \"{since}\""
+                + NearestName.Suggest(since, _ids));
+        }
+
+        table.Read("until", Word, out var until);
+        return step with
+        {
+            Since = since,
+            Until = until,
+            Because = ReadText(table, "because", table.Find("because"), _ => null),
+        };
+    }
+
+    private Step ReadId(ScenarioTable table, Step step)
+    {
+        if (table.Read("id", Word, out var id))
+        {
+            AddName(table, "id", id);
+            _ids.Add(id);
+            _awaited.RemoveAll(one => one.Id == id);
+        }
+
+        if (step.Until is { } until)
+        {
+            _awaited.Add((table, until));
+        }
+
+        return step with { Id = id };
+    }
+
+    private static void CheckKeys(ScenarioTable table, Step step)
+    {
+        var (verb, own) = Verbs[(int)step.Verb];
+        foreach (var key in table.Keys.Intersect(AllKeys).Except([verb, .. ForAll]))
+        {
+            var problem = key switch
+            {
+                _ when !own.Contains(key) => $"{key} does not go with {verb}; it is for "
+                    + string.Join(
+                        ", ", Verbs.Where(one => one.Keys.Contains(key)).Select(one => one.Verb)),
+                "within" or "since" or "because"
+                    when step.Verb == Verb.Do && table.Find("when") is null =>
+                    $"{key} needs a when in a step with do",
+                "times" when table.Find("every") is null => "times needs every",
+                "late" when step.Late <= step.Within =>
+                    $"late must be longer than within, {DurationText.Format(step.Within)}",
+                "every" when step.Every?.Sample(0.5) == TimeSpan.Zero => "every must be above 0s",
+                _ => null,
+            };
+            if (problem is not null)
+            {
+                table.Problem(key, problem);
+            }
+        }
+    }
+
+    private Step ReadVerb(ScenarioTable table, Step step, string verb) => step.Verb switch
+    {
+        Verb.Do => ReadLines(table, step with { Expression = ReadExpression(table, "when") }),
+        Verb.Let => step with { Counts = [.. ReadCounts(table)], NeedsFramework = true },
+        Verb.Repeat =>
+            step with { Steps = ReadSteps(table, $"{step.Number}."), NeedsFramework = true },
+        _ => step with
+        {
+            Expression = ReadExpression(table, verb),
+            NeedsFramework = step.Verb != Verb.Never,
+        },
+    };
+
+    private Step ReadLines(ScenarioTable table, Step step)
+    {
+        var given = table.Find("do");
+        TomlValue?[] values = given is TomlArray { Items: [_, ..] items } ? [.. items] : [given];
+        var needsFramework = step.Expression is not null;
+        string[] lines =
+            [.. values.Select(value => ReadText(table, "do", value, Check)).OfType<string>()];
+        _isDisturbed |= lines.Any(line => line != Step.Work);
+        return step with { Lines = lines, NeedsFramework = needsFramework };
+
+        string? Check(string line)
+        {
+            if (line is Step.Work or Step.Restart)
+            {
+                needsFramework = true;
+                NeedsProcess |= line == Step.Restart;
+                return values.Any(value => (value as TomlString)?.Value == line)
+                    ? null
+                    : $"{line} cannot come from a variable";
+            }
+
+            if (ActionLineParser.Parse(line, out var parsed) is { } refusal)
+            {
+                return refusal.Message;
+            }
+
+            var info = parsed!.Action.Info; // not refused, so parsed
+            needsFramework |= info.Targets is not (null or TargetKind.Agent);
+            return ActionLines.FindDanger(line) ?? ActionLines.FindPairProblem(line, info);
+        }
+    }
+
+    private string? ReadExpression(ScenarioTable table, string key) =>
+        ReadText(table, key, table.Find(key), text =>
+        {
+            if (!WaitExpression.TryParse(text, isOfScenario: true, out var parsed, out var error))
+            {
+                return error;
+            }
+
+            var words = parsed!.Words; // valid, so parsed
+            NeedsProcess |= words.Contains(ProcessCondition.Word);
+            return parsed.NeedsLinter && !hasLinter
+                ? "lint(…) needs the linter, and [lint] enabled is false"
+                : !words.Contains(SteadyCondition.Word) ? null
+                : key == "never" ? "steady cannot stand in a never: each do makes it false"
+                : Learn(SteadyCondition.Word);
+        });
+
+    private IEnumerable<KeyValuePair<string, string>> ReadCounts(ScenarioTable table)
+    {
+        foreach (var entry in table.Table("let")?.Entries ?? [])
+        {
+            var text = ReadText(table, "let", entry.Value, text =>
+                !IsCount(text) || entry.Value is not TomlString { Value: var raw } || !IsCount(raw)
+                    ? $"{entry.Key} must be a count, such as \"count(task(state=RUNNING))\""
+                    : WaitExpression.TryParse($"{text} > 0", out _, out var error)
+                        && Selector.TryParse(text[CountStart.Length..^1], out _, out error) ? null
+                    : error);
+            AddName(table, "let", entry.Key);
+            if (text is not null)
+            {
+                yield return new(entry.Key, text[CountStart.Length..^1]);
+            }
+        }
+
+        static bool IsCount(string text) =>
+            text.StartsWith(CountStart, StringComparison.Ordinal) && text.EndsWith(')');
+    }
+
+    /// <summary>Reads a text that is filled in during the run.</summary>
+    /// <returns>The text as it stands in the file; null without a valid one.</returns>
+    private string? ReadText(
+        ScenarioTable table, string key, TomlValue? value, Func<string, string?> check)
+    {
+        if (value is not TomlString text)
+        {
+            if (value is not (null or TomlUnreadable))
+            {
+                table.Problem(value.Span, $"{key} is {value.TypeName}; allowed: a text");
+            }
+
+            return null;
+        }
+
+        if (table.Fill(key, text, isOfRun: true) is not { } filled)
+        {
+            return null;
+        }
+
+        var problem = check(filled)
+            ?? (Template.NamesIn(text.Value).Contains(Template.Level) ? Learn("{level}") : null);
+        if (problem is not null)
+        {
+            table.Problem(text.Span, $"{key}: {problem}");
+        }
+
+        return problem is null ? text.Value : null;
+    }
+
+    /// <returns>The mistake, if it is too late to learn what is healthy.</returns>
+    private string? Learn(string word)
+    {
+        var isLate = _isDisturbed && !_isLearned;
+        _isLearned = true;
+        return isLate
+            ? $"the first {word} learns what is healthy, so it must stand before the first do; "
+                + "begin with { wait = \"steady\", within = \"60s\" }"
+            : null;
+    }
+
+    private void AddName(ScenarioTable table, string key, string name)
+    {
+        if (file.FindNameProblem(name) is { } problem)
+        {
+            table.Problem(key, $"{key}: {problem}");
+        }
+
+        file.Names.Add(name);
+    }
+}

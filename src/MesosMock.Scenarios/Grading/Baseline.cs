@@ -1,0 +1,119 @@
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>Failures that are known, and so do not make the exit code 1.</summary>
+/// <param name="Entries">By the id of their check.</param>
+internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entries)
+{
+    private const string Weak = "weak";
+    private const string AnyFailure = "fail";
+
+    // Each word covers those before it.
+    private static readonly string[] Scale = [Weak, "wrong", "twice", "lost", "dead", AnyFailure];
+
+    private static readonly OptionType<string> Word =
+        OptionTypes.Choice([.. Scale.Append(CheckResult.Unclear).Select(word => (word, word))]);
+
+    public static Baseline None { get; } = new(new Dictionary<string, KnownFailure>());
+
+    /// <summary>Reads a file.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="problems">Gets its mistakes, one line each.</param>
+    public static Baseline Load(string path, List<string> problems)
+    {
+        if (ScenarioReader.ReadText(path, out var problem) is not { } text)
+        {
+            problems.Add(problem);
+            return None;
+        }
+
+        var file = new ScenarioFile(path, TomlDocument.Read(text));
+        var root = new ScenarioTable(file, file.Document.Root, "");
+        root.RefuseOthersThan([.. CheckCatalogue.All.Select(check => check.Id)]);
+        var entries = new Dictionary<string, KnownFailure>();
+        foreach (var id in root.Keys)
+        {
+            if (root.Table(id) is { } table && Read(new(file, table, $"{id}: ")) is { } known)
+            {
+                entries[id] = known;
+            }
+        }
+
+        problems.AddRange(file.Problems);
+        return new(entries);
+    }
+
+    public bool Has(Check check) => Entries.ContainsKey(check.Id);
+
+    /// <summary>The entry that knows of this result or a worse one; null if there is none.
+    /// </summary>
+    public KnownFailure? Excuse(CheckResult result) =>
+        Entries.GetValueOrDefault(result.Check.Id) is { } known && WordOf(result) is { } word
+        && (word == CheckResult.Unclear
+            ? known.Verdict == word
+            : Array.IndexOf(Scale, known.Verdict) >= Array.IndexOf(Scale, word))
+            ? known
+            : null;
+
+    /// <summary>This baseline after a grade. Reasons stay, and so do checks that were not judged.
+    /// </summary>
+    public Baseline After(GradeResult grade)
+    {
+        var entries = new Dictionary<string, KnownFailure>(Entries);
+        foreach (var result in grade.Checks)
+        {
+            var id = result.Check.Id;
+            if (grade.Fails(result) && WordOf(result) is { } word)
+            {
+                entries[id] = new(word, entries.GetValueOrDefault(id)?.Because ?? "");
+            }
+            else if (result.Verdict == Verdict.Pass)
+            {
+                entries.Remove(id);
+            }
+        }
+
+        return new(entries);
+    }
+
+    /// <summary>The text of its file.</summary>
+    public string Write() =>
+        "# Failures that mesosmock grade --baseline knows. Say why each is bearable.\n"
+        + string.Concat(CheckCatalogue.All.Where(Has).Select(check =>
+            $"\n# {check.Story}\n[{check.Id}]\n"
+            + $"verdict = {TomlText.Quote(Entries[check.Id].Verdict)}\n"
+            + $"because = {TomlText.Quote(Entries[check.Id].Because)}\n"));
+
+    private static KnownFailure? Read(ScenarioTable table)
+    {
+        table.RefuseOthersThan(["verdict", "because"]);
+        if (table.Find("because") is { } value and not (TomlString or TomlUnreadable))
+        {
+            table.Problem("because", $"because is {value.TypeName}; allowed: a text");
+        }
+
+        if (table.Find("verdict") is null)
+        {
+            table.Problem("", $"verdict is missing; allowed: {Word.Text.Allowed}");
+        }
+
+        return table.Read("verdict", Word, out var word)
+            ? new(word, (table.Find("because") as TomlString)?.Value ?? "")
+            : null;
+    }
+
+    /// <returns>Null for a result that needs no excuse.</returns>
+    private static string? WordOf(CheckResult result) => result.Verdict switch
+    {
+        Verdict.Fail or Verdict.Broken => result.Word,
+        Verdict.Weak => Weak,
+        _ => null,
+    };
+}
+
+/// <summary>An entry of a baseline.</summary>
+/// <param name="Verdict">The worst that is known.</param>
+/// <param name="Because">Why it is bearable; may be empty.</param>
+internal sealed record KnownFailure(string Verdict, string Because)
+{
+    public string Text => Because.Length > 0 ? $"known: {Because}" : "known";
+}

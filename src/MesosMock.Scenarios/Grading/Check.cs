@@ -1,0 +1,80 @@
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>One situation of <c>grade</c>. <see cref="CheckFile"/> makes a scenario of it.
+/// </summary>
+/// <param name="Id">Its name; the first word is its family.</param>
+/// <param name="Profile">The smallest profile that has it.</param>
+/// <param name="Story">What happens, in one sentence.</param>
+/// <param name="Steps">The steps between the first <c>steady</c> and the last.</param>
+internal sealed record Check(string Id, Profile Profile, string Story, params CheckStep[] Steps)
+{
+    public Needs Needs { get; init; } = Needs.Tasks;
+
+    /// <summary>Seconds from its last step to the end of the trouble.</summary>
+    public int TroubleSeconds { get; init; }
+
+    /// <summary>Seconds that a careful framework waits on purpose before it recovers.</summary>
+    public int GraceSeconds { get; init; }
+
+    /// <summary>How long a correct framework may take, whatever the patience. Only the profile
+    /// <c>full</c> waits for it.</summary>
+    public TimeSpan PatienceOfFull { get; init; }
+
+    public Ending Ending { get; init; }
+
+    /// <summary>Whether a batch job may give up, if its exit code says so.</summary>
+    public bool MayGiveUp { get; init; }
+
+    /// <summary>What is said of a framework that passes with an open ending, or without a launch;
+    /// null for the time that it took.</summary>
+    public string? PassSentence { get; init; }
+
+    /// <summary>Whether it leaves the cluster with other agents than it had.</summary>
+    public bool ReplacesAgent { get; init; }
+}
+
+internal enum Profile
+{
+    Quick,
+    Standard,
+    Full,
+}
+
+/// <summary>Without these a check does not apply.</summary>
+[Flags]
+internal enum Needs
+{
+    Nothing = 0,
+    Tasks = 1,
+
+    /// <summary>It launches work again that has failed.</summary>
+    Retry = 2 | Tasks,
+
+    /// <summary>Its tasks run until something ends them.</summary>
+    Service = 4 | Tasks,
+
+    /// <summary>Its process can be killed, and its tasks outlive that.</summary>
+    Restart = 8 | Service,
+}
+
+/// <summary>What must hold at the end of a check.</summary>
+internal enum Ending
+{
+    /// <summary>It is steady again.</summary>
+    Steady,
+
+    /// <summary>It is steady, or it still waits for its work, which is weak.</summary>
+    SteadyOrWaiting,
+
+    /// <summary>Only what the steps say. It may leave.</summary>
+    Open,
+}
+
+/// <summary>A step of a check.</summary>
+/// <param name="Text">What stands between its braces in a scenario file.</param>
+/// <param name="Damage">What it costs if the step fails.</param>
+internal sealed record CheckStep(string Text, Damage Damage = Damage.Wrong)
+{
+    /// <summary>Whether the step makes sense for a framework.</summary>
+    public Predicate<FrameworkFacts> Fits { get; init; } = _ => true;
+}

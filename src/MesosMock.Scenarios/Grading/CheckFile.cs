@@ -1,0 +1,112 @@
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>A check as a scenario file for one framework.</summary>
+/// <param name="check">The check.</param>
+/// <param name="facts">The framework.</param>
+/// <param name="plan">Has the patience and the cluster.</param>
+internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan plan)
+{
+    /// <summary>The expression for a framework that has a running task.</summary>
+    public const string Runs = "count(task(state=RUNNING, framework={framework})) > 0";
+
+    // docs/scheduler-http-api.md, Network partitions: five heartbeats may be missed.
+    private const int HeartbeatsMissed = 5;
+
+    // A framework that does not read heartbeat_interval_seconds waits for 5 times 15 s.
+    private static readonly TimeSpan DeafTime = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan Margin = TimeSpan.FromSeconds(5);
+
+    /// <summary>Gives a framework that works on demand its work, once its API is surely up.
+    /// </summary>
+    public static CheckStep Work { get; } = new($"after = '1s', do = '{Step.Work}'");
+
+    /// <summary>The steps before the trouble.</summary>
+    public IReadOnlyList<CheckStep> Opening => facts.Kind switch
+    {
+        _ when check == CheckCatalogue.Peace => [],
+        FrameworkKind.Batch => OpeningOfJob(facts.NeedsWork),
+        _ => [new("wait = 'steady', within = '60s', hold = '1s'")],
+    };
+
+    public IReadOnlyList<CheckStep> Steps =>
+        [.. Opening, .. check.Steps.Where(step => step.Fits(facts)), .. Closing];
+
+    /// <summary>How long the framework may take to recover, from the end of the trouble.</summary>
+    public TimeSpan Patience => Extra
+        + (plan.Profile == Profile.Full && check.PatienceOfFull > plan.Patience
+            ? check.PatienceOfFull
+            : plan.Patience);
+
+    /// <summary>How long it may take without being slow.</summary>
+    public TimeSpan Prompt => Extra + (plan.Patience / 4);
+
+    /// <summary>The limits in the steps. <c>steady</c> holds only after a calm time.</summary>
+    public IEnumerable<(string Name, TimeSpan Value)> Variables
+    {
+        get
+        {
+            var noticed = (HeartbeatsMissed * plan.Server.Cluster.HeartbeatInterval) + Margin;
+            var deaf = noticed + Margin > DeafTime ? noticed + Margin : DeafTime;
+            return
+            [
+                ("prompt", Prompt + Steadiness.CalmTime),
+                ("patience", Patience + Steadiness.CalmTime),
+                ("noticed", noticed), ("deaf", deaf), ("silence", deaf + (2 * Margin)),
+            ];
+        }
+    }
+
+    /// <summary>Whether the patience ends before a correct framework must have recovered.</summary>
+    public bool IsImpatient => Patience - Extra < check.PatienceOfFull;
+
+    /// <summary>Whether it is only weak to be still waiting at the end.</summary>
+    public bool MayWait => check.Ending == Ending.SteadyOrWaiting || IsImpatient;
+
+    private bool IsJob => facts.Kind == FrameworkKind.Batch;
+
+    /// <summary>A job may be over before the trouble is, so that time is part of its limits.
+    /// </summary>
+    private TimeSpan Extra => TimeSpan.FromSeconds(check.GraceSeconds
+        + (IsJob ? check.TroubleSeconds + Math.Ceiling(facts.JobTime.TotalSeconds) : 0));
+
+    private CheckStep[] Closing => check.Ending == Ending.Open
+        ? []
+        :
+        [
+            new((check.TroubleSeconds > 0 && !IsJob ? $"after = '{check.TroubleSeconds}s', " : "")
+                + "expect = 'steady', within = '{prompt}', late = '{patience}'"
+                + (MayWait ? ", otherwise = 'weak'" : "")),
+        ];
+
+    /// <summary>The steps up to the first running task of a job that has just been started.
+    /// </summary>
+    public static IReadOnlyList<CheckStep> OpeningOfJob(bool needsWork) =>
+    [
+        .. needsWork ? [Work] : (CheckStep[])[],
+        new($"wait = '{Runs}', within = '60s', because = 'no task ran in 60 s'"),
+    ];
+
+    /// <summary>The text of a scenario file, with those variables that its steps use.</summary>
+    public static string Write(
+        IReadOnlyList<CheckStep> steps, IEnumerable<(string Name, TimeSpan Value)> variables)
+    {
+        var used = steps.SelectMany(step => Template.NamesIn(step.Text)).ToHashSet();
+        var values = variables.Where(one => used.Contains(one.Name))
+            .Select(one => $"variables.{one.Name} = '{DurationText.Format(one.Value)}'\n");
+
+        // Each wait has a limit of its own, and so has the command of --work.
+        return $"timeout = '24h'\n{string.Concat(values)}"
+            + $"step = [\n{string.Concat(steps.Select(step => $"  {{ {step.Text} }},\n"))}]\n";
+    }
+
+    /// <summary>The file of <c>--show</c>. It has steps for what <c>grade</c> asks the linter.
+    /// </summary>
+    public string Show()
+    {
+        CheckStep[] lint =
+            [new("never = 'lint(error)'"), new("never = 'lint(warning)', otherwise = 'weak'")];
+        return $"# {check.Story}\nname = '{check.Id}'\n"
+            + Write([.. Opening, .. lint, .. Steps.Skip(Opening.Count)], Variables)
+            + $"\n[cluster]\n{string.Concat(GradeCluster.Lines.Select(line => $"{line}\n"))}";
+    }
+}

@@ -1,0 +1,251 @@
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>Turns what came of a check's scenario into its verdict.</summary>
+/// <param name="check">The check.</param>
+/// <param name="file">Its steps and limits.</param>
+/// <param name="facts">The framework.</param>
+/// <param name="result">What came of the steps.</param>
+internal sealed class CheckJudge(
+    Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
+{
+    private bool IsJob => facts.Kind == FrameworkKind.Batch;
+
+    private SeenFramework Framework => result.Framework;
+
+    private bool HasDied => Framework.HasExited && check.Ending != Ending.Open
+        && (!IsJob || Framework.ExitCode != facts.Seen.ExitCode);
+
+    /// <summary>The findings about the framework under test that fail something.</summary>
+    public static IEnumerable<ProvenFinding> FindingsOf(ScenarioResult result) =>
+        result.Findings.Where(one => !one.Finding.IsIgnored
+            && one.Finding.Framework == (result.Framework.Name ?? one.Finding.Framework));
+
+    /// <summary>Why a scenario did not get to its end.</summary>
+    public static string WhyStopped(ScenarioResult result) =>
+        result.Steps.FirstOrDefault(step => step.Verdict >= Verdict.Broken) is not { } step
+            ? result.Trouble ?? ""
+            : step.Problem?.Text ?? ExitOf(result.Framework) ?? step.Because
+                ?? $"{step.Text}: {string.Join("; ", step.Details)}";
+
+    /// <summary>The verdict on the time in which the framework was got to know.</summary>
+    public static CheckResult JudgePeace(FrameworkFacts facts, ScenarioResult result)
+    {
+        ProvenFinding[] findings = [.. FindingsOf(result)];
+        var calm = Of(CheckCatalogue.Peace, result, findings);
+        if (facts.Trouble is not { } trouble)
+        {
+            return ByFindings(calm, findings, Severity.Error)
+                ?? ByFindings(calm, findings, Severity.Warning)
+                ?? calm with { Sentence = "no error and no warning" };
+        }
+
+        return result.Framework.HasExited
+            ? Failed(calm, Damage.Dead, trouble)
+            : ByFindings(calm, findings, Severity.Error) ?? Unclear(calm, trouble);
+    }
+
+    public CheckResult Judge()
+    {
+        var judged = JudgeSteps();
+        return result.Standstill is { } why && !result.HasFailure
+            && judged.Verdict is not (Verdict.Pass or Verdict.NotApplicable)
+            ? Unclear(Of(check, result, []), why)
+            : judged;
+    }
+
+    private CheckResult JudgeSteps()
+    {
+        ProvenFinding[] findings =
+        [
+            .. FindingsOf(result).Where(one => !facts.RulesOfPeace.TryGetValue(
+                one.Finding.Rule, out var usual) || one.Finding.Severity > usual),
+        ];
+        var plain = Of(check, result, findings) with
+        {
+            HasRecovered = check.Ending != Ending.Open
+                && result.Steps[^1] is { Verdict: Verdict.Pass or Verdict.Weak, Problem: null },
+        };
+        if (result.Steps.Take(file.Opening.Count).Any(step => step.Verdict != Verdict.Pass))
+        {
+            return Unclear(plain, $"it was not well before the check: {WhyStopped(result)}");
+        }
+
+        var steps = result.Steps.Zip(file.Steps).Select(pair => JudgeStep(plain, pair));
+        CheckResult?[] all =
+        [
+            HasDied ? JudgeExit(plain) : null, .. HasDied ? [] : steps,
+            ByFindings(plain, findings, Severity.Error),
+            ByFindings(plain, findings, Severity.Warning),
+        ];
+
+        // What has failed stays failed, although the scenario could not go on.
+        return all.OfType<CheckResult>()
+            .MaxBy(one => (one.Verdict == Verdict.Fail, one.Verdict, one.Damage))
+            ?? plain with { Sentence = DescribeRecovery() };
+    }
+
+    private static CheckResult Of(
+        Check check, ScenarioResult result, IReadOnlyList<ProvenFinding> findings) =>
+        new(check, Verdict.Pass, "")
+        {
+            Duration = result.Duration,
+            Evidence = result.Evidence,
+            Findings = findings,
+            Timeline = result.Timeline,
+            ExitCode = result.Framework.ExitCode,
+            Output = result.Framework.HasExited || result.IsDeserted ? result.Output : [],
+        };
+
+    private static CheckResult? ByFindings(
+        CheckResult plain, IEnumerable<ProvenFinding> findings, Severity severity)
+    {
+        ProvenFinding[] found =
+            [.. findings.Where(one => !one.IsLate && one.Finding.Severity == severity)];
+        if (found.MaxBy(one => DamageOf(one.Finding.Rule)) is not ({ } finding, var evidence))
+        {
+            return null;
+        }
+
+        var sentence = $"{finding.Message} ({finding.Rule})"
+            + (found.Length > 1 ? $", and {Counts.Of(found.Length - 1, "more finding")}" : "");
+        plain = plain with { Evidence = evidence.Count > 0 ? evidence : plain.Evidence };
+        return severity == Severity.Error
+            ? Failed(plain, DamageOf(finding.Rule), sentence)
+            : Weak(plain, Price.Noisy, sentence);
+    }
+
+    private static Damage DamageOf(string rule) => rule switch
+    {
+        "SUB-NEW-ID" => Damage.Lost,
+        "TASK-TWO-COPIES" => Damage.Twice,
+        _ => Damage.Wrong,
+    };
+
+    private static string? ExitOf(SeenFramework framework) =>
+        framework.HasExited ? $"the process has exited with code {framework.ExitCode}" : null;
+
+    private static CheckResult Failed(CheckResult plain, Damage damage, string sentence) =>
+        plain with { Verdict = Verdict.Fail, Damage = damage, Sentence = sentence };
+
+    private static CheckResult Weak(CheckResult plain, Price price, string sentence) =>
+        plain with { Verdict = Verdict.Weak, Price = price, Sentence = sentence };
+
+    private static CheckResult Unclear(CheckResult plain, string sentence) =>
+        plain with { Verdict = Verdict.Broken, Sentence = sentence };
+
+    private CheckResult JudgeExit(CheckResult plain) =>
+        IsJob && check.MayGiveUp && Framework.ExitCode != 0
+            ? plain with { Sentence = $"it gave up, and said so by exit code {Framework.ExitCode}" }
+            : Failed(plain, Damage.Dead, ExitOf(Framework)!); // it has exited
+
+    /// <returns>Null if the step has nothing to tell.</returns>
+    private CheckResult? JudgeStep(CheckResult plain, (StepResult, CheckStep) pair) => pair switch
+    {
+        ({ Verdict: <= Verdict.Pass }, _) => null,
+        ({ Problem: { } problem }, _) => JudgeProblem(plain, problem),
+
+        // A short job may end before it meets the fault.
+        ({ Verdict: not Verdict.Weak }, _) when IsJob && Framework.HasExited
+            && check.Ending != Ending.Open => JudgeEarlyEnd(plain),
+        ({ Verdict: Verdict.NotApplicable } step, _) =>
+            plain with { Verdict = step.Verdict, Sentence = step.Because ?? "" },
+        ({ Verdict: Verdict.Broken }, _) =>
+            Unclear(plain, $"the situation did not come about: {WhyStopped(result)}"),
+        ({ Verdict: Verdict.Fail } step, var source) =>
+            Failed(plain, source.Damage, Explain(step) + DescribeLaunches(source.Damage)),
+        ({ Step.Late: null } step, _) => Weak(plain, Price.Other, Explain(step)),
+        ({ Because: not null } step, _) => Weak(plain, Price.Slow, Explain(step)),
+        var (step, _) => Weak(
+            plain,
+            Price.Slow,
+            $"{DescribeRecovery(step)}; prompt is {DurationText.Format(file.Prompt)}"),
+    };
+
+    private static string Explain(StepResult step) => step.Because + step switch
+    {
+        { Step.Verb: Verb.Never } or { Step.Within.Ticks: 0 } => "",
+        { Verdict: Verdict.Weak, Step.Late: not null } => $"; it took {Watch.Text(step.Duration)}",
+        _ => $"; waited for {Watch.Text(step.Duration)}",
+    };
+
+    private CheckResult JudgeProblem(CheckResult plain, Problem problem)
+    {
+        var sentence = problem.Text
+            + (problem.IsFinal ? "" : $"; waited for {DurationText.Format(file.Patience)}");
+        if (problem is not { Damage: Damage.Lost, IsFinal: false })
+        {
+            return Failed(plain, problem.Damage, sentence);
+        }
+
+        var isLast = result.Steps[^1].Problem is not null;
+        if (isLast && (file.MayWait || (IsJob && check.MayGiveUp)))
+        {
+            return Weak(plain, Price.Other, sentence + (file.IsImpatient
+                ? $"; --profile full waits for {DurationText.Format(check.PatienceOfFull)}"
+                : "; that may be its policy"));
+        }
+
+        var lost = Failed(plain, Damage.Lost, $"{sentence}; {DescribeOffers()}");
+        return lost with { MayBeBackoff = true };
+    }
+
+    private CheckResult JudgeEarlyEnd(CheckResult plain) =>
+        Framework.Job.CompareWith(facts.Seen.Job) is { } problem
+            ? Failed(plain, problem.Damage, problem.Text)
+            : plain with
+            {
+                Verdict = Verdict.NotApplicable,
+                Sentence = "its work was over before the fault could show",
+            };
+
+    private string DescribeLaunches(Damage damage) =>
+        damage == Damage.Twice && result.Timeline.Launches.Any()
+            ? $"; new: {Problem.List([.. result.Timeline.Launches.Select(lane => lane.Name)])}"
+            : "";
+
+    /// <summary>Tells a framework that has forgotten its work from one that got no offer.</summary>
+    private string DescribeOffers()
+    {
+        var timeline = result.Timeline;
+        return $"meanwhile {timeline.Count(Timeline.Offers)} OFFERS, "
+            + $"{timeline.Count("ACCEPT")} ACCEPT, {timeline.Count("REVIVE")} REVIVE, "
+            + $"{timeline.Count("RECONCILE")} RECONCILE";
+    }
+
+    private string DescribeRecovery()
+    {
+        if (check.Ending == Ending.Open)
+        {
+            return check.PassSentence + (ExitOf(Framework) is { } exit ? $"; {exit}" : "");
+        }
+
+        if (check.PassSentence is { } note && !IsJob && !result.Timeline.Launches.Any())
+        {
+            return note;
+        }
+
+        var subscription = result.Steps.FirstOrDefault(step =>
+            step.Step.Expression?.StartsWith("event(SUBSCRIBED", StringComparison.Ordinal) == true);
+        return subscription is null || IsJob
+            ? DescribeRecovery(result.Steps[^1])
+            : $"subscribed again after {Watch.Text(subscription.Duration)}";
+    }
+
+    private string DescribeRecovery(StepResult step)
+    {
+        // An exit needs no calm time to be believed.
+        var calm = Framework.HasExited ? TimeSpan.Zero : Steadiness.CalmTime;
+        if (IsJob)
+        {
+            var began = result.Timeline.Marks.First(mark => mark.Text != Step.Work).At;
+            var whole = result.Timeline.Seconds - began - calm.TotalSeconds;
+            return $"its work was done {Watch.Text(TimeSpan.FromSeconds(Math.Max(0, whole)))} "
+                + "after the trouble began";
+        }
+
+        var time = step.Duration - calm;
+        return time.TotalSeconds < 0.5
+            ? "steady as soon as the trouble was over"
+            : $"steady {Watch.Text(time)} after the trouble";
+    }
+}

@@ -1,0 +1,76 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>What <c>grade</c> has found out about a framework before it broke anything.</summary>
+/// <param name="Kind">What it is for.</param>
+/// <param name="How">How that was found out.</param>
+internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
+{
+    /// <summary>The one for which <c>--show</c> writes a check: all steps fit it.</summary>
+    public static FrameworkFacts Typical { get; } = new(FrameworkKind.Service, "")
+    {
+        Seen = new(
+            new()
+            {
+                Name = "",
+                User = "",
+                Capabilities = [new() { Type = FrameworkInfoCapabilityType.PartitionAware }],
+            },
+            null,
+            null)
+        {
+            HasProcess = true,
+        },
+    };
+
+    /// <summary>Of a run that was interrupted before it knew the framework.</summary>
+    public static FrameworkFacts Unknown { get; } =
+        new(FrameworkKind.Service, "") { Trouble = "interrupted" };
+
+    /// <summary>The framework at the end of its time without trouble.</summary>
+    public SeenFramework Seen { get; init; } = new(null, null, null);
+
+    /// <summary>Whether it runs tasks only after the command of <c>--work</c>.</summary>
+    public bool NeedsWork { get; init; }
+
+    /// <summary>How long a batch job takes without trouble, from its first running task.</summary>
+    public TimeSpan JobTime { get; init; }
+
+    /// <summary>Why no check can be done; null if they can.</summary>
+    public string? Trouble { get; init; }
+
+    /// <summary>The rules that it breaks without any trouble, and how badly.</summary>
+    public IReadOnlyDictionary<string, Severity> RulesOfPeace { get; init; } =
+        new Dictionary<string, Severity>();
+
+    public bool HasProcess => Seen.HasProcess;
+
+    public bool IsPartitionAware => Seen.Info?.Capabilities
+        .Any(one => one.Type == FrameworkInfoCapabilityType.PartitionAware) == true;
+
+    /// <summary>What it is, such as <c>a service: keeps 6 tasks running</c>.</summary>
+    public string Text => Kind switch
+    {
+        _ when ReferenceEquals(this, Unknown) => "not yet known",
+        _ when Trouble is not null => "never steady",
+        FrameworkKind.Service => $"a service: keeps {Counts.Of(Seen.Level ?? 0, "task")} running",
+        FrameworkKind.Batch => $"a batch job: finishes {Counts.Of(Seen.Job.Finished.Count, "task")}"
+            + $" in {Watch.Text(JobTime)}"
+            + (Seen.Job.ExitCode is { } code ? $" and exits with {code}" : " and stays"),
+        _ => "idle: runs no task",
+    };
+
+    /// <summary>Why a check does not apply; null if it does, or if only trying can tell.</summary>
+    public string? FindLack(Needs needs) => needs switch
+    {
+        Needs.Nothing => null,
+        _ when Kind == FrameworkKind.Idle =>
+            "it ran no task; --work can give it some, and --config the agents that it needs",
+        _ when needs.HasFlag(Needs.Service) && Kind != FrameworkKind.Service =>
+            "that needs tasks which run on",
+        Needs.Restart when !HasProcess => "its process was not started by mesosmock",
+        Needs.Restart when Seen.Info?.FailoverTimeout is not > 0 => "its failover_timeout is 0",
+        _ => null,
+    };
+}

@@ -1,0 +1,31 @@
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>What a run of <c>grade</c> is to do; the keys are its options in docs/GRADE.md.
+/// </summary>
+/// <param name="Server">The mock; see <see cref="GradeCluster"/>.</param>
+/// <param name="Checks">The checks that are wanted, in their order.</param>
+internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check> Checks)
+{
+    public static readonly TimeSpan PatienceDefault = TimeSpan.FromMinutes(2);
+
+    public Profile Profile { get; init; } = Profile.Standard;
+
+    /// <summary>Whether <c>--only</c> has chosen the checks.</summary>
+    public bool IsSelection { get; init; }
+
+    public TimeSpan Patience { get; init; } = PatienceDefault;
+
+    /// <summary>Null to find it out.</summary>
+    public FrameworkKind? Kind { get; init; }
+
+    /// <summary>Null to find it out.</summary>
+    public int? Level { get; init; }
+
+    /// <summary>Null for the first that subscribes.</summary>
+    public string? Framework { get; init; }
+
+    public bool HasWork { get; init; }
+
+    /// <summary>Whether somebody else starts the framework.</summary>
+    public bool IsByHand { get; init; }
+}

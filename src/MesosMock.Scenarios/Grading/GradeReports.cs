@@ -1,0 +1,167 @@
+using System.Text.Json;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>The reports of a grade for files and for GitHub.</summary>
+internal sealed class GradeReports(GradeResult grade) : IReports
+{
+    private const string Title = "mesosmock grade";
+
+    // GitHub shows 10 annotations of a kind for each step.
+    private const int AnnotationsMax = 10;
+
+    private FrameworkFacts Facts => grade.Facts;
+
+    private string Kind => Facts.Trouble is null ? TextTypes.WordOf(Facts.Kind) : "";
+
+    public void WriteJson(Stream stream) => JsonParts.WriteReport(stream, json =>
+    {
+        json.WriteString("profile", TextTypes.WordOf(grade.Plan.Profile));
+        json.WriteNumber("seed", grade.Plan.Server.Cluster.Seed);
+        json.WriteSeconds("seconds", grade.Duration.TotalSeconds);
+        json.WriteNumber("exit_code", grade.ExitCode);
+        json.WriteString("trouble", Facts.Trouble);
+        json.WriteStartObject("framework");
+        json.WriteString("name", Facts.Seen.Name);
+        json.WriteString("kind", Facts.Trouble is null ? Kind : null);
+        json.Write("level", Facts.Seen.Level);
+        json.WriteString("found_out", Facts.How);
+        json.WriteString("compared_by", Facts.Seen.Naming);
+        json.Write("others", Facts.Seen.Others);
+        json.WriteEndObject();
+        json.WriteAll("checks", grade.Checks, check => Write(json, check));
+        json.WriteAll("not_counted", grade.Unplanned, check => Write(json, check));
+        json.Write(grade.LateFindings);
+    });
+
+    public void WriteJUnit(Stream stream) => JUnitFile.Write(
+        stream,
+        Title,
+        [
+            new(
+                Title,
+                grade.Duration,
+                [
+                    ("framework", Facts.Seen.Name ?? ""),
+                    ("seed", $"{grade.Plan.Server.Cluster.Seed}"),
+                    ("kind", Kind),
+                    ("level", $"{Facts.Seen.Level}"),
+                ],
+                [.. grade.Checks.Select(CaseOf), .. CasesOfRun()],
+                GradeText.Summary(grade)),
+        ]);
+
+    public void WriteHtml(Stream stream) => HtmlPage.Write(
+        stream,
+        $"{Title}: {grade.Name}",
+        [
+            string.Join("; ", GradeText.Tally(grade).Select(row =>
+                $"{row.What} {row.Number}" + (row.Parts.Length > 0 ? $" ({row.Parts})" : ""))),
+            GradeText.Introduce(Facts),
+            GradeText.Settings(grade),
+            .. GradeText.Rest(grade),
+        ],
+        [.. grade.Noteworthy.Union(grade.Checks).Select(SectionOf)]);
+
+    /// <summary>The workflow commands that make GitHub show what failed or was weak.</summary>
+    public IEnumerable<string> Annotations()
+    {
+        var kinds = grade.FailedOrWeak
+            .Concat(grade.Checks.Where(one => one.Verdict == Verdict.Broken))
+            .Where(one => grade.Baseline.Excuse(one) is null)
+            .GroupBy(one => one.Verdict == Verdict.Weak && !grade.Fails(one) ? "warning" : "error");
+        foreach (var kind in kinds)
+        {
+            var shown = kind.Count() > AnnotationsMax ? AnnotationsMax - 1 : AnnotationsMax;
+            foreach (var one in kind.Take(shown))
+            {
+                var again = TerminalLines.Join(grade.Again(one.Check));
+                yield return $"::{kind.Key} title={one.Check.Id} {one.Word}::"
+                    + $"{Escape(one.Sentence)}%0Aagain: {Escape(again)}";
+            }
+
+            if (kind.Count() > shown)
+            {
+                yield return $"::{kind.Key} title={Title}::{kind.Count() - shown} more in the log";
+            }
+        }
+
+        static string Escape(string text) =>
+            SafeText.Of(text).Replace("%", "%25", StringComparison.Ordinal);
+    }
+
+    private void Write(Utf8JsonWriter json, CheckResult result)
+    {
+        json.WriteString("id", result.Check.Id);
+        json.WriteString("story", result.Check.Story);
+        json.WriteString("verdict", result.VerdictWord);
+        json.WriteString("damage", result.Damage is null ? null : result.Word);
+        json.WriteString("price", result.Verdict == Verdict.Weak ? result.Word : null);
+        json.WriteString("sentence", result.Sentence);
+        json.WriteSeconds("seconds", result.Duration.TotalSeconds);
+        json.WriteString("known", grade.Baseline.Excuse(result)?.Because);
+        json.WriteString("started_anew", result.Restart);
+        json.WriteString("again", TerminalLines.Join(grade.Again(result.Check)));
+        json.Write("exit_code", result.ExitCode);
+        json.Write("output", result.Output);
+        json.Write(result.Evidence);
+        json.Write(result.Findings);
+        json.Write(result.Timeline);
+    }
+
+    /// <summary>Skipped checks alone would look like a pass.</summary>
+    private JUnitCase[] CasesOfRun() => !grade.IsInterrupted ? [] :
+    [
+        new("grade", "run", grade.Duration, JUnitOutcome.Error)
+        {
+            Type = "interrupted",
+            Message = "the run was interrupted",
+        },
+    ];
+
+    private JUnitCase CaseOf(CheckResult result)
+    {
+        var known = grade.Baseline.Excuse(result);
+        var outcome = result.Verdict switch
+        {
+            Verdict.NotApplicable or Verdict.Skipped => JUnitOutcome.Skipped,
+            Verdict.Broken => known is null ? JUnitOutcome.Error : JUnitOutcome.Skipped,
+            _ when !grade.Fails(result) => JUnitOutcome.Passed,
+            _ => known is null ? JUnitOutcome.Failure : JUnitOutcome.Skipped,
+        };
+        var id = result.Check.Id;
+        return new($"grade.{id.Split('-')[0]}", id, result.Duration, outcome)
+        {
+            Type = result.Word,
+            Message = known?.Text ?? result.Sentence,
+            Lines = result.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Broken
+                ? [.. GradeText.Explain(grade, result)]
+                : [],
+        };
+    }
+
+    private HtmlSection SectionOf(CheckResult result)
+    {
+        var word = result.Word == result.VerdictWord
+            ? result.Word
+            : $"{result.VerdictWord}: {result.Word}";
+        var known = grade.Baseline.Excuse(result);
+        word += known is null ? "" : " (known)";
+        string?[] notes =
+        [
+            known?.Text,
+            result.Restart is { } why ? $"First all was started anew, {why}." : null,
+        ];
+        return new(result.Check.Id, result.Verdict, word, result.Sentence)
+        {
+            Story = result.Check.Story,
+            Duration = result.Duration,
+            Notes = [.. notes.OfType<string>()],
+            Timeline = result.Timeline,
+            Evidence = result.Evidence,
+            Findings = result.Findings,
+            Output = result.Output,
+            Again = grade.Again(result.Check),
+        };
+    }
+}

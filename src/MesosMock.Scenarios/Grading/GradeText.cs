@@ -1,0 +1,133 @@
+using static MesosMock.Scenarios.Reports.TerminalLines;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>The report of a grade for a terminal.</summary>
+internal static class GradeText
+{
+    private const int EvidenceShown = 8;
+
+    private static readonly int IdWidth = CheckCatalogue.All.Max(check => check.Id.Length) + 1;
+
+    /// <summary>The lines of <c>--list</c>.</summary>
+    public static IEnumerable<string> List(IEnumerable<Check> checks) => checks.SelectMany(check =>
+        Wrap($"{check.Id.PadRight(IdWidth)}{TextTypes.WordOf(check.Profile),-9}", check.Story));
+
+    /// <summary>The line of a check as soon as it has a verdict.</summary>
+    public static IEnumerable<string> Progress(CheckResult result) =>
+    [
+        .. result.Restart is { } why ? Wrap(Indent, $"started anew, {why}") : [],
+        .. Wrap($"  {result.VerdictWord,-7} {result.Check.Id.PadRight(IdWidth)}", result.Sentence),
+    ];
+
+    /// <summary>Its kind and its level, and how they were found out.</summary>
+    public static string Introduce(FrameworkFacts facts) => facts.Trouble is { } trouble
+        ? trouble
+        : $"{facts.Seen.Name} is {facts.Text} ({facts.How})"
+            + (facts.Seen.Naming is { } naming ? $"; work is compared by {naming}" : "")
+            + (facts.Seen.Others is { Count: > 0 } others
+                ? $"; not judged: {Problem.List(others)}"
+                : "");
+
+    public static string Settings(GradeResult grade) =>
+        (grade.Plan.IsSelection
+            ? Counts.Of(grade.Checks.Count, "check")
+            : TextTypes.WordOf(grade.Plan.Profile))
+        + $", seed {grade.Plan.Server.Cluster.Seed}, "
+        + $"{(int)grade.Duration.TotalMinutes}m {grade.Duration.Seconds}s";
+
+    /// <summary>How many checks it survived and failed. Only what was judged counts.</summary>
+    public static IEnumerable<(string What, string Number, string Parts)> Tally(GradeResult grade)
+    {
+        var (passed, weak) = (grade.Count(Verdict.Pass), grade.Count(Verdict.Weak));
+        var failed = grade.Count(Verdict.Fail);
+        yield return (
+            "survived",
+            $"{passed + weak} of {passed + weak + failed}",
+            Parts((passed, "in good order"), (weak, "at a price")));
+        if (failed > 0)
+        {
+            yield return ("failed", $"{failed}", Parts(
+                (Of(Damage.Dead), "left it dead"),
+                (Of(Damage.Lost), "lost work"),
+                (Of(Damage.Twice), "ran work twice"),
+                (Of(Damage.Wrong), "broke the protocol")));
+        }
+
+        int Of(Damage damage) => grade.Checks.Count(one => one.Damage == damage);
+    }
+
+    /// <summary>All that is to say at the end, the worst first.</summary>
+    public static IEnumerable<string> Summary(GradeResult grade) =>
+    [
+        "",
+        .. Wrap("", $"{grade.Name}   {grade.Facts.Text}   {Settings(grade)}"),
+        "",
+        .. Tally(grade).SelectMany(row => Wrap($"  {row.What,-10}{row.Number,-11}", row.Parts))
+            .Select(line => line.TrimEnd()),
+        .. grade.Noteworthy.SelectMany(one => Explain(grade, one).Prepend("")),
+        .. Rest(grade).SelectMany(paragraph => Wrap("", paragraph).Prepend("")),
+    ];
+
+    /// <summary>Why a check did not pass, with its evidence.</summary>
+    public static IEnumerable<string> Explain(GradeResult grade, CheckResult result)
+    {
+        var word = result.Verdict == Verdict.Fail ? result.Word.ToUpperInvariant() : result.Word;
+        var head = Wrap($"{word,-9}{result.Check.Id.PadRight(IdWidth)}", result.Sentence);
+        if (grade.Baseline.Excuse(result) is { } known)
+        {
+            return [.. head, .. Wrap(Indent, known.Text)];
+        }
+
+        var evidence = result.Verdict == Verdict.Weak ? [] : result.Evidence;
+        return
+        [
+            .. head,
+            .. Of(evidence.Take(EvidenceShown)),
+            .. evidence.Count > EvidenceShown ? [$"{Indent}... --html has more"] : (string[])[],
+            .. result.Findings.Where(one => one.Finding.Severity > Severity.Hint)
+                .DistinctBy(one => one.Finding.Rule)
+                .SelectMany(one => Wrap(Indent, $"{one.Finding.Rule}: {one.Finding.Remedy}")),
+            .. OutputOf(result.Output.Count > 0 ? result.ExitCode : null, result.Output).Skip(1),
+            .. Again(Indent, grade.Again(result.Check)),
+        ];
+    }
+
+    /// <summary>What was not judged, and what the baseline no longer needs.</summary>
+    public static IEnumerable<string> Rest(GradeResult grade)
+    {
+        (string Title, Verdict Verdict)[] kinds =
+        [
+            (CheckResult.Unclear, Verdict.Broken), ("not judged", Verdict.NotApplicable),
+            ("not run", Verdict.Skipped),
+        ];
+        foreach (var (title, verdict) in kinds.Where(kind => grade.Count(kind.Verdict) > 0))
+        {
+            yield return $"{title}: " + string.Join("; ", grade.Checks
+                .Where(one => one.Verdict == verdict)
+                .GroupBy(one => one.Sentence, one => one.Check.Id)
+                .Select(ids => $"{Problem.List([.. ids])} ({ids.Key})"));
+        }
+
+        if (grade.Unplanned.Count > 0)
+        {
+            yield return "needed by the chosen checks, and not counted: "
+                + string.Join(", ", grade.Unplanned.Select(one => one.Check.Id));
+        }
+
+        foreach (var (finding, _) in grade.LateFindings)
+        {
+            yield return $"too late to count for a check: {Severities.NameOf(finding.Severity)} "
+                + $"{finding.Rule}: {finding.Message}. {finding.Remedy}";
+        }
+
+        if (grade.Mended.Any())
+        {
+            yield return "passes now, and can be deleted from the baseline: "
+                + string.Join(", ", grade.Mended.Select(one => one.Check.Id));
+        }
+    }
+
+    private static string Parts(params (int Count, string What)[] parts) => string.Join(
+        ", ", parts.Where(part => part.Count > 0).Select(part => $"{part.Count} {part.What}"));
+}

@@ -1,0 +1,203 @@
+using MesosMock.Simulation.Journal;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>Gets to know a framework: its kind, its level, and the rules that it always breaks.
+/// </summary>
+internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener)
+{
+    private const string Given = "as --kind says";
+    private const string NoEnd = "its work was not over after 2 min";
+    private const int RoundsMax = 8;
+
+    private static readonly CheckStep Steady = new("wait = 'steady', within = '{patience}'");
+
+    private readonly List<ScenarioResult> _seen = [];
+    private bool _needsWork;
+
+    /// <summary>The last scenario, with the findings and the time of all.</summary>
+    public ScenarioResult Result => _seen[^1] with
+    {
+        Duration = _seen.Aggregate(TimeSpan.Zero, (sum, one) => sum + one.Duration),
+        Findings =
+        [
+            .. _seen.SelectMany(one => one.Findings).Reverse()
+                .DistinctBy(one => (one.Finding.Rule, one.Finding.Framework, one.Finding.Subject))
+                .Reverse().Select(one => one with { IsLate = false }),
+        ],
+    };
+
+    private ScenarioResult Last => _seen[^1];
+
+    /// <summary>Starts a framework that is known as a service or as idle, and lets it get steady.
+    /// </summary>
+    /// <returns>The last scenario that was needed for it.</returns>
+    public static async Task<ScenarioResult> StartAsync(
+        TestBed bed, FrameworkFacts facts, GradePlan plan)
+    {
+        await bed.StartAsync(facts.Kind);
+        var assumptions = new Assumptions { Kind = facts.Kind, LearnsAnew = true };
+        var result = await bed.PlayAsync(
+            assumptions with { Level = facts.Seen.Level },
+            facts.NeedsWork ? [CheckFile.Work, Steady] : [Steady]);
+
+        // One that keeps a queue on disk may have less work now.
+        return result is { Verdict: Verdict.Broken, IsDeserted: false } && plan.Level is null
+            ? await bed.PlayAsync(assumptions, new CheckStep("wait = 'steady', within = '15s'"))
+            : result;
+    }
+
+    /// <summary>Leaves a service or an idle framework steady.</summary>
+    public async Task<FrameworkFacts> RunAsync()
+    {
+        _needsWork = plan is { Kind: FrameworkKind.Batch, HasWork: true };
+        var facts = plan.Kind == FrameworkKind.Batch
+            ? await RunJobAsync(Given) ?? Troubled(NoEnd)
+            : await MeetAsync();
+        return facts with
+        {
+            Seen = Last.Framework,
+            NeedsWork = _needsWork,
+            RulesOfPeace = CheckJudge.FindingsOf(Result).GroupBy(one => one.Finding.Rule)
+                .ToDictionary(rule => rule.Key, rule => rule.Max(one => one.Finding.Severity)),
+        };
+    }
+
+    private async Task<FrameworkFacts> MeetAsync()
+    {
+        await bed.StartAsync(FrameworkKind.Service);
+        if (plan.Kind == FrameworkKind.Idle)
+        {
+            return await KeepPeaceAsync(new(FrameworkKind.Idle, Given));
+        }
+
+        var hasTasks = await RunsWithinAsync(plan.HasWork ? "15s" : "60s");
+        if (!hasTasks && plan.HasWork && Last.Verdict == Verdict.NotApplicable)
+        {
+            _needsWork = true;
+            hasTasks = await HoldsAsync(new(), CheckFile.Work) && await RunsWithinAsync("60s");
+        }
+
+        if (!hasTasks)
+        {
+            return Last.Verdict == Verdict.NotApplicable && plan is { Kind: null, Level: null }
+                && !Last.Framework.HasExited
+                ? await KeepPeaceAsync(new(FrameworkKind.Idle, "no task ran in 60 s"))
+                : Troubled();
+        }
+
+        var service = await KeepPeaceAsync(new(FrameworkKind.Service, Given));
+        return service.Trouble is null && plan.Kind is null ? await FinishOneAsync() : service;
+    }
+
+    /// <summary>Learns the level, again and again while the framework still grows.</summary>
+    /// <returns>The facts, or the trouble.</returns>
+    private async Task<FrameworkFacts> KeepPeaceAsync(FrameworkFacts facts)
+    {
+        var learning = new Assumptions { Kind = facts.Kind, LearnsAnew = true, Level = plan.Level };
+        for (var round = 0; round < RoundsMax; round++)
+        {
+            if (await HoldsAsync(learning, CheckCatalogue.Peace.Steps))
+            {
+                return facts;
+            }
+
+            if (Last.Verdict != Verdict.NotApplicable || Last.Framework.HasExited)
+            {
+                break;
+            }
+        }
+
+        return Troubled();
+    }
+
+    /// <summary>Lets one task finish, and sees what comes after it.</summary>
+    private async Task<FrameworkFacts> FinishOneAsync()
+    {
+        var isAsBefore = await HoldsAsync(
+            new(),
+            new("do = 'tasks force task({task}) FINISHED'"),
+            new("need = 'steady', within = '35s'"));
+        var finished = Last.Timeline.Lanes.FirstOrDefault(
+            lane => lane.Kind == LaneKind.Task && lane.HasEnded)?.Work;
+        if (isAsBefore && Last.Framework.Naming != WorkCensus.NumbersOnly
+            && Last.Timeline.Launches.Any(lane => lane.Work == finished))
+        {
+            return new(FrameworkKind.Service, $"{finished} ran again after it had finished");
+        }
+
+        if (isAsBefore && plan.IsByHand)
+        {
+            return new(FrameworkKind.Service, "as many tasks ran after one had finished");
+        }
+
+        listener.OnDelay("it may be a batch job: waiting up to 3 min for its work to end; "
+            + "--kind spares that");
+        const string How = "its work came to an end when tasks took 3 s; if it is a service, give "
+            + "--kind service";
+        if (await RunJobAsync(How) is { } job)
+        {
+            // A job that notes on disk what is done had one task less to do in that run.
+            return job.Trouble is null ? await RunJobAsync(How) ?? Troubled(NoEnd) : job;
+        }
+
+        var queue = new FrameworkFacts(
+            FrameworkKind.Service, "its work did not end in 2 min when tasks took 3 s")
+        {
+            NeedsWork = _needsWork,
+        };
+        _seen.Add(await StartAsync(bed, queue, plan));
+        return Last.Verdict == Verdict.Pass ? await KeepPeaceAsync(queue) : Troubled();
+    }
+
+    /// <returns>Null if its work does not end.</returns>
+    private async Task<FrameworkFacts?> RunJobAsync(string how)
+    {
+        await bed.StartAsync(FrameworkKind.Batch);
+
+        // Two minutes, and the time that the end of a job that stays takes to show.
+        var isOver = await HoldsAsync(
+            new() { Kind = FrameworkKind.Batch },
+            [.. CheckFile.OpeningOfJob(_needsWork), new("need = 'steady', within = '155s'")]);
+        var job = Last.Framework.Job;
+        if (Last is { Verdict: Verdict.Broken, Framework: { HasExited: true, ExitCode: 0 } })
+        {
+            return Troubled("it exited before a task ran; if it stores what is done, let its "
+                + "command delete that first");
+        }
+
+        if (!isOver)
+        {
+            return Last.Verdict == Verdict.NotApplicable ? null : Troubled();
+        }
+
+        if (job.Finished.Count == 0)
+        {
+            return Troubled($"it exited with code {job.ExitCode} before a task finished");
+        }
+
+        if (job.ExitCode is not (null or 0) && plan.Kind is null)
+        {
+            return Troubled($"it exits with code {job.ExitCode} when tasks finish; if it is meant "
+                + "to, give --kind batch");
+        }
+
+        var quiet = Last.Framework.HasExited ? TimeSpan.Zero : Subject.JobEndTime;
+        var time = Last.Steps[^1].Duration;
+        return new(FrameworkKind.Batch, how) { JobTime = time > quiet ? time - quiet : time };
+    }
+
+    private Task<bool> RunsWithinAsync(string limit) => HoldsAsync(
+        new(),
+        new CheckStep($"need = '{CheckFile.Runs}', within = '{limit}', because = 'no task ran'"));
+
+    private async Task<bool> HoldsAsync(
+        Assumptions assumptions, params IReadOnlyList<CheckStep> steps)
+    {
+        _seen.Add(await bed.PlayAsync(assumptions, steps));
+        return Last.Verdict == Verdict.Pass;
+    }
+
+    private FrameworkFacts Troubled(string? why = null) =>
+        new(FrameworkKind.Service, "") { Trouble = why ?? CheckJudge.WhyStopped(Last) };
+}

@@ -1,0 +1,265 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using System.Text;
+
+namespace MesosMock.Scenarios.Processes;
+
+/// <summary>A program that a scenario runs, with all that it starts, and its last output.</summary>
+internal sealed partial class ChildProcess : IAsyncDisposable
+{
+    private const int SignalNone = 0;
+    private const int SignalKill = 9;
+    private const int SignalTerminate = 15;
+    private const int OutputLettersMax = 8192;
+    private const int OutputLinesMax = 20;
+
+    // The code of shells for a program that cannot be started.
+    private const int NotFound = 127;
+
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan DrainTime = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
+
+    private static readonly PosixSignal[] Endings =
+        [PosixSignal.SIGQUIT, PosixSignal.SIGINT, PosixSignal.SIGTERM];
+
+    // .NET cannot give a child a process group, by which its orphans could be found.
+    private static readonly string? NewSession = OperatingSystem.IsWindows()
+        ? null
+        : Array.Find(["/usr/bin/setsid", "/bin/setsid"], File.Exists);
+
+    // It waits for the end of its input, which comes even if this process gets SIGKILL.
+    private const string Guard = "read line || kill -9 -$0";
+
+    // Prints the descendants of a process.
+    private const string Tree = "tree() { for one in $(pgrep -P $1); do echo $one; tree $one; "
+        + "done; }; tree $0";
+
+    private readonly StringBuilder _output = new();
+    private readonly bool _hasGroup;
+    private readonly Process? _process;
+    private readonly Process? _guard;
+    private readonly Task _reading = Task.CompletedTask;
+    private readonly TimeProvider _time;
+    private readonly Action<string>? _onOutput;
+    private readonly PosixSignalRegistration[] _signals = [];
+
+    // A signal's handler may still run after its registration has ended.
+    private readonly Lock _disposal = new();
+    private bool _isDisposed;
+    private volatile bool _isEnding;
+
+    // Without a group they can only be found while the process runs.
+    private int[] _descendants = [];
+
+    /// <summary>Starts a program. One that cannot be started seems to exit at once.</summary>
+    /// <param name="start">The program and its arguments.</param>
+    /// <param name="told">What it finds in its environment.</param>
+    /// <param name="time">Real time.</param>
+    /// <param name="onOutput">Gets what it writes, piece by piece; null for nobody.</param>
+    /// <param name="mayHaveGroup">False acts as a system without <c>setsid</c> does.</param>
+    public ChildProcess(
+        ProcessStartInfo start,
+        FrameworkSettings told,
+        TimeProvider time,
+        Action<string>? onOutput = null,
+        bool mayHaveGroup = true)
+    {
+        (_time, _onOutput) = (time, onOutput);
+        if (mayHaveGroup && NewSession is not null)
+        {
+            start = new(NewSession, ["--", start.FileName, .. start.ArgumentList]);
+            _hasGroup = true;
+        }
+
+        // The input stays open: some programs end at the end of it.
+        start.RedirectStandardInput = true;
+        start.RedirectStandardOutput = true;
+        start.RedirectStandardError = true;
+        foreach (var (name, value) in told.Variables)
+        {
+            start.Environment[name] = value;
+        }
+
+        try
+        {
+            _process = Process.Start(start)!; // a program that cannot be started throws
+            _guard = _hasGroup ? StartGuard(_process.Id) : null;
+            _reading = Task.WhenAll(
+                ReadAsync(_process.StandardOutput), ReadAsync(_process.StandardError));
+            _signals = [.. Endings.Select(one => PosixSignalRegistration.Create(one, OnSignal))];
+        }
+        catch (Win32Exception error)
+        {
+            // The report shows it as the program's output.
+            _output.Append(error.Message);
+        }
+    }
+
+    /// <summary>Null while it runs.</summary>
+    public int? ExitCode =>
+        _process is null ? NotFound : _process.HasExited ? _process.ExitCode : null;
+
+    /// <summary>Whether it has exited and left nobody in its group.</summary>
+    public bool IsGone => _process is null || (_process.HasExited && !Send(_process, SignalNone));
+
+    public IReadOnlyList<string> LastLines
+    {
+        get
+        {
+            lock (_output)
+            {
+                return
+                [
+                    .. _output.ToString()
+                        .Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries)
+                        .TakeLast(OutputLinesMax),
+                ];
+            }
+        }
+    }
+
+    /// <summary>Completes when it has exited, and its output is read if nobody else has it open.
+    /// </summary>
+    public async Task WaitAsync()
+    {
+        await (_process?.WaitForExitAsync() ?? Task.CompletedTask);
+        await _reading.WaitAsync(DrainTime, _time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Ends it and what it has started without a warning, as a crash does.</summary>
+    public ValueTask KillAsync()
+    {
+        if (_process is not null)
+        {
+            Kill(_process);
+        }
+
+        return DisposeAsync();
+    }
+
+    /// <summary>Ends it and what it has started: by SIGTERM, and after 10 s by SIGKILL.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        if (_process is null)
+        {
+            return;
+        }
+
+        _isEnding = true;
+        _descendants = _hasGroup || _process.HasExited ? [] : await FindDescendantsAsync(_process);
+        var start = _time.GetTimestamp();
+        for (var signal = SignalTerminate;
+            Send(_process, signal) && _time.GetElapsedTime(start) < Grace;
+            signal = SignalNone)
+        {
+            await Task.Delay(Interval, _time);
+        }
+
+        Kill(_process);
+        _guard?.Kill();
+        _guard?.Dispose();
+        Array.ForEach(_signals, signal => signal.Dispose());
+        await WaitAsync();
+        lock (_disposal)
+        {
+            _isDisposed = true;
+            _process.Dispose();
+        }
+    }
+
+    [LibraryImport("libc", EntryPoint = "kill")]
+    private static partial int SendSignal(int process, int signal);
+
+    private static async Task<int[]> FindDescendantsAsync(Process process)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return [];
+        }
+
+        var start = new ProcessStartInfo("/bin/sh", ["-c", Tree, $"{process.Id}"])
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        using var search = Process.Start(start)!; // a program that cannot be started throws
+        var found = await search.StandardOutput.ReadToEndAsync();
+        return [.. found.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse)];
+    }
+
+    private static Process? StartGuard(int group) => NewSession is null ? null : Process.Start(
+        new ProcessStartInfo(NewSession, ["--", "/bin/sh", "-c", Guard, $"{group}"])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        });
+
+    private void Kill(Process process)
+    {
+        try
+        {
+            // The tree first: it also has those that left the group.
+            process.Kill(entireProcessTree: true);
+        }
+        catch (Exception error) when (error is AggregateException or Win32Exception)
+        {
+            // One of them belongs to another user. The others must still end.
+        }
+
+        Send(process, SignalKill);
+    }
+
+    /// <returns>Whether anybody is left to get the signal.</returns>
+    private bool Send(Process process, int signal)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return false;
+        }
+
+        _descendants = Array.FindAll(_descendants, id => SendSignal(id, signal) == 0);
+
+        // The number of an ended process is only given out again when its group is empty.
+        var hasExited = process.HasExited;
+        if (hasExited && SendSignal(process.Id, SignalNone) == 0)
+        {
+            return _descendants.Length > 0;
+        }
+
+        return SendSignal(-process.Id, signal) == 0
+            || (!hasExited && SendSignal(process.Id, signal) == 0)
+            || _descendants.Length > 0;
+    }
+
+    /// <summary>The terminal's signals do not reach another session. This passes on SIGQUIT, which
+    /// ends this program at once, and a Ctrl-C of somebody who does not want to wait.</summary>
+    private void OnSignal(PosixSignalContext context)
+    {
+        lock (_disposal)
+        {
+            if (_process is not null && !_isDisposed
+                && (_isEnding || context.Signal == PosixSignal.SIGQUIT))
+            {
+                Kill(_process);
+            }
+        }
+    }
+
+    private async Task ReadAsync(StreamReader reader)
+    {
+        var buffer = new char[4096];
+        while (await reader.ReadAsync(buffer) is > 0 and var count)
+        {
+            lock (_output)
+            {
+                _output.Append(buffer, 0, count);
+                _output.Remove(0, Math.Max(0, _output.Length - OutputLettersMax));
+                _onOutput?.Invoke(new(buffer, 0, count));
+            }
+        }
+    }
+}

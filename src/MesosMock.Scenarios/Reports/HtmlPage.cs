@@ -1,0 +1,173 @@
+using System.Text;
+
+namespace MesosMock.Scenarios.Reports;
+
+/// <summary>A report as one page: no script, and nothing that is loaded from elsewhere.</summary>
+internal static class HtmlPage
+{
+    private const int FindingsMax = 5;
+    private const int NotesMax = 100;
+    private const int LineLettersMax = 200;
+
+    /// <param name="stream">Gets the page.</param>
+    /// <param name="title">Its heading.</param>
+    /// <param name="summary">The paragraphs below it.</param>
+    /// <param name="sections">The checks or scenarios.</param>
+    public static void Write(
+        Stream stream,
+        string title,
+        IReadOnlyList<string> summary,
+        IReadOnlyList<HtmlSection> sections)
+    {
+        var html = new HtmlText();
+        html.Add($"""
+            <!doctype html>
+            <html lang="en">
+            <meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <meta http-equiv="Content-Security-Policy"
+              content="default-src 'none'; style-src 'unsafe-inline'">
+            <title>{title}</title>
+            """);
+        html.AddMarkup(
+            "<style>\n"
+            + Encoding.UTF8.GetString(TextFile.ReadEmbedded(typeof(HtmlPage), "report.css"))
+            + "</style>");
+        html.Add($"<header><h1>{title}</h1>");
+        foreach (var paragraph in summary)
+        {
+            html.Add($"<p>{paragraph}</p>");
+        }
+
+        html.AddMarkup("</header><main>");
+        WriteTable(html, sections);
+        TimelinePicture.WriteLegend(html);
+        foreach (var (index, section) in sections.Index())
+        {
+            Write(html, section, index);
+        }
+
+        html.Add($"</main><footer>mesosmock {ProgramVersion.Text}</footer></html>");
+        stream.Write(Encoding.UTF8.GetBytes($"{html}"));
+    }
+
+    private static void WriteTable(HtmlText html, IReadOnlyList<HtmlSection> sections)
+    {
+        html.AddMarkup("<table><thead><tr><th>verdict<th>name<th>what came of it<th>time<tbody>");
+        foreach (var (index, section) in sections.Index())
+        {
+            html.Add($"""
+                <tr><td><b class="badge {ToneOf(section.Verdict)}">{section.Word}</b>
+                <th><a href="#s{index}">{section.Name}</a>
+                <td>{section.Sentence}<td>{Watch.Text(section.Duration)}
+                """);
+        }
+
+        html.AddMarkup("</table>");
+    }
+
+    private static void Write(HtmlText html, HtmlSection section, int index)
+    {
+        html.Add($"""
+            <section id="s{index}">
+            <h2>{section.Name} <b class="badge {ToneOf(section.Verdict)}">{section.Word}</b></h2>
+            <p class="quiet">{section.Story}</p>
+            <p class="sentence">{section.Sentence}</p>
+            """);
+        foreach (var note in section.Notes.Take(NotesMax))
+        {
+            html.Add($"""<p class="quiet">{note}</p>""");
+        }
+
+        new TimelinePicture(html, section.Timeline).Write();
+        WriteFindings(html, [.. section.Findings.Where(one => !one.Finding.IsIgnored)]);
+        var isOpen = section.Verdict is Verdict.Fail or Verdict.Broken;
+        WriteLines(html, "Evidence", isOpen, [.. section.Evidence.SelectMany(LinesOf)]);
+        WriteLines(html, "The framework wrote last", isOpen, section.Output);
+        html.AddMarkup("""<p class="quiet">Again: <code>""");
+        html.AddWhole(TerminalLines.Join(section.Again));
+        html.AddMarkup("</code></p></section>");
+    }
+
+    private static void WriteFindings(HtmlText html, IReadOnlyList<ProvenFinding> findings)
+    {
+        foreach (var (finding, _) in findings.Take(FindingsMax))
+        {
+            var tone = finding.Severity switch
+            {
+                Severity.Error => "bad",
+                Severity.Warning => "warn",
+                _ => "over",
+            };
+            html.Add($"""
+                <p class="finding {tone}">
+                <b>{Severities.NameOf(finding.Severity)} {finding.Rule}</b>
+                {finding.Message}{(finding.Count > 1 ? $" ({finding.Count} times)" : "")}<br>
+                Remedy: {finding.Remedy}</p>
+                """);
+        }
+
+        if (findings.Count > FindingsMax)
+        {
+            html.Add($"<p>{findings.Count - FindingsMax} more findings; --json has all.</p>");
+        }
+    }
+
+    private static void WriteLines(
+        HtmlText html, string title, bool isOpen, IReadOnlyList<string> lines)
+    {
+        if (lines.Count == 0)
+        {
+            return;
+        }
+
+        html.Add($"<details{(isOpen ? " open" : "")}><summary>{title}</summary><pre>");
+        foreach (var line in lines)
+        {
+            html.Add($"{HtmlText.Cut(line, LineLettersMax)}");
+        }
+
+        html.AddMarkup("</pre></details>");
+    }
+
+    private static string[] LinesOf(Evidence entry) =>
+    [
+        .. entry.LeftOut > 0 ? [$"… {entry.LeftOut} more"] : (string[])[],
+        $"{entry.Clock}  {entry.Text}",
+    ];
+
+    private static string ToneOf(Verdict verdict) => verdict switch
+    {
+        Verdict.Pass => "good",
+        Verdict.Weak or Verdict.Broken => "warn",
+        Verdict.Fail => "bad",
+        _ => "over",
+    };
+}
+
+/// <summary>A check or a scenario on the page.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Verdict">Decides its colour.</param>
+/// <param name="Word">The verdict as it is shown.</param>
+/// <param name="Sentence">Why.</param>
+internal sealed record HtmlSection(string Name, Verdict Verdict, string Word, string Sentence)
+{
+    /// <summary>What was tried.</summary>
+    public string Story { get; init; } = "";
+
+    public TimeSpan Duration { get; init; }
+
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    public Timeline Timeline { get; init; } = Timeline.Empty;
+
+    public IReadOnlyList<Evidence> Evidence { get; init; } = [];
+
+    public IReadOnlyList<ProvenFinding> Findings { get; init; } = [];
+
+    /// <summary>The last lines of the framework's process.</summary>
+    public IReadOnlyList<string> Output { get; init; } = [];
+
+    /// <summary>The words of the command that repeats it.</summary>
+    public IReadOnlyList<string> Again { get; init; } = [];
+}

@@ -1,0 +1,131 @@
+using System.Globalization;
+using System.Text;
+using System.Xml;
+
+namespace MesosMock.Scenarios.Reports;
+
+/// <summary>Writes the XML that CI systems show as test results.</summary>
+internal static class JUnitFile
+{
+    public static void Write(Stream stream, string name, IEnumerable<JUnitSuite> suites)
+    {
+        using var xml = XmlWriter.Create(
+            stream, new() { Indent = true, Encoding = new UTF8Encoding(false) });
+        Start(xml, "testsuites", ("name", name));
+        foreach (var suite in suites)
+        {
+            Write(xml, suite);
+        }
+
+        xml.WriteEndElement();
+    }
+
+    private static void Write(XmlWriter xml, JUnitSuite suite)
+    {
+        Start(
+            xml,
+            "testsuite",
+            ("name", suite.Name),
+            ("tests", $"{suite.Cases.Count}"),
+            ("failures", Count(JUnitOutcome.Failure)),
+            ("errors", Count(JUnitOutcome.Error)),
+            ("skipped", Count(JUnitOutcome.Skipped)),
+            ("time", Seconds(suite.Duration)));
+        Start(xml, "properties");
+        foreach (var (name, value) in suite.Properties.Where(one => one.Value.Length > 0)
+            .Append(("version", ProgramVersion.Text)))
+        {
+            Start(xml, "property", ("name", name), ("value", value));
+            xml.WriteEndElement();
+        }
+
+        xml.WriteEndElement();
+        foreach (var one in suite.Cases)
+        {
+            Write(xml, one);
+        }
+
+        xml.WriteElementString("system-out", Clean(suite.Output));
+        xml.WriteEndElement();
+
+        string Count(JUnitOutcome outcome) => $"{suite.Cases.Count(one => one.Outcome == outcome)}";
+    }
+
+    private static void Write(XmlWriter xml, JUnitCase one)
+    {
+        Start(
+            xml,
+            "testcase",
+            ("classname", one.ClassName),
+            ("name", one.Name),
+            ("time", Seconds(one.Duration)));
+        if (one.Outcome != JUnitOutcome.Passed)
+        {
+            Start(xml, TextTypes.WordOf(one.Outcome), ("message", one.Message));
+            if (one.Outcome != JUnitOutcome.Skipped)
+            {
+                xml.WriteAttributeString("type", one.Type);
+            }
+
+            xml.WriteString(Clean(one.Lines));
+            xml.WriteEndElement();
+        }
+        else if (one.Lines.Count > 0)
+        {
+            xml.WriteElementString("system-out", Clean(one.Lines));
+        }
+
+        xml.WriteEndElement();
+    }
+
+    private static void Start(
+        XmlWriter xml, string element, params (string Name, string Value)[] attributes)
+    {
+        xml.WriteStartElement(element);
+        foreach (var (name, value) in attributes)
+        {
+            xml.WriteAttributeString(name, Clean([value]));
+        }
+    }
+
+    /// <summary>XML has no way to write control characters, U+FFFE or U+FFFF.</summary>
+    private static string Clean(IEnumerable<string> lines) =>
+        string.Join('\n', lines.Select(SafeText.Of))
+            .Replace('\uFFFE', '\uFFFD').Replace('\uFFFF', '\uFFFD');
+
+    private static string Seconds(TimeSpan span) =>
+        span.TotalSeconds.ToString("0.000", CultureInfo.InvariantCulture);
+}
+
+/// <param name="Name">Its name.</param>
+/// <param name="Duration">Real time.</param>
+/// <param name="Properties">Those with an empty value are left out.</param>
+/// <param name="Cases">Its cases.</param>
+/// <param name="Output">The report for a terminal.</param>
+internal sealed record JUnitSuite(
+    string Name,
+    TimeSpan Duration,
+    IReadOnlyList<(string Name, string Value)> Properties,
+    IReadOnlyList<JUnitCase> Cases,
+    IEnumerable<string> Output);
+
+internal sealed record JUnitCase(
+    string ClassName, string Name, TimeSpan Duration, JUnitOutcome Outcome)
+{
+    /// <summary>The kind of a failure or an error, in one word.</summary>
+    public string Type { get; init; } = "";
+
+    /// <summary>Why it did not pass, in one line.</summary>
+    public string Message { get; init; } = "";
+
+    public IReadOnlyList<string> Lines { get; init; } = [];
+}
+
+/// <summary>All but the first are the names of elements.</summary>
+internal enum JUnitOutcome
+{
+    Passed,
+    Failure,
+    Error,
+    Skipped,
+}

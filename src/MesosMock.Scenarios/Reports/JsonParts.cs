@@ -1,0 +1,110 @@
+using System.Text.Json;
+
+namespace MesosMock.Scenarios.Reports;
+
+/// <summary>What the JSON reports have in common.</summary>
+internal static class JsonParts
+{
+    private const int Format = 1;
+
+    /// <summary>Writes a whole report, which begins with its format and the program's version.
+    /// </summary>
+    public static void WriteReport(Stream stream, Action<Utf8JsonWriter> write)
+    {
+        using var json = new Utf8JsonWriter(stream, new() { Indented = true });
+        json.WriteStartObject();
+        json.WriteNumber("format", Format);
+        json.WriteString("version", ProgramVersion.Text);
+        write(json);
+        json.WriteEndObject();
+    }
+
+    public static void WriteSeconds(this Utf8JsonWriter json, string name, double seconds) =>
+        json.WriteNumber(name, Math.Round(seconds, 3));
+
+    public static void Write(this Utf8JsonWriter json, IEnumerable<Evidence> evidence) =>
+        json.WriteAll("evidence", evidence, entry =>
+        {
+            json.WriteNumber("seq", entry.Sequence);
+            json.WriteString("time", entry.Time);
+            json.WriteString("text", entry.Text);
+            json.WriteNumber("left_out_before", entry.LeftOut);
+        });
+
+    public static void Write(this Utf8JsonWriter json, IEnumerable<ProvenFinding> findings) =>
+        json.WriteAll("findings", findings, proven =>
+        {
+            var finding = proven.Finding;
+            json.WriteString("rule", finding.Rule);
+            json.WriteString("severity", Severities.NameOf(finding.Severity));
+            json.WriteString("framework", finding.Framework);
+            json.WriteString("subject", finding.Subject);
+            json.WriteString("message", finding.Message);
+            json.WriteString("remedy", finding.Remedy);
+            json.WriteNumber("count", finding.Count);
+            json.WriteBoolean("ignored", finding.IsIgnored);
+            json.Write(proven.Evidence);
+        });
+
+    public static void Write(this Utf8JsonWriter json, Timeline timeline)
+    {
+        json.WriteStartObject("timeline");
+        json.WriteSeconds("seconds", timeline.Seconds);
+        json.WriteBoolean("incomplete", timeline.IsIncomplete);
+        json.WriteAll("lanes", timeline.Lanes, lane =>
+        {
+            json.WriteString("kind", TextTypes.WordOf(lane.Kind));
+            json.WriteString("name", lane.Name);
+            json.WriteString("work", lane.Work);
+            json.WriteString("agent", lane.Agent);
+            json.Write("states", lane.Stretches.Select(one => new Moment(one.From, one.State)));
+        });
+        json.Write("marks", timeline.Marks);
+        json.Write("messages", timeline.Messages);
+        json.WriteEndObject();
+    }
+
+    public static void Write(this Utf8JsonWriter json, string name, int? number)
+    {
+        if (number is { } known)
+        {
+            json.WriteNumber(name, known);
+        }
+        else
+        {
+            json.WriteNull(name);
+        }
+    }
+
+    public static void Write(this Utf8JsonWriter json, string name, IEnumerable<string> texts)
+    {
+        json.WriteStartArray(name);
+        foreach (var text in texts)
+        {
+            json.WriteStringValue(text);
+        }
+
+        json.WriteEndArray();
+    }
+
+    public static void WriteAll<T>(
+        this Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> write)
+    {
+        json.WriteStartArray(name);
+        foreach (var item in items)
+        {
+            json.WriteStartObject();
+            write(item);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+    }
+
+    private static void Write(this Utf8JsonWriter json, string name, IEnumerable<Moment> moments) =>
+        json.WriteAll(name, moments, moment =>
+        {
+            json.WriteSeconds("at", moment.At);
+            json.WriteString("text", moment.Text);
+        });
+}

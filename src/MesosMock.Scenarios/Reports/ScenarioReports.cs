@@ -1,0 +1,139 @@
+using System.Text.Json;
+
+namespace MesosMock.Scenarios.Reports;
+
+/// <summary>The reports of scenarios for files.</summary>
+/// <param name="results">What came of the scenarios.</param>
+/// <param name="again">The words of the command that repeats one.</param>
+internal sealed class ScenarioReports(
+    IReadOnlyList<ScenarioResult> results, Func<Scenario, IReadOnlyList<string>> again) : IReports
+{
+    private const string Title = "mesosmock scenario";
+
+    public void WriteJson(Stream stream) => JsonParts.WriteReport(
+        stream, json => json.WriteAll("scenarios", results, result => Write(json, result)));
+
+    /// <summary>A file is a suite, and its claims are the cases.</summary>
+    public void WriteJUnit(Stream stream) => JUnitFile.Write(
+        stream,
+        Title,
+        results.Select(result => new JUnitSuite(
+            NameOf(result.Scenario),
+            result.Duration,
+            [
+                ("seed", $"{result.Scenario.Server.Cluster.Seed}"),
+                ("level", $"{result.Framework.Level}"),
+            ],
+            [.. CasesOf(result)],
+            TextReport.End(result, again(result.Scenario)))));
+
+    public void WriteHtml(Stream stream) => HtmlPage.Write(
+        stream, Title, [.. results.Select(TextReport.Summarize)], [.. results.Select(SectionOf)]);
+
+    private void Write(Utf8JsonWriter json, ScenarioResult result)
+    {
+        json.WriteString("name", result.Scenario.Name);
+        json.WriteString("file", result.Scenario.File);
+        json.WriteNumber("seed", result.Scenario.Server.Cluster.Seed);
+        json.WriteString("again", TerminalLines.Join(again(result.Scenario)));
+        json.WriteString("verdict", ScenarioResult.WordOf(result.Verdict));
+        json.WriteSeconds("seconds", result.Duration.TotalSeconds);
+        json.WriteString("trouble", result.Trouble);
+        json.Write(result.Evidence);
+        json.WriteStartObject("framework");
+        json.WriteString("name", result.Framework.Name);
+        json.Write("level", result.Framework.Level);
+        json.WriteString("compared_by", result.Framework.Naming);
+        json.Write("exit_code", result.Framework.ExitCode);
+        json.Write("output", result.Output);
+        json.WriteEndObject();
+        json.WriteAll("steps", result.Steps, step =>
+        {
+            json.WriteString("step", step.Step.Number);
+            json.WriteNumber("line", step.Step.Line);
+            json.WriteString("text", step.Text);
+            json.WriteString("verdict", ScenarioResult.WordOf(step.Verdict));
+            json.WriteSeconds("seconds", step.Duration.TotalSeconds);
+            json.WriteString("because", step.Because);
+            json.Write("details", step.Details);
+            json.Write(step.Evidence);
+        });
+        json.Write(result.Findings);
+        json.Write(result.Timeline);
+    }
+
+    /// <summary>GitLab keeps only one of two cases with the same names.</summary>
+    private string NameOf(Scenario scenario) => results.Any(
+        other => other.Scenario.Name == scenario.Name && other.Scenario.File != scenario.File)
+            ? $"{scenario.Name} ({scenario.File})"
+            : scenario.Name;
+
+    /// <summary>Other steps are cases only where they ended the scenario.</summary>
+    private IEnumerable<JUnitCase> CasesOf(ScenarioResult result)
+    {
+        var className = $"scenario.{NameOf(result.Scenario)}";
+        var steps = result.Steps.Where(step =>
+            step.Step.Verb is Verb.Expect or Verb.Never || step.Verdict > Verdict.Pass);
+        foreach (var step in steps)
+        {
+            var outcome = step.Verdict switch
+            {
+                Verdict.Pass or Verdict.Weak => JUnitOutcome.Passed,
+                Verdict.Fail => JUnitOutcome.Failure,
+                Verdict.Broken => JUnitOutcome.Error,
+                _ => JUnitOutcome.Skipped,
+            };
+
+            // The name has no values, so that it is the same in each run.
+            var name = $"step {step.Step.Number}: {step.Step.Text}";
+            yield return new(className, name, step.Duration, outcome)
+            {
+                Type = ScenarioResult.WordOf(step.Verdict),
+                Message = step.Verdict == Verdict.Skipped ? "the scenario ended before" : Why(step),
+                Lines = step.Verdict > Verdict.Pass ? [.. TextReport.Explain(result, step)] : [],
+            };
+        }
+
+        if (result.Trouble is { } trouble && result.Steps.All(one => one.Verdict != Verdict.Broken))
+        {
+            yield return new(className, "run", result.Duration, JUnitOutcome.Error)
+            {
+                Type = ScenarioResult.WordOf(Verdict.Broken),
+                Message = trouble,
+            };
+        }
+        else if (!steps.Any())
+        {
+            // Jenkins fails a build whose report has no case.
+            yield return new(className, "run", result.Duration, JUnitOutcome.Passed);
+        }
+    }
+
+    private static string Why(StepResult step) =>
+        (step.Verdict == Verdict.Broken ? null : step.Because) ?? string.Join("; ", step.Details);
+
+    private HtmlSection SectionOf(ScenarioResult result)
+    {
+        var worst = result.Steps.Where(step => step.Verdict > Verdict.Pass)
+            .MaxBy(step => step.Verdict == result.Verdict);
+        var sentence = worst is null
+            ? result.Trouble ?? "all steps passed"
+            : $"step {worst.Step.Number}: {Why(worst)}";
+        return new(
+            result.Scenario.Name, result.Verdict, ScenarioResult.WordOf(result.Verdict), sentence)
+        {
+            Story = $"{result.Scenario.File}, seed {result.Scenario.Server.Cluster.Seed}",
+            Duration = result.Duration,
+            Notes =
+            [
+                .. result.Steps.Select(step => $"{step.Step.Number}. {step.Text}: "
+                    + string.Join("; ", [ScenarioResult.WordOf(step.Verdict), .. step.Details])),
+            ],
+            Timeline = result.Timeline,
+            Evidence = worst?.Evidence ?? result.Evidence,
+            Findings = result.Findings,
+            Output = result.Verdict == Verdict.Pass ? [] : result.Output,
+            Again = again(result.Scenario),
+        };
+    }
+}

@@ -1,0 +1,293 @@
+namespace MesosMock.Scenarios.Reports;
+
+/// <summary>
+/// Draws a timeline as SVG: a row for the stream, for each disturbed agent and for each disturbed
+/// piece of work, a line for each action, and letters for calls. The same follows as text.
+/// </summary>
+internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
+{
+    private const string Finished = "TASK_FINISHED";
+    private const int Width = 960;
+    private const int Left = 130;
+    private const int Right = 930;
+    private const int Top = 26;
+    private const int RowHeight = 22;
+    private const int BarHeight = 16;
+    private const int LetterWidth = 7;
+    private const int SlotWidth = 10;
+
+    // More than these make no picture, only a large page.
+    private const int AgentsMax = 4;
+    private const int BarsMax = 20;
+    private const int StretchesMax = 8;
+    private const int MarksMax = 20;
+    private const int MarkLettersMax = 160;
+    private const int NameLettersMax = 30;
+
+    private static readonly Dictionary<string, char> Letters = new()
+    {
+        ["SUBSCRIBE"] = 'S',
+        ["ACCEPT"] = 'A',
+        ["KILL"] = 'K',
+        ["RECONCILE"] = 'R',
+        ["REVIVE"] = 'V',
+        ["TEARDOWN"] = 'T',
+    };
+
+    private static readonly int[] Ticks = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600];
+
+    /// <summary>Explains all pictures of a page, and defines their patterns.</summary>
+    public static void WriteLegend(HtmlText html) => html.AddMarkup("""
+        <svg class="legend" viewBox="0 0 960 62" role="img"><title>How to read the pictures</title>
+        <defs><pattern id="away" width="6" height="6" patternUnits="userSpaceOnUse"
+          patternTransform="rotate(45)"><path class="tint" d="M0 0h6v6H0z"/>
+          <path class="stripe" d="M0 0h2v6H0z"/></pattern></defs>
+        <rect class="well" x="1" y="4" width="30" height="16"/>
+        <text x="38" y="16">running, connected</text>
+        <rect class="changing" x="180" y="4" width="30" height="16"/>
+        <text x="217" y="16">starting or being killed</text>
+        <rect class="away" x="380" y="4" width="30" height="16"/>
+        <text x="417" y="16">out of reach or out of service</text>
+        <text class="end done" x="615" y="17">✓</text><text x="626" y="16">finished</text>
+        <text class="end" x="690" y="17">×</text><text x="700" y="16">other end</text>
+        <circle class="mark" cx="780" cy="12" r="8"/><text class="number" x="780" y="16">1</text>
+        <text x="794" y="16">what was broken or healed</text>
+        <text x="0" y="46">Calls of the framework: S subscribe, A accept, K kill, R reconcile,
+        V revive, T teardown. Small bars count the others, such as acknowledge and decline.</text>
+        </svg>
+        """);
+
+    public void Write()
+    {
+        if (timeline.Lanes.Count == 0 || timeline.Seconds <= 0)
+        {
+            return;
+        }
+
+        var (rows, calm, leftOut) = Arrange();
+        var bottom = Top + ((rows.Count + (calm > 0 ? 2 : 1)) * RowHeight);
+        var marks = GroupMarks();
+        html.Add($"""
+            <div class="picture" tabindex="0"><svg viewBox="0 0 {Width} {bottom + 22}" role="img">
+            <title>The timeline. The same follows as text.</title>
+            """);
+        DrawAxis(bottom);
+        foreach (var (index, row) in rows.Index())
+        {
+            var y = Top + (index * RowHeight);
+            DrawLabel(index > 0 && rows[index - 1].Label == row.Label ? "" : row.Label, y);
+            row.Lanes.ForEach(lane => Draw(lane, y, row));
+        }
+
+        if (calm > 0)
+        {
+            var y = bottom - (2 * RowHeight);
+            DrawLabel(rows.Exists(IsOfTasks) ? $"{calm} more" : Counts.Of(calm, "task"), y);
+            DrawBar(Phase.Well, (Left, Right), y, "running all the time");
+            html.Add($"""<text class="on" x="{Left + 5}" y="{y + 12}">ran on</text>""");
+        }
+
+        DrawCalls(bottom - RowHeight);
+        DrawMarks(marks, bottom);
+        html.AddMarkup("</svg></div>");
+        WriteText(rows, marks, leftOut);
+    }
+
+    private static bool IsOfTasks(Row row) => row.Lanes[0].Kind == LaneKind.Task;
+
+    /// <returns>The rows, how many tasks only ran, and how many lanes have no room.</returns>
+    private (List<Row> Rows, int Calm, int LeftOut) Arrange()
+    {
+        var lanes = timeline.Lanes.ToLookup(lane => lane.Kind);
+        Lane[] tasks =
+        [
+            // A task that only ran is of interest if another one did the same work.
+            .. lanes[LaneKind.Task].GroupBy(lane => lane.Work).SelectMany(work =>
+                work.Count(IsCalm) == 1 && work.Count() > 1
+                    ? work
+                    : work.Where(lane => !IsCalm(lane))),
+        ];
+        List<Row> rows =
+        [
+            .. lanes[LaneKind.Stream].Select(lane => new Row("event stream", [lane])),
+            .. lanes[LaneKind.Agent].Take(AgentsMax)
+                .Select(lane => new Row($"agent {lane.Name}", [lane])),
+        ];
+        foreach (var lane in tasks.Take(BarsMax))
+        {
+            // Tasks of one piece of work share a row, unless they ran at the same time.
+            var free = rows.Find(row => IsOfTasks(row) && row.Label == lane.Work
+                && row.Lanes[^1].Stretches[^1] is { Phase: Phase.Ended } end
+                && end.From <= lane.Stretches[0].From);
+            free?.Lanes.Add(lane);
+            rows.AddRange(free is null ? [new(lane.Work, [lane])] : []);
+        }
+
+        return (
+            rows,
+            lanes[LaneKind.Task].Count() - tasks.Length,
+            Math.Max(0, tasks.Length - BarsMax)
+                + Math.Max(0, lanes[LaneKind.Agent].Count() - AgentsMax));
+
+        static bool IsCalm(Lane lane) => lane.Stretches is [{ Phase: Phase.Well, From: 0 }];
+    }
+
+    private double X(double seconds) =>
+        Left + ((Right - Left) * Math.Min(1, seconds / timeline.Seconds));
+
+    private void DrawAxis(int bottom)
+    {
+        var step = Ticks.FirstOrDefault(
+            tick => timeline.Seconds / tick <= 10, (int)Math.Min(timeline.Seconds / 5, 1e9));
+        for (long second = 0; second <= timeline.Seconds; second += step)
+        {
+            html.Add($"""
+                <path class="grid" d="M{X(second)} {Top - 4}V{bottom}"/>
+                <text class="tick" x="{X(second)}" y="{bottom + 14}">{second} s</text>
+                """);
+        }
+    }
+
+    private void DrawLabel(string label, int y) => html.Add(
+        $"""<text x="0" y="{y + 12}">{HtmlText.Cut(label, (Left / LetterWidth) - 1)}</text>""");
+
+    private void Draw(Lane lane, int y, Row row)
+    {
+        foreach (var (stretch, until) in StretchesOf(lane))
+        {
+            var (from, to) = (X(stretch.From), X(until));
+            var title = stretch.Phase == Phase.Well
+                ? $"{NameOf(lane)}: {stretch.State}"
+                : $"{stretch.State} from {TextOf(stretch.From)}";
+            var state = stretch.State.Replace("TASK_", "", StringComparison.Ordinal);
+            var text = lane.Kind == LaneKind.Task && stretch.Phase == Phase.Well
+                ? NameOf(lane)
+                : state.ToLowerInvariant();
+            if (stretch.Phase == Phase.Ended)
+            {
+                var next = row.Lanes.ElementAtOrDefault(row.Lanes.IndexOf(lane) + 1);
+                to = next is null ? Width : X(next.Stretches[0].From);
+                var (style, sign) = stretch.State == Finished ? ("end done", "✓") : ("end", "×");
+                html.Add($"""
+                    <text class="{style}" x="{from}" y="{y + 13}">{sign}
+                    <title>{title}</title></text>
+                    """);
+                from += 3;
+            }
+            else
+            {
+                DrawBar(stretch.Phase, (from, to), y, title);
+            }
+
+            if (to - from > (text.Length * LetterWidth) + 8)
+            {
+                var style = stretch.Phase == Phase.Well ? "on" : "in";
+                html.Add($"""<text class="{style}" x="{from + 5}" y="{y + 12}">{text}</text>""");
+            }
+        }
+    }
+
+    private void DrawBar(Phase phase, (double From, double To) x, int y, string title) => html.Add(
+        $"""
+        <rect class="{TextTypes.WordOf(phase)}" x="{x.From}" y="{y}" height="{BarHeight}"
+         width="{Math.Max(2, x.To - x.From)}"><title>{title}</title></rect>
+        """);
+
+    private void DrawCalls(int y)
+    {
+        DrawLabel("calls", y);
+        var slots = timeline.Messages.Where(one => one.Text != Timeline.Offers)
+            .GroupBy(one => (int)X(one.At) / SlotWidth);
+        var free = 0;
+        foreach (var slot in slots)
+        {
+            var x = slot.Key * SlotWidth;
+            var letters = string.Concat(
+                slot.Select(one => Letters.GetValueOrDefault(one.Text)).Distinct().Except(['\0']));
+            if (slot.Count(one => !Letters.ContainsKey(one.Text)) is > 0 and var others)
+            {
+                var height = Math.Min(6, others + 1);
+                html.Add($"""<path class="many" d="M{x} {y + 20}h8v-{height}h-8z"/>""");
+            }
+
+            // A letter may stand a little late, so that it can be read.
+            if (letters.Length > 0 && free - x <= 2 * SlotWidth)
+            {
+                x = Math.Max(x, free);
+                free = x + (letters.Length * SlotWidth);
+                html.Add($"""<text class="call" x="{x}" y="{y + 12}">{letters}</text>""");
+            }
+        }
+    }
+
+    /// <summary>Marks that would cover each other become one.</summary>
+    private List<List<Moment>> GroupMarks()
+    {
+        var groups = new List<List<Moment>>();
+        foreach (var mark in timeline.Marks.Take(MarksMax))
+        {
+            if (groups.Count == 0 || X(mark.At) - X(groups[^1][0].At) > BarHeight)
+            {
+                groups.Add([]);
+            }
+
+            groups[^1].Add(mark);
+        }
+
+        return groups;
+    }
+
+    private void DrawMarks(List<List<Moment>> marks, int bottom)
+    {
+        foreach (var (index, group) in marks.Index())
+        {
+            var x = X(group[0].At);
+            html.Add($"""
+                <path class="rule" d="M{x} 16V{bottom}"/>
+                <circle class="mark" cx="{x}" cy="10" r="8"/>
+                <text class="number" x="{x}" y="14">{index + 1}</text>
+                """);
+        }
+    }
+
+    private void WriteText(List<Row> rows, List<List<Moment>> marks, int leftOut)
+    {
+        html.AddMarkup("<ol>");
+        foreach (var group in marks)
+        {
+            html.Add($"<li>at {TextOf(group[0].At)}:");
+            group.ForEach(mark =>
+                html.Add($"<code>{HtmlText.Cut(mark.Text, MarkLettersMax)}</code>"));
+        }
+
+        html.AddMarkup("</ol>");
+        if (leftOut > 0 || timeline.IsIncomplete || timeline.Marks.Count > MarksMax
+            || rows.Exists(row => row.Lanes.Exists(lane => lane.Stretches.Count > StretchesMax)))
+        {
+            html.AddMarkup("""<p class="quiet">More happened than the picture has room for.</p>""");
+        }
+
+        html.AddMarkup("<details><summary>The timeline as text</summary><ul>");
+        foreach (var lane in rows.SelectMany(row => row.Lanes))
+        {
+            var states = StretchesOf(lane)
+                .Select(one => $"{one.Stretch.State} from {TextOf(one.Stretch.From)}");
+            html.Add($"<li>{NameOf(lane)}: {string.Join(", ", states)}");
+        }
+
+        var calls = timeline.Messages.Where(one => one.Text != Timeline.Offers)
+            .CountBy(one => one.Text).Select(type => $"{type.Value} {type.Key}");
+        html.Add($"<li>calls: {string.Join(", ", calls.DefaultIfEmpty("none"))}</ul></details>");
+    }
+
+    private IEnumerable<(Stretch Stretch, double Until)> StretchesOf(Lane lane) => lane.Stretches
+        .Zip(lane.Stretches.Skip(1).Select(next => next.From).Append(timeline.Seconds))
+        .Take(StretchesMax);
+
+    private static string NameOf(Lane lane) => HtmlText.Cut(lane.Name, NameLettersMax)
+        + (lane.Agent.Length > 0 ? $" on {HtmlText.Cut(lane.Agent, NameLettersMax)}" : "");
+
+    private static string TextOf(double seconds) => Watch.Text(TimeSpan.FromSeconds(seconds));
+
+    private sealed record Row(string Label, List<Lane> Lanes);
+}

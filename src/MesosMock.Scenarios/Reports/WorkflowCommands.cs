@@ -1,0 +1,23 @@
+namespace MesosMock.Scenarios.Reports;
+
+/// <summary>Keeps GitHub from taking lines of the log for commands while it lives, since they have
+/// the texts of a framework.</summary>
+internal sealed class WorkflowCommands : IDisposable
+{
+    private readonly string _token = $"{Guid.NewGuid():N}";
+    private readonly TextWriter _output;
+
+    private WorkflowCommands(TextWriter output)
+    {
+        _output = output;
+        output.WriteLine($"::stop-commands::{_token}");
+    }
+
+    public static bool IsGitHub => Environment.GetEnvironmentVariable("GITHUB_ACTIONS") == "true";
+
+    /// <returns>Null elsewhere.</returns>
+    public static WorkflowCommands? Stop(TextWriter output, bool isGitHub) =>
+        isGitHub ? new(output) : null;
+
+    public void Dispose() => _output.WriteLine($"::{_token}::");
+}

@@ -1,0 +1,115 @@
+using MesosMock.Simulation.Journal;
+using MesosMock.Simulation.Selectors;
+using Finding = MesosMock.Simulation.Lint.Finding;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>Reads each entry of the journal once.</summary>
+/// <param name="journal">The journal.</param>
+/// <param name="after">The entry before the first that is read.</param>
+internal sealed class JournalCursor(IClusterJournal journal, long after)
+{
+    private const int EvidenceMax = 20;
+
+    private readonly JournalEntry[] _buffer = new JournalEntry[64];
+    private long _seen = after;
+
+    /// <summary>Hands on the new entries.</summary>
+    /// <returns>Whether there were none that the journal has forgotten.</returns>
+    public bool Read(Action<JournalEntry> take)
+    {
+        var isWhole = true;
+        while (journal.Read(_seen, _buffer) is > 0 and var count)
+        {
+            isWhole &= _buffer[0].Sequence == _seen + 1;
+            _seen = _buffer[count - 1].Sequence;
+            foreach (var entry in _buffer.AsSpan(0, count))
+            {
+                take(entry);
+            }
+        }
+
+        return isWhole;
+    }
+
+    /// <summary>The first and the last of the new entries that tell a story.</summary>
+    public IReadOnlyList<Evidence> ReadEvidence()
+    {
+        var all = new List<JournalEntry>();
+        Read(entry =>
+        {
+            if (IsTelling(entry))
+            {
+                all.Add(entry);
+            }
+        });
+        var (half, leftOut) = (EvidenceMax / 2, Math.Max(0, all.Count - EvidenceMax));
+        return
+        [
+            .. all.Take(half).Concat(all.Skip(half + leftOut)).Select((entry, place) =>
+                EvidenceOf(entry) with { LeftOut = place == half ? leftOut : 0 }),
+        ];
+    }
+
+    /// <summary>The findings that were made or repeated in the time of the new entries.</summary>
+    /// <param name="findings">All findings.</param>
+    /// <param name="before">All findings as they were before that time.</param>
+    public IReadOnlyList<ProvenFinding> Prove(IEnumerable<Finding> findings, LintView before)
+    {
+        var counts = before.Findings.ToDictionary(finding => finding.Number, one => one.Count);
+        return [.. findings.Where(finding => finding.LastEntry > _seen).Select(ProveOne)];
+
+        ProvenFinding ProveOne(Finding finding)
+        {
+            // A repetition keeps the evidence of the first time.
+            var isOfEarlier = finding.Evidence is [.., var last] && last <= _seen;
+            return isOfEarlier && finding.Count > counts.GetValueOrDefault(finding.Number, 1)
+                ? new(finding, [])
+                : new(finding, [.. finding.Evidence.SelectMany(Find).Select(EvidenceOf)])
+                {
+                    IsLate = isOfEarlier,
+                };
+        }
+    }
+
+    /// <returns>None if the journal has forgotten it.</returns>
+    private JournalEntry[] Find(long sequence) =>
+        journal.Read(sequence - 1, _buffer.AsSpan(0, 1)) == 1 && _buffer[0].Sequence == sequence
+            ? [_buffer[0]]
+            : [];
+
+    private static Evidence EvidenceOf(JournalEntry entry) =>
+        new(entry.Sequence, DateTime.UnixEpoch.AddTicks(entry.Time.Ticks), TextOf(entry), 0);
+
+    private static bool IsTelling(JournalEntry entry) => entry.Kind switch
+    {
+        JournalKind.Call => entry.Type is not ("ACKNOWLEDGE" or "DECLINE"),
+        JournalKind.Event => entry.Type is not ("OFFERS" or "HEARTBEAT")
+            && entry.State is not ("TASK_STAGING" or "TASK_STARTING"),
+        JournalKind.Action or JournalKind.Fault or JournalKind.Refusal or JournalKind.Stream
+            or JournalKind.End or JournalKind.Lint => true,
+        _ => false,
+    };
+
+    /// <summary>The arrows are those of the framework's side: calls go out.</summary>
+    private static string TextOf(JournalEntry entry) => entry.Kind switch
+    {
+        JournalKind.Call => "-> ",
+        JournalKind.Event => "<- ",
+        JournalKind.Refusal => "<- refused ",
+        JournalKind.Action => "do ",
+        JournalKind.Lint => "lint ",
+        JournalKind.Stream or JournalKind.End => "stream: ",
+        _ => "",
+    } + Shorten(entry).Text;
+
+    /// <summary>Ids of agents and offers lose the master's id, as in selectors.</summary>
+    private static JournalEntry Shorten(JournalEntry entry) => entry with
+    {
+        Agent = entry.Agent is { } agent ? SelectorMatcher.Suffix(agent) : null,
+        Detail = entry is { Kind: JournalKind.Call, Type: "ACCEPT", Detail: not null }
+            or { Kind: JournalKind.Event, Type: "RESCIND", Detail: not null }
+                ? SelectorMatcher.Suffix(entry.Detail)
+                : entry.Detail,
+    };
+}

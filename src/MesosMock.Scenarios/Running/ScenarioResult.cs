@@ -1,0 +1,140 @@
+using System.Globalization;
+using MesosMock.Protocol.V1;
+using Finding = MesosMock.Simulation.Lint.Finding;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>What came of a scenario: all that reports are made of.</summary>
+/// <param name="Scenario">The scenario.</param>
+/// <param name="Steps">Its steps in the order of the file, each with its worst round.</param>
+internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResult> Steps)
+{
+    /// <summary>Why it ended although no step said so, such as its timeout; else null.</summary>
+    public string? Trouble { get; init; }
+
+    /// <summary>The first and the last entries that tell its story.</summary>
+    public IReadOnlyList<Evidence> Evidence { get; init; } = [];
+
+    /// <summary>Whether it ended because no framework subscribed.</summary>
+    public bool IsDeserted { get; init; }
+
+    /// <summary>Whether the mock itself failed.</summary>
+    public bool IsOwnFault { get; init; }
+
+    /// <summary>The sentence that says how long the run stood still; null if it did not.</summary>
+    public string? Standstill { get; private init; }
+
+    public TimeSpan Duration { get; init; }
+
+    public SeenFramework Framework { get; init; } = new(null, null, null);
+
+    public Timeline Timeline { get; init; } = Timeline.Empty;
+
+    public IReadOnlyList<ProvenFinding> Findings { get; init; } = [];
+
+    /// <summary>The last lines that the framework's process wrote.</summary>
+    public IReadOnlyList<string> Output { get; init; } = [];
+
+    /// <summary>A need that is not met does not take back a failure before it.</summary>
+    public Verdict Verdict => Steps.Select(step => step.Verdict)
+        .Where(verdict => verdict != Verdict.NotApplicable || !HasFailure)
+        .Append(Trouble is null ? Verdict.Pass : Verdict.Broken).Max();
+
+    public bool HasFailure => Steps.Any(step => step.Verdict == Verdict.Fail);
+
+    /// <summary>The exit code of the program after these scenarios.</summary>
+    public static int ExitCodeOf(IReadOnlyList<ScenarioResult> results) =>
+        results.Any(result => result.IsOwnFault) ? ExitCodes.Internal
+        : results.Any(result => result.HasFailure) ? ExitCodes.Refused
+        : results.Any(result => result.IsDeserted) ? ExitCodes.NotReachable
+        : results.Any(result => result.Verdict == Verdict.Broken) ? ExitCodes.Broken
+        : ExitCodes.Good;
+
+    /// <summary>The same after a standstill of the run: what has failed since is broken.</summary>
+    /// <param name="gap">How long the run stood still.</param>
+    /// <param name="earlier">The numbers of the steps whose verdicts came before that.</param>
+    public ScenarioResult AfterStandstill(TimeSpan gap, IReadOnlySet<string> earlier)
+    {
+        var why = $"the run stood still for {Watch.Text(gap)}, so the framework is not judged";
+        return this with
+        {
+            Standstill = why,
+            IsDeserted = false,
+            Trouble = Trouble is null ? null : $"{why}; {Trouble}",
+            Steps = [.. Steps.Select(step => IsInDoubt(step)
+                ? step with { Verdict = Verdict.Broken, Details = [why, .. step.Details] }
+                : step)],
+        };
+
+        bool IsInDoubt(StepResult step) => !earlier.Contains(step.Step.Number)
+            && step.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Broken;
+    }
+
+    /// <summary>The word of reports for a verdict.</summary>
+    public static string WordOf(Verdict verdict) =>
+        verdict == Verdict.NotApplicable ? "n/a" : verdict.ToString().ToLowerInvariant();
+}
+
+/// <summary>The framework under test at the end of a scenario.</summary>
+/// <param name="Info">What it has subscribed with; null if none subscribed.</param>
+/// <param name="Level">How many tasks it keeps running; null if that was not learned.</param>
+/// <param name="Naming">How its work was told apart; null if that was not learned.</param>
+internal sealed record SeenFramework(FrameworkInfo? Info, int? Level, string? Naming)
+{
+    public string? Name => Info?.Name;
+
+    /// <summary>The code of a process that exited by itself; else null.</summary>
+    public int? ExitCode { get; init; }
+
+    /// <summary>Whether it has gone with that process.</summary>
+    public bool HasExited { get; init; }
+
+    /// <summary>Whether it lives and dies with the process that was started.</summary>
+    public bool HasProcess { get; init; }
+
+    /// <summary>The work that has finished, if it is a batch job.</summary>
+    public JobOutcome Job { get; init; } = new([], null);
+
+    /// <summary>The names of the frameworks that were not judged.</summary>
+    public IReadOnlyList<string> Others { get; init; } = [];
+}
+
+/// <summary>A finding, with those of its entries that the journal still had.</summary>
+internal sealed record ProvenFinding(Finding Finding, IReadOnlyList<Evidence> Evidence)
+{
+    /// <summary>Whether it is the late result of what happened before the scenario.</summary>
+    public bool IsLate { get; init; }
+}
+
+/// <summary>What came of a step.</summary>
+/// <param name="Step">The step.</param>
+/// <param name="Text">Its verb and what follows, with the variables filled in.</param>
+/// <param name="Verdict">Its verdict.</param>
+internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
+{
+    /// <summary>Real time from the end of its pause to its verdict.</summary>
+    public TimeSpan Duration { get; init; }
+
+    /// <summary>Its <c>because</c>; null without one.</summary>
+    public string? Because { get; init; }
+
+    /// <summary>Why its <c>steady</c> never held; null for other steps.</summary>
+    public Problem? Problem { get; init; }
+
+    /// <summary>What happened or was missing, a sentence each.</summary>
+    public IReadOnlyList<string> Details { get; init; } = [];
+
+    public IReadOnlyList<Evidence> Evidence { get; init; } = [];
+}
+
+/// <summary>An entry of the journal in a report.</summary>
+/// <param name="Sequence">Its number.</param>
+/// <param name="Time">Its simulated time.</param>
+/// <param name="Text">Its direction and its text.</param>
+/// <param name="LeftOut">How many entries of interest are left out before it.</param>
+internal sealed record Evidence(long Sequence, DateTime Time, string Text, int LeftOut)
+{
+    /// <summary>Its local time of day.</summary>
+    public string Clock =>
+        Time.ToLocalTime().ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
+}

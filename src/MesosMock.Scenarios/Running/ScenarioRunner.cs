@@ -1,0 +1,325 @@
+using System.Collections.Concurrent;
+using System.Net;
+using MesosMock.Simulation;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>One mock with its framework, on which scenarios are played one after the other.
+/// Disposing ends all processes that were started.</summary>
+internal interface IScenarioRunner : IAsyncDisposable
+{
+    /// <summary>Plays a scenario. Its cluster is ignored: the mock has one.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="cancellationToken">Ends it early; the result has the steps so far.</param>
+    Task<ScenarioResult> PlayAsync(Scenario scenario, CancellationToken cancellationToken);
+}
+
+/// <summary>Runs scenarios with a server and a real process. It prints nothing.</summary>
+internal sealed class ScenarioRunner : IScenarioRunner, IStage
+{
+    // After a look the story rests so many times as long, so that a large cluster can go on.
+    private const int RestShare = 4;
+
+    private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan SubscribeTime = TimeSpan.FromSeconds(60);
+
+    // A longer gap between two turns counts towards no limit.
+    private static readonly TimeSpan GapMin = TimeSpan.FromSeconds(2);
+
+    // After so long a gap, heartbeats are missing and the cluster's own limits run out. A busy
+    // computer has shorter ones, which must not change a verdict.
+    private static readonly TimeSpan StandstillMin = TimeSpan.FromSeconds(15);
+
+    private readonly MasterServer _server;
+    private readonly ClientSetup _setup;
+    private readonly RunPlan _plan;
+    private readonly TimeProvider _time;
+    private readonly Subject _subject;
+    private readonly long _start;
+
+    // What a turn of the loop leaves to be done outside it. A turn adds a few, and each tick takes
+    // all.
+    private readonly ConcurrentQueue<Action> _errands = new();
+    private readonly ConcurrentDictionary<ChildProcess, bool> _workers = [];
+    private volatile ChildProcess? _framework;
+    private volatile Story? _story;
+    private volatile ScenarioResult? _result;
+    private Task _restart = Task.CompletedTask;
+    private volatile bool _isInterrupted;
+    private TimeSpan _restUntil;
+    private TimeSpan _lastTurn;
+
+    // The time in which the process did not run, as after Ctrl-Z: all gaps, and the long ones of
+    // this scenario.
+    private TimeSpan _gaps;
+    private TimeSpan _standstill;
+    private HashSet<string> _failedBeforeStandstill = [];
+
+    private ScenarioRunner(MasterServer server, ClientSetup setup, RunPlan plan, TimeProvider time)
+    {
+        _setup = setup;
+        (_server, _plan, _time, _start) = (server, plan, time, time.GetTimestamp());
+        _subject = new(this, server.Journal);
+        server.Watch(AfterTurn);
+    }
+
+    public bool IsStarted { get; private set; }
+
+    public int? ExitCode => _framework?.ExitCode;
+
+    public TimeSpan? Patience => _plan.Command is null ? _plan.PatienceByHand : SubscribeTime;
+
+    public IPEndPoint EndPoint => _server.EndPoint;
+
+    public IEnumerable<int> FollowerPorts => _server.EndPoints.Skip(1).Select(one => one.Port);
+
+    private RefusalLog? Refusals { get; init; }
+
+    private FrameworkSettings Told => _setup.ForFrameworks();
+
+    /// <summary>Starts a mock. The first scenario starts the framework.</summary>
+    /// <param name="options">The mock.</param>
+    /// <param name="plan">The programs, and who hears of the progress.</param>
+    /// <param name="time">Real time.</param>
+    public static async Task<ScenarioRunner> StartAsync(
+        MasterServerOptions options, RunPlan plan, TimeProvider time)
+    {
+        options = options with
+        {
+            ControlToken = options.ControlToken ?? plan.Token,
+            Tls = options.Tls with
+            {
+                AuthorityFile = options.Tls.IsEnabled ? plan.Folder?.PathOf("ca.pem") : null,
+            },
+        };
+        var refusals = new RefusalLog();
+        var server = await MasterServer.StartAsync(options, refusals, time);
+        return new(server, new(options, server), plan, time) { Refusals = refusals };
+    }
+
+    public async Task<ScenarioResult> PlayAsync(
+        Scenario scenario, CancellationToken cancellationToken)
+    {
+        (_result, _standstill, _lastTurn) = (null, TimeSpan.Zero, _time.GetElapsedTime(_start));
+        _failedBeforeStandstill = [];
+        _story = new(scenario, this, _server.Journal, _subject);
+        using var ticks = new PeriodicTimer(TickInterval, _time);
+        while (_result is null && !_server.Fault.IsCompleted)
+        {
+            _isInterrupted = cancellationToken.IsCancellationRequested;
+            _server.Tick();
+            RunErrands();
+            await ticks.WaitForNextTickAsync(CancellationToken.None);
+        }
+
+        RunErrands();
+        await _restart;
+        var result = _result ?? new(scenario, [])
+        {
+            Trouble = $"stopped by an internal error: {await _server.Fault}",
+            IsOwnFault = true,
+        };
+        if (_framework is { ExitCode: not null } ended && !_subject.IsDetached)
+        {
+            await ended.WaitAsync();
+        }
+
+        if (result.IsDeserted && Refusals?.Last is { } refusal)
+        {
+            result = result with { Trouble = $"{result.Trouble}; {refusal}" };
+        }
+
+        return result with { Output = _framework?.LastLines ?? [] };
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        // While the mock is there, so that the framework can take its leave.
+        await Task.WhenAll(_workers.Keys.Where(TryTake).Append(_framework).OfType<ChildProcess>()
+            .Select(child => child.DisposeAsync().AsTask()));
+        await _server.DisposeAsync();
+        _setup.Dispose();
+    }
+
+    public void Invite() => _errands.Enqueue(() =>
+    {
+        _plan.OnListening(DescribeAddress());
+        StartFramework();
+    });
+
+    public Task<Deed> DoAsync(string line)
+    {
+        if (line is Step.Work or Step.Restart)
+        {
+            var started = new TaskCompletionSource<Task<Deed>>();
+            _errands.Enqueue(() => started.SetResult(line == Step.Work ? WorkAsync() : Restart()));
+            return started.Task.Unwrap();
+        }
+
+        var done = new TaskCompletionSource<Deed>();
+        _server.Console.Act(line, reply =>
+        {
+            done.SetResult(reply.Content is ReplyContent.Action { Result: var result }
+                ? new(result.Sequence, null)
+                : new(null, reply.Body));
+            _server.Tick();
+        });
+        return done.Task;
+    }
+
+    public void Tell(StepResult result)
+    {
+        if (_standstill == TimeSpan.Zero && result.Verdict > Verdict.Pass)
+        {
+            _failedBeforeStandstill.Add(result.Step.Number);
+        }
+
+        var isInDoubt =
+            _standstill > TimeSpan.Zero && result.Verdict is Verdict.Weak or Verdict.Fail;
+        var shown = isInDoubt ? result with { Verdict = Verdict.Broken } : result;
+        _errands.Enqueue(() => _plan.OnStep(shown));
+    }
+
+    private void RunErrands()
+    {
+        while (_errands.TryDequeue(out var errand))
+        {
+            errand();
+        }
+    }
+
+    private void AfterTurn(Cluster cluster)
+    {
+        if (_story is not { } story)
+        {
+            return;
+        }
+
+        // A turn comes with each tick, so a long gap is no time that the framework could use.
+        var now = _time.GetElapsedTime(_start);
+        var gap = now - _lastTurn;
+        _lastTurn = now;
+        _gaps += gap >= GapMin ? gap : TimeSpan.Zero;
+        _standstill += gap >= StandstillMin ? gap : TimeSpan.Zero;
+        if (now >= _restUntil)
+        {
+            story.Advance(cluster, now - _gaps, _isInterrupted);
+            if (story.Result is { } result)
+            {
+                _story = null;
+                _result = _standstill > TimeSpan.Zero && !_isInterrupted
+                    ? result.AfterStandstill(_standstill, _failedBeforeStandstill)
+                    : result;
+            }
+
+            // One slow look, as on a busy computer, must not make it blind for long.
+            var end = _time.GetElapsedTime(_start);
+            var rest = (end - now) * RestShare;
+            _restUntil = end + (rest < TickInterval ? rest : TickInterval);
+        }
+    }
+
+    private void StartFramework()
+    {
+        if (_plan.Command is { } words)
+        {
+            _framework = new(ProgramStart.Of([.. words.Select(Fill)]), Told, _time, _plan.OnOutput);
+            IsStarted = true;
+        }
+    }
+
+    private Task<Deed> Restart()
+    {
+        var restart = RestartAsync(_restart);
+        _restart = restart;
+        return restart;
+    }
+
+    private async Task<Deed> RestartAsync(Task earlier)
+    {
+        await earlier;
+
+        // Its exit is not its own doing, so nobody is to see it.
+        var old = _framework;
+        _framework = null;
+        if (old is null)
+        {
+            return new(null, "restart needs the framework's command after --");
+        }
+
+        await old.KillAsync();
+        StartFramework();
+        return new(null, null);
+    }
+
+    private async Task<Deed> WorkAsync()
+    {
+        if (_plan.Work is not { } line)
+        {
+            return new(null, "work needs --work CMD");
+        }
+
+        var worker = new ChildProcess(ProgramStart.OfShell(line, Fill), Told, _time);
+        _workers[worker] = true;
+        await worker.WaitAsync().WaitAsync(_plan.WorkTimeMax, _time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (worker.ExitCode is null)
+        {
+            return new(null, "the command of --work has not exited in "
+                + $"{DurationText.Format(_plan.WorkTimeMax)}; it is only to submit the work");
+        }
+
+        var deed = new Deed(null, worker.ExitCode is not 0 and var code
+            ? $"the command of --work exited with code {code}"
+                + (worker.LastLines is [.., var last] ? $": {last}" : "")
+            : null);
+        if (worker.IsGone && TryTake(worker))
+        {
+            await worker.DisposeAsync();
+        }
+
+        return deed;
+    }
+
+    /// <summary>Who takes a worker ends it.</summary>
+    private bool TryTake(ChildProcess worker) => _workers.TryRemove(worker, out _);
+
+    private string DescribeAddress() => string.Join(", ", _setup.Masters)
+        + (_setup.CaFile is { } authority ? $" with the authority in {authority}" : "")
+        + (_setup.CertFile is { } client ? $" and a client's certificate in {client}" : "");
+
+    private string Fill(string word) => Told.Fill(word)
+        .Replace("{address}", $"{EndPoint}", StringComparison.Ordinal)
+        .Replace("{port}", $"{EndPoint.Port}", StringComparison.Ordinal);
+}
+
+/// <summary>The programs of a run, and who hears of its progress.</summary>
+/// <param name="Command">The framework's program and arguments; null if it is started by hand.
+/// </param>
+/// <param name="Work">The shell command for <c>do = "work"</c>; null for none.</param>
+internal sealed record RunPlan(IReadOnlyList<string>? Command, string? Work)
+{
+    /// <summary>How long somebody may take to start the framework; null for no limit.</summary>
+    public TimeSpan? PatienceByHand { get; init; }
+
+    /// <summary>How long the command of <c>--work</c> may run.</summary>
+    public TimeSpan WorkTimeMax { get; init; } = Timeout.InfiniteTimeSpan;
+
+    /// <summary>
+    /// Keeps one authority for all mocks of the run, since a framework that is started by hand is
+    /// told only once; null for a new one each time.
+    /// </summary>
+    public PrivateFolder? Folder { get; init; }
+
+    /// <summary>The token of the control API, unless the mock has one; null for none.</summary>
+    public string? Token { get; init; }
+
+    /// <summary>Gets the mock's URLs when it is ready for the framework.</summary>
+    public Action<string> OnListening { get; init; } = _ => { };
+
+    /// <summary>Gets what the framework writes, piece by piece; null for nobody.</summary>
+    public Action<string>? OnOutput { get; init; }
+
+    /// <summary>Gets each verdict of a step as it comes.</summary>
+    public Action<StepResult> OnStep { get; init; } = _ => { };
+}

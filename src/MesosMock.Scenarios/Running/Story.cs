@@ -1,0 +1,574 @@
+using MesosMock.Simulation;
+using MesosMock.Simulation.Journal;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>What a story needs of the world outside the cluster's turn. No call blocks.</summary>
+internal interface IStage
+{
+    /// <summary>Whether the framework's process was started.</summary>
+    bool IsStarted { get; }
+
+    /// <summary>The exit code of that process; null while it runs, and without one.</summary>
+    int? ExitCode { get; }
+
+    /// <summary>How long a framework may take to subscribe; null for no limit of its own.</summary>
+    TimeSpan? Patience { get; }
+
+    /// <summary>The cluster is ready for the framework. Called once.</summary>
+    void Invite();
+
+    /// <summary>Runs a line of the action language, <c>work</c> or <c>restart</c>.</summary>
+    Task<Deed> DoAsync(string line);
+
+    /// <summary>A step has a verdict.</summary>
+    void Tell(StepResult result);
+}
+
+/// <summary>What came of a line.</summary>
+/// <param name="Sequence">The number of its entry in the journal; null without one.</param>
+/// <param name="Refusal">Why it was not done; null if it was.</param>
+internal sealed record Deed(long? Sequence, string? Refusal);
+
+/// <summary>
+/// The steps of one scenario while they run. It reads no clock and never waits: it is shown the
+/// cluster after each turn, and goes on as far as it can. In the methods that return
+/// <c>IEnumerable&lt;bool&gt;</c>, each <c>yield</c> lasts until the next turn.
+/// </summary>
+internal sealed class Story
+{
+    private readonly Scenario _scenario;
+    private readonly IStage _stage;
+    private readonly IClusterJournal _journal;
+    private readonly Subject _subject;
+    private readonly StoryVariables _variables;
+    private readonly IEnumerator<bool> _plot;
+    private readonly Dictionary<string, StepResult> _results = [];
+    private readonly Dictionary<string, long> _marks = [];
+    private readonly List<Watch> _nevers = [];
+    private readonly List<(Step Step, IEnumerator<bool> Rounds)> _beside = [];
+    private readonly List<string> _notes = [];
+    private Cluster _cluster = null!; // set by each turn before anything reads it
+    private LintView _findingsBefore = LintView.Off;
+    private TimeSpan? _origin;
+    private TimeSpan _now;
+    private TimeSpan _began;
+    private Instant? _start;
+
+    // The last entry of earlier scenarios on this mock; 0 for the first.
+    private long _firstEntry;
+    private long _newestDo;
+    private long _awaitedUpTo;
+    private long _draws;
+    private Step? _current;
+    private Watch? _awaited;
+    private bool _isWaitingForFramework;
+
+    public Story(Scenario scenario, IStage stage, IClusterJournal journal, Subject subject)
+    {
+        (_scenario, _stage, _journal, _subject) = (scenario, stage, journal, subject);
+        _variables = new(scenario.Variables, _subject);
+        _plot = PlayAll().GetEnumerator();
+    }
+
+    /// <summary>Null until it has ended.</summary>
+    public ScenarioResult? Result { get; private set; }
+
+    private bool IsOver => Result is not null;
+
+    private WaitFacts Facts => new(_cluster.Count, _cluster.Simulator, _subject);
+
+    /// <summary>Goes on as far as it can.</summary>
+    /// <param name="cluster">The cluster, between two turns.</param>
+    /// <param name="now">Real time since the mock was started.</param>
+    /// <param name="isInterrupted">Whether the user wants it to end.</param>
+    public void Advance(Cluster cluster, TimeSpan now, bool isInterrupted = false)
+    {
+        if (IsOver)
+        {
+            return;
+        }
+
+        if (_origin is null)
+        {
+            _origin = now;
+            _newestDo = _firstEntry = _subject.Name is null ? 0 : _journal.Last;
+            _findingsBefore = cluster.Simulator.Linter?.View ?? LintView.Off;
+            _subject.Begin(_scenario.Assumptions, cluster.Simulator);
+        }
+
+        (_cluster, _now) = (cluster, now - _origin.Value);
+        _subject.Observe(now);
+        if (isInterrupted)
+        {
+            GiveUp("interrupted");
+            return;
+        }
+
+        Array.ForEach([.. _nevers], CheckNever);
+        _beside.RemoveAll(part => IsOver || !part.Rounds.MoveNext());
+        if (!IsOver && _plot.MoveNext() && !IsOver && _now > _scenario.Timeout)
+        {
+            var limit = DurationText.Format(_scenario.Timeout);
+            if (_isWaitingForFramework)
+            {
+                Desert($"no framework subscribed in {limit}, the timeout of the scenario");
+            }
+            else
+            {
+                GiveUp($"the timeout of the scenario, {limit}, has run out");
+            }
+        }
+    }
+
+    private IEnumerable<bool> PlayAll()
+    {
+        foreach (var turn in Play(_scenario.Steps).Concat(AwaitFramework()))
+        {
+            yield return turn;
+        }
+
+        Array.ForEach([.. _nevers], CheckNever);
+        EndNevers(_ => !IsOver);
+        End(null);
+    }
+
+    private IEnumerable<bool> Play(IEnumerable<Step> steps)
+    {
+        foreach (var step in steps)
+        {
+            // Each part begins only when the one before it has ended, and none after the end.
+            Func<Step, IEnumerable<bool>>[] parts = [Prepare, Pause, Resolve, Perform];
+            foreach (var part in parts)
+            {
+                foreach (var turn in part(step))
+                {
+                    yield return turn;
+                }
+
+                while (IsOver)
+                {
+                    yield return true;
+                }
+            }
+
+            if (step is { Id: { } id, Verb: not Verb.Do })
+            {
+                Mark(id, _journal.Last);
+            }
+        }
+    }
+
+    /// <summary>The first steps prepare the cluster; the framework begins after them.</summary>
+    private IEnumerable<bool> Prepare(Step step) =>
+        step.NeedsFramework || step.After is not null || step.At is not null
+        || _variables.FindOpen(step).Any()
+            ? AwaitFramework()
+            : [];
+
+    private IEnumerable<bool> AwaitFramework()
+    {
+        if (_start is not null)
+        {
+            yield break;
+        }
+
+        (_current, _isWaitingForFramework) = (null, true);
+        if (_firstEntry == 0)
+        {
+            _stage.Invite();
+        }
+
+        var invited = _now;
+        while (_subject.Name is null)
+        {
+            // A command that ends well may have left the framework running in the background.
+            if (_stage.ExitCode is { } code and not 0)
+            {
+                Desert($"no framework subscribed: the process exited with code {code}");
+            }
+            else if (_stage.Patience is { } patience && _now - invited > patience)
+            {
+                Desert($"no framework subscribed in {DurationText.Format(patience)}"
+                    + _subject.DescribeStrangers());
+            }
+
+            yield return true;
+        }
+
+        (_start, _isWaitingForFramework) = (_cluster.Now, false);
+    }
+
+    private IEnumerable<bool> Pause(Step step)
+    {
+        (_current, _began) = (step, _now);
+        _notes.Clear();
+        var due = _cluster.Now + (step.After ?? TimeSpan.Zero);
+        if (step.At is { } at && _start + at is { } least)
+        {
+            if (due - least >= TimeSpan.FromSeconds(1))
+            {
+                _notes.Add($"at = {DurationText.Format(at)} had passed {Text(due - least)} before");
+            }
+
+            due = least > due ? least : due;
+        }
+
+        while (_cluster.Now < due)
+        {
+            yield return true;
+        }
+
+        _began = _now;
+        EndNevers(never => step.Id is not null && never.Step.Until == step.Id);
+    }
+
+    /// <summary>Waits until the ready-made variables of a step have values.</summary>
+    private IEnumerable<bool> Resolve(Step step) => Resolve(step, step.Verb != Verb.Do);
+
+    private IEnumerable<bool> Resolve(Step step, bool withLines)
+    {
+        var began = _now;
+        while (_variables.FindOpen(step, withLines).FirstOrDefault(
+            name => !_variables.TryFix(name)) is { } open)
+        {
+            if (_now - began > step.Within)
+            {
+                var why = open == Template.Level && _subject.IsSteady(out var whyNot) != true
+                    ? whyNot
+                    : "no task of the framework runs";
+                Conclude(step, Verdict.Broken, [$"{{{open}}} has no value: {why}"], _newestDo);
+            }
+
+            yield return true;
+        }
+    }
+
+    private IEnumerable<bool> Perform(Step step)
+    {
+        switch (step.Verb)
+        {
+            case Verb.Do:
+                return Do(step);
+            case Verb.Repeat:
+                return Repeat(step);
+            case Verb.Let:
+                Let(step);
+                return [];
+            case Verb.Never:
+                BeginNever(step);
+                return [];
+            default:
+                return Await(step);
+        }
+    }
+
+    private IEnumerable<bool> Repeat(Step step)
+    {
+        var began = _now;
+        for (var round = 0; round < step.Times; round++)
+        {
+            // A round without a wait must not hold up the cluster.
+            foreach (var turn in Play(step.Steps).Append(true))
+            {
+                yield return turn;
+            }
+        }
+
+        Record(ResultOf(step, Verdict.Pass, began));
+    }
+
+    private void Let(Step step)
+    {
+        foreach (var (name, text) in step.Counts)
+        {
+            if (!Selector.TryParse(_variables.Fill(text), out var selector, out var error))
+            {
+                Conclude(step, Verdict.Broken, [error], _journal.Last);
+                return;
+            }
+
+            var count = _cluster.Count(selector!); // valid, so parsed
+            _variables.Set(name, count);
+            _notes.Add($"{name} is {count}");
+        }
+
+        Conclude(step, Verdict.Pass, []);
+    }
+
+    private IEnumerable<bool> Await(Step step)
+    {
+        if ((_awaited = StartWatch(step)) is not { } watch)
+        {
+            yield break;
+        }
+
+        var began = _now;
+        while (watch.Judge(Facts, _now - began, _beside.Count == 0 ? _subject : null) is null)
+        {
+            yield return true;
+        }
+
+        (_awaited, _awaitedUpTo) = (null, _journal.Last);
+        if (step.Verb != Verb.Do || watch.Verdict != Verdict.Pass)
+        {
+            Conclude(step, watch.Verdict, watch.Details, watch.Since, watch.Problem);
+        }
+
+        if (_scenario.Assumptions.EndsAtFailure && watch.Verdict == Verdict.Fail)
+        {
+            End(null);
+        }
+    }
+
+    private IEnumerable<bool> Do(Step step)
+    {
+        foreach (var turn in (step.Expression is null ? [] : Await(step))
+            .Concat(Resolve(step, withLines: true)))
+        {
+            yield return turn;
+        }
+
+        var before = _journal.Last;
+        long? first = null;
+        foreach (var line in step.Lines.TakeWhile(_ => !IsOver))
+        {
+            var deed = Begin(line);
+            while (!deed.IsCompleted)
+            {
+                yield return true;
+            }
+
+            if (deed.Result.Refusal is { } refusal)
+            {
+                Conclude(step, Verdict.Broken, [$"refused: {refusal}"], before);
+                yield break;
+            }
+
+            first ??= deed.Result.Sequence ?? before;
+            _subject.Disturb(line);
+        }
+
+        if (first is not { } sequence)
+        {
+            yield break;
+        }
+
+        _newestDo = sequence;
+        if (step.Id is { } id)
+        {
+            Mark(id, sequence);
+        }
+
+        Conclude(step, Verdict.Pass, []);
+        if (step.Every is { } every)
+        {
+            // Inside a repeat it begins anew.
+            _beside.RemoveAll(part => ReferenceEquals(part.Step, step));
+            _beside.Add((step, GoOn(step, every, _cluster.Now).GetEnumerator()));
+        }
+    }
+
+    /// <summary>The later rounds of a step with <c>every</c>.</summary>
+    private IEnumerable<bool> GoOn(Step step, DurationDistribution every, Instant due)
+    {
+        var random = new DeterministicRandom(_scenario.Server.Cluster.Seed);
+        var (subject, refused, reason) = ((ulong)_draws++, 0, "");
+        for (var round = 2; round <= (step.Times ?? int.MaxValue); round++)
+        {
+            due += every.Sample(random.Uniform("every", subject, round));
+            do
+            {
+                yield return true;
+            }
+            while (_cluster.Now < due);
+
+            foreach (var line in step.Lines)
+            {
+                var deed = Begin(line);
+                while (!deed.IsCompleted)
+                {
+                    yield return true;
+                }
+
+                _subject.Disturb(line);
+
+                // Trouble by the clock finds no target now and then; that is no mistake.
+                if (deed.Result.Refusal is { } refusal)
+                {
+                    (refused, reason) = (refused + 1, refusal);
+                    if (line == Step.Work)
+                    {
+                        Conclude(step, Verdict.Broken, [$"refused: {refusal}"], _journal.Last);
+                        yield break;
+                    }
+                }
+            }
+
+            _results[step.Number] = _results[step.Number] with
+            {
+                Details = [$"{round} rounds"
+                    + (refused > 0 ? $"; {refused} refused, the last: {reason}" : "")],
+            };
+        }
+    }
+
+    private Task<Deed> Begin(string line)
+    {
+        // A variable may come from the framework, so the reader's check is not enough.
+        var filled = _variables.Fill(line);
+        _subject.Announce(line);
+        return ActionLines.FindDanger(filled) is { } danger
+            ? Task.FromResult(new Deed(null, danger))
+            : _stage.DoAsync(filled);
+    }
+
+    private void BeginNever(Step step)
+    {
+        if (!_nevers.Exists(never => ReferenceEquals(never.Step, step))
+            && StartWatch(step) is { } watch)
+        {
+            _nevers.Add(watch);
+            CheckNever(watch);
+        }
+    }
+
+    private void CheckNever(Watch never)
+    {
+        // The framework cannot be blamed for the cluster before it came.
+        if (IsOver || _start is null || !never.Holds(Facts))
+        {
+            return;
+        }
+
+        _nevers.Remove(never);
+        var step = never.Step;
+        Record(ResultOf(step, step.Otherwise, never.Began) with
+        {
+            Details = [$"it happened {Text(_now - never.Began)} after the step began"],
+            Evidence = EvidenceSince(Math.Max(never.Since, _newestDo)),
+        });
+        if (step.Otherwise == Verdict.Fail)
+        {
+            End(null);
+        }
+    }
+
+    private void EndNevers(Predicate<Watch> isMeant)
+    {
+        foreach (var never in _nevers.FindAll(isMeant))
+        {
+            _nevers.Remove(never);
+            var result = ResultOf(never.Step, Verdict.Pass, never.Began);
+            Record(never.IsForgotten
+                ? result with
+                {
+                    Verdict = Verdict.Broken,
+                    Details = ["nobody can tell: the journal has forgotten entries that count"],
+                }
+                : result);
+        }
+    }
+
+    /// <returns>Null if the value of a variable has made the expression invalid.</returns>
+    private Watch? StartWatch(Step step)
+    {
+        var text = _variables.FillExpression(step.Expression ?? "");
+        if (!WaitExpression.TryParse(text, isOfScenario: true, out var expression, out var error))
+        {
+            Conclude(step, Verdict.Broken, [error], _journal.Last);
+            return null;
+        }
+
+        var since = step.Since is { } id ? _marks[id] : _newestDo;
+        return new(step, expression!, _journal, since, _now) // valid, so parsed
+        {
+            // What an earlier step has waited for must not break a never that follows it.
+            SkippedUpTo = step is { Verb: Verb.Never, Since: null } ? _awaitedUpTo : 0,
+        };
+    }
+
+    private void Mark(string id, long sequence)
+    {
+        _marks[id] = sequence;
+        _variables.Set(id, sequence);
+    }
+
+    private void Conclude(
+        Step step,
+        Verdict verdict,
+        IReadOnlyList<string> details,
+        long since = 0,
+        Problem? problem = null)
+    {
+        Record(ResultOf(step, verdict, _began) with
+        {
+            Problem = problem,
+            Details = [.. details, .. _notes],
+            Evidence = verdict == Verdict.Pass ? [] : EvidenceSince(since),
+        });
+        if (verdict is Verdict.Broken or Verdict.NotApplicable)
+        {
+            End(null);
+        }
+    }
+
+    /// <summary>The entry that events count from is evidence, too.</summary>
+    private IReadOnlyList<Evidence> EvidenceSince(long since) =>
+        new JournalCursor(_journal, Math.Max(0, since - 1)).ReadEvidence();
+
+    private StepResult ResultOf(Step step, Verdict verdict, TimeSpan began) =>
+        new(step, _variables.Fill(step.Text), verdict)
+        {
+            Duration = _now - began,
+            Because = step.Because is { } because ? _variables.Fill(because) : null,
+        };
+
+    /// <summary>Of the rounds of a step, the first of the worst is kept.</summary>
+    private void Record(StepResult result)
+    {
+        _stage.Tell(result);
+        if (!(_results.GetValueOrDefault(result.Step.Number)?.Verdict >= result.Verdict))
+        {
+            _results[result.Step.Number] = result;
+        }
+    }
+
+    private void GiveUp(string why)
+    {
+        if (_current is { } step)
+        {
+            Record(ResultOf(step, Verdict.Broken, _began) with
+            {
+                Details = [why, .. _awaited?.Unmet ?? []],
+                Evidence = EvidenceSince(_awaited?.Since ?? _newestDo),
+            });
+        }
+
+        End(why);
+    }
+
+    private void Desert(string why)
+    {
+        End(why);
+        Result = Result! with { IsDeserted = true }; // just ended
+    }
+
+    private void End(string? trouble) => Result ??= new(
+        _scenario,
+        [
+            .. _scenario.AllSteps.Select(step => _results.GetValueOrDefault(step.Number)
+                ?? ResultOf(step, Verdict.Skipped, _now)),
+        ])
+    {
+        Trouble = trouble,
+        Duration = _now,
+        Framework = _subject.Describe(),
+        Timeline = _subject.Timeline,
+        Evidence = EvidenceSince(_firstEntry + 1),
+        Findings = new JournalCursor(_journal, _firstEntry)
+            .Prove(_cluster.Simulator.Linter?.View.Findings ?? [], _findingsBefore),
+    };
+
+    private static string Text(TimeSpan span) => Watch.Text(span);
+}

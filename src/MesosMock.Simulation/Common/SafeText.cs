@@ -1,0 +1,61 @@
+using System.Globalization;
+using System.Text;
+
+namespace MesosMock.Simulation.Common;
+
+/// <summary>Makes user text safe for all terminals: no control characters, no change of writing
+/// direction, no characters whose width depends on the terminal.</summary>
+internal static class SafeText
+{
+    private const char Removed = '·';
+    private const int Joiner = 0x200D;
+    private const int FirstFlag = 0x1F1E6;
+    private const int LastFlag = 0x1F1FF;
+
+    /// <summary>The safe text; the same object if nothing had to change.</summary>
+    public static string Of(string text)
+    {
+        if (IsPlain(text))
+        {
+            return text;
+        }
+
+        var safe = new StringBuilder(text.Length);
+        Append(text, safe);
+        return safe.ToString();
+    }
+
+    /// <summary>Whether all characters are printable ASCII, as in most texts.</summary>
+    public static bool IsPlain(ReadOnlySpan<char> text) =>
+        text.IndexOfAnyExceptInRange(' ', '~') < 0;
+
+    public static void Append(ReadOnlySpan<char> text, StringBuilder safe)
+    {
+        var follows = false;
+        foreach (var rune in text.EnumerateRunes())
+        {
+            // Many terminals cannot draw joined emoji, so only the first part is kept.
+            var isJoined = follows;
+            follows = rune.Value == Joiner;
+            if (follows || isJoined || IsVariation(rune.Value))
+            {
+                continue;
+            }
+
+            _ = Rune.IsControl(rune) || IsTurn(rune.Value) ? safe.Append(Removed)
+                : rune.Value is >= FirstFlag and <= LastFlag
+                    ? safe.Append((char)('A' + rune.Value - FirstFlag))
+                : Rune.GetUnicodeCategory(rune) == UnicodeCategory.Format ? safe
+                : safe.Append(rune.ToString());
+        }
+    }
+
+    /// <summary>Variation selectors and skin tones.</summary>
+    private static bool IsVariation(int code) =>
+        code is 0xFE0E or 0xFE0F or (>= 0x1F3FB and <= 0x1F3FF);
+
+    /// <summary>Characters that change the writing direction.</summary>
+    private static bool IsTurn(int code) =>
+        code is 0x200E or 0x200F or 0x061C
+            or (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069);
+}

@@ -1,0 +1,26 @@
+using System.Runtime.CompilerServices;
+using MesosMock.Testing;
+
+// These types were released in this assembly, and compiled programs look for them here.
+[assembly: TypeForwardedTo(typeof(ActionDescription))]
+[assembly: TypeForwardedTo(typeof(ActionParameterDescription))]
+[assembly: TypeForwardedTo(typeof(ActionReport))]
+[assembly: TypeForwardedTo(typeof(ActionTarget))]
+[assembly: TypeForwardedTo(typeof(ControlClient))]
+[assembly: TypeForwardedTo(typeof(ControlException))]
+[assembly: TypeForwardedTo(typeof(LintReport))]
+[assembly: TypeForwardedTo(typeof(LintRuleDescription))]
+[assembly: TypeForwardedTo(typeof(MockAgent))]
+[assembly: TypeForwardedTo(typeof(MockClock))]
+[assembly: TypeForwardedTo(typeof(MockFault))]
+[assembly: TypeForwardedTo(typeof(MockFinding))]
+[assembly: TypeForwardedTo(typeof(MockFramework))]
+[assembly: TypeForwardedTo(typeof(MockJournalEntry))]
+[assembly: TypeForwardedTo(typeof(MockMaster))]
+[assembly: TypeForwardedTo(typeof(MockMessage))]
+[assembly: TypeForwardedTo(typeof(MockOffer))]
+[assembly: TypeForwardedTo(typeof(MockState))]
+[assembly: TypeForwardedTo(typeof(MockTask))]
+[assembly: TypeForwardedTo(typeof(MockWait))]
+[assembly: TypeForwardedTo(typeof(TaskState))]
+[assembly: TypeForwardedTo(typeof(WaitReport))]

@@ -1,0 +1,85 @@
+using System.CommandLine;
+
+namespace MesosMock.CommandLine;
+
+/// <summary>The option that takes over the flags of a real master.</summary>
+internal sealed class FlagsOption
+{
+    public const string Name = "--flags-from";
+
+    // The flags may stand in the /state of a large cluster. A pipe has no length to look at first.
+    private const int FileBytesMax = 512 << 20;
+    private const int PipeBytesMax = 64 << 20;
+
+    private readonly Option<string?> _file = new(Name)
+    {
+        Description = "Take the flags of a real master: its saved /flags, its log, or the file "
+            + "that starts it. The configuration file and other options rank above them.",
+        HelpName = "FILE",
+    };
+
+    // A changed configuration is loaded again; the flags stay, as they may come from a pipe.
+    private ImportedFlags? _flags;
+
+    public void AddTo(Command command) => command.Add(_file);
+
+    /// <summary>Loads a configuration with the flags of the file that the option names.</summary>
+    /// <param name="result">The parsed command line.</param>
+    /// <param name="load">Loads it with these values for keys.</param>
+    public LoadedConfiguration Load(
+        ParseResult result, Func<IReadOnlyList<FlagValue>, LoadedConfiguration> load)
+    {
+        if (result.GetValue(_file) is not { } path)
+        {
+            return load([]);
+        }
+
+        var problem = _flags is null ? Read(path) : null;
+        var keys = _flags?.Keys ?? [];
+        var loaded = load(keys);
+
+        // A list of ports says how many masters there are, and the file ranks above the quorum.
+        if (loaded.Rows.Any(row => row is { Path: "master.ports", Value: not "[]" }))
+        {
+            loaded = load([.. keys.Where(key => key.Key != ImportedFlags.CountKey)]);
+        }
+
+        var notes = _flags?.Notes.Select(note => $"{Name}: {note}") ?? [];
+        return problem is null
+            ? loaded with { Warnings = [.. loaded.Warnings, .. notes] }
+            : loaded with
+            {
+                Settings = null,
+                Problems = [.. loaded.Problems, $"{Name}: {problem}"],
+            };
+    }
+
+    /// <returns>The problem; null if there is none.</returns>
+    private string? Read(string path)
+    {
+        if (path.Length == 0)
+        {
+            return "is empty; allowed: the path of a file";
+        }
+
+        try
+        {
+            _flags = new(path, Directory.Exists(path)
+                ? FlagsText.ReadFolder(path)
+                : FlagsText.Read(TextFile.Decode(InputFile.Read(
+                    path, new FileInfo(path) is { Exists: true, Length: > 0 }
+                        ? FileBytesMax
+                        : PipeBytesMax))));
+            return null;
+        }
+        catch (FormatException error)
+        {
+            return $"{path}: {error.Message}";
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The user has to choose another path.
+            return $"{path} {InputFile.DescribeError(path, error)}";
+        }
+    }
+}

@@ -1,0 +1,271 @@
+using System.CommandLine;
+using System.Net.Sockets;
+using System.Text;
+using static MesosMock.Scenarios.Reports.TerminalLines;
+
+namespace MesosMock.CommandLine;
+
+/// <summary><c>grade</c>.</summary>
+internal sealed class GradeCommand(CommandContext context, string[]? framework)
+{
+    public const string Name = "grade";
+
+    private const string OutputDefault = "grade-output";
+
+    private static readonly TimeSpan PatienceByHand = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan WorkTimeMax = TimeSpan.FromSeconds(60);
+
+    private static readonly TextType<Verdict> FailOn =
+        TextTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
+
+    private readonly GradeOptions _options = new();
+    private readonly ReportOptions _reports = new();
+
+    private readonly Option<bool> _list = new("--list") { Description = "List the checks." };
+
+    private readonly Option<string?> _show =
+        TextOptions.Create("--show", "ID", "Print a check as a scenario file.");
+
+    private readonly Option<string?> _failOn = TextOptions.Create(
+        "--fail-on", "VERDICT", "What makes the exit code 1: fail (the default) or weak.");
+
+    private readonly Option<string?> _baseline = TextOptions.Create(
+        "--baseline", "FILE", "Known failures, which do not make the exit code 1.");
+
+    private readonly Option<string?> _writeBaseline = TextOptions.Create(
+        "--write-baseline", "FILE", "Write the failures of this run as known ones.");
+
+    private readonly Option<string?> _output = TextOptions.Create(
+        "--output", "DIR", $"Where the framework's output goes. Default {OutputDefault}.");
+
+    private readonly Option<bool> _github = new("--github")
+    {
+        Description = "Write annotations for GitHub. On by itself where GITHUB_ACTIONS is true.",
+    };
+
+    private int _port;
+    private IReadOnlyList<int>? _followerPorts;
+
+    /// <param name="context">Input and output.</param>
+    /// <param name="framework">The words after <c>--</c>; null without it.</param>
+    public static Command Create(CommandContext context, string[]? framework)
+    {
+        var own = new GradeCommand(context, framework);
+        var command = new Command(
+            Name, "Find out which failures a framework survives. Its command follows --.");
+        own._options.AddTo(command);
+        own._reports.AddTo(command);
+        Option[] more =
+        [
+            own._github, own._failOn, own._baseline, own._writeBaseline, own._output, own._list,
+            own._show,
+        ];
+        Array.ForEach(more, command.Add);
+        command.SetAction(
+            (line, token) => HangUp.RunAsync(stop => own.RunAsync(line, stop), token));
+        return command;
+    }
+
+    private async Task<int> RunAsync(ParseResult line, CancellationToken cancellationToken)
+    {
+        List<string> problems = [], warnings = [];
+
+        // Reading a pipe may block; this lets Ctrl-C stop it.
+        var (plan, baseline) = await Task.Run(
+            () => (_options.Read(line, problems, warnings), ReadBaseline(line, problems)),
+            CancellationToken.None).WaitAsync(cancellationToken);
+        var failOn = TextOptions.Read(line, _failOn, FailOn, problems) ?? Verdict.Fail;
+        var shown = CheckCatalogue.All.FirstOrDefault(check => check.Id == line.GetValue(_show));
+        if (line.GetValue(_show) is { } id && shown is null)
+        {
+            problems.Add($"{_show.Name}: {GradeOptions.Unknown(id)}");
+        }
+        else if (shown is null && !line.GetValue(_list))
+        {
+            problems.AddRange(FindRunProblems(line, plan));
+        }
+
+        Print(context.Error, problems.Concat(warnings).Select(SafeText.Of));
+        if (problems.Count > 0)
+        {
+            return ExitCodes.Usage;
+        }
+
+        if (line.GetValue(_list))
+        {
+            var checks = _options.HasChoice(line) ? plan.Checks : CheckCatalogue.All;
+            Print(context.Output, GradeText.List(checks));
+            return ExitCodes.Good;
+        }
+
+        if (shown is not null)
+        {
+            var file = new CheckFile(shown, FrameworkFacts.Typical, plan);
+            await context.Output.WriteAsync(file.Show());
+            return ExitCodes.Good;
+        }
+
+        try
+        {
+            return await JudgeAsync(line, plan, (baseline, failOn), cancellationToken);
+        }
+        catch (SocketException error)
+        {
+            Print(context.Error, [$"cannot listen on port {_port}: {error.Message}"]);
+            return ExitCodes.Usage;
+        }
+    }
+
+    private async Task<int> JudgeAsync(
+        ParseResult line,
+        GradePlan plan,
+        (Baseline Baseline, Verdict FailOn) rules,
+        CancellationToken cancellationToken)
+    {
+        var isGitHub = line.GetValue(_github) || WorkflowCommands.IsGitHub;
+        GradeResult grade;
+        using (WorkflowCommands.Stop(context.Output, isGitHub))
+        {
+            grade = await GradeAsync(line, plan, cancellationToken) with
+            {
+                Baseline = rules.Baseline,
+                FailOn = rules.FailOn,
+                IsInterrupted = cancellationToken.IsCancellationRequested,
+            };
+            Print(context.Output, GradeText.Summary(grade));
+        }
+
+        if (line.GetValue(_writeBaseline) is not null)
+        {
+            grade = grade with { Baseline = rules.Baseline.After(grade) };
+        }
+
+        var reports = new GradeReports(grade);
+        Print(context.Output, isGitHub ? reports.Annotations() : []);
+        var areWritten = _reports.Write(line, reports, context.Error) & WriteBaseline(line, grade);
+        return grade.ExitCode == ExitCodes.Good && !areWritten ? ExitCodes.Usage : grade.ExitCode;
+    }
+
+    private async Task<GradeResult> GradeAsync(
+        ParseResult line, GradePlan plan, CancellationToken cancellationToken)
+    {
+        var time = TimeProvider.System;
+        var start = time.GetTimestamp();
+        using var logs = new FrameworkLogs(line.GetValue(_output) ?? OutputDefault, context.Error);
+        using var folder = new PrivateFolder();
+        var run = new RunPlan(framework, _options.WorkOf(line))
+        {
+            Folder = folder,
+            Token = MockAddress.Token,
+            PatienceByHand = PatienceByHand,
+            WorkTimeMax = WorkTimeMax,
+            OnOutput = logs.Write,
+            OnListening = url => Print(
+                context.Output,
+                plan.IsByHand ? [$"listening on {url}; start the framework now"] : []),
+        };
+        Print(context.Output, ["getting to know the framework; that takes 40 s or more"]);
+        await using var bed = new TestBed(
+            plan, options => StartAsync(options, run, time), cancellationToken);
+        var grade = await new Grader(plan, bed, new Listener(context.Output, logs)).RunAsync();
+        return grade with
+        {
+            Duration = time.GetElapsedTime(start),
+            Again = check =>
+                [.. _options.Again(line, check), .. framework?.Prepend("--") ?? []],
+        };
+    }
+
+    /// <summary>Each mock has the ports of the first one, as far as that is possible.</summary>
+    private async Task<IScenarioRunner> StartAsync(
+        MasterServerOptions options, RunPlan run, TimeProvider time)
+    {
+        ScenarioRunner runner;
+        try
+        {
+            _port = _port == 0 ? options.Port : _port;
+            var cluster = options.Cluster with
+            {
+                FollowerPorts = _followerPorts ?? options.Cluster.FollowerPorts,
+            };
+            runner = await ScenarioRunner.StartAsync(
+                options with { Port = _port, Cluster = cluster }, run, time);
+        }
+        catch (Exception error) when (
+            error.GetBaseException() is SocketException && options.Port == 0 && _port != 0)
+        {
+            // Another program has taken it meanwhile. The framework is told the new one.
+            runner = await ScenarioRunner.StartAsync(options, run, time);
+        }
+
+        _port = runner.EndPoint.Port;
+        _followerPorts = [.. runner.FollowerPorts];
+        return runner;
+    }
+
+    /// <summary>A baseline that is written again keeps its reasons.</summary>
+    private Baseline ReadBaseline(ParseResult line, List<string> problems) =>
+        (line.GetValue(_baseline) ?? line.GetValue(_writeBaseline)) switch
+        {
+            null or "" => Baseline.None,
+            var path when line.GetValue(_baseline) is null && !File.Exists(path) => Baseline.None,
+            var path => Baseline.Load(path, problems),
+        };
+
+    private bool WriteBaseline(ParseResult line, GradeResult grade)
+    {
+        if (line.GetValue(_writeBaseline) is not { } path || grade.Facts.Seen.Info is null)
+        {
+            return true;
+        }
+
+        var bytes = Encoding.UTF8.GetBytes(grade.Baseline.Write());
+        var isWritten = ReportOptions.TryWrite(path, to => to.Write(bytes), context.Error);
+        var known = Counts.Of(grade.Baseline.Entries.Count, "known failure");
+        Print(context.Output, isWritten ? ["", .. Wrap("", $"{path} now has {known}")] : []);
+        return isWritten;
+    }
+
+    private IEnumerable<string> FindRunProblems(ParseResult line, GradePlan plan)
+    {
+        string?[] own =
+        [
+            (framework, plan.IsByHand) switch
+            {
+                (null, false) => "no framework: put its command after --, as in "
+                    + "mesosmock grade -- ./scheduler '{url}', or give --wait and start it "
+                    + "yourself",
+                (not null, true) => "--wait and a command after -- cannot stand together",
+                _ => null,
+            },
+            line.GetValue(_writeBaseline) is { } path && ReportOptions.FindProblem(path) is { } why
+                ? $"{_writeBaseline.Name}: {why}"
+                : null,
+            (line.GetValue(_baseline), line.GetValue(_writeBaseline)) is ({ } read, { } written)
+                && read != written
+                ? $"{_baseline.Name} and {_writeBaseline.Name} name different files; give one"
+                : null,
+            line.GetValue(_baseline) is "" ? $"{_baseline.Name}: is empty" : null,
+            line.GetValue(_output) is { } folder && (folder.Length == 0 || File.Exists(folder))
+                ? $"{_output.Name}: \"{folder}\" is no directory"
+                : null,
+        ];
+        return
+        [
+            .. own.OfType<string>(), .. FrameworkCommand.FindProblems(framework),
+            .. _reports.FindProblems(line),
+        ];
+    }
+
+    private sealed class Listener(TextWriter output, FrameworkLogs logs) : IGradeListener
+    {
+        public void OnBegin(Check check) => logs.Begin(check);
+
+        public void OnDelay(string why) => Print(output, Wrap("", why));
+
+        public void OnMet(FrameworkFacts facts) =>
+            Print(output, Wrap("", GradeText.Introduce(facts)));
+
+        public void OnResult(CheckResult result) => Print(output, GradeText.Progress(result));
+    }
+}

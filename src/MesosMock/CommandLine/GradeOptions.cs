@@ -1,0 +1,166 @@
+using System.CommandLine;
+
+namespace MesosMock.CommandLine;
+
+/// <summary>The options that say what a grade does. A check is repeated with the same ones.
+/// </summary>
+internal sealed class GradeOptions
+{
+    private static readonly TimeSpan PatienceMin = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan PatienceMax = TimeSpan.FromHours(1);
+
+    private readonly Option<string?> _profile = TextOptions.Create(
+        "--profile", "PROFILE", "How many checks: quick, standard (the default) or full.");
+
+    private readonly Option<string[]> _only = Patterns("--only", "Run only these checks.");
+    private readonly Option<string[]> _skip = Patterns("--skip", "Leave these checks out.");
+
+    private readonly Option<string?> _kind = TextOptions.Create(
+        "--kind", "KIND", "What the framework is: service, batch or idle. Default: find out.");
+
+    private readonly Option<string?> _level = TextOptions.Create(
+        "--level", "N", "How many tasks a service keeps running. Default: find out.");
+
+    private readonly Option<string?> _work = TextOptions.Create(
+        "--work", "CMD", "Shell command that gives work to a framework that works on demand.");
+
+    private readonly Option<string?> _patience = TextOptions.Create(
+        "--patience", "D", "How long it may take to recover; a quarter is prompt. Default 2m.");
+
+    private readonly Option<string?> _framework = TextOptions.Create(
+        "--framework", "NAME", "The one that is judged if several subscribe. Default: the first.");
+
+    private readonly Option<string?> _config = TextOptions.Create(
+        "--config", "FILE", "The cluster, if the framework needs attributes, GPUs or roles.");
+
+    private readonly Option<string?> _seed = TextOptions.Create(
+        "--seed", "N", "Seed of all IDs and random draws. Default 1.");
+
+    private readonly Option<string?> _port = TextOptions.Create(
+        "--port", "PORT", "Where the mock listens, on 127.0.0.1. Default: a free port.");
+
+    private readonly Option<bool> _wait = new("--wait")
+    {
+        Description = "Say where the mock listens, and wait for a framework that you start.",
+    };
+
+    private Option<string?>[] Settings =>
+        [_profile, _kind, _level, _work, _patience, _framework, _config, _seed, _port];
+
+    /// <summary>The message for a word that names no check.</summary>
+    public static string Unknown(string id) => $"no check is called \"{id}\""
+        + (NearestName.Suggest(id, CheckCatalogue.All.Select(check => check.Id))
+            is { Length: > 0 } nearest ? nearest : "; --list shows all");
+
+    public void AddTo(Command command)
+    {
+        _profile.CompletionSources.Add([.. Enum.GetValues<Profile>().Select(TextTypes.WordOf)]);
+        _kind.CompletionSources.Add([.. Enum.GetValues<FrameworkKind>().Select(TextTypes.WordOf)]);
+        Option[] all = [_profile, _only, _skip, .. Settings[1..], _wait];
+        Array.ForEach(all, command.Add);
+    }
+
+    /// <summary>Whether the command line says which checks are meant.</summary>
+    public bool HasChoice(ParseResult line) =>
+        Array.Exists<Option>([_profile, _only, _skip], one => line.GetResult(one) is not null);
+
+    public string? WorkOf(ParseResult line) => line.GetValue(_work);
+
+    /// <param name="line">The command line.</param>
+    /// <param name="problems">Gets the mistakes.</param>
+    /// <param name="warnings">Gets what has no effect.</param>
+    /// <returns>A plan that must not be run if there are mistakes.</returns>
+    public GradePlan Read(ParseResult line, List<string> problems, List<string> warnings)
+    {
+        var loaded = GradeCluster.Load(line.GetValue(_config), line.GetValue(_seed));
+        problems.AddRange(loaded.Problems);
+        warnings.AddRange([.. loaded.Warnings, .. GradeCluster.WarnOfIgnored(loaded.Rows)]);
+        var profile = TextOptions.Read(line, _profile, TextTypes.Choice<Profile>(), problems)
+            ?? Profile.Standard;
+        var server = GradeCluster.Calm(loaded.Settings?.Server ?? new()) with
+        {
+            Port = TextOptions.Read(line, _port, OptionTypes.Port.Text, problems) ?? 0,
+        };
+        var kind = TextOptions.Read(line, _kind, TextTypes.Choice<FrameworkKind>(), problems);
+        var level = TextOptions.Read(line, _level, TextTypes.Integer(1, 1_000_000), problems);
+        problems.AddRange(new[] { _work, _framework }.Where(option => line.GetValue(option) is "")
+            .Select(option => $"{option.Name}: is empty"));
+        if (level is not null && kind is not (null or FrameworkKind.Service))
+        {
+            problems.Add($"{_level.Name}: only a service has a level");
+        }
+
+        return new(server, Select(line, profile, problems))
+        {
+            Profile = profile,
+            IsSelection = line.GetValue(_only) is [_, ..],
+            Patience = ReadPatience(line, problems),
+            Kind = level is null ? kind : FrameworkKind.Service,
+            Level = level,
+            Framework = line.GetValue(_framework),
+            HasWork = WorkOf(line) is not null,
+            IsByHand = line.GetValue(_wait),
+        };
+    }
+
+    /// <summary>The words that repeat one check, without the framework's command.</summary>
+    public IEnumerable<string> Again(ParseResult line, Check check) =>
+    [
+        CommandLineProgram.Name, GradeCommand.Name, _only.Name, check.Id,
+        .. Settings.Where(option => option != _profile || check.PatienceOfFull > TimeSpan.Zero)
+            .SelectMany(option =>
+                line.GetValue(option) is { } value ? [option.Name, value] : (string[])[]),
+        .. line.GetValue(_wait) ? [_wait.Name] : (string[])[],
+    ];
+
+    private static Option<string[]> Patterns(string name, string description) => new(name)
+    {
+        Description = $"{description} Commas part them, and * stands for any letters.",
+        HelpName = "ID,…",
+    };
+
+    private TimeSpan ReadPatience(ParseResult line, List<string> problems)
+    {
+        var patience =
+            TextOptions.Read(line, _patience, TextTypes.DurationFrom(PatienceMin), problems);
+        if (patience > PatienceMax)
+        {
+            problems.Add($"{_patience.Name}: is longer than {DurationText.Format(PatienceMax)}");
+        }
+
+        return patience ?? GradePlan.PatienceDefault;
+    }
+
+    private Check[] Select(ParseResult line, Profile profile, List<string> problems)
+    {
+        var before = problems.Count;
+        var (only, skipped) = (Match(_only), Match(_skip));
+        Check[] checks =
+        [
+            .. CheckCatalogue.All
+                .Where(check => only.Count > 0 ? only.Contains(check) : check.Profile <= profile)
+                .Except(skipped),
+        ];
+        if (checks.Length == 0 && problems.Count == before)
+        {
+            problems.Add($"{_skip.Name}: leaves no check");
+        }
+
+        return checks;
+
+        HashSet<Check> Match(Option<string[]> option)
+        {
+            var matches = new HashSet<Check>();
+            foreach (var pattern in (line.GetValue(option) ?? [])
+                .SelectMany(text => text.Split(',', StringSplitOptions.TrimEntries)))
+            {
+                var glob = new Glob(pattern);
+                Check[] some = [.. CheckCatalogue.All.Where(check => glob.Matches(check.Id, true))];
+                problems.AddRange(some.Length == 0 ? [$"{option.Name}: {Unknown(pattern)}"] : []);
+                matches.UnionWith(some);
+            }
+
+            return matches;
+        }
+    }
+}

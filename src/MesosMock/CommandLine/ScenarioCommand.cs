@@ -1,0 +1,189 @@
+using System.CommandLine;
+using static MesosMock.Scenarios.Reports.TerminalLines;
+
+namespace MesosMock.CommandLine;
+
+/// <summary><c>scenario run</c> and <c>scenario check</c>.</summary>
+internal sealed class ScenarioCommand(CommandContext context, string[]? framework)
+{
+    public const string Name = "scenario";
+
+    private readonly Argument<string[]> _files = new("FILE")
+    {
+        Description = "Scenario files (TOML).",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
+    private readonly Option<string[]> _set = new("--set")
+    {
+        Description = "Replace the value of a variable; may be given several times.",
+        HelpName = "NAME=VALUE",
+    };
+
+    private readonly Option<string?> _seed = new("--seed")
+    {
+        Description = "Seed of all IDs and random draws, in place of the file's.",
+        HelpName = "N",
+    };
+
+    private readonly Option<string?> _work = new("--work")
+    {
+        Description = "Shell command that gives the framework work, for do = \"work\".",
+        HelpName = "CMD",
+    };
+
+    private readonly ReportOptions _reports = new();
+
+    /// <param name="context">Input and output.</param>
+    /// <param name="framework">The words after <c>--</c>; null without it.</param>
+    public static Command Create(CommandContext context, string[]? framework)
+    {
+        var own = new ScenarioCommand(context, framework);
+        var run = new Command(
+            "run", "Run scenario files against a framework, whose command follows --.")
+        {
+            own._files, own._set, own._seed, own._work,
+        };
+        own._reports.AddTo(run);
+        run.SetAction((line, token) => HangUp.RunAsync(stop => own.RunAsync(line, stop), token));
+        var check = new Command("check", "Find all mistakes in scenario files; run nothing.")
+        {
+            own._files, own._set,
+        };
+        check.SetAction(own.Check);
+        return new(Name, "Judge a framework by a story of faults in a file.") { run, check };
+    }
+
+    private int Check(ParseResult line)
+    {
+        var problems = new List<string>();
+        var scenarios = Load(line, null, problems);
+        Print(context.Error, problems.Select(SafeText.Of));
+        Print(context.Output, scenarios.Select(one => SafeText.Of($"{one.File}: ok")));
+        return problems.Count > 0 ? ExitCodes.Usage : ExitCodes.Good;
+    }
+
+    private async Task<int> RunAsync(ParseResult line, CancellationToken cancellationToken)
+    {
+        var problems = new List<string>();
+        var seed = TextOptions.Read(line, _seed, TextTypes.Long(0, long.MaxValue), problems);
+
+        // Reading a pipe may block; this lets Ctrl-C stop it.
+        var scenarios = await Task.Run(() => Load(line, seed, problems), CancellationToken.None)
+            .WaitAsync(cancellationToken);
+        problems.AddRange(FrameworkCommand.FindProblems(framework));
+        problems.AddRange([.. FindRunProblems(line, scenarios), .. _reports.FindProblems(line)]);
+        if (problems.Count > 0)
+        {
+            Print(context.Error, problems.Select(SafeText.Of));
+            return ExitCodes.Usage;
+        }
+
+        using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
+        using var folder = new PrivateFolder();
+        var plan = new RunPlan(framework, line.GetValue(_work))
+        {
+            Folder = folder,
+            Token = MockAddress.Token,
+            OnStep = step => Print(context.Output, TextReport.Progress(step)),
+            OnListening = url => Print(
+                context.Output,
+                framework is null ? [$"listening on {url}; start the framework now"] : []),
+        };
+        var results = new List<ScenarioResult>();
+        foreach (var scenario in scenarios.TakeWhile(
+            _ => results.Count == 0 || !cancellationToken.IsCancellationRequested))
+        {
+            Print(context.Output, TextReport.Begin(scenario));
+            await using (var runner =
+                await ScenarioRunner.StartAsync(scenario.Server, plan, TimeProvider.System))
+            {
+                results.Add(await runner.PlayAsync(scenario, cancellationToken));
+            }
+
+            Print(context.Output, TextReport.End(results[^1], Again(line, scenario)));
+        }
+
+        Print(context.Output, TextReport.Total(results, scenarios.Count));
+        var reports = new ScenarioReports(results, scenario => Again(line, scenario));
+        var areWritten = _reports.Write(line, reports, context.Error);
+        var code = ScenarioResult.ExitCodeOf(results);
+        return cancellationToken.IsCancellationRequested ? ExitCodes.Interrupted
+            : code == ExitCodes.Good && !areWritten ? ExitCodes.Usage
+            : code;
+    }
+
+    /// <returns>The files without a mistake.</returns>
+    private List<Scenario> Load(ParseResult line, long? seed, List<string> problems)
+    {
+        var values = new Dictionary<string, string>();
+        foreach (var pair in line.GetValue(_set) ?? [])
+        {
+            if (pair.Split('=', 2) is [var name, var value])
+            {
+                values[name] = value;
+            }
+            else
+            {
+                problems.Add($"{_set.Name}: \"{pair}\" is not NAME=VALUE");
+            }
+        }
+
+        LoadedScenario[] loaded =
+        [
+            .. line.GetRequiredValue(_files).SelectMany(Expand)
+                .Select(path => ScenarioReader.Load(path, new(values, seed))),
+        ];
+        string[] known = [.. loaded.SelectMany(one => one.Variables)];
+        problems.AddRange(loaded.SelectMany(one => one.Problems));
+        problems.AddRange(values.Keys.Except(known).Select(name =>
+            $"{_set.Name}: no file has a variable \"{name}\"{NearestName.Suggest(name, known)}"));
+        Print(context.Error, loaded.SelectMany(one => one.Warnings).Select(SafeText.Of));
+        return [.. loaded.Select(one => one.Scenario).OfType<Scenario>()];
+    }
+
+    /// <summary>The shells of Windows leave a pattern such as <c>*.toml</c> to the program.
+    /// </summary>
+    private static string[] Expand(string path)
+    {
+        var (folder, name) = (Path.GetDirectoryName(path) ?? "", Path.GetFileName(path));
+        var parent = folder.Length == 0 ? "." : folder;
+        return name.AsSpan().ContainsAny('*', '?') && !File.Exists(path) && Directory.Exists(parent)
+            && Directory.GetFiles(parent, name, new EnumerationOptions()) is [_, ..] found
+                ? [.. found.Select(one => Path.Combine(folder, Path.GetFileName(one))).Order()]
+                : [path];
+    }
+
+    private IEnumerable<string> FindRunProblems(ParseResult line, List<Scenario> scenarios)
+    {
+        var files = line.GetRequiredValue(_files);
+        if (framework is null && files.Any(path => !path.EndsWith(".toml", StringComparison.Ordinal)
+            && !scenarios.Exists(one => one.File == path)))
+        {
+            yield return "all these words were taken for files; the framework's command follows --";
+        }
+
+        foreach (var one in scenarios.Where(one => one.NeedsWork && line.GetValue(_work) is null))
+        {
+            yield return $"{one.File}: do = \"work\" needs {_work.Name} CMD";
+        }
+
+        foreach (var one in scenarios.Where(one => one.NeedsProcess && framework is null))
+        {
+            yield return $"{one.File}: process(…) or restart needs the framework's command "
+                + "after --";
+        }
+    }
+
+    /// <summary>The words of the command that repeats one scenario.</summary>
+    private string[] Again(ParseResult line, Scenario scenario) =>
+    [
+        CommandLineProgram.Name, Name, "run", scenario.File,
+        _seed.Name, $"{scenario.Server.Cluster.Seed}",
+        .. (line.GetValue(_set) ?? [])
+            .Where(pair => scenario.Variables.ContainsKey(pair.Split('=')[0]))
+            .SelectMany(pair => (string[])[_set.Name, pair]),
+        .. line.GetValue(_work) is { } work ? [_work.Name, work] : (string[])[],
+        .. framework is null ? [] : framework.Prepend("--"),
+    ];
+}

@@ -1,0 +1,87 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+
+namespace MesosMock.Hosting;
+
+/// <summary>Saves ratios, delays and switches to a configuration file, without other changes to
+/// it.</summary>
+internal sealed class RatioFile(string path)
+{
+    private readonly ConcurrentDictionary<string, string> _saved = new(StringComparer.Ordinal);
+
+    /// <summary>Updates rows with the values that were saved here.</summary>
+    public IReadOnlyList<ConfigurationRow> AsSaved(IReadOnlyList<ConfigurationRow> rows) =>
+        [.. rows.Select(row => _saved.TryRemove(row.Path, out var value)
+            ? row with { Value = value }
+            : row)];
+
+    /// <summary>Writes the values that differ from the file.</summary>
+    /// <exception cref="IOException">The file cannot be read or written.</exception>
+    public void Save(IReadOnlyList<SavedRatio> ratios)
+    {
+        var bytes = File.ReadAllBytes(path);
+        var document = Read(bytes);
+        var before = document.Text;
+        var saved = new List<KeyValuePair<string, string>>();
+        foreach (var (key, value, standard) in ratios)
+        {
+            var keys = key.Split('.');
+            var written = document.Find(keys);
+            if ((Read(written, standard) ?? standard) != value)
+            {
+                document = document.WithValue(keys, TextOf(value, written));
+                saved.Add(new(key, OptionTypes.Emulated(value).Format(value)));
+            }
+        }
+
+        if (document.Text != before)
+        {
+            UserFile.Write(path, TextFile.Encode(document.Text, bytes));
+        }
+
+        foreach (var (key, value) in saved)
+        {
+            _saved[key] = value;
+        }
+    }
+
+    private TomlDocument Read(byte[] bytes)
+    {
+        try
+        {
+            return TomlDocument.Parse(TextFile.Decode(bytes));
+        }
+        catch (FormatException error)
+        {
+            throw new IOException($"{path}: {error.Message}; nothing is saved", error);
+        }
+        catch (TomlSyntaxException error)
+        {
+            // The file may be half edited. Callers expect one type of exception.
+            throw new IOException(
+                $"{path}:{error.Position.Line}: {error.Message}; nothing is saved", error);
+        }
+    }
+
+    /// <returns>The value; null if it is missing or invalid.</returns>
+    private static RatioValue? Read(TomlValue? value, RatioValue like) =>
+        value is not null && OptionTypes.Emulated(like).Convert(value, out var written) is null
+            ? written
+            : null;
+
+    /// <summary>
+    /// Ratios are floats, so 1 becomes 1.0. Delays are floats as well, except for distributions and
+    /// values that had a unit.
+    /// </summary>
+    private static string TextOf(RatioValue value, TomlValue? written) => value switch
+    {
+        RatioValue.Share share => Number(share.Value),
+        RatioValue.Delay { Value: var delay } when delay.IsConstant && written is not TomlString =>
+            Number(delay.Sample(0).TotalSeconds),
+        RatioValue.Delay delay => OptionTypes.Distribution.Format(delay.Value),
+        _ => value.ToString(),
+    };
+
+    private static string Number(double value) =>
+        value.ToString("0.0##############", CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,133 @@
+namespace MesosMock.Hosting;
+
+/// <summary>
+/// Themes by name or path: built-in ones, and files that are reloaded when they change.
+/// </summary>
+internal sealed class ThemeFiles
+{
+    /// <summary>Maximum depth of base themes, for themes that refer to themselves.</summary>
+    private const int BasesMax = 8;
+
+    private string? _path;
+    private DateTime _written;
+
+    /// <summary>Finds a theme.</summary>
+    /// <param name="name">Name of a theme, or path of a file.</param>
+    /// <returns>The theme and its errors; no theme if it is unusable.</returns>
+    public (Theme? Theme, string Problem) Find(string name)
+    {
+        _path = null;
+        if (ThemeNames.IsPath(name))
+        {
+            _path = name;
+            _written = TimeOf(name);
+        }
+        else if (!ThemeNames.All.Contains(name))
+        {
+            return (null, DescribeUnknown(name));
+        }
+
+        return Read(name, BasesMax);
+    }
+
+    /// <summary>Reloads the current theme if its file has changed.</summary>
+    /// <returns>The theme; null if the file is unchanged.</returns>
+    public (Theme? Theme, string Problem)? Reload()
+    {
+        if (_path is null || TimeOf(_path) == _written)
+        {
+            return null;
+        }
+
+        _written = TimeOf(_path);
+        return Read(_path, BasesMax);
+    }
+
+    private static string DescribeUnknown(string name) =>
+        $"unknown theme {name}{NearestName.Suggest(name, ThemeNames.All)}; use "
+        + string.Join(", ", ThemeNames.All) + ", or the path of a file";
+
+    private static DateTime TimeOf(string path)
+    {
+        try
+        {
+            return File.GetLastWriteTimeUtc(path);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // An unreadable file counts as unchanged; reading it reports the error.
+            return default;
+        }
+    }
+
+    private static (Theme? Theme, string Problem) Read(string name, int basesLeft)
+    {
+        try
+        {
+            var document = TomlDocument.Parse(TextFile.Decode(Bytes(name)));
+            List<ThemeEntry> entries = [];
+            Flatten(document, document.Root, "", name, entries);
+            var first = entries.Find(entry => entry is { Key: "base", Values.Length: > 0 });
+            var parent = first?.Values[0];
+            if (parent is not null && !ThemeNames.All.Contains(parent) && !File.Exists(parent))
+            {
+                return (null, $"{first?.Place}: base: {DescribeUnknown(parent)}");
+            }
+
+            var below = (Theme: (Theme?)Theme.Plain, Problem: "");
+            if (parent is not null && parent != name && basesLeft > 0)
+            {
+                below = Read(parent, basesLeft - 1);
+            }
+
+            if (below.Theme is null)
+            {
+                return below;
+            }
+
+            var title = Path.GetFileNameWithoutExtension(name);
+            var theme = ThemeBuilder.Build(title, entries, below.Theme, out var problems);
+            return (theme, problems.Count == 0 ? below.Problem : string.Join('\n', problems));
+        }
+        catch (TomlSyntaxException error)
+        {
+            var place = $"{error.Position.Line}:{error.Position.Column}";
+            return (null, $"{name}:{place}: not TOML: {error.Message}");
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException
+            or FormatException)
+        {
+            return (null, $"theme {name}: {error.Message}");
+        }
+    }
+
+    private static byte[] Bytes(string name) => ThemeNames.All.Contains(name)
+        ? EmbeddedFiles.Read($"themes/{name}{ThemeNames.Suffix}")
+        : InputFile.Read(name);
+
+    private static void Flatten(
+        TomlDocument document, TomlTable table, string prefix, string file, List<ThemeEntry> into)
+    {
+        foreach (var (key, span, value) in table.Entries)
+        {
+            if (value is TomlTable inner)
+            {
+                Flatten(document, inner, $"{prefix}{key}.", file, into);
+                continue;
+            }
+
+            var position = document.PositionOf(span.Start);
+            into.Add(new(
+                prefix + key,
+                value is TomlArray list ? [.. list.Items.Select(TextOf)] : [TextOf(value)],
+                $"{file}:{position.Line}:{position.Column}"));
+        }
+    }
+
+    private static string TextOf(TomlValue value) => value switch
+    {
+        TomlString text => text.Value,
+        TomlInteger number => $"{number.Value}",
+        _ => value.TypeName,
+    };
+}
