@@ -104,7 +104,7 @@ public sealed partial class FactsTests
     /// <summary>A story names a fact right before the line that would differ without it.</summary>
     private static IEnumerable<string> FactsInStories() =>
         Directory.GetFiles(
-                Path.Combine(Checkout.Root, "tests", "MesosMock.Tests", "Scenarios"), "*.txt")
+                Path.Combine(Checkout.Root, "tests", "MesosMock.Tests", "Transcripts"), "*.txt")
             .SelectMany(File.ReadLines)
             .Where(line => line.StartsWith("# Shows ", StringComparison.Ordinal))
             .SelectMany(FactsIn);

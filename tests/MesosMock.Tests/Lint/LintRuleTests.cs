@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using MesosMock.Simulation.Lint;
-using MesosMock.Tests.Scenarios;
+using MesosMock.Tests.Transcripts;
 
 namespace MesosMock.Tests.Lint;
 
@@ -63,7 +63,7 @@ public partial class LintRuleTests
     {
         var lines = told.Split('\n');
         var with = lines.FirstOrDefault(
-            line => line.StartsWith(ScenarioOptions.Start, StringComparison.Ordinal));
+            line => line.StartsWith(TranscriptOptions.Start, StringComparison.Ordinal));
         var story = new LintStory(with ?? "", lint);
         return (story, string.Join('\n', lines.SelectMany(IEnumerable<string> (line) => line switch
         {
@@ -75,7 +75,7 @@ public partial class LintRuleTests
 
     private static string TextOf(Effect effect) => effect is Effect.Send send
         ? $"{send.StreamId} {TestCluster.Json(send.Event)}"
-        : $"{effect.GetType().Name} {ScenarioLines.Of(effect, id => id)}";
+        : $"{effect.GetType().Name} {TranscriptLines.Of(effect, id => id)}";
 
     private static string[] StoriesOf(string rule) =>
         File.ReadAllText(Path.Combine(Folder(), FileOf(rule))).ReplaceLineEndings("\n")

@@ -2,28 +2,28 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using MesosMock.Simulation.Lint;
-using MesosMock.Tests.Scenarios;
+using MesosMock.Tests.Transcripts;
 using Finding = MesosMock.Simulation.Lint.Finding;
 
 namespace MesosMock.Tests.Lint;
 
 /// <summary>
 /// Plays steps before a linter, and writes below each what was unusual and what was found. It has
-/// the steps of <see cref="Scenario"/> and of <see cref="StoryFrameworks"/>. Several go into one
+/// the steps of <see cref="Transcript"/> and of <see cref="StoryFrameworks"/>. Several go into one
 /// line with <c>; </c>, and are repeated after <c>3 times: </c> or <c>for 1 2 4: </c>, where
 /// <c>$</c> is the number. Seconds that pass are real ones.
 /// </summary>
 internal sealed partial class LintStory
 {
     private readonly StringBuilder _told = new();
-    private readonly Scenario _scenario;
+    private readonly Transcript _scenario;
     private readonly StoryFrameworks _frameworks;
 
-    /// <param name="with">A line for <see cref="ScenarioOptions"/>.</param>
+    /// <param name="with">A line for <see cref="TranscriptOptions"/>.</param>
     /// <param name="lint">Null for no linter.</param>
     public LintStory(string with, LintOptions? lint)
     {
-        Cluster = new(ScenarioOptions.Read(with), lint);
+        Cluster = new(TranscriptOptions.Read(with), lint);
         _scenario = new(Cluster.Test, _told);
         _frameworks = new(Cluster, _scenario, Pass);
     }

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.Lint;
-using MesosMock.Tests.Scenarios;
+using MesosMock.Tests.Transcripts;
 
 namespace MesosMock.Tests.Lint;
 
@@ -12,7 +12,7 @@ namespace MesosMock.Tests.Lint;
 /// they acknowledge each update, and decline an offer after 30 s.
 /// </summary>
 internal sealed class StoryFrameworks(
-    LintedCluster cluster, Scenario scenario, Action<TimeSpan> pass)
+    LintedCluster cluster, Transcript scenario, Action<TimeSpan> pass)
 {
     private const string UsualInfo = """
         {"user":"u","name":"demo","checkpoint":true,"failover_timeout":604800,

@@ -1,12 +1,12 @@
 using System.Runtime.CompilerServices;
 
-namespace MesosMock.Tests.Scenarios;
+namespace MesosMock.Tests.Transcripts;
 
 /// <summary>
 /// Every story beside this file: what was done, and what came of it. <c>MESOSMOCK_REWRITE=1</c>
 /// writes the effects anew.
 /// </summary>
-public class ScenarioTests
+public class TranscriptTests
 {
     public static TheoryData<string> Stories =>
         [.. Directory.GetFiles(Folder(), "*.txt").Select(path => Path.GetFileName(path)).Order()];
@@ -17,9 +17,9 @@ public class ScenarioTests
     {
         var told = File.ReadAllText(Path.Combine(Folder(), story)).ReplaceLineEndings("\n");
 
-        var actual = Scenario.Play(told);
+        var actual = Transcript.Play(told);
 
-        Golden.Verify(Path.Combine("..", "Scenarios", story), actual);
+        Golden.Verify(Path.Combine("..", "Transcripts", story), actual);
     }
 
     private static string Folder([CallerFilePath] string path = "") => Path.GetDirectoryName(path)!;

@@ -1,11 +1,11 @@
 using System.Globalization;
 
-namespace MesosMock.Tests.Scenarios;
+namespace MesosMock.Tests.Transcripts;
 
 /// <summary>
 /// Reads the line before a story: <c># with agents=2 resources=cpus:4;mem:64 failed=1</c>.
 /// </summary>
-internal static class ScenarioOptions
+internal static class TranscriptOptions
 {
     public const string Start = "# with ";
 

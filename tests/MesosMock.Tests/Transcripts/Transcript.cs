@@ -3,21 +3,21 @@ using System.Text;
 using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Tests.Scenarios;
+namespace MesosMock.Tests.Transcripts;
 
 /// <summary>
 /// Plays a story: lines with <c>&gt;</c> are done, the effects of each are written below it, and
 /// comments and empty lines stay. Ids are written without the master's. Each line
 /// <c># with …</c> begins with another cluster.
 /// </summary>
-internal sealed class Scenario
+internal sealed class Transcript
 {
     private readonly Dictionary<string, TestFramework> _frameworks = [];
     private readonly TestCluster _cluster;
     private readonly StringBuilder _text;
     private int _seen;
 
-    public Scenario(TestCluster cluster, StringBuilder text) => (_cluster, _text) = (cluster, text);
+    public Transcript(TestCluster cluster, StringBuilder text) => (_cluster, _text) = (cluster, text);
 
     /// <summary>The subscriptions by the names that the story gives them.</summary>
     public Dictionary<string, TestFramework> Frameworks => _frameworks;
@@ -26,13 +26,13 @@ internal sealed class Scenario
     public static string Play(string story)
     {
         var text = new StringBuilder();
-        Scenario? scenario = null;
+        Transcript? scenario = null;
         foreach (var line in story.TrimEnd('\n').Split('\n'))
         {
             if (scenario is null
-                || line.StartsWith(ScenarioOptions.Start, StringComparison.Ordinal))
+                || line.StartsWith(TranscriptOptions.Start, StringComparison.Ordinal))
             {
-                scenario = new(new(ScenarioOptions.Read(line)), text);
+                scenario = new(new(TranscriptOptions.Read(line)), text);
             }
 
             if (line.StartsWith("> ", StringComparison.Ordinal))
@@ -265,7 +265,7 @@ internal sealed class Scenario
     {
         for (; _seen < _cluster.Effects.Count; _seen++)
         {
-            var line = ScenarioLines.Of(_cluster.Effects[_seen], NameOf);
+            var line = TranscriptLines.Of(_cluster.Effects[_seen], NameOf);
             if (line.Length > 0)
             {
                 Tell(Bare(line));

@@ -2,10 +2,10 @@ using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 using MasterEvent = MesosMock.Protocol.V1.Master.Event;
 
-namespace MesosMock.Tests.Scenarios;
+namespace MesosMock.Tests.Transcripts;
 
 /// <summary>Writes one effect as one line; uuids and times are left out.</summary>
-internal static class ScenarioLines
+internal static class TranscriptLines
 {
     public static string Of(Effect effect, Func<string, string> nameOf) => effect switch
     {
