@@ -11,7 +11,7 @@ internal sealed class OwnMaster(MasterServer server, TimeProvider time) : IAsync
     /// <summary>The ports of all masters, the first one's first.</summary>
     public int[] Ports => [.. server.EndPoints.Select(endPoint => endPoint.Port)];
 
-    public ControlClient Control { get; } = new(server.EndPoint.Port);
+    public RawControl Control { get; } = new(server.EndPoint.Port);
 
     public IPEndPoint? ControlEndPoint => server.ControlEndPoint;
 

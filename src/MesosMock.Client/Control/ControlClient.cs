@@ -3,18 +3,13 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
-using System.Text.Json;
+using System.Text.Json.Nodes;
 
 namespace MesosMock.Testing;
 
 /// <summary>Client for the control API of a mock, <c>/mesosmock/v1</c>. Thread-safe.</summary>
 public sealed class ControlClient : IDisposable
 {
-    private static readonly JsonSerializerOptions Json = new()
-    {
-        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
-    };
-
     private readonly HttpClient _http;
     private readonly Uri _root;
     private readonly ClientAccess _access;
@@ -35,27 +30,30 @@ public sealed class ControlClient : IDisposable
     /// The token; null for the environment variable <c>MESOSMOCK_TOKEN</c>, or nothing.
     /// </param>
     public ControlClient(Uri url, string? token)
-        : this(url, new ClientAccess { Token = token }.WithEnvironment(), handler: null)
+        : this(url, new ClientAccess { Token = token }.WithEnvironment(), configure: null)
     {
     }
 
     /// <summary>Creates a client with the given handler.</summary>
-    internal ControlClient(Uri url, HttpMessageHandler handler)
-        : this(url, new(), handler)
-    {
-    }
+    internal ControlClient(Uri url, HttpMessageHandler handler) =>
+        (_root, _access, _http) = (RootOf(url), new(), new(handler));
 
-    private ControlClient(Uri url, ClientAccess access, HttpMessageHandler? handler)
+    /// <summary>Creates a client without a timeout: a wait has a timeout of its own.</summary>
+    internal ControlClient(Uri url, ClientAccess access, Action<SocketsHttpHandler>? configure)
     {
         ArgumentNullException.ThrowIfNull(url);
         ArgumentNullException.ThrowIfNull(access);
-        (_root, _access) = (new(url, "/mesosmock/v1/"), access);
-
-        // A wait has a timeout of its own.
-        _http = handler is null
-            ? access.CreateClient(url)
-            : new(handler) { Timeout = Timeout.InfiniteTimeSpan };
+        (_root, _access, _http) = (RootOf(url), access, access.CreateClient(url, configure));
     }
+
+    /// <summary>The limit for each request.</summary>
+    internal TimeSpan Timeout
+    {
+        init => _http.Timeout = value;
+    }
+
+    /// <summary>The URL of the control API of a mock, with a slash at the end.</summary>
+    internal static Uri RootOf(Uri url) => new(url, "/mesosmock/v1/");
 
     /// <summary>Makes a client for a mock with TLS, credentials or a token.</summary>
     /// <param name="url">Where the mock listens.</param>
@@ -63,7 +61,7 @@ public sealed class ControlClient : IDisposable
     /// <returns>The client.</returns>
     /// <exception cref="ArgumentException">A file cannot be read or is invalid.</exception>
     public static ControlClient Create(Uri url, ClientAccess access) =>
-        new(url, access, handler: null);
+        new(url, access, configure: null);
 
     /// <summary>Runs an action, given as a line of the action language.</summary>
     /// <param name="line">For example <c>agents kill agent(S2)</c>.</param>
@@ -81,20 +79,20 @@ public sealed class ControlClient : IDisposable
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     /// <returns>What the action did.</returns>
     /// <exception cref="ControlException">The action is invalid, or not possible now.</exception>
-    public async Task<ActionReport> ActAsync(
+    public Task<ActionReport> ActAsync(
         string action,
         string? targets,
         IEnumerable<KeyValuePair<string, string>> parameters,
         CancellationToken cancellationToken = default)
     {
-        var body = new Dictionary<string, object?>
+        var body = new JsonObject
         {
             ["action"] = action,
             ["targets"] = targets,
-            ["parameters"] = new Dictionary<string, string>(parameters),
+            ["parameters"] = new JsonObject(parameters.Select(
+                pair => KeyValuePair.Create(pair.Key, (JsonNode?)pair.Value))),
         };
-        return Read<ActionReport>(
-            await PostAsync("actions", body, cancellationToken).ConfigureAwait(false));
+        return CallAsync<ActionReport>("actions", body, cancellationToken);
     }
 
     /// <summary>Runs an action without targets.</summary>
@@ -107,18 +105,21 @@ public sealed class ControlClient : IDisposable
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>The reason for each line, in order; null if it would be accepted.</returns>
     public async Task<IReadOnlyList<string?>> CheckAsync(
-        IEnumerable<string> lines, CancellationToken cancellationToken = default)
-    {
-        var body = new Dictionary<string, object?> { ["lines"] = lines.ToArray() };
-        return Read<Checks>(await PostAsync("check", body, cancellationToken)
-            .ConfigureAwait(false)).Reasons;
-    }
+        IEnumerable<string> lines, CancellationToken cancellationToken = default) =>
+        (await ExamineAsync(lines, cancellationToken).ConfigureAwait(false)).Reasons;
+
+    /// <summary>What <see cref="CheckAsync"/> returns, and what each line would do.</summary>
+    internal Task<LineChecks> ExamineAsync(
+        IEnumerable<string> lines, CancellationToken cancellationToken) => CallAsync<LineChecks>(
+            "check",
+            new() { ["lines"] = new JsonArray([.. lines.Select(line => (JsonNode)line)]) },
+            cancellationToken);
 
     /// <summary>All actions of the catalogue.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<IReadOnlyList<ActionDescription>> GetActionsAsync(
         CancellationToken cancellationToken = default) =>
-        Read<Catalogue>(await GetAsync("actions", cancellationToken).ConfigureAwait(false))
+        (await GetAsync<Catalogue>("actions", cancellationToken).ConfigureAwait(false))
             .Actions;
 
     /// <summary>A snapshot of the cluster, or parts of it.</summary>
@@ -126,22 +127,21 @@ public sealed class ControlClient : IDisposable
     /// <param name="limit">Maximum number of items in each list; null for all.</param>
     /// <param name="offset">Number of items to skip in each list.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
-    public async Task<MockState> GetStateAsync(
+    public Task<MockState> GetStateAsync(
         string? only = null,
         int? limit = null,
         int? offset = null,
         CancellationToken cancellationToken = default)
     {
         var query = QueryOf(("only", only), ("limit", Text(limit)), ("offset", Text(offset)));
-        return Read<MockState>(
-            await GetAsync("state" + query, cancellationToken).ConfigureAwait(false));
+        return GetAsync<MockState>("state" + query, cancellationToken);
     }
 
     /// <summary>All fault rules.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<IReadOnlyList<MockFault>> GetFaultsAsync(
         CancellationToken cancellationToken = default) =>
-        Read<MockState>(await GetAsync("faults", cancellationToken).ConfigureAwait(false)).Faults;
+        (await GetAsync<MockState>("faults", cancellationToken).ConfigureAwait(false)).Faults;
 
     /// <summary>The findings of the linter.</summary>
     /// <param name="severity">Only this one or worse: hint, warning or error; null for all.</param>
@@ -149,7 +149,7 @@ public sealed class ControlClient : IDisposable
     /// <param name="rule">A pattern such as <c>ACK-*</c>; null for all.</param>
     /// <param name="after">Only what last happened since this journal entry; null for all.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
-    public async Task<LintReport> GetLintAsync(
+    public Task<LintReport> GetLintAsync(
         string? severity = null,
         string? framework = null,
         string? rule = null,
@@ -161,21 +161,22 @@ public sealed class ControlClient : IDisposable
             ("framework", framework),
             ("rule", rule),
             ("after", Text(after)));
-        return Read<LintReport>(
-            await GetAsync("lint" + query, cancellationToken).ConfigureAwait(false));
+        return GetAsync<LintReport>("lint" + query, cancellationToken);
     }
 
     /// <summary>All rules of the linter.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<IReadOnlyList<LintRuleDescription>> GetLintRulesAsync(
         CancellationToken cancellationToken = default) =>
-        Read<RuleList>(await GetAsync("lint/rules", cancellationToken).ConfigureAwait(false)).Rules;
+        (await GetAsync<RuleList>("lint/rules", cancellationToken).ConfigureAwait(false))
+            .Rules;
 
     /// <summary>What followed the last 200 actions, the oldest first.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<IReadOnlyList<MockStory>> GetStoriesAsync(
         CancellationToken cancellationToken = default) =>
-        Read<StoryList>(await GetAsync("stories", cancellationToken).ConfigureAwait(false)).Stories;
+        (await GetAsync<StoryList>("stories", cancellationToken).ConfigureAwait(false))
+            .Stories;
 
     /// <summary>Entries of the journal, oldest first.</summary>
     /// <param name="after">Only entries with a higher number.</param>
@@ -192,11 +193,12 @@ public sealed class ControlClient : IDisposable
     {
         var query = QueryOf(
             ("after", Text(after)), ("limit", Text(limit)), ("kind", kind), ("match", match));
-        var lines = await GetAsync("journal" + query, cancellationToken).ConfigureAwait(false);
+        var lines = await GetTextAsync("journal" + query, cancellationToken)
+            .ConfigureAwait(false);
         return
         [
             .. lines.Split('\n', StringSplitOptions.RemoveEmptyEntries)
-                .Select(Read<MockJournalEntry>),
+                .Select(ControlJson.Read<MockJournalEntry>),
         ];
     }
 
@@ -212,14 +214,11 @@ public sealed class ControlClient : IDisposable
         [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
         var query = QueryOf(("after", Text(after)), ("kind", kind), ("match", match));
-        using var response = await _http.GetAsync(
-            new Uri(_root, "journal/stream" + query),
-            HttpCompletionOption.ResponseHeadersRead,
-            cancellationToken).ConfigureAwait(false);
+        using var response = await OpenAsync("journal/stream" + query, cancellationToken)
+            .ConfigureAwait(false);
         if (response.StatusCode != HttpStatusCode.OK)
         {
-            throw RefusalOf(response, await response.Content
-                .ReadAsStringAsync(cancellationToken).ConfigureAwait(false));
+            throw RefusalOf(await ReadAsync(response, cancellationToken).ConfigureAwait(false));
         }
 
         using var body = await response.Content.ReadAsStreamAsync(cancellationToken)
@@ -229,7 +228,7 @@ public sealed class ControlClient : IDisposable
         {
             if (item.Data.Length > 0)
             {
-                yield return Read<MockJournalEntry>(item.Data);
+                yield return ControlJson.Read<MockJournalEntry>(item.Data);
             }
         }
     }
@@ -251,7 +250,7 @@ public sealed class ControlClient : IDisposable
         long? after = null,
         CancellationToken cancellationToken = default)
     {
-        var body = new Dictionary<string, object?> { ["expr"] = expression };
+        var body = new JsonObject { ["expr"] = expression };
         if (timeout is { } time)
         {
             body["timeout"] = time.TotalSeconds;
@@ -262,78 +261,73 @@ public sealed class ControlClient : IDisposable
             body["after"] = number;
         }
 
-        const HttpStatusCode tooLate = HttpStatusCode.RequestTimeout;
-        var text = await PostAsync("wait", body, cancellationToken, tooLate).ConfigureAwait(false);
-        return Read<WaitReport>(text);
+        var response = await SendAsync("wait", body, cancellationToken).ConfigureAwait(false);
+        return ControlJson.Read<WaitReport>(
+            response.Status == (int)HttpStatusCode.RequestTimeout
+                ? response.Text
+                : TextOf(response));
     }
 
     /// <summary>The machine-readable description of the control API.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>An OpenAPI document.</returns>
     public Task<string> GetOpenApiAsync(CancellationToken cancellationToken = default) =>
-        GetAsync("openapi.json", cancellationToken);
+        GetTextAsync("openapi.json", cancellationToken);
 
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
 
-    private Task<string> GetAsync(string path, CancellationToken cancellationToken) => ReadAsync(
-        _http.GetAsync(new Uri(_root, path), cancellationToken), null, cancellationToken);
-
-    private async Task<string> PostAsync(
-        string path,
-        Dictionary<string, object?> body,
-        CancellationToken cancellationToken,
-        HttpStatusCode? alsoGood = null)
+    /// <summary>Posts a body, or sends a GET without one. A refusal is no exception here.</summary>
+    /// <param name="route">The path below the control API, with its query.</param>
+    /// <param name="body">The body; null for none.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    internal async Task<ControlResponse> SendAsync(
+        string route, JsonObject? body, CancellationToken cancellationToken)
     {
-        // JsonContent would add a charset to the content type.
-        using var content = new ByteArrayContent(JsonSerializer.SerializeToUtf8Bytes(body));
-        content.Headers.ContentType = new MediaTypeHeaderValue("application/json");
-        return await ReadAsync(
-            _http.PostAsync(new Uri(_root, path), content, cancellationToken),
-            alsoGood,
-            cancellationToken).ConfigureAwait(false);
-    }
+        using var request = new HttpRequestMessage(
+            body is null ? HttpMethod.Get : HttpMethod.Post, new Uri(_root, route));
+        if (body is not null)
+        {
+            var type = new MediaTypeHeaderValue("application/json");
+            request.Content = new StringContent(body.ToJsonString(), type);
+        }
 
-    private async Task<string> ReadAsync(
-        Task<HttpResponseMessage> answer,
-        HttpStatusCode? alsoGood,
-        CancellationToken cancellationToken)
-    {
-        using var response = await answer.ConfigureAwait(false);
-        var text = await response.Content.ReadAsStringAsync(cancellationToken)
+        using var response = await _http.SendAsync(request, cancellationToken)
             .ConfigureAwait(false);
-        return response.StatusCode == HttpStatusCode.OK || response.StatusCode == alsoGood
-            ? text
-            : throw RefusalOf(response, text);
+        return await ReadAsync(response, cancellationToken).ConfigureAwait(false);
     }
 
-    private ControlException RefusalOf(HttpResponseMessage response, string text)
-    {
-        var status = response.StatusCode;
-        if (status == HttpStatusCode.Unauthorized)
-        {
-            return new((int)status, _access.ExplainUnauthorized(response), []);
-        }
+    /// <summary>Sends a GET whose body the caller reads as a stream.</summary>
+    internal Task<HttpResponseMessage> OpenAsync(
+        string route, CancellationToken cancellationToken) => _http.GetAsync(
+            new Uri(_root, route), HttpCompletionOption.ResponseHeadersRead, cancellationToken);
 
-        try
-        {
-            if (JsonSerializer.Deserialize<Refusal>(text, Json) is { Error: { } error } refusal)
-            {
-                return new((int)status, error, refusal.Nearest);
-            }
-        }
-        catch (JsonException)
-        {
-            // Another server answers at this address; reported below.
-        }
+    private Task<T> GetAsync<T>(string route, CancellationToken cancellationToken) =>
+        CallAsync<T>(route, null, cancellationToken);
 
-        var reason = $"no control API at {_root} (HTTP {(int)status}); check the address";
-        return new((int)status, reason, []);
-    }
+    private async Task<T> CallAsync<T>(
+        string route, JsonObject? body, CancellationToken cancellationToken) => ControlJson.Read<T>(
+            TextOf(await SendAsync(route, body, cancellationToken).ConfigureAwait(false)));
 
-    private static T Read<T>(string text) =>
-        JsonSerializer.Deserialize<T>(text, Json)
-        ?? throw new JsonException("the control API returned null");
+    private async Task<string> GetTextAsync(string route, CancellationToken cancellationToken) =>
+        TextOf(await SendAsync(route, null, cancellationToken).ConfigureAwait(false));
+
+    private async Task<ControlResponse> ReadAsync(
+        HttpResponseMessage response, CancellationToken cancellationToken) => new(
+            (int)response.StatusCode,
+            await response.Content.ReadAsStringAsync(cancellationToken).ConfigureAwait(false),
+            response.StatusCode == HttpStatusCode.Unauthorized
+                ? _access.ExplainUnauthorized(response)
+                : null);
+
+    private string TextOf(ControlResponse response) =>
+        response.IsGood ? response.Text : throw RefusalOf(response);
+
+    private ControlException RefusalOf(ControlResponse response) => response.Refusal
+        ?? new(
+            response.Status,
+            $"no control API at {_root} (HTTP {response.Status}); check the address",
+            []);
 
     private static string QueryOf(params (string Name, string? Value)[] parts)
     {
@@ -348,8 +342,4 @@ public sealed class ControlClient : IDisposable
     private sealed record Catalogue(IReadOnlyList<ActionDescription> Actions);
 
     private sealed record RuleList(IReadOnlyList<LintRuleDescription> Rules);
-
-    private sealed record Checks(IReadOnlyList<string?> Reasons);
-
-    private sealed record Refusal(string? Error, IReadOnlyList<string> Nearest);
 }

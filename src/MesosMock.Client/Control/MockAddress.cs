@@ -45,6 +45,18 @@ internal static partial class MockAddress
         ? new(WithoutUser(address.OriginalString))
         : null;
 
+    /// <summary>Creates a client, or writes the mistakes of its flags and returns null.</summary>
+    public static ControlClient? Connect(Uri address, ClientAccess access, TextWriter errors)
+    {
+        var problems = access.FindProblems();
+        foreach (var problem in problems)
+        {
+            errors.WriteLine($"mesosmock: {problem}");
+        }
+
+        return problems.Count == 0 ? ControlClient.Create(address, access) : null;
+    }
+
     /// <summary>Error message for a text that <see cref="Read"/> refuses.</summary>
     public static string DescribeInvalid(string url) =>
         $"invalid URL \"{WithoutUser(url)}\"; use http://HOST:PORT";

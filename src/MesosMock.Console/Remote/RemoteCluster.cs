@@ -1,4 +1,6 @@
 using System.Text.Json;
+using MesosMock.Demo;
+using MesosMock.Testing;
 
 namespace MesosMock.Console.Remote;
 
@@ -16,8 +18,8 @@ internal sealed class RemoteCluster : IClusterConsole, IAsyncDisposable
 
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _stop = new();
-    private readonly HttpClient _snapshots;
-    private readonly HttpClient _calls;
+    private readonly ControlClient _snapshots;
+    private readonly ControlClient _calls;
     private readonly RemoteAddress _address;
     private readonly RemoteActions _actions;
     private readonly RemoteJournal _journal = new();
@@ -32,15 +34,15 @@ internal sealed class RemoteCluster : IClusterConsole, IAsyncDisposable
 
     /// <summary>Creates a cluster; <see cref="Start"/> opens the connection.</summary>
     /// <param name="url">Address of the mock or of its control API.</param>
+    /// <param name="access">Token, credential and certificates.</param>
     /// <param name="time">Real time.</param>
-    /// <param name="createClient">Makes a client that the mock lets in, and changes its handler.
-    /// </param>
-    public RemoteCluster(
-        Uri url, TimeProvider time, Func<Uri, Action<SocketsHttpHandler>, HttpClient> createClient)
+    public RemoteCluster(Uri url, ClientAccess access, TimeProvider time)
     {
-        _snapshots = createClient(url, handler => KeepOpen(handler, connectionsMax: 1));
-        _calls = createClient(url, handler => KeepOpen(handler, connectionsMax: 4));
-        _calls.Timeout = ActionPatience;
+        _snapshots = new(url, access, handler => KeepOpen(handler, connectionsMax: 1));
+        _calls = new(url, access, handler => KeepOpen(handler, connectionsMax: 4))
+        {
+            Timeout = ActionPatience,
+        };
         _address = new(url);
         _time = time;
         _actions = new(_calls, _address);
@@ -74,10 +76,12 @@ internal sealed class RemoteCluster : IClusterConsole, IAsyncDisposable
     }
 
     public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Post(() => _actions.CheckAsync(lines, _stop.Token), take);
+        Post(() => _actions.CheckAsync(lines, _stop.Token), checks => take(checks.Reasons));
 
     public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Post(() => _actions.ForetellAsync(lines, _stop.Token), take);
+        Post(
+            () => _actions.CheckAsync(lines, _stop.Token),
+            checks => take(checks.Forecasts ?? new string?[lines.Count]));
 
     public void Act(string line, Action<CallReply> take) =>
         Post(() => _actions.ActAsync(line, _stop.Token), take);

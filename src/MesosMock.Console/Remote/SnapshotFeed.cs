@@ -1,11 +1,12 @@
 using System.Net;
 using System.Text.Json;
+using MesosMock.Testing;
 
 namespace MesosMock.Console.Remote;
 
 /// <summary>Reads snapshots from a mock. All requests use one connection, because the mock
 /// remembers there which data this reader has.</summary>
-internal sealed class SnapshotFeed(HttpClient http, RemoteAddress address)
+internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
 {
     // A busy mock sends at least a part of its data within a few seconds.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
@@ -65,10 +66,8 @@ internal sealed class SnapshotFeed(HttpClient http, RemoteAddress address)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         patience.CancelAfter(Patience);
-        using var response = await http.GetAsync(
-            address.Of($"console?after={_part}"),
-            HttpCompletionOption.ResponseHeadersRead,
-            patience.Token).ConfigureAwait(false);
+        using var response = await control.OpenAsync($"console?after={_part}", patience.Token)
+            .ConfigureAwait(false);
         if (response.StatusCode != HttpStatusCode.OK
             || HeaderOf(response, SnapshotHeaders.Format) is not { } format)
         {
@@ -125,10 +124,9 @@ internal sealed class SnapshotFeed(HttpClient http, RemoteAddress address)
                 : $"{address.Text} refuses: {error}";
         }
 
-        using var version = await http.GetAsync(address.Version, cancellation)
-            .ConfigureAwait(false);
-        text = await version.Content.ReadAsStringAsync(cancellation).ConfigureAwait(false);
-        return TextOf(text, "build_user") == MasterBuild.User
+        // Every Mesos master has this endpoint, and a mock identifies itself there.
+        var version = await control.SendAsync("/version", null, cancellation).ConfigureAwait(false);
+        return TextOf(version.Text, "build_user") == MasterBuild.User
             ? $"the control API at {address.Text} is disabled or has another port"
             : $"{address.Text} is not a MesosMock";
     }

@@ -125,7 +125,7 @@ internal sealed class Announcement(
             ["url"] = Url,
             ["port"] = server.EndPoint.Port,
             ["control_url"] = settings.Server.IsControlEnabled
-                ? new RemoteAddress(new(control)).Of("").AbsoluteUri.TrimEnd('/')
+                ? ControlClient.RootOf(new(control)).AbsoluteUri.TrimEnd('/')
                 : null,
             ["seed"] = settings.Cluster.Seed,
             ["pid"] = Environment.ProcessId,

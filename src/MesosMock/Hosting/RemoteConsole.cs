@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 
 namespace MesosMock.Hosting;
 
@@ -7,8 +6,6 @@ namespace MesosMock.Hosting;
 /// closes.</summary>
 internal static class RemoteConsole
 {
-    private static readonly CtlRequest SeedRequest = new("state?only=seed", null);
-
     /// <summary>Runs the console until the user quits.</summary>
     /// <param name="settings">Settings of the console.</param>
     /// <param name="address">Address of the mock.</param>
@@ -30,7 +27,7 @@ internal static class RemoteConsole
             return ExitCodes.Usage;
         }
 
-        using var client = CtlClient.Create(address, access, errors);
+        using var client = MockAddress.Connect(address, access, errors);
         if (client is null)
         {
             return ExitCodes.Usage;
@@ -39,16 +36,9 @@ internal static class RemoteConsole
         try
         {
             // Report a wrong address or credential here, before the console opens.
-            var answer = await client.SendAsync(SeedRequest, cancellationToken);
-            if (answer.Denial is { } denial)
-            {
-                errors.WriteLine($"mesosmock: {denial}");
-                return ExitCodes.Refused;
-            }
-
             var facts = new ConsoleFacts
             {
-                Seed = SeedOf(answer),
+                Seed = await ReadSeedAsync(client, cancellationToken),
                 IsReadOnly = settings.IsReadOnly,
                 IsRemote = true,
                 Themes = ThemeNames.All,
@@ -64,6 +54,11 @@ internal static class RemoteConsole
                 $"the console stopped by an internal error; the mock goes on: {fault}");
             return ExitCodes.Internal;
         }
+        catch (ControlException denial)
+        {
+            errors.WriteLine($"mesosmock: {denial.Message}");
+            return ExitCodes.Refused;
+        }
         catch (HttpRequestException error)
         {
             errors.WriteLine(MockAddress.Describe(address, error));
@@ -77,15 +72,16 @@ internal static class RemoteConsole
         }
     }
 
-    /// <summary>Reads the seed of the mock; 0 if the response has none.</summary>
-    private static ulong SeedOf(CtlAnswer answer)
+    /// <exception cref="ControlException">The mock refuses the credential.</exception>
+    private static async Task<ulong> ReadSeedAsync(
+        ControlClient client, CancellationToken cancellationToken)
     {
         try
         {
-            return answer.IsGood ? (ulong?)JsonNode.Parse(answer.Text)?["seed"] ?? 0 : 0;
+            return (await client.GetStateAsync("seed", cancellationToken: cancellationToken)).Seed;
         }
-        catch (Exception error) when (error is JsonException or InvalidOperationException
-            or FormatException)
+        catch (Exception error) when (error is JsonException
+            or ControlException { Status: not 401 })
         {
             // Another server answers; the console reports that.
             return 0;
@@ -96,13 +92,12 @@ internal static class RemoteConsole
     private static async Task<Exception?> OpenAsync(
         ConsoleSettings settings,
         ConsoleFacts facts,
-        CtlClient client,
+        ControlClient client,
         (Uri Address, ClientAccess Access) mock,
         CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        await using var cluster = new RemoteCluster(
-            mock.Address, TimeProvider.System, mock.Access.CreateClient);
+        await using var cluster = new RemoteCluster(mock.Address, mock.Access, TimeProvider.System);
         using var console = ConsoleSession.Open(settings, facts);
         using var signals = OperatingSystem.IsLinux()
             ? new ConsoleSignals(console, stop.Cancel)
@@ -118,13 +113,14 @@ internal static class RemoteConsole
     }
 
     private static async Task BeginRunAsync(
-        ConsoleHost console, CtlClient client, CancellationToken cancellation)
+        ConsoleHost console, ControlClient client, CancellationToken cancellation)
     {
         try
         {
-            console.BeginRun(SeedOf(await client.SendAsync(SeedRequest, cancellation)));
+            console.BeginRun(await ReadSeedAsync(client, cancellation));
         }
-        catch (Exception error) when (error is HttpRequestException or OperationCanceledException)
+        catch (Exception error) when (error is HttpRequestException or ControlException
+            or OperationCanceledException)
         {
             // The mock is gone again. The console reports that, and notices the next restart.
             console.BeginRun(0);

@@ -276,7 +276,7 @@ public sealed class ControlApiTests
         Assert.Equal(404, (await raw.ReadResponseAsync()).Status);
     }
 
-    private static async Task<DateTimeOffset> NowAsync(ControlClient control)
+    private static async Task<DateTimeOffset> NowAsync(RawControl control)
     {
         var (_, state) = await control.GetAsync("state?only=clock");
         return state.GetProperty("clock").GetProperty("now").GetDateTimeOffset();

@@ -172,8 +172,8 @@ public sealed class RemoteClusterTests
         {
             Cluster = new(
                 new($"http://127.0.0.1:{port}"),
-                TimeProvider.System,
-                new ClientAccess().CreateClient);
+                new ClientAccess(),
+                TimeProvider.System);
             Cluster.ProblemChanged += _problems.Enqueue;
         }
 

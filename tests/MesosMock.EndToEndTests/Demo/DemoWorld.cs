@@ -34,7 +34,7 @@ internal sealed class DemoWorld : IAsyncDisposable
         _running = Framework.RunAsync(_stop.Token);
     }
 
-    public ControlClient Control { get; }
+    public RawControl Control { get; }
 
     public DemoFramework Framework { get; }
 

@@ -13,14 +13,14 @@ internal sealed class MockProcess : IAsyncDisposable
 
     private readonly Process _process;
     private readonly StringBuilder _errors = new();
-    private ControlClient? _control;
+    private RawControl? _control;
     private Task _reading = Task.CompletedTask;
 
     private MockProcess(Process process) => _process = process;
 
     public int Port { get; private set; }
 
-    public ControlClient Control => _control ??= new(Port);
+    public RawControl Control => _control ??= new(Port);
 
     /// <summary>What it wrote to standard error so far, but for the line that it listens.</summary>
     public string Errors

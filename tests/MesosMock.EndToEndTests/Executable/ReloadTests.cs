@@ -60,7 +60,7 @@ public sealed class ReloadTests
         FormattableString.Invariant(
             $"[emulation.task_state]\nratio_task_failed = {ratio:0.0###}\n");
 
-    private static Task UntilFailedIsAsync(ControlClient control, double ratio) =>
+    private static Task UntilFailedIsAsync(RawControl control, double ratio) =>
         Patience.UntilAsync(async () => await FailedAsync(control) is var now && now == ratio
             ? null
             : $"task_failed is {now}, not {ratio}");
@@ -69,7 +69,7 @@ public sealed class ReloadTests
         () => Task.FromResult(
             mock.Errors.Contains(text, StringComparison.Ordinal) ? null : $"no \"{text}\""));
 
-    private static async Task<double> FailedAsync(ControlClient control) =>
+    private static async Task<double> FailedAsync(RawControl control) =>
         (await control.GetAsync("state?only=ratios")).Body
             .GetProperty("ratios").GetProperty("task_failed").GetDouble();
 }

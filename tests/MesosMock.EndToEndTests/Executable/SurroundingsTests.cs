@@ -10,7 +10,7 @@ public sealed class SurroundingsTests
     public async Task A_standard_error_that_nobody_reads_stops_neither_the_cluster_nor_its_end()
     {
         var (mock, port) = await StartAsync();
-        using var control = new ControlClient(port);
+        using var control = new RawControl(port);
         try
         {
             // Each is logged, and a pipe holds 64 KiB.

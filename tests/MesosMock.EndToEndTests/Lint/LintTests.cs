@@ -174,7 +174,7 @@ public sealed class LintTests
         return rules;
     }
 
-    private static async Task<string[]> RulesAsync(ControlClient control)
+    private static async Task<string[]> RulesAsync(RawControl control)
     {
         var (_, lint) = await control.GetAsync("lint");
         return [.. lint.GetProperty("findings").EnumerateArray()

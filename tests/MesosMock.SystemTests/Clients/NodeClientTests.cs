@@ -41,6 +41,6 @@ public sealed class NodeClientTests
         said.GetProperty("states").EnumerateObject()
             .Select(task => task.Value.EnumerateArray().Last().GetString());
 
-    private static async Task ActAsync(ControlClient control, string line) =>
+    private static async Task ActAsync(RawControl control, string line) =>
         Assert.Equal(200, (await control.ActAsync(line)).Status);
 }

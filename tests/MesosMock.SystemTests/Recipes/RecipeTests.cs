@@ -47,7 +47,7 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
         var url = await StartImageAsync(CommandOf(master.Host));
         await IsHealthyAsync(Recipe.CommandOf("HEALTHCHECK"), url);
         var framework = Start([.. command[..^1], $"{url}"]);
-        using var control = new ControlClient(url.Port);
+        using var control = new RawControl(url.Port);
         var (status, body) = await control.PostAsync(
             "wait", """{"expr": "count(task(state=RUNNING)) == 3", "timeout": "90s"}""",
             host: master.Authority);

@@ -14,7 +14,7 @@ public sealed class FirstStepsTests
         await screen.PressAsync("D");
 
         // Without the demo's rules a task would have finished by then.
-        using var control = new ControlClient(screen.Url.Port);
+        using var control = new RawControl(screen.Url.Port);
         var (status, _) = await control.PostAsync("wait", """
             {"expr":"event(UPDATE, task=batch-*, state=FINISHED)","after":0,"timeout":"2m"}
             """);

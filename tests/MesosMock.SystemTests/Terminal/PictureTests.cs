@@ -19,7 +19,7 @@ public sealed class PictureTests
             .Lines[0].Replace(" -- ", $" --no-build -c {PackageFolder.Configuration} -- ");
         await screen.EnterAsync($"cd {Checkout.Root}; {command} --port 0 --seed 7 --color true");
         var port = await screen.WaitForMatchAsync(@"MesosMock  http://127\.0\.0\.1:(\d+)\s");
-        using var control = new ControlClient(int.Parse(port.Groups[1].Value));
+        using var control = new RawControl(int.Parse(port.Groups[1].Value));
 
         await WaitAsync(control, "count(task(web-*,api,db,state=RUNNING)) == 5");
         await CutOffAgentAsync(screen);
@@ -49,7 +49,7 @@ public sealed class PictureTests
         XDocument.Parse(picture).Descendants().Where(one => one.Name.LocalName == "g")
             .Select(scene => scene.Elements().Last().Value);
 
-    private static async Task WaitAsync(ControlClient control, string expression)
+    private static async Task WaitAsync(RawControl control, string expression)
     {
         var (status, body) = await control.PostAsync(
             "wait", $$"""{"expr":"{{expression}}","after":0,"timeout":"2m"}""");

@@ -1,7 +1,4 @@
 using System.CommandLine;
-using System.Net;
-using System.Net.Http.Headers;
-using System.Text;
 
 namespace MesosMock.CommandLine;
 
@@ -74,7 +71,7 @@ internal static class CtlCommand
     private static async Task<int> SendAsync(
         CtlArguments read, Uri address, CommandContext context, CancellationToken cancellationToken)
     {
-        using var client = CtlClient.Create(address, read.Access, context.Error);
+        using var client = MockAddress.Connect(address, read.Access, context.Error);
         if (client is null)
         {
             return ExitCodes.Usage;
@@ -88,7 +85,7 @@ internal static class CtlCommand
                 var request = CtlRequest.Of(read.Words);
                 return request.Problem is { } mistake
                     ? Usage(mistake, context)
-                    : printer.Print(request, await client.SendAsync(request, cancellationToken));
+                    : printer.Print(request, await request.SendAsync(client, cancellationToken));
             }
 
             var script = new CtlScript(client, printer, context);
@@ -116,62 +113,6 @@ internal static class CtlCommand
             + $"; see {CommandLineProgram.Name} {Name} --help");
         return ExitCodes.Usage;
     }
-}
-
-/// <summary>Client for the control API.</summary>
-internal sealed class CtlClient : IDisposable
-{
-    private readonly ClientAccess _access;
-    private readonly HttpClient _http;
-    private readonly Uri _root;
-
-    private CtlClient(Uri address, ClientAccess access) => (_access, _http, _root) =
-        (access, access.CreateClient(address), new RemoteAddress(address).Of(""));
-
-    /// <summary>Creates a client.</summary>
-    /// <param name="address">Address of the mock master or of its control API.</param>
-    /// <param name="access">How to get in there.</param>
-    /// <param name="errors">Gets a line for each mistake in that.</param>
-    /// <returns>Null after a mistake.</returns>
-    public static CtlClient? Create(Uri address, ClientAccess access, TextWriter errors)
-    {
-        var problems = access.FindProblems();
-        ConfigCommands.WriteLines(
-            errors, [.. problems.Select(problem => $"{CommandLineProgram.Name}: {problem}")]);
-        return problems.Count == 0 ? new(address, access) : null;
-    }
-
-    /// <summary>Posts a body, or gets an answer without one.</summary>
-    public async Task<CtlAnswer> SendAsync(CtlRequest asked, CancellationToken cancellationToken)
-    {
-        var (path, body) = asked;
-        using var request = new HttpRequestMessage(
-            body is null ? HttpMethod.Get : HttpMethod.Post, new Uri(_root, path));
-        if (body is not null)
-        {
-            request.Content = new ByteArrayContent(Encoding.UTF8.GetBytes(body.ToJsonString()));
-            request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/json");
-        }
-
-        using var response = await _http.SendAsync(request, cancellationToken);
-        var text = await response.Content.ReadAsStringAsync(cancellationToken);
-        return new((int)response.StatusCode, text)
-        {
-            Denial = response.StatusCode == HttpStatusCode.Unauthorized
-                ? _access.ExplainUnauthorized(response)
-                : null,
-        };
-    }
-
-    public void Dispose() => _http.Dispose();
-}
-
-internal sealed record CtlAnswer(int Status, string Text)
-{
-    public bool IsGood => Status == 200;
-
-    /// <summary>For a 401, what to do about it; else null.</summary>
-    public string? Denial { get; init; }
 }
 
 /// <summary>A query to a mock master.</summary>

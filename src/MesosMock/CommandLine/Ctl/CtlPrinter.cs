@@ -15,7 +15,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     public string Place { get; init; } = CommandLineProgram.Name;
 
     /// <returns>The exit code.</returns>
-    public int Print(CtlRequest request, CtlAnswer answer) =>
+    public int Print(CtlRequest request, ControlResponse answer) =>
         request.IsAction ? PrintAction(answer)
         : request.IsWait ? PrintWait(answer)
         : request.IsLint ? PrintLint(request, answer)
@@ -23,7 +23,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
             ? Print(answer, root => CtlStories.LinesOf(root).ToList().ForEach(WriteLine))
         : PrintAnswer(answer);
 
-    private int PrintLint(CtlRequest request, CtlAnswer answer)
+    private int PrintLint(CtlRequest request, ControlResponse answer)
     {
         var code = Print(answer, root => CtlLint.LinesOf(root).ToList().ForEach(WriteLine));
         if (code != ExitCodes.Good || request.FailOn is not { } least
@@ -36,7 +36,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         return ExitCodes.Refused;
     }
 
-    private int PrintAction(CtlAnswer answer) => Print(answer, root =>
+    private int PrintAction(ControlResponse answer) => Print(answer, root =>
     {
         WriteLine($"{root.GetProperty("seq")}: {root.GetProperty("effect")}");
         if (root.GetProperty("undo_action").GetString() is { } undo)
@@ -45,11 +45,11 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         }
     });
 
-    private int PrintWait(CtlAnswer answer) =>
+    private int PrintWait(ControlResponse answer) =>
         Print(answer, root => WriteLine($"holds at {root.GetProperty("seq")}"));
 
     /// <summary>Prints lists as tables, and journal entries as lines.</summary>
-    private int PrintAnswer(CtlAnswer answer)
+    private int PrintAnswer(ControlResponse answer)
     {
         if (answer.IsGood && !IsJson && IsLines(answer.Text))
         {
@@ -82,7 +82,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     private static bool IsLines(string text) =>
         text.Length == 0 || text.StartsWith("{\"seq\"", StringComparison.Ordinal);
 
-    private int Print(CtlAnswer answer, Action<JsonElement> print)
+    private int Print(ControlResponse answer, Action<JsonElement> print)
     {
         if (IsJson)
         {
@@ -126,7 +126,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     }
 
     // An invalid request is a usage error; other refusals depend on the cluster.
-    private static int CodeOf(CtlAnswer answer) => answer.Status switch
+    private static int CodeOf(ControlResponse answer) => answer.Status switch
     {
         200 => ExitCodes.Good,
         400 => ExitCodes.Usage,

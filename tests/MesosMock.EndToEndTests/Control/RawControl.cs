@@ -4,8 +4,9 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>Speaks the control API of a mock master.</summary>
-internal sealed class ControlClient(int port) : IDisposable
+/// <summary>Sends requests to the control API as they are given, also those that the product's
+/// client cannot send.</summary>
+internal sealed class RawControl(int port) : IDisposable
 {
     private readonly HttpClient _http = new()
     {

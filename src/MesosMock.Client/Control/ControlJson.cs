@@ -1,0 +1,68 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+
+namespace MesosMock.Client.Control;
+
+/// <summary>Reads the JSON of the control API. The types that the executable reads are listed
+/// here, because the native program has no reflection.</summary>
+[JsonSerializable(typeof(ActionReport))]
+[JsonSerializable(typeof(LineChecks))]
+[JsonSerializable(typeof(MockState))]
+[JsonSerializable(typeof(ControlError))]
+internal sealed partial class ControlJson : JsonSerializerContext
+{
+    private static readonly Lazy<JsonSerializerOptions> Reading = new(() => new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
+        TypeInfoResolver = CreateResolver(),
+    });
+
+    public static T Read<T>(string text) =>
+        JsonSerializer.Deserialize(text, (JsonTypeInfo<T>)Reading.Value.GetTypeInfo(typeof(T)))
+        ?? throw new JsonException("the control API returned null");
+
+    // Generated code sets a missing list to null. Reflection keeps the documented empty list.
+    [UnconditionalSuppressMessage("Trimming", "IL2026", Justification = "Behind its switch.")]
+    [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "Behind its switch.")]
+    private static IJsonTypeInfoResolver CreateResolver() =>
+        JsonSerializer.IsReflectionEnabledByDefault ? new DefaultJsonTypeInfoResolver() : Default;
+}
+
+/// <summary>An answer of the control API, or of another server at its address.</summary>
+/// <param name="Status">The HTTP status.</param>
+/// <param name="Text">The body.</param>
+/// <param name="Denial">For a 401, its cause and what to do; else null.</param>
+internal sealed record ControlResponse(int Status, string Text, string? Denial)
+{
+    public bool IsGood => Status == 200;
+
+    /// <summary>Why the control API refused; null if the text is no such error.</summary>
+    public ControlException? Refusal
+    {
+        get
+        {
+            try
+            {
+                return Denial is not null ? new(Status, Denial, [])
+                    : ControlJson.Read<ControlError>(Text) is ({ } error, var nearest)
+                        ? new(Status, error, nearest ?? [])
+                    : null;
+            }
+            catch (JsonException)
+            {
+                // Another server answers at this address, and the caller says so.
+                return null;
+            }
+        }
+    }
+}
+
+internal sealed record ControlError(string? Error, IReadOnlyList<string>? Nearest);
+
+/// <summary>The answer of <c>/check</c>: one item for each line.</summary>
+/// <param name="Reasons">Why the line would be refused; null if it would not.</param>
+/// <param name="Forecasts">What it would do; a mock of an older version sends no list.</param>
+internal sealed record LineChecks(
+    IReadOnlyList<string?> Reasons, IReadOnlyList<string?>? Forecasts);
