@@ -29,4 +29,12 @@ public sealed record FrameworkSettings(
     /// </summary>
     public string Fill(string text) => Values.Aggregate(
         text, (rest, one) => rest.Replace($"{{{one.Name}}}", one.Value, StringComparison.Ordinal));
+
+    /// <summary>Fills in <c>{address}</c> and <c>{port}</c>, too.</summary>
+    internal string FillWithAddress(string text)
+    {
+        var url = new Uri(Masters[0]);
+        return Fill(text).Replace("{address}", $"{url.Host}:{url.Port}", StringComparison.Ordinal)
+            .Replace("{port}", $"{url.Port}", StringComparison.Ordinal);
+    }
 }

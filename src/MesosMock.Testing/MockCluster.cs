@@ -165,16 +165,21 @@ public sealed class MockCluster : IAsyncDisposable
     /// <c>web-1</c>, <c>web-2</c> and <c>web-3</c> running, and is named <c>demo</c>.
     /// </summary>
     /// <returns>The framework. It ends with the cluster.</returns>
-    public RunningFramework StartDemoFramework() => Keep(new(new DemoOptions
+    public RunningFramework StartDemoFramework()
     {
-        Master = Url,
-        OtherMasters = [.. MasterUrls.Skip(1)],
-        RedirectHost = Url.Host,
-        Access = Access,
-        Services = ["web-1", "web-2", "web-3"],
-        BatchSlots = 0,
-        Pace = Speed,
-    }));
+        var options = new DemoOptions
+        {
+            Master = Url,
+            OtherMasters = [.. MasterUrls.Skip(1)],
+            RedirectHost = Url.Host,
+            Access = Access,
+            Services = ["web-1", "web-2", "web-3"],
+            BatchSlots = 0,
+            Pace = Speed,
+        };
+        return Keep(new(
+            options.Name, (log, token) => new DemoFramework(options, log).RunAsync(token)));
+    }
 
     /// <summary>Starts a framework's program, in the folder of the test project.</summary>
     /// <param name="program">A name on the search path, or a path.</param>
@@ -182,6 +187,8 @@ public sealed class MockCluster : IAsyncDisposable
     /// <c>{url}</c> in them stands for the master's URL, such as <c>http://127.0.0.1:34567</c>. The
     /// environment variable <c>MESOSMOCK_URL</c> has it, too. Likewise there are <c>{masters}</c>
     /// (all URLs, with commas between), <c>{ca_file}</c>, <c>{cert_file}</c> and <c>{key_file}</c>.
+    /// In an argument without spaces, <c>{address}</c> is host and port, and <c>{port}</c> the
+    /// port alone.
     /// </param>
     /// <returns>The framework. It is killed when the cluster ends.</returns>
     /// <exception cref="Win32Exception">The program cannot be started.</exception>
@@ -213,7 +220,10 @@ public sealed class MockCluster : IAsyncDisposable
         start.Arguments = told.Fill(start.Arguments);
         for (var i = 0; i < start.ArgumentList.Count; i++)
         {
-            start.ArgumentList[i] = told.Fill(start.ArgumentList[i]);
+            // An argument with spaces may be a script, which has a {port} of its own.
+            var word = start.ArgumentList[i];
+            start.ArgumentList[i] =
+                word.Any(char.IsWhiteSpace) ? told.Fill(word) : told.FillWithAddress(word);
         }
 
         foreach (var (name, value) in start.Environment.ToArray())
@@ -221,12 +231,7 @@ public sealed class MockCluster : IAsyncDisposable
             start.Environment[name] = value is null ? null : told.Fill(value);
         }
 
-        foreach (var (name, value) in told.Variables)
-        {
-            start.Environment[name] = value;
-        }
-
-        return Keep(new(start));
+        return Keep(new(start, told));
     }
 
     /// <summary>Selects agents.</summary>

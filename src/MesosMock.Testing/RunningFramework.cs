@@ -1,51 +1,78 @@
 using System.Diagnostics;
-using MesosMock.Demo;
+using System.Text;
+using MesosMock.Scenarios.Processes;
 
 namespace MesosMock.Testing;
 
 /// <summary>
 /// A framework that a cluster has started. It ends with the cluster, or earlier when it is
-/// disposed: without a goodbye, as in a crash.
+/// disposed. It is killed without a warning, as in a crash.
 /// </summary>
 /// <remarks>
-/// A process whose parent has exited is not killed. So a script must <c>exec</c> the framework or
-/// wait for it, and not leave it in the background.
+/// Where the system has <c>setsid</c>, as Linux does, a process that a script has left in the
+/// background is killed, too. Elsewhere a script must <c>exec</c> the framework or wait for it.
 /// </remarks>
-public sealed class RunningFramework : IAsyncDisposable
+public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
 {
     // Older lines are dropped.
     private const int LinesMax = 1000;
-
-    private const string Runs = "runs";
-
-    // A process that has left its parent can hold the pipes open for ever.
-    private static readonly TimeSpan OutputPatience = TimeSpan.FromSeconds(2);
+    private const int ReportedLinesMax = 20;
 
     private readonly Lock _lock = new();
     private readonly Queue<string> _lines = new();
+
+    // The unfinished line of standard output, and that of standard error.
+    private readonly StringBuilder[] _rests = [new(), new()];
     private readonly CancellationTokenSource _stop = new();
-    private readonly Task _run;
-    private volatile string _status = Runs;
-    private int _isDisposed;
+    private readonly ChildProcess? _process;
+    private readonly Task<int>? _run;
+    private Task? _disposal;
+    private string? _lastStatus;
 
     /// <summary>Starts a program.</summary>
-    internal RunningFramework(ProcessStartInfo start)
+    internal RunningFramework(ProcessStartInfo start, FrameworkSettings told)
     {
         Name = Path.GetFileName(start.FileName);
-        start.FileName = ProgramFinder.Complete(start.FileName, start.WorkingDirectory);
         start.UseShellExecute = false;
-        start.RedirectStandardOutput = true;
-        start.RedirectStandardError = true;
-        _run = WatchAsync(Process.Start(start)!); // Null only with UseShellExecute.
+        start.FileName = ProgramFinder.Complete(start.FileName, start.WorkingDirectory);
+
+        // setsid would turn a missing program into an exit code, but callers expect an exception.
+        var path = FindExecutable(start.FileName);
+        start.FileName = path ?? start.FileName;
+        _process = new(start, told, TimeProvider.System, new()
+        {
+            OnOutput = Append,
+            MayHaveGroup = path is not null,
+            HandlesSignals = false,
+        });
+        if (_process.StartError is { } error)
+        {
+            throw error;
+        }
     }
 
-    /// <summary>Starts the demo framework.</summary>
-    internal RunningFramework(DemoOptions options)
+    /// <summary>Starts a framework in this process.</summary>
+    /// <param name="name">Its name in reports.</param>
+    /// <param name="run">Gets a log and a token. An exception counts as exit code 1.</param>
+    internal RunningFramework(string name, Func<Action<string>, CancellationToken, Task> run)
     {
-        Name = options.Name;
+        Name = name;
 
         // On the pool, so that it does not depend on the test runner's threads.
-        _run = Task.Run(() => new DemoFramework(options, Add).RunAsync(_stop.Token));
+        _run = Task.Run(async () =>
+        {
+            try
+            {
+                await run(Add, _stop.Token).ConfigureAwait(false);
+                return 0;
+            }
+            catch (Exception error) when (error is not OutOfMemoryException)
+            {
+                // The report of a failure shows it.
+                Append(_stop.IsCancellationRequested ? "" : $"{error}\n", isError: true);
+                return 1;
+            }
+        });
     }
 
     /// <summary>Its last 1000 lines of standard output and standard error, oldest first.</summary>
@@ -55,7 +82,9 @@ public sealed class RunningFramework : IAsyncDisposable
         {
             lock (_lock)
             {
-                return [.. _lines];
+                // The last line of a program may have no line end.
+                var rests = _rests.Where(rest => rest.Length > 0 && _process?.IsOutputOpen != true);
+                return [.. _lines, .. rests.Select(rest => $"{rest}")];
             }
         }
     }
@@ -64,70 +93,95 @@ public sealed class RunningFramework : IAsyncDisposable
     internal string Name { get; }
 
     /// <summary>Whether it still runs, in words.</summary>
-    internal string Status => _status;
-
-    /// <summary>
-    /// Kills it and its descendants, and waits for its end. Processes whose parent has exited are
-    /// no longer its descendants, and run on.
-    /// </summary>
-    public async ValueTask DisposeAsync()
+    internal string Status
     {
-        if (Interlocked.Exchange(ref _isDisposed, 1) == 1)
+        get
         {
-            return;
-        }
-
-        using (_stop)
-        {
-            await _stop.CancelAsync().ConfigureAwait(false);
-            await _run.ConfigureAwait(false);
-            if (_status == Runs)
+            lock (_lock)
             {
-                _status = "was stopped by the test";
+                return _lastStatus ?? ExitCode switch
+                {
+                    null => "runs",
+                    var code when _process?.IsOutputOpen == true => $"exited with code {code}, but "
+                        + "its output is still open: a process that it started may run on",
+                    var code => $"ended with exit code {code}",
+                };
             }
         }
     }
 
-    private async Task WatchAsync(Process process)
-    {
-        using (process)
-        {
-            process.OutputDataReceived += (_, line) => Add(line.Data);
-            process.ErrorDataReceived += (_, line) => Add(line.Data);
-            process.BeginOutputReadLine();
-            process.BeginErrorReadLine();
+    int? IFrameworkProcess.ExitCode => ExitCode;
 
-            // WaitForExitAsync also waits for the end of the output, which a child can hold open.
-            var exit = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            process.Exited += (_, _) => exit.TrySetResult();
-            process.EnableRaisingEvents = true;
-            try
+    IReadOnlyList<string> IFrameworkProcess.LastLines => [.. Output.TakeLast(ReportedLinesMax)];
+
+    /// <summary>Null while it runs, and after the test has stopped it.</summary>
+    private int? ExitCode
+    {
+        get
+        {
+            lock (_lock)
             {
-                await exit.Task.WaitAsync(_stop.Token).ConfigureAwait(false);
-                _status = $"exited with code {process.ExitCode}, but its output is still open: "
-                    + "a process that it started may run on, and is not killed";
-                await process.WaitForExitAsync(_stop.Token).ConfigureAwait(false);
-                _status = $"ended with exit code {process.ExitCode}";
-            }
-            catch (OperationCanceledException)
-            {
-                process.Kill(entireProcessTree: true);
-                using var patience = new CancellationTokenSource(OutputPatience);
-                await process.WaitForExitAsync(patience.Token)
-                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                return _disposal is not null ? null
+                    : _run is { IsCompleted: true } ? _run.Result
+                    : _process?.ExitCode;
             }
         }
     }
 
-    private void Add(string? line)
+    /// <summary>Kills it and the processes that it started, and waits for its end.</summary>
+    public ValueTask DisposeAsync()
     {
         lock (_lock)
         {
-            if (line is not null)
+            _lastStatus ??= ExitCode is { } code
+                ? $"ended with exit code {code}"
+                : "was stopped by the test";
+            return new(_disposal ??= Task.Run(StopAsync));
+        }
+    }
+
+    Task IFrameworkProcess.WaitAsync() => _process?.WaitAsync() ?? Task.CompletedTask;
+
+    ValueTask IFrameworkProcess.KillAsync() => DisposeAsync();
+
+    private static string? FindExecutable(string name) => !OperatingSystem.IsWindows()
+        && ProgramFinder.Find(
+            name, "", $"{Environment.GetEnvironmentVariable("PATH")}".Split(':'), [""]) is { } path
+        && File.GetUnixFileMode(path).HasFlag(UnixFileMode.UserExecute)
+            ? path
+            : null;
+
+    private async Task StopAsync()
+    {
+        using (_stop)
+        {
+            await _stop.CancelAsync().ConfigureAwait(false);
+            await (_process?.KillAsync().AsTask() ?? _run ?? Task.CompletedTask)
+                .ConfigureAwait(false);
+        }
+    }
+
+    private void Append(string text, bool isError)
+    {
+        lock (_lock)
+        {
+            var rest = _rests[isError ? 1 : 0];
+            var parts = text.Split('\n');
+            foreach (var end in parts[..^1])
             {
-                _lines.Enqueue(line);
+                Add($"{rest}{end}".TrimEnd('\r'));
+                rest.Clear();
             }
 
+            rest.Append(parts[^1]);
+        }
+    }
+
+    private void Add(string line)
+    {
+        lock (_lock)
+        {
+            _lines.Enqueue(line);
             if (_lines.Count > LinesMax)
             {
                 _lines.Dequeue();

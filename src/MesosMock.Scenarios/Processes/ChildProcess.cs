@@ -5,8 +5,38 @@ using System.Text;
 
 namespace MesosMock.Scenarios.Processes;
 
-/// <summary>A program that a scenario runs, with all that it starts, and its last output.</summary>
-internal sealed partial class ChildProcess : IAsyncDisposable
+/// <summary>The framework under test, as something that can exit and be killed.</summary>
+internal interface IFrameworkProcess : IAsyncDisposable
+{
+    /// <summary>Null while it runs.</summary>
+    int? ExitCode { get; }
+
+    IReadOnlyList<string> LastLines { get; }
+
+    /// <summary>Completes when it has exited, and its output is read if nobody else has it open.
+    /// </summary>
+    Task WaitAsync();
+
+    /// <summary>Ends it and what it has started without a warning, as a crash does.</summary>
+    ValueTask KillAsync();
+}
+
+/// <summary>How a <see cref="ChildProcess"/> is started and observed.</summary>
+internal sealed record ChildOptions
+{
+    /// <summary>Gets its output piece by piece, and whether a piece is of standard error.</summary>
+    public Action<string, bool>? OnOutput { get; init; }
+
+    /// <summary>False acts as a system without <c>setsid</c> does.</summary>
+    public bool MayHaveGroup { get; init; } = true;
+
+    /// <summary>False for a library, which must leave signals to its host.</summary>
+    public bool HandlesSignals { get; init; } = true;
+}
+
+/// <summary>A program of the user, with all processes that it starts, and its last output.
+/// </summary>
+internal sealed partial class ChildProcess : IFrameworkProcess
 {
     private const int SignalNone = 0;
     private const int SignalKill = 9;
@@ -42,7 +72,7 @@ internal sealed partial class ChildProcess : IAsyncDisposable
     private readonly Process? _guard;
     private readonly Task _reading = Task.CompletedTask;
     private readonly TimeProvider _time;
-    private readonly Action<string>? _onOutput;
+    private readonly Action<string, bool>? _onOutput;
     private readonly PosixSignalRegistration[] _signals = [];
 
     // A signal's handler may still run after its registration has ended.
@@ -57,20 +87,18 @@ internal sealed partial class ChildProcess : IAsyncDisposable
     /// <param name="start">The program and its arguments.</param>
     /// <param name="told">What it finds in its environment.</param>
     /// <param name="time">Real time.</param>
-    /// <param name="onOutput">Gets what it writes, piece by piece; null for nobody.</param>
-    /// <param name="mayHaveGroup">False acts as a system without <c>setsid</c> does.</param>
+    /// <param name="options">Who gets its output, and how it is ended.</param>
     public ChildProcess(
-        ProcessStartInfo start,
-        FrameworkSettings told,
-        TimeProvider time,
-        Action<string>? onOutput = null,
-        bool mayHaveGroup = true)
+        ProcessStartInfo start, FrameworkSettings told, TimeProvider time, ChildOptions options)
     {
-        (_time, _onOutput) = (time, onOutput);
-        if (mayHaveGroup && NewSession is not null)
+        (_time, _onOutput) = (time, options.OnOutput);
+
+        // Arguments in one text cannot be combined with a list, and then it gets no group.
+        if (options.MayHaveGroup && NewSession is not null && start.Arguments.Length == 0)
         {
-            start = new(NewSession, ["--", start.FileName, .. start.ArgumentList]);
-            _hasGroup = true;
+            start.ArgumentList.Insert(0, "--");
+            start.ArgumentList.Insert(1, start.FileName);
+            (start.FileName, _hasGroup) = (NewSession, true);
         }
 
         // The input stays open: some programs end at the end of it.
@@ -87,17 +115,26 @@ internal sealed partial class ChildProcess : IAsyncDisposable
             _process = Process.Start(start)!; // a program that cannot be started throws
             _guard = _hasGroup ? StartGuard(_process.Id) : null;
             _reading = Task.WhenAll(
-                ReadAsync(_process.StandardOutput), ReadAsync(_process.StandardError));
-            _signals = [.. Endings.Select(one => PosixSignalRegistration.Create(one, OnSignal))];
+                ReadAsync(_process.StandardOutput, isError: false),
+                ReadAsync(_process.StandardError, isError: true));
+            _signals = options.HandlesSignals
+                ? [.. Endings.Select(signal => PosixSignalRegistration.Create(signal, OnSignal))]
+                : [];
         }
         catch (Win32Exception error)
         {
             // The report shows it as the program's output.
             _output.Append(error.Message);
+            StartError = error;
         }
     }
 
-    /// <summary>Null while it runs.</summary>
+    /// <summary>Why it could not be started; null if it was.</summary>
+    public Win32Exception? StartError { get; }
+
+    /// <summary>Whether it, or a process that it started, can still write.</summary>
+    public bool IsOutputOpen => !_reading.IsCompleted;
+
     public int? ExitCode =>
         _process is null ? NotFound : _process.HasExited ? _process.ExitCode : null;
 
@@ -120,8 +157,6 @@ internal sealed partial class ChildProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>Completes when it has exited, and its output is read if nobody else has it open.
-    /// </summary>
     public async Task WaitAsync()
     {
         await (_process?.WaitForExitAsync() ?? Task.CompletedTask);
@@ -129,7 +164,6 @@ internal sealed partial class ChildProcess : IAsyncDisposable
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    /// <summary>Ends it and what it has started without a warning, as a crash does.</summary>
     public ValueTask KillAsync()
     {
         if (_process is not null)
@@ -249,16 +283,16 @@ internal sealed partial class ChildProcess : IAsyncDisposable
         }
     }
 
-    private async Task ReadAsync(StreamReader reader)
+    private async Task ReadAsync(StreamReader reader, bool isError)
     {
         var buffer = new char[4096];
-        while (await reader.ReadAsync(buffer) is > 0 and var count)
+        while (await reader.ReadAsync(buffer).ConfigureAwait(false) is > 0 and var count)
         {
             lock (_output)
             {
                 _output.Append(buffer, 0, count);
                 _output.Remove(0, Math.Max(0, _output.Length - OutputLettersMax));
-                _onOutput?.Invoke(new(buffer, 0, count));
+                _onOutput?.Invoke(new(buffer, 0, count), isError);
             }
         }
     }

@@ -41,7 +41,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     // all.
     private readonly ConcurrentQueue<Action> _errands = new();
     private readonly ConcurrentDictionary<ChildProcess, bool> _workers = [];
-    private volatile ChildProcess? _framework;
+    private volatile IFrameworkProcess? _framework;
     private volatile Story? _story;
     private volatile ScenarioResult? _result;
     private Task _restart = Task.CompletedTask;
@@ -135,8 +135,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     public async ValueTask DisposeAsync()
     {
         // While the mock is there, so that the framework can take its leave.
-        await Task.WhenAll(_workers.Keys.Where(TryTake).Append(_framework).OfType<ChildProcess>()
-            .Select(child => child.DisposeAsync().AsTask()));
+        await Task.WhenAll(_workers.Keys.Where(TryTake).Cast<IFrameworkProcess?>().Append(_framework)
+            .OfType<IFrameworkProcess>().Select(child => child.DisposeAsync().AsTask()));
         await _server.DisposeAsync();
         _setup.Dispose();
     }
@@ -223,7 +223,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     {
         if (_plan.Command is { } words)
         {
-            _framework = new(ProgramStart.Of([.. words.Select(Fill)]), Told, _time, _plan.OnOutput);
+            _framework = new ChildProcess(
+                ProgramStart.Of([.. words.Select(Told.FillWithAddress)]),
+                Told,
+                _time,
+                new() { OnOutput = (text, _) => _plan.OnOutput?.Invoke(text) });
             IsStarted = true;
         }
     }
@@ -259,7 +263,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
             return new(null, "work needs --work CMD");
         }
 
-        var worker = new ChildProcess(ProgramStart.OfShell(line, Fill), Told, _time);
+        var start = ProgramStart.OfShell(line, Told.FillWithAddress);
+        var worker = new ChildProcess(start, Told, _time, new());
         _workers[worker] = true;
         await worker.WaitAsync().WaitAsync(_plan.WorkTimeMax, _time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -287,10 +292,6 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     private string DescribeAddress() => string.Join(", ", _setup.Masters)
         + (_setup.CaFile is { } authority ? $" with the authority in {authority}" : "")
         + (_setup.CertFile is { } client ? $" and a client's certificate in {client}" : "");
-
-    private string Fill(string word) => Told.Fill(word)
-        .Replace("{address}", $"{EndPoint}", StringComparison.Ordinal)
-        .Replace("{port}", $"{EndPoint.Port}", StringComparison.Ordinal);
 }
 
 /// <summary>The programs of a run, and who hears of its progress.</summary>

@@ -183,8 +183,7 @@ public sealed class ScenarioTests : IDisposable
             },
             new(["http://127.0.0.1:1"], null, null),
             TimeProvider.System,
-            _ => started.TrySetResult(),
-            mayHaveGroup: false);
+            new() { OnOutput = (_, _) => started.TrySetResult(), MayHaveGroup = false });
         await started.Task.WaitAsync(Patience.Max);
 
         await wrapper.DisposeAsync();
