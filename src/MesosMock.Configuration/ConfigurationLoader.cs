@@ -55,11 +55,7 @@ internal static class ConfigurationLoader
         }
 
         var report = new ConfigurationReport(name, document, flags);
-        foreach (var mistake in document?.Mistakes ?? [])
-        {
-            report.Problem(mistake);
-        }
-
+        report.AddSyntaxErrors();
         var settings = SettingsReader.Read(report, document?.Root, agents);
         return new(
             report.Problems.Count == 0 ? settings : null,

@@ -8,36 +8,32 @@ namespace MesosMock.Configuration.Tables;
 /// <param name="flags">Flags that override keys.</param>
 internal sealed class ConfigurationReport(
     string? fileName, TomlDocument? document, IReadOnlyList<FlagValue> flags)
+    : FileProblems(fileName, document, hasColumns: true)
 {
-    // More are not useful, and a file of another type has a problem in every line.
-    private const int ProblemsMax = 100;
-
-    private readonly List<(int Offset, string Line)> problems = [];
-    private readonly List<(int Offset, string Line)> warnings = [];
-    private readonly List<UnknownKey> unknown = [];
-    private readonly List<ConfigurationRow> rows = [];
-    private readonly HashSet<string> warned = new(StringComparer.Ordinal);
+    private readonly List<(TomlSpan Span, string Message)> _warnings = [];
+    private readonly List<UnknownKey> _unknown = [];
+    private readonly List<ConfigurationRow> _rows = [];
+    private readonly HashSet<string> _warned = new(StringComparer.Ordinal);
 
     /// <summary>All keys, in the order in which they were read.</summary>
-    public IReadOnlyList<ConfigurationRow> Rows => rows;
+    public IReadOnlyList<ConfigurationRow> Rows => _rows;
 
     /// <summary>The folder of the file; empty for the current one.</summary>
-    public string Folder => Path.GetDirectoryName(fileName) ?? "";
+    public string Folder => Path.GetDirectoryName(FileName) ?? "";
 
-    /// <summary>The problems, one line each, in the order of the file.</summary>
-    public IReadOnlyList<string> Problems
-    {
-        get
-        {
-            var first = unknown.OrderBy(one => one.Span.Start).Take(ProblemsMax);
-            var all = InOrder([.. problems, .. first.Select(Describe)]);
-            var more = problems.Count + unknown.Count - ProblemsMax;
-            return more <= 0 ? all : [.. all.Take(ProblemsMax), $"{fileName}: and {more:N0} more"];
-        }
-    }
+    public override IReadOnlyList<string> Problems => Describe(
+        _unknown.OrderBy(key => key.Span.Start).Take(ProblemsMax).Select(Describe), _unknown.Count);
 
     /// <summary>The warnings, one line each, in the order of the file.</summary>
-    public IReadOnlyList<string> Warnings => InOrder(warnings);
+    public IReadOnlyList<string> Warnings => [.. LinesOf(_warnings)];
+
+    /// <summary>The keys that a reader knows, with the defaults that it gives them.</summary>
+    public static IReadOnlyList<ConfigurationRow> RowsOf(Action<SectionReader> read)
+    {
+        var report = new ConfigurationReport(null, null, []);
+        read(new(report, "", null));
+        return report.Rows;
+    }
 
     /// <summary>Finds the flag that overrides a key.</summary>
     public FlagValue? FindFlag(string path)
@@ -47,94 +43,66 @@ internal sealed class ConfigurationReport(
 
     public void Add(ConfigurationRow row)
     {
-        rows.Add(row);
+        _rows.Add(row);
     }
 
     /// <summary>Removes a key that has no effect.</summary>
     public void Remove(string path)
     {
-        _ = rows.RemoveAll(row => row.Path == path
+        _ = _rows.RemoveAll(row => row.Path == path
             || row.Section.StartsWith($"{path}[", StringComparison.Ordinal));
     }
 
-    public void Problem(TomlSpan span, string path, string message)
-    {
-        problems.Add((span.Start, $"{PlaceOf(span)}: {path}: {message}"));
-    }
-
     public void Unknown(TomlSpan span, string section, string key, IReadOnlyList<string> known) =>
-        unknown.Add(new(span, section, key, known));
-
-    public void Problem(TomlMistake mistake)
-    {
-        var place = PlaceOf(new(mistake.Offset, mistake.Offset));
-        problems.Add((mistake.Offset, $"{place}: not TOML: {mistake.Message}"));
-    }
+        _unknown.Add(new(span, section, key, known));
 
     /// <summary>A problem that the flag came with is the cause of any other.</summary>
-    public void Problem(FlagValue flag, string message)
-    {
-        var problem = (int.MaxValue, $"{flag.Flag}: {flag.Problem ?? message}");
-        if (!problems.Contains(problem))
-        {
-            problems.Add(problem);
-        }
-    }
+    public void Problem(FlagValue flag, string message) =>
+        Problem(Elsewhere, $"{flag.Flag}: {flag.Problem ?? message}");
 
     public void Warning(FlagValue flag, string message) =>
-        warnings.Add((int.MaxValue, $"{flag.Flag}: {message}"));
+        _warnings.Add((Elsewhere, $"{flag.Flag}: {message}"));
 
     /// <summary>Reports a setting without effect; each message appears once.</summary>
     public void Warning(TomlSpan span, string message)
     {
-        if (warned.Add(message))
+        if (_warned.Add(message))
         {
-            warnings.Add((span.Start, $"{PlaceOf(span)}: {message}"));
+            _warnings.Add((span, message));
         }
     }
 
-    /// <summary>Returns file and line of a value.</summary>
-    /// <returns>For example <c>config.toml:3</c>.</returns>
-    public string LineOf(TomlSpan span)
-    {
-        return $"{fileName}:{PositionOf(span).Line}";
-    }
-
-    private static List<string> InOrder(List<(int Offset, string Line)> lines)
-    {
-        return lines.Count == 0
-            ? []
-            : [.. lines.OrderBy(line => line.Offset).Select(line => line.Line)];
-    }
+    /// <summary>File and line of a value, such as <c>config.toml:3</c>.</summary>
+    public string LineOf(TomlSpan span) => $"{FileName}:{PositionOf(span).Line}";
 
     /// <summary>
     /// Describes an unknown key. All tables are read by now: it may belong to one.
     /// </summary>
-    private (int Offset, string Line) Describe(UnknownKey one)
+    private (TomlSpan, string) Describe(UnknownKey unknown)
     {
-        var named = rows.FindAll(row => !row.Section.Contains('['));
-        var home = named.Find(row => row.Key == one.Key);
+        var named = _rows.FindAll(row => !row.Section.Contains('['));
+        var home = named.Find(row => row.Key == unknown.Key);
         var message = home is null
-            ? $"is unknown; allowed: {string.Join(", ", one.Known)}{Suggest(one, named)}"
+            ? $"is unknown; allowed: {string.Join(", ", unknown.Known)}{Suggest(unknown, named)}"
             : home.Section.Length == 0 ? "belongs above the first [table]"
             : $"belongs in [{home.Section}]";
-        var path = one.Section.Length == 0 ? one.Key : $"{one.Section}.{one.Key}";
-        return (one.Span.Start, $"{PlaceOf(one.Span)}: {path}: {message}");
+        var path = unknown.Section.Length == 0 ? unknown.Key : $"{unknown.Section}.{unknown.Key}";
+        return (unknown.Span, $"{path}: {message}");
     }
 
-    private static string Suggest(UnknownKey one, List<ConfigurationRow> named)
+    private static string Suggest(UnknownKey unknown, List<ConfigurationRow> named)
     {
-        if (NearestName.Suggest(one.Key, one.Known) is { Length: > 0 } suggestion)
+        if (NearestName.Suggest(unknown.Key, unknown.Known) is { Length: > 0 } suggestion)
         {
             return suggestion;
         }
 
         // Lines of the console use short names such as task_failed, and flags such as --log-level
         // include the table.
-        var wanted = Letters(one.Key);
-        var longer = one.Known.FirstOrDefault(known => known.EndsWith($"_{one.Key}"));
+        var wanted = Letters(unknown.Key);
+        var longer = unknown.Known.FirstOrDefault(known => known.EndsWith($"_{unknown.Key}"));
         var other = named.Find(row => Letters(row.Path) == wanted);
-        var table = named.Find(row => row.Section.EndsWith($".{one.Key}"));
+        var table = named.Find(row => row.Section.EndsWith($".{unknown.Key}"));
         return longer is not null ? $"; did you mean \"{longer}\"?"
             : other is not null ? $"; did you mean {other.Key} in [{other.Section}]?"
             : table is not null ? $"; did you mean [{table.Section}]?"
@@ -143,16 +111,6 @@ internal sealed class ConfigurationReport(
 
     private static string Letters(string name) =>
         string.Concat(name.Where(char.IsLetterOrDigit)).ToLowerInvariant();
-
-    /// <summary>File, line and column, such as <c>config.toml:3:1</c>.</summary>
-    public string PlaceOf(TomlSpan span)
-    {
-        var position = PositionOf(span);
-        return $"{fileName}:{position.Line}:{position.Column}";
-    }
-
-    private (int Line, int Column) PositionOf(TomlSpan span) =>
-        document?.PositionOf(span.Start) ?? (1, 1);
 
     private sealed record UnknownKey(
         TomlSpan Span, string Section, string Key, IReadOnlyList<string> Known);

@@ -48,6 +48,8 @@ internal static class OptionTypes
         value => value is TomlString,
         value => TomlText.Quote($"{value}"));
 
+    public static OptionType<string> AnyText { get; } = Text("a text", _ => null);
+
     public static OptionType<int> Port { get; } = Integer(0, 65535);
 
     public static OptionType<long> Long(long least, long most) =>

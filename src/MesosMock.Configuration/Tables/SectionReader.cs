@@ -8,31 +8,19 @@ namespace MesosMock.Configuration.Tables;
 /// <param name="section">Path of the table; empty for the root.</param>
 /// <param name="table">The table; null if the file does not have it.</param>
 internal sealed class SectionReader(ConfigurationReport report, string section, TomlTable? table)
+    : TableReader(report, table, section.Length == 0 ? "" : $"{section}.")
 {
-    private readonly List<string> known = [];
-    private readonly List<SectionReader> sections = [];
-
-    /// <summary>Whether the file has an invalid value here.</summary>
-    public bool HasProblem { get; private set; }
+    private readonly List<string> _known = [];
+    private readonly List<SectionReader> _sections = [];
 
     /// <summary>Reads a key. Returns the default if the value is invalid.</summary>
     public T Read<T>(string key, T fallback, OptionType<T> type)
     {
-        known.Add(key);
-        var (value, source) = (fallback, ConfigurationRow.DefaultSource);
-        if (TryGet(key, out var entry) && entry.Value is not TomlUnreadable)
-        {
-            if (type.Convert(entry.Value, out var converted) is { } error)
-            {
-                HasProblem = true;
-                report.Problem(entry.Value.Span, PathOf(key), error);
-            }
-            else
-            {
-                (value, source) = (converted, report.LineOf(entry.KeySpan));
-            }
-        }
-
+        _known.Add(key);
+        var entry = EntryOf(key);
+        var (value, source) = entry is not null && TryRead(key, type, out var given)
+            ? (given, report.LineOf(entry.KeySpan))
+            : (fallback, ConfigurationRow.DefaultSource);
         if (FlagOf(key) is { } flag)
         {
             if (flag.Problem is { } problem)
@@ -64,11 +52,7 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     /// <summary>Reads a required key. Returns the default if it is missing or invalid.</summary>
     public T ReadRequired<T>(string key, T fallback, OptionType<T> type)
     {
-        if (table is not null && !table.TryGet(key, out _))
-        {
-            report.Problem(table.Span, PathOf(key), $"is missing; allowed: {type.Text.Allowed}");
-        }
-
+        Require(key, type);
         return Read(key, fallback, type);
     }
 
@@ -82,55 +66,30 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     /// <summary>Opens a subtable, which has no keys if it is not in the file.</summary>
     public SectionReader Section(string key)
     {
-        known.Add(key);
-        TomlTable? child = null;
-        if (TryGet(key, out var entry))
-        {
-            child = entry.Value as TomlTable;
-            if (child is null && entry.Value is not TomlUnreadable)
-            {
-                report.Problem(
-                    entry.Value.Span,
-                    PathOf(key),
-                    $"is {entry.Value.TypeName}; allowed: a table [{PathOf(key)}]");
-            }
-        }
-
-        return Open(PathOf(key), child);
+        _known.Add(key);
+        return Open(PathOf(key), Table(key, $"a table [{PathOf(key)}]"));
     }
 
     public IReadOnlyList<SectionReader> Sections(string key)
     {
-        known.Add(key);
-        if (!TryGet(key, out var entry))
-        {
-            return [];
-        }
-
-        if (entry.Value is TomlArray array && array.Items.All(item => item is TomlTable))
+        _known.Add(key);
+        if (Find(key) is TomlArray array && array.Items.All(item => item is TomlTable))
         {
             return [.. array.Items.Select((item, index) =>
                 Open($"{PathOf(key)}[{index}]", (TomlTable)item))];
         }
 
-        if (entry.Value is not TomlUnreadable)
+        if (Find(key) is { } value and not TomlUnreadable)
         {
-            report.Problem(
-                entry.Value.Span,
-                PathOf(key),
-                $"is {entry.Value.TypeName}; allowed: tables [[{PathOf(key)}]]");
+            Report(value.Span, $"{key}: is {value.TypeName}; allowed: tables [[{PathOf(key)}]]");
         }
 
         return [];
     }
 
     /// <summary>Reads a table with arbitrary keys, in the order of the file.</summary>
-    public IReadOnlyList<KeyValuePair<string, T>> ReadAll<T>(T fallback, OptionType<T> type)
-    {
-        var names = table?.Entries.Select(entry => entry.Key) ?? [];
-        return [.. names.Select(name =>
-            new KeyValuePair<string, T>(name, Read(name, fallback, type)))];
-    }
+    public IReadOnlyList<KeyValuePair<string, T>> ReadAll<T>(T fallback, OptionType<T> type) =>
+        [.. Keys.Select(key => KeyValuePair.Create(key, Read(key, fallback, type)))];
 
     /// <summary>Reports a problem with several keys at the position of the last one.</summary>
     public void Problem(IEnumerable<string> keys, string message)
@@ -141,10 +100,8 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
             return;
         }
 
-        var places = keys
-            .Select(key => TryGet(key, out var entry) ? entry.Value.Span : default)
-            .MaxBy(span => span.Start);
-        report.Problem(places, section, message);
+        var last = keys.Select(key => Find(key)?.Span ?? default).MaxBy(span => span.Start);
+        report.Problem(last, $"{section}: {message}");
     }
 
     /// <summary>Reports a problem with one key, which a flag or the file must have.</summary>
@@ -156,8 +113,7 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
             return;
         }
 
-        report.Problem(
-            TryGet(key, out var entry) ? entry.KeySpan : default, PathOf(key), message);
+        Report(key, $"{key}: {message}");
     }
 
     /// <summary>Warns about the value of a key.</summary>
@@ -167,7 +123,7 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         {
             report.Warning(flag, message);
         }
-        else if (TryGet(key, out var entry))
+        else if (EntryOf(key) is { } entry)
         {
             report.Warning(entry.KeySpan, $"{PathOf(key)}: {message}");
         }
@@ -176,9 +132,9 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     /// <summary>Warns about the whole table.</summary>
     public void Warning(string message)
     {
-        if (table is not null)
+        if (Exists)
         {
-            report.Warning(table.Span, $"[{section}] {message}");
+            report.Warning(Span, $"[{section}] {message}");
         }
     }
 
@@ -188,7 +144,7 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         foreach (var key in keys)
         {
             report.Remove(PathOf(key));
-            if (TryGet(key, out var entry))
+            if (EntryOf(key) is { } entry)
             {
                 report.Warning(entry.KeySpan, $"{PathOf(key)} is ignored because {reason}");
             }
@@ -198,12 +154,12 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     /// <summary>Reports unknown keys, here and in the tables below.</summary>
     public void Finish()
     {
-        sections.ForEach(reader => reader.Finish());
-        foreach (var entry in table?.Entries ?? [])
+        _sections.ForEach(reader => reader.Finish());
+        foreach (var entry in Entries)
         {
-            if (!known.Contains(entry.Key))
+            if (!_known.Contains(entry.Key))
             {
-                report.Unknown(entry.KeySpan, section, entry.Key, known);
+                report.Unknown(entry.KeySpan, section, entry.Key, _known);
             }
         }
     }
@@ -211,7 +167,7 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     private SectionReader Open(string path, TomlTable? child)
     {
         var reader = new SectionReader(report, path, child);
-        sections.Add(reader);
+        _sections.Add(reader);
         return reader;
     }
 
@@ -219,8 +175,8 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     /// </summary>
     public void WarnOfOverriddenVariable(string key, string value)
     {
-        if (report.FindFlag(PathOf(key)) is { IsFallback: true } flag && TryGet(key, out _)
-            && flag.Text != value)
+        if (report.FindFlag(PathOf(key)) is { IsFallback: true } flag
+            && Find(key) is not null && flag.Text != value)
         {
             Warning(key, $"overrides {flag.Flag}={flag.Text}; remove the line to use that");
         }
@@ -228,19 +184,9 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
 
     /// <summary>The flag that decides a key; null if the file or the default does.</summary>
     private FlagValue? FlagOf(string key) =>
-        report.FindFlag(PathOf(key)) is { } flag && !(flag.IsFallback && TryGet(key, out _))
+        report.FindFlag(PathOf(key)) is { } flag && (!flag.IsFallback || Find(key) is null)
             ? flag
             : null;
 
-    private bool TryGet(
-        string key, [System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out TomlEntry? entry)
-    {
-        entry = null;
-        return table?.TryGet(key, out entry) == true;
-    }
-
-    private string PathOf(string key)
-    {
-        return section.Length == 0 ? key : $"{section}.{key}";
-    }
+    private string PathOf(string key) => section.Length == 0 ? key : $"{section}.{key}";
 }

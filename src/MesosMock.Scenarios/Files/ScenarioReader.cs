@@ -58,14 +58,15 @@ internal static class ScenarioReader
     {
         var document = TomlDocument.Read(text);
         var file = new ScenarioFile(path, document);
+        file.AddSyntaxErrors();
         ReadVariables(file, document.Root, overrides);
         var root = new ScenarioTable(file, document.Root, "");
         root.RefuseOthersThan(Keys);
-        var name = root.Read("name", OptionTypes.Text("a text", _ => null), out var given)
+        var name = root.TryRead("name", OptionTypes.AnyText, out var given)
             ? given
             : Path.GetFileNameWithoutExtension(path);
         var timeout = root.ReadDuration("timeout") ?? TimeoutDefault;
-        var cluster = ReadCluster(file, root, overrides.Seed);
+        var cluster = ReadCluster(path, document, root, overrides.Seed);
         var steps = new StepReader(
             file, cluster.Settings?.Server.Lint.IsEnabled ?? true, overrides.IsLearned);
         var all = steps.ReadAll(root);
@@ -143,9 +144,9 @@ internal static class ScenarioReader
     }
 
     private static LoadedConfiguration ReadCluster(
-        ScenarioFile file, ScenarioTable root, long? seed)
+        string path, TomlDocument document, ScenarioTable root, long? seed)
     {
-        if (root.Read(SeedKey, OptionTypes.Long(0, long.MaxValue), out var own))
+        if (root.TryRead(SeedKey, OptionTypes.Long(0, long.MaxValue), out var own))
         {
             seed ??= own;
         }
@@ -153,24 +154,24 @@ internal static class ScenarioReader
         FlagValue[] flags =
         [
             new(SeedKey, "--seed", $"{seed ?? 1}", IsNumber: true) { IsFallback = seed is null },
-            new("emulation.task_state.follow_capabilities", file.Path, "true", IsNumber: false)
+            new("emulation.task_state.follow_capabilities", path, "true", IsNumber: false)
             {
                 IsFallback = true,
             },
         ];
         var table = root.Table("cluster");
-        if (root.Read("config", OptionTypes.File, out var config) && config is not null)
+        if (root.TryRead("config", OptionTypes.File, out var config) && config is not null)
         {
             if (table is not null)
             {
-                root.Problem("config", "config and [cluster] cannot stand together");
+                root.Report("config", "config and [cluster] cannot stand together");
             }
 
             return ConfigurationLoader.Load(
-                Path.Combine(Path.GetDirectoryName(file.Path) ?? "", config), flags);
+                Path.Combine(Path.GetDirectoryName(path) ?? "", config), flags);
         }
 
-        var report = new ConfigurationReport(file.Path, file.Document, flags);
+        var report = new ConfigurationReport(path, document, flags);
         var settings = SettingsReader.Read(report, table, null);
         return new(settings, report.Rows, report.Problems, report.Warnings);
     }

@@ -51,7 +51,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         var steps = ReadSteps(root, "");
         foreach (var (table, id) in _awaited)
         {
-            table.Problem(
+            table.Report(
                 "until", $"until: no later step has the id \"{id}\""
                     + (_ids.Contains(id) ? "" : NearestName.Suggest(id, _ids)));
         }
@@ -67,7 +67,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         {
             if (value is not TomlUnreadable)
             {
-                parent.Problem(
+                parent.Report(
                     StepKey, "steps are missing; allowed: step = [{…}, {…}] or tables [[step]]");
             }
 
@@ -94,12 +94,12 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         string[] verbs = [.. table.Keys.Where(key => Verbs.Any(one => one.Verb == key))];
         if (verbs.Length > 1)
         {
-            table.Problem(
+            table.Report(
                 verbs[1], $"{verbs[0]} and {verbs[1]} cannot stand together; a step has one verb");
         }
         else if (verbs.Length == 0 && areKnown)
         {
-            table.Problem("", "has no verb; allowed: "
+            table.Report("", "has no verb; allowed: "
                 + string.Join(", ", Verbs.Select(one => one.Verb)));
         }
 
@@ -124,22 +124,22 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         Late = table.ReadDuration("late"),
         Hold = table.ReadDuration("hold") ?? TimeSpan.Zero,
         Every = table.HasUnit("every")
-            && table.Read("every", OptionTypes.Distribution, out var every) ? every : null,
-        Times = table.Read(step.Verb == Verb.Repeat ? "repeat" : "times", Rounds, out var times)
-            ? times
+            && table.TryRead("every", OptionTypes.Distribution, out var every) ? every : null,
+        Times = table.TryRead(step.Verb == Verb.Repeat ? "repeat" : "times", Rounds, out var count)
+            ? count
             : null,
-        Otherwise = table.Read("otherwise", Otherwise, out var worst) ? worst : Verdict.Fail,
+        Otherwise = table.TryRead("otherwise", Otherwise, out var worst) ? worst : Verdict.Fail,
     };
 
     private Step ReadLinks(ScenarioTable table, Step step)
     {
-        if (table.Read("since", Word, out var since) && !_ids.Contains(since))
+        if (table.TryRead("since", Word, out var since) && !_ids.Contains(since))
         {
-            table.Problem("since", $"since: no earlier step has the id \"{since}\""
+            table.Report("since", $"since: no earlier step has the id \"{since}\""
                 + NearestName.Suggest(since, _ids));
         }
 
-        table.Read("until", Word, out var until);
+        table.TryRead("until", Word, out var until);
         return step with
         {
             Since = since,
@@ -150,7 +150,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
 
     private Step ReadId(ScenarioTable table, Step step)
     {
-        if (table.Read("id", Word, out var id))
+        if (table.TryRead("id", Word, out var id))
         {
             AddName(table, "id", id);
             _ids.Add(id);
@@ -186,7 +186,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
             };
             if (problem is not null)
             {
-                table.Problem(key, problem);
+                table.Report(key, problem);
             }
         }
     }
@@ -283,7 +283,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         {
             if (value is not (null or TomlUnreadable))
             {
-                table.Problem(value.Span, $"{key} is {value.TypeName}; allowed: a text");
+                table.Report(value.Span, $"{key} is {value.TypeName}; allowed: a text");
             }
 
             return null;
@@ -298,7 +298,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
             ?? (Template.NamesIn(text.Value).Contains(Template.Level) ? Learn("{level}") : null);
         if (problem is not null)
         {
-            table.Problem(text.Span, $"{key}: {problem}");
+            table.Report(text.Span, $"{key}: {problem}");
         }
 
         return problem is null ? text.Value : null;
@@ -319,7 +319,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
     {
         if (file.FindNameProblem(name) is { } problem)
         {
-            table.Problem(key, $"{key}: {problem}");
+            table.Report(key, $"{key}: {problem}");
         }
 
         file.Names.Add(name);

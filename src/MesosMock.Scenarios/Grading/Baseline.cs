@@ -26,8 +26,10 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
             return None;
         }
 
-        var file = new ScenarioFile(path, TomlDocument.Read(text));
-        var root = new ScenarioTable(file, file.Document.Root, "");
+        var document = TomlDocument.Read(text);
+        var file = new FileProblems(path, document);
+        file.AddSyntaxErrors();
+        var root = new TableReader(file, document.Root, "");
         root.RefuseOthersThan([.. CheckCatalogue.All.Select(check => check.Id)]);
         var entries = new Dictionary<string, KnownFailure>();
         foreach (var id in root.Keys)
@@ -83,22 +85,12 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
             + $"verdict = {TomlText.Quote(Entries[check.Id].Verdict)}\n"
             + $"because = {TomlText.Quote(Entries[check.Id].Because)}\n"));
 
-    private static KnownFailure? Read(ScenarioTable table)
+    private static KnownFailure? Read(TableReader table)
     {
         table.RefuseOthersThan(["verdict", "because"]);
-        if (table.Find("because") is { } value and not (TomlString or TomlUnreadable))
-        {
-            table.Problem("because", $"because is {value.TypeName}; allowed: a text");
-        }
-
-        if (table.Find("verdict") is null)
-        {
-            table.Problem("", $"verdict is missing; allowed: {Word.Text.Allowed}");
-        }
-
-        return table.Read("verdict", Word, out var word)
-            ? new(word, (table.Find("because") as TomlString)?.Value ?? "")
-            : null;
+        table.Require("verdict", Word);
+        var because = table.TryRead("because", OptionTypes.AnyText, out var text) ? text : "";
+        return table.TryRead("verdict", Word, out var word) ? new(word, because) : null;
     }
 
     /// <returns>Null for a result that needs no excuse.</returns>

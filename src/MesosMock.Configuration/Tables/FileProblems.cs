@@ -1,0 +1,62 @@
+namespace MesosMock.Configuration.Tables;
+
+/// <summary>Collects the mistakes of a TOML file.</summary>
+/// <param name="fileName">Name of the file for messages; null if there is none.</param>
+/// <param name="document">The file; null if there is none.</param>
+/// <param name="hasColumns">Whether messages name the column, too.</param>
+internal class FileProblems(string? fileName, TomlDocument? document, bool hasColumns = false)
+{
+    // More are not useful, and a file of another type has a problem in every line.
+    protected const int ProblemsMax = 100;
+
+    /// <summary>The span of a problem that is not in the file. Its message comes last.</summary>
+    protected static readonly TomlSpan Elsewhere = new(int.MaxValue, int.MaxValue);
+
+    private readonly List<(TomlSpan Span, string Message)> _problems = [];
+
+    public string? FileName => fileName;
+
+    public TomlDocument? Document => document;
+
+    /// <summary>The problems, one line each, in the order of the file.</summary>
+    public virtual IReadOnlyList<string> Problems => Describe([], 0);
+
+    public void Problem(TomlSpan span, string message)
+    {
+        if (span != Elsewhere || !_problems.Contains((span, message)))
+        {
+            _problems.Add((span, message));
+        }
+    }
+
+    /// <summary>Reports the places where the file is not TOML.</summary>
+    public void AddSyntaxErrors()
+    {
+        foreach (var (offset, message) in document?.Mistakes ?? [])
+        {
+            Problem(new(offset, offset), $"not TOML: {message}");
+        }
+    }
+
+    /// <summary>For example <c>config.toml:3:1</c>.</summary>
+    public string PlaceOf(TomlSpan span) =>
+        $"{fileName}:{PositionOf(span).Line}{(hasColumns ? $":{PositionOf(span).Column}" : "")}";
+
+    public (int Line, int Column) PositionOf(TomlSpan span) =>
+        document?.PositionOf(span.Start) ?? (1, 1);
+
+    /// <param name="others">The first of further problems.</param>
+    /// <param name="othersCount">The number of all further problems.</param>
+    protected IReadOnlyList<string> Describe(
+        IEnumerable<(TomlSpan Span, string Message)> others, int othersCount)
+    {
+        var lines = LinesOf(_problems.Concat(others)).Take(ProblemsMax);
+        var more = _problems.Count + othersCount - ProblemsMax;
+        return more <= 0 ? [.. lines] : [.. lines, $"{fileName}: and {more:N0} more"];
+    }
+
+    protected IEnumerable<string> LinesOf(IEnumerable<(TomlSpan Span, string Message)> messages) =>
+        messages.OrderBy(message => message.Span.Start).Select(message => message.Span == Elsewhere
+            ? message.Message
+            : $"{PlaceOf(message.Span)}: {message.Message}");
+}

@@ -1,0 +1,91 @@
+namespace MesosMock.Configuration.Tables;
+
+/// <summary>Reads the typed values of one TOML table, and reports its mistakes.</summary>
+/// <param name="file">Collects the mistakes.</param>
+/// <param name="table">The table; null if the file does not have it.</param>
+/// <param name="prefix">Precedes a key in messages: <c>master.</c> or <c>step 2: </c>.</param>
+internal class TableReader(FileProblems file, TomlTable? table, string prefix)
+{
+    public IEnumerable<string> Keys => Entries.Select(entry => entry.Key);
+
+    public int Line => file.PositionOf(Span).Line;
+
+    /// <summary>Whether a value has been invalid.</summary>
+    public bool HasProblem { get; private set; }
+
+    protected IEnumerable<TomlEntry> Entries => table?.Entries ?? [];
+
+    protected bool Exists => table is not null;
+
+    protected TomlSpan Span => table?.Span ?? default;
+
+    public TomlValue? Find(string key) => EntryOf(key)?.Value;
+
+    /// <summary>Reports a mistake in the line of a key, or else of the table.</summary>
+    public void Report(string key, string message) =>
+        Report(EntryOf(key)?.KeySpan ?? Span, message);
+
+    public void Report(TomlSpan span, string message) => file.Problem(span, prefix + message);
+
+    /// <summary>Reads a value; false without a valid one.</summary>
+    public bool TryRead<T>(string key, OptionType<T> type, out T result)
+    {
+        result = default!; // nobody reads it after false
+        if (Find(key) is not ({ } given and not TomlUnreadable)
+            || Resolve(key, given, type.Takes) is not { } value)
+        {
+            return false;
+        }
+
+        var error = type.Convert(value, out result);
+        if (error is not null)
+        {
+            HasProblem = true;
+            Report(value.Span, $"{key}: {error}");
+        }
+
+        return error is null;
+    }
+
+    /// <summary>Reports a key that the table must have.</summary>
+    public void Require<T>(string key, OptionType<T> type)
+    {
+        if (Exists && Find(key) is null)
+        {
+            Report(Span, $"{key}: is missing; allowed: {type.Text.Allowed}");
+        }
+    }
+
+    /// <summary>A subtable; null if there is none.</summary>
+    /// <param name="key">Its key.</param>
+    /// <param name="allowed">How a message calls it.</param>
+    public TomlTable? Table(string key, string allowed = "a table")
+    {
+        if (Find(key) is { } value and not (TomlTable or TomlUnreadable))
+        {
+            Report(value.Span, $"{key}: is {value.TypeName}; allowed: {allowed}");
+        }
+
+        return Find(key) as TomlTable;
+    }
+
+    /// <returns>Whether all keys are known.</returns>
+    public bool RefuseOthersThan(IReadOnlyList<string> known)
+    {
+        string[] unknown = [.. Keys.Except(known)];
+        foreach (var key in unknown)
+        {
+            Report(key, $"\"{key}\" is unknown" + (NearestName.Suggest(key, known) is
+            { Length: > 0 } nearest ? nearest : $"; allowed: {string.Join(", ", known)}"));
+        }
+
+        return unknown.Length == 0;
+    }
+
+    protected TomlEntry? EntryOf(string key) =>
+        table is not null && table.TryGet(key, out var entry) ? entry : null;
+
+    /// <summary>The value that a written one stands for; null after a reported mistake.</summary>
+    protected virtual TomlValue? Resolve(
+        string key, TomlValue value, Func<TomlValue, bool> takes) => value;
+}
