@@ -119,21 +119,8 @@ internal static class AgentGroupReader
     /// <summary>Reads one <c>[[agents]]</c> table.</summary>
     public static AgentGroupOptions Read(SectionReader section, ClusterOptions cluster)
     {
-        var defaults = new AgentGroupOptions();
-        var group = ReadAddress(section, cluster.AgentPort) with
-        {
-            Count = section.Read("count", defaults.Count, OptionTypes.Integer(1, CountMax)),
-            Hostname = section.Read("hostname", HostnameIn(cluster), Hostname),
-            Attributes = section.Read("attributes", defaults.Attributes, Attributes),
-            Resources = section.Read("resources", defaults.Resources, Resources),
-            DefaultRole = section.Read("default_role", defaults.DefaultRole, Role),
-            HasHttpCommandExecutor = section.Read(
-                "http_command_executor", defaults.HasHttpCommandExecutor, OptionTypes.Boolean),
-            Revocable = section.Read("revocable", defaults.Revocable, Revocable),
-            Region = section.Read("region", defaults.Region, DomainName),
-            Zone = section.Read("zone", defaults.Zone, DomainName),
-        };
-
+        var address = ReadAddress(section, cluster.AgentPort);
+        var group = ReadKeys(section, address with { Hostname = HostnameIn(cluster) });
         CheckOneForEach("hostname", group.Hostname, section, group);
         CheckOneForEach("advertise_ip", group.AdvertiseIp ?? "", section, group);
         CheckPorts(section, group);
@@ -148,6 +135,22 @@ internal static class AgentGroupReader
         WarnOfNames(section, group.Resources);
         return group;
     }
+
+    /// <summary>Reads the keys of a group, apart from its address.</summary>
+    public static AgentGroupOptions ReadKeys(SectionReader section, AgentGroupOptions group) =>
+        group with
+        {
+            Count = section.Read("count", group.Count, OptionTypes.Integer(1, CountMax)),
+            Hostname = section.Read("hostname", group.Hostname, Hostname),
+            Attributes = section.Read("attributes", group.Attributes, Attributes),
+            Resources = section.Read("resources", group.Resources, Resources),
+            DefaultRole = section.Read("default_role", group.DefaultRole, Role),
+            HasHttpCommandExecutor = section.Read(
+                "http_command_executor", group.HasHttpCommandExecutor, OptionTypes.Boolean),
+            Revocable = section.Read("revocable", group.Revocable, Revocable),
+            Region = section.Read("region", group.Region, DomainName),
+            Zone = section.Read("zone", group.Zone, DomainName),
+        };
 
     /// <summary>
     /// Agents that listen are not where those of the saved state were: they tell their own address.

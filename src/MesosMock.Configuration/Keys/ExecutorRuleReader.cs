@@ -26,14 +26,19 @@ internal static class ExecutorRuleReader
             section.Problem("match", error);
         }
 
-        return new()
-        {
-            Match = match,
-            IdleTimeout = section.Read("idle_timeout", null, IdleTimeout),
-            RegisterAfter = section.Read("register_after", null, OptionTypes.DistributionOrOff),
-            RunFor = section.Read("run_for", null, OptionTypes.DistributionOrOff),
-            CrashAfter = section.Read("crash_after", null, OptionTypes.DistributionOrOff),
-            Echo = section.Read("echo", false, OptionTypes.Boolean),
-        };
+        return ReadKeys(section, new() { Match = match });
     }
+
+    /// <summary>Reads the keys that have a default.</summary>
+    public static ExecutorRuleOptions ReadKeys(SectionReader section, ExecutorRuleOptions rule) =>
+        rule with
+        {
+            IdleTimeout = section.Read("idle_timeout", rule.IdleTimeout, IdleTimeout),
+            RegisterAfter = section.Read(
+                "register_after", rule.RegisterAfter, OptionTypes.DistributionOrOff),
+            RunFor = section.Read("run_for", rule.RunFor, OptionTypes.DistributionOrOff),
+            CrashAfter = section.Read(
+                "crash_after", rule.CrashAfter, OptionTypes.DistributionOrOff),
+            Echo = section.Read("echo", rule.Echo, OptionTypes.Boolean),
+        };
 }

@@ -31,12 +31,7 @@ internal static class FaultReader
 
     public static FaultOptions Read(SectionReader section)
     {
-        var fault = new FaultOptions { Fault = section.ReadRequired("fault", "", Id) };
-        foreach (var setting in FaultSettings.InFiles)
-        {
-            fault = Read(section, fault, setting);
-        }
-
+        var fault = ReadKeys(section, new() { Fault = section.ReadRequired("fault", "", Id) });
         var parameters = section.Section("parameters");
         fault = fault with { Parameters = parameters.ReadAll("", Parameter) };
         if (!parameters.HasProblem)
@@ -47,17 +42,9 @@ internal static class FaultReader
         return fault;
     }
 
-    /// <summary>The keys that all faults have, with the values of this one.</summary>
-    public static IReadOnlyList<ConfigurationRow> RowsOf(FaultOptions fault)
-    {
-        var report = new ConfigurationReport(null, null, []);
-        foreach (var setting in FaultSettings.InFiles)
-        {
-            _ = Read(new(report, "", null), fault, setting);
-        }
-
-        return report.Rows;
-    }
+    /// <summary>Reads the keys that all faults have.</summary>
+    public static FaultOptions ReadKeys(SectionReader section, FaultOptions fault) =>
+        FaultSettings.InFiles.Aggregate(fault, (read, setting) => Read(section, read, setting));
 
     private static FaultOptions Read(
         SectionReader section, FaultOptions fault, FaultSetting setting)

@@ -29,8 +29,7 @@ internal static class TaskRuleReader
             section.Problem("match", error);
         }
 
-        var runFor = section.Read("run_for", null, OptionTypes.DistributionOrOff);
-
+        var rule = ReadKeys(section, new() { Match = match });
         var ends = section.Section("end");
         var end = ends.ReadAll(0, OptionTypes.Ratio);
         EmulationReader.CheckSum(
@@ -38,14 +37,14 @@ internal static class TaskRuleReader
 
         var reasons = section.Section("reason");
         var reason = reasons.ReadAll("", Reason);
-        return new()
-        {
-            Match = match,
-            RunFor = runFor,
-            End = ByState(ends, end),
-            Reason = ByState(reasons, reason),
-        };
+        return rule with { End = ByState(ends, end), Reason = ByState(reasons, reason) };
     }
+
+    /// <summary>Reads the keys that have a default.</summary>
+    public static TaskRuleOptions ReadKeys(SectionReader section, TaskRuleOptions rule) => rule with
+    {
+        RunFor = section.Read("run_for", rule.RunFor, OptionTypes.DistributionOrOff),
+    };
 
     private static List<KeyValuePair<string, T>> ByState<T>(
         SectionReader section, IReadOnlyList<KeyValuePair<string, T>> entries)

@@ -61,41 +61,22 @@ internal static class ClusterTables
             : [new($"mesos.{AgentGroupReader.SingleKeys[0]}", $"{only.Count}")];
     }
 
-    private static IEnumerable<string> Of(AgentGroupOptions group)
-    {
-        var usual = new AgentGroupOptions();
-        return Table(
-            $"[[{Root}.agents]]",
-            [
-                ("count", $"{group.Count}"),
-                ("hostname", Unless(usual.Hostname, group.Hostname)),
-                ("attributes", Unless(usual.Attributes, group.Attributes)),
-                ("resources", Unless(usual.Resources, group.Resources)),
-                ("default_role", Unless(usual.DefaultRole, group.DefaultRole)),
-                ("http_command_executor", group.HasHttpCommandExecutor ? "true" : null),
-                ("revocable", Unless(usual.Revocable, group.Revocable)),
-                ("region", Unless(null, group.Region)),
-                ("zone", Unless(null, group.Zone)),
-            ]);
-    }
+    private static IEnumerable<string> Of(AgentGroupOptions group) => Table(
+        $"[[{Root}.agents]]", Changed(AgentGroupReader.ReadKeys, group, new() { Count = 0 }));
 
-    private static IEnumerable<string> Of(FaultOptions fault)
-    {
-        var usual = FaultReader.RowsOf(new() { Fault = fault.Fault });
-        return Table(
-            $"[[{Root}.fault]]",
-            [
-                ("fault", Quote(fault.Fault)),
-                .. FaultReader.RowsOf(fault).Except(usual).Select(row => (row.Key, row.Value)),
-                ("parameters", Inline(fault.Parameters, Quote)),
-            ]);
-    }
+    private static IEnumerable<string> Of(FaultOptions fault) => Table(
+        $"[[{Root}.fault]]",
+        [
+            ("fault", Quote(fault.Fault)),
+            .. Changed(FaultReader.ReadKeys, fault, new() { Fault = "" }),
+            ("parameters", Inline(fault.Parameters, Quote)),
+        ]);
 
     private static IEnumerable<string> Of(TaskRuleOptions rule) => Table(
         $"[[{Root}.task_rule]]",
         [
             ("match", Quote(rule.Match)),
-            ("run_for", Unless(null, rule.RunFor?.ToString())),
+            .. Changed(TaskRuleReader.ReadKeys, rule, new() { Match = "" }),
             ("end", Inline(rule.End, TomlText.Format)),
             ("reason", Inline(rule.Reason, Quote)),
         ]);
@@ -104,13 +85,15 @@ internal static class ClusterTables
         $"[[{Root}.executor_rule]]",
         [
             ("match", Quote(rule.Match)),
-            ("idle_timeout", rule.IdleTimeout is not { } idle ? null
-                : Quote(idle == ExecutorRuleOptions.Never ? "never" : DurationText.Format(idle))),
-            ("register_after", Unless(null, rule.RegisterAfter?.ToString())),
-            ("run_for", Unless(null, rule.RunFor?.ToString())),
-            ("crash_after", Unless(null, rule.CrashAfter?.ToString())),
-            ("echo", rule.Echo ? "true" : null),
+            .. Changed(ExecutorRuleReader.ReadKeys, rule, new() { Match = "" }),
         ]);
+
+    /// <summary>The keys of a table's reader in which options differ from the usual ones.</summary>
+    private static IEnumerable<(string, string?)> Changed<T>(
+        Func<SectionReader, T, T> read, T options, T usual) =>
+        ConfigurationReport.RowsOf(section => read(section, options))
+            .Except(ConfigurationReport.RowsOf(section => read(section, usual)))
+            .Select(row => (row.Key, (string?)row.Value));
 
     private static IEnumerable<string> Table(
         string header, IEnumerable<(string Key, string? Value)> keys) =>
@@ -127,9 +110,6 @@ internal static class ClusterTables
         var keys = pairs.Select(pair => $"{TomlText.FormatKey(pair.Key)} = {format(pair.Value)}");
         return pairs.Count == 0 ? null : $"{{ {string.Join(", ", keys)} }}";
     }
-
-    private static string? Unless(string? usual, string? text) =>
-        text is null || text == usual ? null : Quote(text);
 
     private static string Quote(string text) => ScenarioWriter.Quote(text);
 }

@@ -55,21 +55,3 @@ internal sealed class BytesConverter : JsonConverter<Bytes>
         Utf8JsonWriter writer, Bytes value, JsonSerializerOptions options) =>
         writer.WriteBase64StringValue(value.Span);
 }
-
-/// <summary>Distributions as the configuration writes them.</summary>
-internal sealed class DistributionConverter : JsonConverter<DurationDistribution>
-{
-    public override DurationDistribution Read(
-        ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
-    {
-        var text = reader.GetString() ?? "";
-        return DurationText.TryParse(text, out DurationDistribution? value, out var error)
-            && value is not null
-            ? value
-            : throw new JsonException(error);
-    }
-
-    public override void Write(
-        Utf8JsonWriter writer, DurationDistribution value, JsonSerializerOptions options) =>
-        writer.WriteStringValue(value.ToString());
-}

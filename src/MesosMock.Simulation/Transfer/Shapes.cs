@@ -44,11 +44,11 @@ internal static class Shapes
 
     public static readonly Shape<ExecutorInfo> ExecutorInfo = OfMessage<ExecutorInfo>(14);
 
-    public static readonly Shape<ClusterOptions> Options = new(15, OptionsCopies.Of);
+    public static readonly Shape<ClusterOptions> Options = new(15, OptionsJson.Of);
 
-    public static readonly Shape<TaskStateOptions> TaskState = new(16, OptionsCopies.Of);
+    public static readonly Shape<TaskStateOptions> TaskState = new(16, OptionsJson.Of);
 
-    public static readonly Shape<AgentEmulationOptions> AgentEmulation = new(17, OptionsCopies.Of);
+    public static readonly Shape<AgentEmulationOptions> AgentEmulation = new(17, OptionsJson.Of);
 
     public static readonly Shape<RoleSettings> Settings = new(18, RecordCopies.Of);
 

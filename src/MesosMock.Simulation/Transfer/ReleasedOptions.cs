@@ -1,7 +1,8 @@
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>Copies the options of a run, property by property.</summary>
-internal static class OptionsCopies
+/// <summary>The options in the order in which released consoles read them. This list is closed:
+/// <see cref="OptionsJson"/> sends every option after it.</summary>
+internal static class ReleasedOptions
 {
     public static ClusterOptions Of(ViewCodec codec, ClusterOptions? source) => new()
     {
@@ -53,8 +54,6 @@ internal static class OptionsCopies
         AllocatorRecoveryTimeout = codec.Number(source?.AllocatorRecoveryTimeout),
         RegexProgramSizeMax = codec.Number(source?.RegexProgramSizeMax),
         PublishPerFrameworkMetrics = codec.Flag(source?.PublishPerFrameworkMetrics),
-        ChangedKeys = codec.PartOrNull<IReadOnlyList<KeyValuePair<string, string>>>(
-            source?.ChangedKeys, (part, keys) => part.List(keys, RecordCopies.Of, "keys")),
     };
 
     public static TaskStateOptions Of(ViewCodec codec, TaskStateOptions? source) => new()
@@ -103,7 +102,6 @@ internal static class OptionsCopies
         Revocable = codec.Text(source?.Revocable),
         Region = codec.TextOrNull(source?.Region),
         Zone = codec.TextOrNull(source?.Zone),
-        HasHttpCommandExecutor = codec.Flag(source?.HasHttpCommandExecutor),
     };
 
     private static ResourceEmulationOptions Of(

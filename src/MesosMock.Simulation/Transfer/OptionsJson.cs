@@ -1,0 +1,64 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+
+namespace MesosMock.Simulation.Transfer;
+
+/// <summary>Sends options to a remote console as JSON, so a new option needs no line here.
+/// </summary>
+[JsonSourceGenerationOptions(
+    Converters = [typeof(DistributionConverter)], UseStringEnumConverter = true)]
+[JsonSerializable(typeof(ClusterOptions))]
+internal sealed partial class OptionsJson : JsonSerializerContext
+{
+    public static ClusterOptions Of(ViewCodec codec, ClusterOptions? source) =>
+        Copy(codec, source, ReleasedOptions.Of(codec, source), Default.ClusterOptions) with
+        {
+            ChangedKeys = codec.PartOrNull<IReadOnlyList<KeyValuePair<string, string>>>(
+                source?.ChangedKeys, (part, keys) => part.List(keys, RecordCopies.Of, "keys")),
+        };
+
+    public static TaskStateOptions Of(ViewCodec codec, TaskStateOptions? source) =>
+        Copy(codec, source, ReleasedOptions.Of(codec, source), Default.TaskStateOptions);
+
+    public static AgentEmulationOptions Of(ViewCodec codec, AgentEmulationOptions? source) =>
+        Copy(codec, source, ReleasedOptions.Of(codec, source), Default.AgentEmulationOptions);
+
+    private static T Copy<T>(ViewCodec codec, T? source, T released, JsonTypeInfo<T> type)
+    {
+        var text = codec.TextOrNull(
+            source is null ? null : JsonSerializer.Serialize(source, type), "source.NewerOptions");
+        if (source is not null || text is null)
+        {
+            return released;
+        }
+
+        // The mock may be older than the console, and lack some options.
+        var sent = JsonNode.Parse(text)!.AsObject(); // written above as an object
+        foreach (var (name, value) in JsonSerializer.SerializeToNode(released, type)!.AsObject())
+        {
+            sent.TryAdd(name, value?.DeepClone());
+        }
+
+        return sent.Deserialize(type)!; // an object is never read as null
+    }
+}
+
+/// <summary>Distributions as the configuration writes them.</summary>
+internal sealed class DistributionConverter : JsonConverter<DurationDistribution>
+{
+    public override DurationDistribution Read(
+        ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    {
+        var text = reader.GetString() ?? "";
+        return DurationText.TryParse(text, out DurationDistribution? value, out var error)
+            && value is not null
+            ? value
+            : throw new JsonException(error);
+    }
+
+    public override void Write(
+        Utf8JsonWriter writer, DurationDistribution value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(value.ToString());
+}
