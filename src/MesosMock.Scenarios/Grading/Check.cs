@@ -6,15 +6,15 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="Profile">The smallest profile that has it.</param>
 /// <param name="Story">What happens, in one sentence.</param>
 /// <param name="Steps">The steps between the first <c>steady</c> and the last.</param>
-internal sealed record Check(string Id, Profile Profile, string Story, params CheckStep[] Steps)
+internal sealed record Check(string Id, Profile Profile, string Story, CheckStep[] Steps)
 {
     public Needs Needs { get; init; } = Needs.Tasks;
 
-    /// <summary>Seconds from its last step to the end of the trouble.</summary>
-    public int TroubleSeconds { get; init; }
+    /// <summary>The time from its last step to the end of the failure.</summary>
+    public TimeSpan Trouble { get; init; }
 
-    /// <summary>Seconds that a careful framework waits on purpose before it recovers.</summary>
-    public int GraceSeconds { get; init; }
+    /// <summary>How long a careful framework waits on purpose before it recovers.</summary>
+    public TimeSpan Grace { get; init; }
 
     /// <summary>How long a correct framework may take, whatever the patience. Only the profile
     /// <c>full</c> waits for it.</summary>

@@ -66,14 +66,17 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     /// <summary>A job may be over before the trouble is, so that time is part of its limits.
     /// </summary>
-    private TimeSpan Extra => TimeSpan.FromSeconds(check.GraceSeconds
-        + (IsJob ? check.TroubleSeconds + Math.Ceiling(facts.JobTime.TotalSeconds) : 0));
+    private TimeSpan Extra => check.Grace + (IsJob
+        ? check.Trouble + TimeSpan.FromSeconds(Math.Ceiling(facts.JobTime.TotalSeconds))
+        : TimeSpan.Zero);
 
     private CheckStep[] Closing => check.Ending == Ending.Open
         ? []
         :
         [
-            new((check.TroubleSeconds > 0 && !IsJob ? $"after = '{check.TroubleSeconds}s', " : "")
+            new((check.Trouble > TimeSpan.Zero && !IsJob
+                    ? $"after = '{DurationText.Format(check.Trouble)}', "
+                    : "")
                 + "expect = 'steady', within = '{prompt}', late = '{patience}'"
                 + (MayWait ? ", otherwise = 'weak'" : "")),
         ];

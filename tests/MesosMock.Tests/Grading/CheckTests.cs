@@ -169,6 +169,23 @@ public sealed class CheckTests
     }
 
     [Fact]
+    public void The_checks_are_shown_as_the_golden_file_has_them()
+    {
+        var plan = new GradePlan(GradeCluster.Load(null, null).Settings!.Server, []);
+
+        var texts = CheckCatalogue.All.Select(check =>
+            new CheckFile(check, FrameworkFacts.Typical, plan).Show().Split("\n[cluster]")[0]);
+
+        Golden.Verify("grade-show.txt", string.Concat(texts.Select(text => $"{text}\n")));
+    }
+
+    [Fact]
+    public void Each_file_of_a_check_is_in_the_catalogue() => Assert.Equal(
+        typeof(Check).Assembly.GetManifestResourceNames()
+            .Where(name => name.StartsWith("Checks/", StringComparison.Ordinal)).Order(),
+        CheckCatalogue.All.Select(check => $"Checks/{check.Id}.toml").Order());
+
+    [Fact]
     public void Each_check_is_shown_as_a_scenario_file_without_a_mistake()
     {
         foreach (var check in CheckCatalogue.All)

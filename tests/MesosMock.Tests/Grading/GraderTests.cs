@@ -162,7 +162,7 @@ public sealed class GraderTests
     public async Task A_finding_that_comes_after_its_check_is_told_and_counts_for_no_other()
     {
         var plan = Only("stream-closed", "agent-restarts");
-        Check[] checks = [plan.Checks[0], plan.Checks[1] with { TroubleSeconds = 130 }];
+        Check[] checks = [plan.Checks[0], plan.Checks[1] with { Trouble = TimeSpan.FromSeconds(130) }];
 
         var grade = await RunAsync(new(Bug.NeverReconciles), plan with { Checks = checks });
 
