@@ -3,6 +3,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using MesosMock.Server.Control;
+using MesosMock.Simulation.Stories;
 
 namespace MesosMock.Testing;
 
@@ -10,6 +11,8 @@ namespace MesosMock.Testing;
 internal sealed class Expectations(ControlClient control, Uri url)
 {
     private static readonly TimeSpan GraceToTell = TimeSpan.FromSeconds(5);
+
+    private bool _hasBeenSteady;
 
     /// <summary>Default timeout of a wait, in real time.</summary>
     public required TimeSpan Patience { get; init; }
@@ -71,6 +74,68 @@ internal sealed class Expectations(ControlClient control, Uri url)
                 test,
                 cancellationToken).ConfigureAwait(false);
         }
+    }
+
+    /// <summary>Plays a scenario of one step, which expects <c>steady</c>.</summary>
+    /// <exception cref="ExpectationException">It did not hold in time.</exception>
+    public async Task IsSteadyAsync(
+        ScenarioRunner runner, TimeSpan? within, CancellationToken cancellationToken)
+    {
+        var test = TestRun.FindName();
+        var limit = (within ?? Patience)
+            + (_hasBeenSteady ? Steadiness.CalmTime : Steadiness.LearningTime);
+        var text = DurationText.Format(limit);
+        var scenario = ScenarioReader.Read(
+            "steady",
+            $"timeout = '{text}'\nstep = [{{ expect = 'steady', within = '{text}' }}]",
+            ScenarioOverrides.None).Scenario
+            ?? throw new ArgumentOutOfRangeException(nameof(within));
+        scenario = scenario with { Assumptions = new() { FollowsGap = true } };
+
+        // On the pool, so that the runner does not depend on the test runner's threads.
+        var result = await Task.Run(() => runner.PlayAsync(scenario, cancellationToken))
+            .ConfigureAwait(false);
+        cancellationToken.ThrowIfCancellationRequested();
+        if (result.Verdict != Verdict.Pass)
+        {
+            string[] reasons = result.Steps[0].Details is [_, _, ..] details
+                ? [.. details.Skip(1)]
+                : [result.IsDeserted ? "no framework has subscribed" : $"{result.Trouble}"];
+            throw await FailAsync(
+                new($"within {limit.TotalSeconds:0.###} s", "steady", reasons, null),
+                test,
+                cancellationToken).ConfigureAwait(false);
+        }
+
+        _hasBeenSteady = true;
+    }
+
+    /// <exception cref="ExpectationException">The linter has a finding.</exception>
+    public async Task HasNoFindingsAsync(string severity, CancellationToken cancellationToken)
+    {
+        var test = TestRun.FindName();
+        var lint = await control.GetLintAsync(
+            severity, after: Start, cancellationToken: cancellationToken).ConfigureAwait(false);
+        string[] found =
+        [
+            .. lint.Findings.Where(finding => !finding.Ignored).Select(finding =>
+                $"{finding.Severity} {finding.Rule}: {finding.Message}. {finding.Remedy}"),
+        ];
+        if (found.Length > 0)
+        {
+            throw await FailAsync(
+                new("so far", $"not lint({severity})", found, null), test, cancellationToken)
+                .ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>The failure of a scenario: its report, the journal, and how to repeat it.</summary>
+    public async Task<ExpectationException> FailAsync(string report, ulong seed)
+    {
+        var journal = await control.GetJournalAsync(limit: JournalFile.EntriesMax)
+            .ConfigureAwait(false);
+        var file = JournalFile.Write(JournalFolder, url.Port, journal);
+        return new($"{report}\njournal: {file}\nagain: {TestRun.CommandFor(Test, seed)}", journal);
     }
 
     private async Task<WaitReport> WaitAsync(

@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using System.Net;
 using MesosMock.Demo;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -25,6 +24,8 @@ public sealed class MockCluster : IAsyncDisposable
 
     private readonly MasterServer? _server;
     private readonly Expectations _expectations;
+    private ScenarioRunner? _runner;
+    private bool _hasRunner;
 
     private MockCluster(
         Uri url, MasterServer? server, ControlClient control, Expectations expectations)
@@ -84,6 +85,8 @@ public sealed class MockCluster : IAsyncDisposable
     /// <summary>Events and calls that a fault holds.</summary>
     public MessageActions Messages { get; }
 
+    internal Expectations Expectations => _expectations;
+
     private double Speed { get; init; } = 1;
 
     private ClientSetup? Setup { get; init; }
@@ -93,22 +96,29 @@ public sealed class MockCluster : IAsyncDisposable
     /// <param name="cancellationToken">Cancels the start.</param>
     /// <returns>The cluster. It accepts connections, and its agents are registered.</returns>
     /// <exception cref="ArgumentException">Resources or attributes of an agent, the selector of a
-    /// task rule, the number of masters, a credential or <c>MESOSMOCK_SEED</c> are invalid.
-    /// </exception>
+    /// task rule, the number of masters, a credential, the configuration file or
+    /// <c>MESOSMOCK_SEED</c> are invalid.</exception>
     public static async Task<MockCluster> StartAsync(
         MockClusterOptions? options = null, CancellationToken cancellationToken = default)
     {
         options ??= new();
         cancellationToken.ThrowIfCancellationRequested();
-        var test = TestRun.FindName();
-        var settings = ServerOf(options);
+        return await StartAsync(ServerOptions.Of(options), options, TestRun.FindName())
+            .ConfigureAwait(false);
+    }
+
+    /// <summary>Starts a server. Of the options, only those of expectations and logs count.
+    /// </summary>
+    internal static async Task<MockCluster> StartAsync(
+        MasterServerOptions settings, MockClusterOptions options, string? test)
+    {
         var server = await MasterServer.StartAsync(
             settings, options.Loggers ?? NullLoggerFactory.Instance, TimeProvider.System)
             .ConfigureAwait(false);
         var setup = new ClientSetup(settings, server);
         try
         {
-            return Over(server, setup, options, test);
+            return Over(server, setup, options, settings.Speed, test);
         }
         catch
         {
@@ -427,6 +437,48 @@ public sealed class MockCluster : IAsyncDisposable
         CancellationToken cancellationToken = default) =>
         _expectations.NeverHoldsAsync(expression, during, after, cancellationToken);
 
+    /// <summary>
+    /// Expects the framework that subscribed first to be <c>steady</c>, as scenarios define it
+    /// (docs/SCENARIOS.md). The first call learns how many tasks the framework keeps running, so
+    /// make it before anything breaks. It needs 10 s without a change; each later call needs 5 s.
+    /// </summary>
+    /// <param name="within">Timeout in real time, to which these 10 s or 5 s are added; null for
+    /// the cluster's default.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <exception cref="ExpectationException">The framework was not steady in time.</exception>
+    /// <exception cref="InvalidOperationException">The mock is in another process, or a scenario
+    /// runs on it.</exception>
+    public Task ExpectSteadyAsync(
+        TimeSpan? within = null, CancellationToken cancellationToken = default) =>
+        _expectations.IsSteadyAsync(
+            _runner ??= CreateRunner(new(null, null)), within, cancellationToken);
+
+    /// <summary>
+    /// Expects that the linter has found nothing so far (docs/LINT.md). Findings of ignored rules
+    /// do not count.
+    /// </summary>
+    /// <param name="severity">The mildest that counts: hint, warning or error.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    /// <exception cref="ExpectationException">The linter has such a finding.</exception>
+    /// <exception cref="ControlException">The severity is unknown, or the linter is off.
+    /// </exception>
+    public Task ExpectNoFindingsAsync(
+        string severity = "warning", CancellationToken cancellationToken = default) =>
+        _expectations.HasNoFindingsAsync(severity, cancellationToken);
+
+    /// <summary>Creates the one runner of scenarios that a mock can have.</summary>
+    internal ScenarioRunner CreateRunner(RunPlan plan)
+    {
+        if (_server is null || Setup is null || _hasRunner)
+        {
+            throw new InvalidOperationException(
+                "steady needs a cluster of MockCluster.StartAsync; in a scenario, use a step");
+        }
+
+        _hasRunner = true;
+        return new(_server, Setup, plan, TimeProvider.System);
+    }
+
     /// <summary>Creates a cluster that uses the given client.</summary>
     internal static MockCluster Over(ControlClient control, Uri url) =>
         new(url, null, control, new(control, url) { Patience = PatienceDefault });
@@ -454,7 +506,11 @@ public sealed class MockCluster : IAsyncDisposable
     }
 
     private static MockCluster Over(
-        MasterServer server, ClientSetup setup, MockClusterOptions options, string? test)
+        MasterServer server,
+        ClientSetup setup,
+        MockClusterOptions options,
+        double speed,
+        string? test)
     {
         var url = new Uri(setup.Masters[0]);
         var access = new ClientAccess
@@ -475,79 +531,14 @@ public sealed class MockCluster : IAsyncDisposable
             Test = test,
         })
         {
-            Speed = options.Speed,
+            Speed = speed,
             Setup = setup,
             Access = access,
             MasterUrls = [.. setup.Masters.Select(master => new Uri(master))],
         };
     }
 
-    private static MasterServerOptions ServerOf(MockClusterOptions options)
-    {
-        if (options.Credentials.Any(one => one.Key is "" || $"{one.Key}{one.Value}".Contains(':')))
-        {
-            throw new ArgumentException(
-                "Credentials: a principal must not be empty, and a master takes no colon in a "
-                    + "principal or a secret");
-        }
-
-        var isOn = options.Credentials.Count > 0;
-        return new()
-        {
-            Address = IPAddress.Loopback,
-            Port = 0,
-            Speed = options.Speed,
-            Cluster = ClusterOf(options),
-            Tls = new()
-            {
-                IsEnabled = options.Tls || options.RequireClientCertificate,
-                RequiresClientCertificate = options.RequireClientCertificate,
-            },
-            Authentication = new()
-            {
-                AuthenticatesFrameworks = isOn,
-                AuthenticatesReadWrite = isOn,
-                AuthenticatesReadOnly = isOn,
-                Credentials = [.. options.Credentials],
-            },
-        };
-    }
-
-    private static ClusterOptions ClusterOf(MockClusterOptions options)
-    {
-        if (options.Masters is < 1 or > ClusterOptions.MastersMax)
-        {
-            throw new ArgumentException(
-                $"Masters must be 1 to {ClusterOptions.MastersMax}, not {options.Masters}");
-        }
-
-        var cluster = new ClusterOptions
-        {
-            Seed = options.Seed,
-            FollowerPorts = [.. Enumerable.Repeat(0, options.Masters - 1)],
-            Agents = [new() { Count = options.Agents }],
-        };
-        cluster = options.Realistic ? cluster.AsRealistic() : cluster;
-        cluster = options.Configure?.Invoke(cluster) ?? cluster;
-        foreach (var group in cluster.Agents)
-        {
-            Check(group);
-        }
-
-        foreach (var rule in cluster.TaskRules)
-        {
-            if (!Simulation.Targets.Selector.TryParse(rule.Match, out _, out var error))
-            {
-                throw new ArgumentException($"Task rule {rule.Match}: {error}");
-            }
-        }
-
-        var seed = TestRun.ReadSeed(Environment.GetEnvironmentVariable(TestRun.SeedVariable));
-        cluster = cluster with { Seed = seed ?? cluster.Seed };
-        return options.KeepTasksRunning ? cluster.KeepingTasksRunning() : cluster;
-    }
-
-    private RunningFramework Keep(RunningFramework framework)
+    internal RunningFramework Keep(RunningFramework framework)
     {
         _expectations.Frameworks.Enqueue(framework);
         return framework;
@@ -556,13 +547,4 @@ public sealed class MockCluster : IAsyncDisposable
     private static string Fields(params (string Name, string? Glob)[] fields) => string.Concat(
         fields.Where(field => field.Glob is not null)
             .Select(field => $", {field.Name}={field.Glob}"));
-
-    private static void Check(AgentGroupOptions group)
-    {
-        if (!ResourceText.TryParse(group.Resources, out _, out var error)
-            || !AttributeText.TryParse(group.Attributes, out _, out error))
-        {
-            throw new ArgumentException($"Agents {group.Hostname}: {error}");
-        }
-    }
 }

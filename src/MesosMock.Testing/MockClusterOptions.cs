@@ -7,6 +7,14 @@ namespace MesosMock.Testing;
 /// <summary>Options of a cluster in a test.</summary>
 public sealed record MockClusterOptions
 {
+    /// <summary>
+    /// A configuration file, as for <c>mesosmock --config</c>. The options here replace its keys
+    /// where they differ from their defaults. Its addresses, ports, output files, ZooKeeper and
+    /// <c>[control]</c> are ignored, so that tests can run in parallel.
+    /// </summary>
+    /// <value>A path, relative to the folder of the test project. Default null: no file.</value>
+    public string? ConfigFile { get; init; }
+
     /// <summary>Seed of all IDs, UUIDs and random draws.</summary>
     /// <value>
     /// 0 to 9223372036854775807. Default 1, so that a test does the same each time. The environment

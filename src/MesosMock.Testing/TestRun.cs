@@ -21,6 +21,13 @@ internal static class TestRun
     /// <summary>The nearest folder with a project file above the tests; null without one.</summary>
     public static string? ProjectFolder => field ??= FindProjectFolder();
 
+    /// <summary>The seed of <see cref="SeedVariable"/>; null without it.</summary>
+    public static ulong? Seed => ReadSeed(Environment.GetEnvironmentVariable(SeedVariable));
+
+    /// <summary>Resolves a path against the folder of the test project.</summary>
+    public static string PathOf(string path) =>
+        Path.GetFullPath(path, ProjectFolder ?? Environment.CurrentDirectory);
+
     /// <summary>The seed that a text of <see cref="SeedVariable"/> gives; null for none.</summary>
     /// <exception cref="ArgumentException">The text is no seed.</exception>
     public static ulong? ReadSeed(string? text) =>

@@ -11,6 +11,10 @@ internal sealed record Assumptions
     /// <summary>Whether <c>steady</c> forgets what an earlier scenario has learned.</summary>
     public bool LearnsAnew { get; init; }
 
+    /// <summary>Whether the cluster may have changed, unobserved, since the last scenario.
+    /// </summary>
+    public bool FollowsGap { get; init; }
+
     /// <summary>The level that it must reach while it is learned; null for any.</summary>
     public int? Level { get; init; }
 

@@ -78,7 +78,7 @@ internal static class ScenarioReader
                 File = path,
                 Name = name,
                 Timeout = timeout,
-                Server = Confine(cluster.Settings.Server),
+                Server = Prepare(cluster.Settings.Server),
                 Variables = file.Variables,
                 Steps = all,
                 NeedsProcess = steps.NeedsProcess,
@@ -90,7 +90,11 @@ internal static class ScenarioReader
         };
     }
 
-    /// <summary>Takes over only what stays within the mock.</summary>
+    /// <summary>The mock of a scenario: it is confined, and its tasks keep running.</summary>
+    public static MasterServerOptions Prepare(MasterServerOptions server) =>
+        Confine(server with { Cluster = server.Cluster.KeepingTasksRunning() });
+
+    /// <summary>Drops the settings that reach outside the mock: addresses and files.</summary>
     public static MasterServerOptions Confine(MasterServerOptions server) => server with
     {
         Address = IPAddress.Loopback,
@@ -101,7 +105,7 @@ internal static class ScenarioReader
         JournalFile = null,
         ZooKeeper = null,
         Tls = server.Tls with { AuthorityFile = null },
-        Cluster = server.Cluster.KeepingTasksRunning() with
+        Cluster = server.Cluster with
         {
             Ip = $"{IPAddress.Loopback}",
             Hostname = new ClusterOptions().Hostname,

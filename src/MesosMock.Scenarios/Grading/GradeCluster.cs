@@ -56,7 +56,7 @@ internal static class GradeCluster
     public static MasterServerOptions Calm(MasterServerOptions server)
     {
         var (cluster, tasks) = (server.Cluster, server.Cluster.TaskState);
-        return ScenarioReader.Confine(server with
+        return ScenarioReader.Prepare(server with
         {
             Speed = 1,
             Cluster = cluster with

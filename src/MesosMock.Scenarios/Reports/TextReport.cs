@@ -15,7 +15,7 @@ internal static class TextReport
 
     /// <summary>All that is to say at the end of a scenario.</summary>
     /// <param name="result">What came of it.</param>
-    /// <param name="again">The words of the command that repeats it.</param>
+    /// <param name="again">The words of the command that repeats it; empty for none.</param>
     public static IEnumerable<string> End(ScenarioResult result, IReadOnlyList<string> again)
     {
         var lines = new List<string>();
@@ -36,7 +36,7 @@ internal static class TextReport
         var output = OutputOf(result.Framework.ExitCode, result.Output);
         if (result.Verdict != Verdict.Pass)
         {
-            lines.AddRange([.. output, "", .. Again("", again)]);
+            lines.AddRange([.. output, "", .. again.Count > 0 ? Again("", again) : []]);
         }
         else if (result.Framework.ExitCode is not (null or 0))
         {

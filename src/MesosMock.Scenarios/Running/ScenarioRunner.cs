@@ -55,7 +55,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     private TimeSpan _standstill;
     private HashSet<string> _failedBeforeStandstill = [];
 
-    private ScenarioRunner(MasterServer server, ClientSetup setup, RunPlan plan, TimeProvider time)
+    /// <summary>Uses a mock that the caller has started, and that the caller ends.</summary>
+    public ScenarioRunner(MasterServer server, ClientSetup setup, RunPlan plan, TimeProvider time)
     {
         _setup = setup;
         (_server, _plan, _time, _start) = (server, plan, time, time.GetTimestamp());
@@ -67,13 +68,16 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
 
     public int? ExitCode => _framework?.ExitCode;
 
-    public TimeSpan? Patience => _plan.Command is null ? _plan.PatienceByHand : SubscribeTime;
+    public TimeSpan? Patience =>
+        _plan is { Command: null, StartFramework: null } ? _plan.PatienceByHand : SubscribeTime;
 
     public IPEndPoint EndPoint => _server.EndPoint;
 
     public IEnumerable<int> FollowerPorts => _server.EndPoints.Skip(1).Select(one => one.Port);
 
     private RefusalLog? Refusals { get; init; }
+
+    private bool OwnsServer { get; init; }
 
     private FrameworkSettings Told => _setup.ForFrameworks();
 
@@ -94,7 +98,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         };
         var refusals = new RefusalLog();
         var server = await MasterServer.StartAsync(options, refusals, time);
-        return new(server, new(options, server), plan, time) { Refusals = refusals };
+        return new(server, new(options, server), plan, time)
+        {
+            Refusals = refusals,
+            OwnsServer = true,
+        };
     }
 
     public async Task<ScenarioResult> PlayAsync(
@@ -137,8 +145,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         // While the mock is there, so that the framework can take its leave.
         await Task.WhenAll(_workers.Keys.Where(TryTake).Cast<IFrameworkProcess?>().Append(_framework)
             .OfType<IFrameworkProcess>().Select(child => child.DisposeAsync().AsTask()));
-        await _server.DisposeAsync();
-        _setup.Dispose();
+        if (OwnsServer)
+        {
+            await _server.DisposeAsync();
+            _setup.Dispose();
+        }
     }
 
     public void Invite() => _errands.Enqueue(() =>
@@ -221,15 +232,14 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
 
     private void StartFramework()
     {
-        if (_plan.Command is { } words)
-        {
-            _framework = new ChildProcess(
+        _framework = _plan.Command is { } words
+            ? new ChildProcess(
                 ProgramStart.Of([.. words.Select(Told.FillWithAddress)]),
                 Told,
                 _time,
-                new() { OnOutput = (text, _) => _plan.OnOutput?.Invoke(text) });
-            IsStarted = true;
-        }
+                new() { OnOutput = (text, _) => _plan.OnOutput?.Invoke(text) })
+            : _plan.StartFramework?.Invoke();
+        IsStarted |= _framework is not null;
     }
 
     private Task<Deed> Restart()
@@ -258,6 +268,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
 
     private async Task<Deed> WorkAsync()
     {
+        if (_plan.GiveWork is { } give)
+        {
+            return new(null, await give());
+        }
+
         if (_plan.Work is not { } line)
         {
             return new(null, "work needs --work CMD");
@@ -300,6 +315,12 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
 /// <param name="Work">The shell command for <c>do = "work"</c>; null for none.</param>
 internal sealed record RunPlan(IReadOnlyList<string>? Command, string? Work)
 {
+    /// <summary>Starts the framework where there is no command; null if a person does.</summary>
+    public Func<IFrameworkProcess>? StartFramework { get; init; }
+
+    /// <summary>Replaces <see cref="Work"/>. It returns why it failed, or null.</summary>
+    public Func<Task<string?>>? GiveWork { get; init; }
+
     /// <summary>How long somebody may take to start the framework; null for no limit.</summary>
     public TimeSpan? PatienceByHand { get; init; }
 

@@ -83,6 +83,12 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     {
         (Assumptions, _simulator) = (assumptions, simulator);
         _recorder = new(simulator.Now, keepsFinished: assumptions.Kind == FrameworkKind.Batch);
+        if (assumptions.FollowsGap)
+        {
+            // The next look finds a change, so the calm time starts again.
+            _running = (-1, 0);
+        }
+
         if (assumptions.LearnsAnew)
         {
             (Level, KnownWork, _isDisturbed) = (null, null, false);

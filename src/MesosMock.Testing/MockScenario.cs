@@ -1,0 +1,148 @@
+using System.Collections.ObjectModel;
+using MesosMock.Scenarios.Reports;
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Testing;
+
+/// <summary>Runs a scenario file (docs/SCENARIOS.md) as a test, on a cluster of its own.</summary>
+/// <example>
+/// <code>
+/// await MockScenario.RunAsync(
+///     "agent-dies.toml", cluster => cluster.StartFramework("./scheduler", "{url}"));
+/// </code>
+/// </example>
+public static class MockScenario
+{
+    /// <summary>Runs a scenario against a framework that the cluster starts.</summary>
+    /// <param name="file">The file, relative to the folder of the test project.</param>
+    /// <param name="startFramework">Starts the framework; a step <c>restart</c> calls it again.
+    /// </param>
+    /// <param name="options">Variables, seed and work; null for the defaults.</param>
+    /// <param name="cancellationToken">Ends the scenario.</param>
+    /// <returns>The report, as <c>mesosmock scenario run</c> prints it.</returns>
+    /// <exception cref="ArgumentException">The file cannot be read or has mistakes.</exception>
+    /// <exception cref="ExpectationException">A step failed or could not be run.</exception>
+    public static async Task<string> RunAsync(
+        string file,
+        Func<MockCluster, RunningFramework> startFramework,
+        MockScenarioOptions? options = null,
+        CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(startFramework);
+        options ??= new();
+        var scenario = Load(file, options);
+        var cluster = await MockCluster.StartAsync(
+            ServerOptions.WithOpenControl(scenario.Server),
+            new() { JournalFolder = options.JournalFolder, Loggers = options.Loggers },
+            TestRun.FindName()).ConfigureAwait(false);
+        await using (cluster.ConfigureAwait(false))
+        {
+            var lines = TextReport.Begin(scenario).ToList();
+            var runner = cluster.CreateRunner(new(null, null)
+            {
+                StartFramework = () => startFramework(cluster),
+                GiveWork = options.Work is { } work ? () => TryAsync(() => work(cluster)) : null,
+                OnStep = step => lines.AddRange(TextReport.Progress(step)),
+            });
+
+            // On the pool, so that the runner does not depend on the test runner's threads.
+            var result = await Task.Run(() => runner.PlayAsync(scenario, cancellationToken))
+                .ConfigureAwait(false);
+            cancellationToken.ThrowIfCancellationRequested();
+            var report = string.Join('\n', [.. lines, .. TextReport.End(result, [])]);
+            return result.Verdict is Verdict.Fail or Verdict.Broken
+                || (result.Verdict == Verdict.Weak && options.FailOnWeak)
+                ? throw await cluster.Expectations.FailAsync(report, scenario.Server.Cluster.Seed)
+                    .ConfigureAwait(false)
+                : report;
+        }
+    }
+
+    /// <summary>Runs a scenario against a scheduler in this process.</summary>
+    /// <param name="file">The file, relative to the folder of the test project.</param>
+    /// <param name="runScheduler">Runs the scheduler until its token is cancelled, which happens at
+    /// the end and for a step <c>restart</c>. An exception counts as exit code 1.</param>
+    /// <param name="options">Variables, seed and work; null for the defaults.</param>
+    /// <param name="cancellationToken">Ends the scenario.</param>
+    /// <returns>The report, as <c>mesosmock scenario run</c> prints it.</returns>
+    /// <exception cref="ArgumentException">The file cannot be read or has mistakes.</exception>
+    /// <exception cref="ExpectationException">A step failed or could not be run.</exception>
+    public static Task<string> RunAsync(
+        string file,
+        Func<MockCluster, CancellationToken, Task> runScheduler,
+        MockScenarioOptions? options = null,
+        CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(runScheduler);
+        return RunAsync(
+            file,
+            cluster => cluster.Keep(new("scheduler", (_, token) => runScheduler(cluster, token))),
+            options,
+            cancellationToken);
+    }
+
+    private static Scenario Load(string file, MockScenarioOptions options)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(file);
+        var loaded = ScenarioReader.Load(
+            TestRun.PathOf(file), new(options.Variables, (long?)(TestRun.Seed ?? options.Seed)));
+        if (loaded.Scenario is not { } scenario)
+        {
+            throw new ArgumentException(string.Join(Environment.NewLine, loaded.Problems));
+        }
+
+        if (options.Variables.Keys.Except(loaded.Variables).FirstOrDefault() is { } name)
+        {
+            throw new ArgumentException(
+                $"{file} has no variable \"{name}\"{NearestName.Suggest(name, loaded.Variables)}");
+        }
+
+        return scenario.NeedsWork && options.Work is null
+            ? throw new ArgumentException($"{file}: do = \"work\" needs the option Work")
+            : scenario;
+    }
+
+    /// <returns>Why the work failed; null if it did not.</returns>
+    private static async Task<string?> TryAsync(Func<Task> work)
+    {
+        try
+        {
+            await work().ConfigureAwait(false);
+            return null;
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            // The code is the user's, and the report shows its error at the step.
+            return $"Work threw {error.GetType().Name}: {error.Message}";
+        }
+    }
+}
+
+/// <summary>Options of a scenario in a test. The scenario file describes the cluster.</summary>
+public sealed record MockScenarioOptions
+{
+    /// <summary>Replaces values of the file's <c>[variables]</c>, as <c>--set</c> does.</summary>
+    /// <value>Default none.</value>
+    public IReadOnlyDictionary<string, string> Variables { get; init; } =
+        ReadOnlyDictionary<string, string>.Empty;
+
+    /// <summary>Replaces the file's seed. <c>MESOSMOCK_SEED</c> replaces both.</summary>
+    /// <value>0 to 9223372036854775807. Default null: the file's seed, or 1.</value>
+    public ulong? Seed { get; init; }
+
+    /// <summary>Gives the framework work, for a step <c>do = "work"</c>.</summary>
+    /// <value>Default null: the file must have no such step.</value>
+    public Func<MockCluster, Task>? Work { get; init; }
+
+    /// <summary>Whether the verdict <c>weak</c> fails the test, too.</summary>
+    /// <value>Default false.</value>
+    public bool FailOnWeak { get; init; }
+
+    /// <summary>Folder for the journal of a failed scenario.</summary>
+    /// <value>Default null: the system's temporary folder.</value>
+    public string? JournalFolder { get; init; }
+
+    /// <summary>Logger factory for the mock.</summary>
+    /// <value>Default null: no logs.</value>
+    public ILoggerFactory? Loggers { get; init; }
+}

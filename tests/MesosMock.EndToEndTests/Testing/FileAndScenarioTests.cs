@@ -1,0 +1,175 @@
+using MesosMock.Testing;
+using TaskState = MesosMock.Testing.TaskState;
+
+namespace MesosMock.EndToEndTests.Testing;
+
+/// <summary>Configuration files, scenario files, steady and findings in the test library.</summary>
+public sealed class FileAndScenarioTests : IDisposable
+{
+    private const string Runs = "count(task(state=RUNNING)) == 3";
+
+    private readonly TemporaryFolder _folder = new();
+
+    private MockScenarioOptions Options => new() { JournalFolder = _folder.Path };
+
+    [Fact]
+    public async Task A_file_describes_the_cluster_but_not_its_address()
+    {
+        var file = Write("""
+            seed = 7
+            port = 1
+            control.token = "secret"
+            [[agents]]
+            count = 3
+            hostname = "big-{n}"
+            """);
+
+        await using var cluster = await MockCluster.StartAsync(new() { ConfigFile = file });
+
+        var state = await cluster.GetStateAsync();
+        Assert.Equal(7UL, state.Seed);
+        Assert.Equal(["big-0", "big-1", "big-2"], state.Agents.Select(agent => agent.Hostname));
+    }
+
+    [Fact]
+    public async Task Options_that_are_set_replace_the_keys_of_the_file()
+    {
+        var file = Write("seed = 7\nspeed = 4\nmesos.agent_count = 5");
+
+        await using var cluster =
+            await MockCluster.StartAsync(new() { ConfigFile = file, Seed = 9, Agents = 1 });
+
+        var state = await cluster.GetStateAsync();
+        Assert.Equal((9UL, 1, 4.0), (state.Seed, state.Agents.Count, state.Clock.Speed));
+    }
+
+    [Fact]
+    public async Task A_mistake_in_the_file_is_named_with_its_line()
+    {
+        var file = Write("[lint]\nignor = []");
+
+        var error = await Assert.ThrowsAsync<ArgumentException>(
+            () => MockCluster.StartAsync(new() { ConfigFile = file }));
+
+        Assert.StartsWith($"{file}:2:1: lint.ignor: is unknown", error.Message);
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("lint.ignore = ['*']", false)]
+    public async Task A_finding_fails_the_expectation_unless_it_is_ignored(string keys, bool fails)
+    {
+        await using var cluster = await StartAsync(keys);
+        await cluster.ExpectNoFindingsAsync("hint");
+        await RawConnection.AskAsync(
+            cluster.Url.Port, "POST", Subscriber.Path, """{"type":"KILL"}""", Subscriber.Json);
+
+        var error = await Record.ExceptionAsync(() => cluster.ExpectNoFindingsAsync());
+
+        Assert.Equal(fails, error is not null);
+        Assert.True(error is null || error.Message.Contains("error CALL-"), error?.Message);
+    }
+
+    [Fact]
+    public async Task Steady_learns_the_tasks_and_then_misses_those_that_are_gone()
+    {
+        await using var cluster = await StartAsync("speed = 5");
+        cluster.StartDemoFramework();
+        await cluster.ExpectSteadyAsync();
+        await cluster.Agents().DeactivateAsync();
+        await cluster.Tasks("web-1*").ForceAsync(TaskState.Failed);
+
+        var error = await Assert.ThrowsAsync<ExpectationException>(
+            () => cluster.ExpectSteadyAsync(TimeSpan.Zero));
+
+        Assert.Contains("2 tasks running, not 3", error.Message);
+    }
+
+    [Fact]
+    public async Task A_scenario_restarts_a_scheduler_of_this_process_and_gives_it_work()
+    {
+        var (starts, works) = (0, 0);
+        var file = Write($$"""
+            cluster.speed = 5
+            variables.limit = "0s"
+            step = [
+              { wait = "{{Runs}}", within = "{limit}" },
+              { do = ["work", "restart"] },
+              { expect = "event(SUBSCRIBED)", within = "{limit}" },
+            ]
+            """);
+
+        var report = await MockScenario.RunAsync(
+            file,
+            (cluster, token) =>
+            {
+                starts++;
+                return new DemoFramework(new()
+                {
+                    Master = cluster.Url,
+                    Services = ["a", "b", "c"],
+                    BatchSlots = 0,
+                }).RunAsync(token);
+            },
+            Options with
+            {
+                Variables = new Dictionary<string, string> { ["limit"] = "5m" },
+                Work = _ => Task.FromResult(works++),
+            });
+
+        Assert.Equal((2, 1), (starts, works));
+        Assert.Contains(": pass after ", report);
+    }
+
+    [Fact]
+    public async Task A_failed_step_fails_the_test_with_its_line_and_the_journal()
+    {
+        var file = Write("step = [\n{ expect = 'count(agent(*)) == 9', within = '0s' }]");
+
+        var error = await Assert.ThrowsAsync<ExpectationException>(
+            () => MockScenario.RunAsync(file, cluster => cluster.StartDemoFramework(), Options));
+
+        Assert.Contains(":2: step 1:", error.Message);
+        Assert.Contains($"{nameof(FileAndScenarioTests)}.A_failed_step", error.Message);
+        Assert.Contains(error.Journal, entry => entry.Type == "SUBSCRIBE");
+    }
+
+    [Fact]
+    public async Task A_scheduler_that_throws_fails_the_test_with_its_exception()
+    {
+        var file = Write($"step = [{{ wait = '{Runs}' }}]");
+
+        var error = await Assert.ThrowsAsync<ExpectationException>(() => MockScenario.RunAsync(
+            file, (_, _) => throw new InvalidOperationException("no master"), Options));
+
+        Assert.Contains("InvalidOperationException: no master", error.Message);
+    }
+
+    [Theory]
+    [InlineData("step = [{ wiat = 'steady' }]", "did you mean \"wait\"?")]
+    [InlineData("step = [{ do = 'work' }]", "needs the option Work")]
+    public async Task A_scenario_that_cannot_run_is_refused(string text, string expected)
+    {
+        var error = await Assert.ThrowsAsync<ArgumentException>(
+            () => MockScenario.RunAsync(Write(text), cluster => cluster.StartDemoFramework()));
+
+        Assert.Contains(expected, error.Message);
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private Task<MockCluster> StartAsync(string keys) => MockCluster.StartAsync(new()
+    {
+        ConfigFile = Write(keys),
+        KeepTasksRunning = true,
+        Patience = Patience.Max,
+        JournalFolder = _folder.Path,
+    });
+
+    private string Write(string text)
+    {
+        var path = _folder.PathOf("a.toml");
+        File.WriteAllText(path, text);
+        return path;
+    }
+}
