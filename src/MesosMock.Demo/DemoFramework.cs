@@ -79,7 +79,8 @@ public sealed class DemoFramework
 
     // Streams stay open; calls have a timeout of their own.
     private HttpClient CreateClient() => _handler is null
-        ? _options.Access.CreateClient(_options.Master, one => one.AllowAutoRedirect = false)
+        ? _options.Access.CreateClient(
+            _options.Master, handler => handler.AllowAutoRedirect = false)
         : new(new AccessHandler(_options.Access, _handler), disposeHandler: false)
         {
             Timeout = Timeout.InfiniteTimeSpan,

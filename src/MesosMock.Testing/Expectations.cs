@@ -100,7 +100,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
         {
             string[] reasons = result.Steps[0].Details is [_, _, ..] details
                 ? [.. details.Skip(1)]
-                : [result.IsDeserted ? "no framework has subscribed" : $"{result.Trouble}"];
+                : [result.HasNoFramework ? "no framework has subscribed" : $"{result.AbortReason}"];
             throw await FailAsync(
                 new($"within {limit.TotalSeconds:0.###} s", "steady", reasons, null),
                 test,
@@ -175,7 +175,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
         failed = failed with
         {
             After = failed.After ?? Start,
-            Started = [.. Frameworks.Select(one => ($"{one.Name} {one.Status}", one.Output))],
+            Started = [.. Frameworks.Select(item => ($"{item.Name} {item.Status}", item.Output))],
             Repeat = Broken is null
                 ? [command, $"after a new start of the mock with --seed {state.Seed}"]
                 : [command],
@@ -213,14 +213,15 @@ internal static class FailureReport
             Address = url.Authority,
             Seed = state.Seed,
             Clock = (state.Clock.Now, state.Clock.Speed, state.Clock.Paused),
-            Frameworks = state.Frameworks.Select(one => (one.Name, one.State)),
-            Agents = state.Agents.Select(one => (one.State, one.Partitioned)),
+            Frameworks = state.Frameworks.Select(item => (item.Name, item.State)),
+            Agents = state.Agents.Select(item => (item.State, item.Partitioned)),
             Tasks = [.. state.Tasks.Select(
-                one => (one.Id, EnumNames<TaskState>.Name(one.State), one.AgentId))],
-            Faults = [.. state.Faults.Select(one => (one.Number, one.Fault, one.State, one.Fired))],
-            Waits = state.Waits.Select(one => one.Text),
+                item => (item.Id, EnumNames<TaskState>.Name(item.State), item.AgentId))],
+            Faults =
+                [.. state.Faults.Select(item => (item.Number, item.Fault, item.State, item.Fired))],
+            Waits = state.Waits.Select(item => item.Text),
             Journal = journal.Select(
-                one => new ReportedEntry(one.Sequence, one.Time, one.Kind, () => one.Text)),
+                item => new ReportedEntry(item.Sequence, item.Time, item.Kind, () => item.Text)),
         });
 }
 

@@ -491,7 +491,8 @@ public sealed class MockCluster : IAsyncDisposable
     {
         try
         {
-            await Task.WhenAll(_expectations.Frameworks.Select(one => one.DisposeAsync().AsTask()))
+            await Task.WhenAll(
+                _expectations.Frameworks.Select(started => started.DisposeAsync().AsTask()))
                 .ConfigureAwait(false);
         }
         finally

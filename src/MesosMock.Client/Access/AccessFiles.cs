@@ -97,7 +97,7 @@ internal static class AccessFiles
         if (!text.StartsWith('{'))
         {
             var line = text.Split(['\r', '\n'], StringSplitOptions.TrimEntries)
-                .FirstOrDefault(one => one is [not '#', ..], "");
+                .FirstOrDefault(text => text is [not '#', ..], "");
             var words = line.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
             return (words.Length == 1 ? words[0].Split(':', 2) : words) is [var name, var secret]
                 ? (name, secret)
@@ -169,9 +169,9 @@ internal static class AccessFiles
     {
         using var reader = new StreamReader(path);
         var text = new StringBuilder();
-        while (text.Length < LettersMax && reader.Read() is >= 0 and var letter)
+        while (text.Length < LettersMax && reader.Read() is >= 0 and var character)
         {
-            text.Append((char)letter);
+            text.Append((char)character);
         }
 
         return reader.BaseStream.CanSeek ? $"{text}" : Pipes.GetOrAdd(path, $"{text}");

@@ -129,7 +129,7 @@ internal sealed class AccessHandler : DelegatingHandler
         if (_authorities is { } authorities)
         {
             isPinned = authorities.Any(
-                one => one.RawDataMemory.Span.SequenceEqual(certificate.RawDataMemory.Span));
+                known => known.RawDataMemory.Span.SequenceEqual(certificate.RawDataMemory.Span));
             chain.ChainPolicy.CustomTrustStore.AddRange(authorities);
             errors = chain.Build(certificate)
                 ? errors & ~SslPolicyErrors.RemoteCertificateChainErrors
@@ -146,7 +146,7 @@ internal sealed class AccessHandler : DelegatingHandler
         X509Certificate2 certificate, X509Chain chain, SslPolicyErrors errors, bool isPinned)
     {
         var flaws = chain.ChainStatus.Aggregate(
-            X509ChainStatusFlags.NoError, (all, one) => all | one.Status);
+            X509ChainStatusFlags.NoError, (all, element) => all | element.Status);
         var caFile = _access.NameOf(nameof(ClientAccess.CaFile));
         if (!isPinned && errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors)
             && flaws != X509ChainStatusFlags.NotTimeValid)

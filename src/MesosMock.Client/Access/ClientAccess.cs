@@ -133,7 +133,7 @@ public sealed record ClientAccess
     {
         ArgumentNullException.ThrowIfNull(response);
         var server = response.RequestMessage?.RequestUri?.GetLeftPart(UriPartial.Authority);
-        var takesBasic = response.Headers.WwwAuthenticate.Any(one => one.Scheme == "Basic");
+        var takesBasic = response.Headers.WwwAuthenticate.Any(header => header.Scheme == "Basic");
         var (credential, token) = (NameOf(nameof(Credential)), NameOf(nameof(Token)));
         return (Token, Credential) switch
         {
@@ -156,7 +156,7 @@ public sealed record ClientAccess
     {
         if (Token is [_, ..])
         {
-            return Token.All(letter => letter is > ' ' and <= '~')
+            return Token.All(character => character is > ' ' and <= '~')
                 ? new("Bearer", Token)
                 : throw new ArgumentException("the token has a character that no header takes; "
                     + "use visible ASCII without spaces");

@@ -70,7 +70,8 @@ internal static partial class AclsText
         escape => escape.Value[1] switch
         {
             _ when escape.Groups["octal"].Captures is { Count: > 0 } bytes =>
-                Encoding.UTF8.GetString([.. bytes.Select(one => Convert.ToByte(one.Value, 8))]),
+                Encoding.UTF8.GetString(
+                    [.. bytes.Select(escape => Convert.ToByte(escape.Value, 8))]),
             'n' => "\n",
             'r' => "\r",
             't' => "\t",

@@ -54,7 +54,7 @@ internal static class ImportedConfiguration
         return text.ToString();
     }
 
-    private static bool IsPrinted(char letter) => !char.IsControl(letter);
+    private static bool IsPrinted(char character) => !char.IsControl(character);
 
     /// <summary>Writes names or addresses on several lines; none has a character to escape.
     /// </summary>

@@ -151,13 +151,13 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
         var pairs = attributes.ValueKind switch
         {
             JsonValueKind.Object =>
-                attributes.EnumerateObject().Select(one => (one.Name, one.Value)),
+                attributes.EnumerateObject().Select(item => (item.Name, item.Value)),
             JsonValueKind.Array => attributes.EnumerateArray()
-                .Select(one => (Name: one.Find("name")?.Text() ?? "", Value: ValueOf(one))),
+                .Select(item => (Name: item.Find("name")?.Text() ?? "", Value: ValueOf(item))),
             _ => [],
         };
         return string.Join(
-            ';', pairs.Select(one => $"{one.Name}:{TextOf(one.Value)}").Where(IsAttribute));
+            ';', pairs.Select(item => $"{item.Name}:{TextOf(item.Value)}").Where(IsAttribute));
     }
 
     private bool IsAttribute(string text)

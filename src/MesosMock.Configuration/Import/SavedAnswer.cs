@@ -114,7 +114,7 @@ internal static partial class SavedAnswer
 
         var first = text.Split('\n')[0].Trim();
         return text.StartsWith("PK", StringComparison.Ordinal) ? "is a ZIP archive; unpack it first"
-            : first.Any(letter => char.IsControl(letter) || letter == '\uFFFD')
+            : first.Any(character => char.IsControl(character) || character == '\uFFFD')
                 ? "is no text; ask for JSON with the header Accept: application/json"
             : $"is not JSON but begins with \"{Short(first)}\"";
     }

@@ -38,7 +38,7 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
             : agent.Find("agent_info")?.Find("resources") is { } given ? Read(given)
             : Sums(agent);
         var read = ResourceSet.FromWire(
-            [.. all.Select(one => Simplify(one, isForRun && hasId)).OfType<Resource>()]);
+            [.. all.Select(item => Simplify(item, isForRun && hasId)).OfType<Resource>()]);
         var kept = CheckpointedResources.Of(read);
         return (Write(read.Subtract(kept).Add(CheckpointedResources.SourceOf(kept))), kept);
     }
@@ -51,12 +51,12 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
         _noted.Clear();
         var all = resources.ValueKind == JsonValueKind.Array
             ? Read(resources)
-            : resources.MembersOf().SelectMany(one => Sum(one.Name, "*", one.Value));
+            : resources.MembersOf().SelectMany(item => Sum(item.Name, "*", item.Value));
         var allocation = new ResourceAllocationInfo { Role = role ?? "*" };
         return
         [
-            .. all.Select(one => Simplify(one, isForRun) is { } simple
-                ? simple with { AllocationInfo = one.AllocationInfo ?? allocation }
+            .. all.Select(item => Simplify(item, isForRun) is { } simple
+                ? simple with { AllocationInfo = item.AllocationInfo ?? allocation }
                 : null).OfType<Resource>(),
         ];
     }
@@ -91,15 +91,15 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
     {
         var isByRole = agent.Find("unreserved_resources") is not null;
         var free = MembersOf(agent, isByRole ? "unreserved_resources" : "resources")
-            .Select(one => (one.Name, Role: "*", one.Value));
+            .Select(item => (item.Name, Role: "*", item.Value));
         var full = isByRole ? ReadReserved(agent) : [];
         var reserved = !isByRole || full.Count > 0
             ? []
             : MembersOf(agent, "reserved_resources").SelectMany(role => role.Value.MembersOf()
-                .Select(one => (one.Name, Role: role.Name, one.Value)));
+                .Select(item => (item.Name, Role: role.Name, item.Value)));
         return
         [
-            .. free.Concat(reserved).SelectMany(one => Sum(one.Name, one.Role, one.Value)),
+            .. free.Concat(reserved).SelectMany(item => Sum(item.Name, item.Role, item.Value)),
             .. full,
         ];
     }
@@ -147,7 +147,7 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
 
         var role = resource.Reservations is { Count: > 0 } all ? all[^1].Role : resource.Role;
         if (resource.Reservation is not null || resource.Reservations.Any(
-            one => one.Type == ResourceReservationInfoType.Dynamic))
+            reservation => reservation.Type == ResourceReservationInfoType.Dynamic))
         {
             Note("dynamic reservations made static, for the same role");
         }
@@ -175,22 +175,22 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
         Resource[] wire =
         [
             .. resources.ToWire(new(null, HasRefinement: false))
-                .OrderBy(one => RankOf(one.Name))
-                .ThenBy(one => one.Name, StringComparer.Ordinal)
-                .ThenBy(one => one.Role, StringComparer.Ordinal),
+                .OrderBy(item => RankOf(item.Name))
+                .ThenBy(item => item.Name, StringComparer.Ordinal)
+                .ThenBy(item => item.Role, StringComparer.Ordinal),
         ];
-        if (wire.Any(one => one.Disk is not null))
+        if (wire.Any(item => item.Disk is not null))
         {
             return ResourceText.Write(wire);
         }
 
-        var named = wire.Select(one => one.Name).ToHashSet();
-        return string.Join(';', wire.Select(one => ResourceText.Write([one])).Concat(
-            Expected.Where(one => !named.Contains(one.Name)).Select(one => one.None)));
+        var named = wire.Select(item => item.Name).ToHashSet();
+        return string.Join(';', wire.Select(item => ResourceText.Write([item])).Concat(
+            Expected.Where(item => !named.Contains(item.Name)).Select(item => item.None)));
     }
 
     private static int RankOf(string name) =>
-        Array.FindIndex(Expected, one => one.Name == name) is >= 0 and var rank
+        Array.FindIndex(Expected, item => item.Name == name) is >= 0 and var rank
             ? rank
             : Expected.Length;
 }

@@ -117,7 +117,7 @@ internal sealed class SavedStateReader
         Notes.Add(
             "agent",
             "another version there, that of the master here",
-            _agents.Versions.Count(one => one != version));
+            _agents.Versions.Count(other => other != version));
         if (_state.Domain.Region is null && _state.Agents.Exists(agent => agent.Region is not null))
         {
             Notes.Add("the file lacks the master's region, so no agent counts as remote; set "

@@ -47,12 +47,12 @@ internal static class AuthorizationReader
     private static string? Check(SectionReader section, string text, string place)
     {
         var read = new AclReader(text);
-        foreach (var problem in read.Problems.OrderBy(one => one.Line))
+        foreach (var problem in read.Problems.OrderBy(note => note.Line))
         {
             section.Problem(Acls, $"{place}{problem.Line}: {problem.Text}");
         }
 
-        foreach (var warning in read.Warnings.OrderBy(one => one.Line))
+        foreach (var warning in read.Warnings.OrderBy(note => note.Line))
         {
             section.Warning(Acls, $"{place}{warning.Line}: {warning.Text}");
         }

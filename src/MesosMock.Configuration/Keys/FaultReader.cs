@@ -51,21 +51,21 @@ internal static class FaultReader
     {
         return setting switch
         {
-            FaultSetting<bool> one => Set(one, OptionTypes.Boolean),
-            FaultSetting<double> one => Set(one, OptionTypes.Ratio),
-            FaultSetting<int> one => Set(one, OptionTypes.Integer(0, int.MaxValue)),
-            FaultSetting<int?> one => Set(one, Max),
-            FaultSetting<TimeSpan> one => Set(one, OptionTypes.Duration),
-            FaultSetting<TimeSpan?> { Key: "for" } one => Set(one, OptionTypes.IntervalOrOff),
-            FaultSetting<TimeSpan?> one => Set(one, OptionTypes.DurationOrOff),
-            FaultSetting<DurationDistribution?> one => Set(one, OptionTypes.DistributionOrOff),
-            FaultSetting<string> { Key: "mode" } one => Set(one, Mode),
-            FaultSetting<string> one => Set(one, Target!), // patterns do not tell string? apart
+            FaultSetting<bool> typed => Set(typed, OptionTypes.Boolean),
+            FaultSetting<double> typed => Set(typed, OptionTypes.Ratio),
+            FaultSetting<int> typed => Set(typed, OptionTypes.Integer(0, int.MaxValue)),
+            FaultSetting<int?> typed => Set(typed, Max),
+            FaultSetting<TimeSpan> typed => Set(typed, OptionTypes.Duration),
+            FaultSetting<TimeSpan?> { Key: "for" } typed => Set(typed, OptionTypes.IntervalOrOff),
+            FaultSetting<TimeSpan?> typed => Set(typed, OptionTypes.DurationOrOff),
+            FaultSetting<DurationDistribution?> typed => Set(typed, OptionTypes.DistributionOrOff),
+            FaultSetting<string> { Key: "mode" } typed => Set(typed, Mode),
+            FaultSetting<string> typed => Set(typed, Target!), // patterns do not tell string? apart
             _ => throw new InvalidOperationException($"{setting.Key} has no type in files."),
         };
 
-        FaultOptions Set<T>(FaultSetting<T> one, OptionType<T> type) =>
-            one.Set(fault, section.Read(one.Key, one.Get(fault), type));
+        FaultOptions Set<T>(FaultSetting<T> typed, OptionType<T> type) =>
+            typed.Set(fault, section.Read(typed.Key, typed.Get(fault), type));
     }
 
     /// <summary>Checks the fault against the catalogue, after its values were valid.</summary>

@@ -57,10 +57,10 @@ internal static class TomlMistakes
         IEnumerable<DiagnosticMessage> found, string text, int mark)
     {
         var end = -1;
-        var errors = found.Where(one => one.Kind == DiagnosticMessageKind.Error)
-            .Select(one => (
-                Offset: Math.Clamp(one.Span.Offset + mark, 0, text.Length), one.Message))
-            .OrderBy(one => one.Offset);
+        var errors = found.Where(error => error.Kind == DiagnosticMessageKind.Error)
+            .Select(error => (
+                Offset: Math.Clamp(error.Span.Offset + mark, 0, text.Length), error.Message))
+            .OrderBy(error => error.Offset);
         foreach (var (offset, message) in errors)
         {
             // Further errors on a line follow from the first one. Tomlyn also reports the
@@ -168,13 +168,13 @@ internal static class TomlMistakes
                 + "as in 'C:\\logs'");
         }
 
-        var letter = offset < text.Length ? text[offset] : '\n';
-        if (letter == '\u00A0')
+        var character = offset < text.Length ? text[offset] : '\n';
+        if (character == '\u00A0')
         {
             return new(offset, "this is a non-breaking space; type a plain one");
         }
 
-        if (TypographicQuotes.Contains(letter))
+        if (TypographicQuotes.Contains(character))
         {
             return Typographic(text, offset);
         }
@@ -209,10 +209,10 @@ internal static class TomlMistakes
                 offset, "a line has one key; begin a new one"),
             ['"', '[', '{', ..] or ['"', '{', ..] => new(
                 place, "the text ends at its second quote; put JSON in ''' quotes"),
-            _ when value[^1] is '"' or '\'' && value.Count(one => one == value[^1]) == 1 => new(
+            _ when value[^1] is '"' or '\'' && value.Count(sign => sign == value[^1]) == 1 => new(
                 place, $"the text has no beginning: a quote is missing before {value}"),
             _ when value.IndexOfAny(['"', '\'', '[', '{']) < 0 && place <= offset
-                && (value.Any(char.IsLetter) || value.Count(one => one == '.') > 1) =>
+                && (value.Any(char.IsLetter) || value.Count(sign => sign == '.') > 1) =>
                 new(place, $"{value} is not a value; text needs quotes: \"{value}\""),
             _ when place == offset => new(place, $"{value} is not a value"),
             _ => new(offset, $"{WordAt(text, offset)} is not expected here"),

@@ -117,7 +117,7 @@ internal sealed class MasterFinder(DemoOptions options)
             response.Dispose();
             if (target is null || way.Contains(target) || way.Count > RedirectsMax)
             {
-                var path = string.Join(" -> ", way.Select(one => one.Authority));
+                var path = string.Join(" -> ", way.Select(url => url.Authority));
                 reasons.Add(target is null
                     ? $"{path} redirects to no valid address"
                     : $"the redirects do not end: {path} -> {target.Authority}");

@@ -67,7 +67,8 @@ internal static class ChangedKeys
     }
 
     private static string[] FindIgnoredRules(LintView lint) =>
-        [.. lint.Findings.Where(one => one.IsIgnored).Select(one => one.Rule).Distinct()];
+        [.. lint.Findings.Where(finding => finding.IsIgnored).Select(finding => finding.Rule)
+            .Distinct()];
 
     private static bool IsAmong(string path, string[] starts) =>
         starts.Any(start => path.StartsWith(start, StringComparison.Ordinal));

@@ -33,13 +33,15 @@ internal sealed partial class LastingNames
     {
         _view = view;
         _frameworks = [.. view.Frameworks.Concat(view.CompletedFrameworks)];
-        _tested = _frameworks.Where(one => !one.IsPhantom)
-            .OrderBy(one => one.UnregisteredAt < first.Time || one.DisconnectedAt < first.Time)
-            .ThenBy(one => one.RegisteredAt).FirstOrDefault();
+        _tested = _frameworks.Where(known => !known.IsPhantom)
+            .OrderBy(known => known.UnregisteredAt < first.Time
+                || known.DisconnectedAt < first.Time)
+            .ThenBy(known => known.RegisteredAt).FirstOrDefault();
         TaskView[] tasks =
         [
             .. _frameworks.SelectMany(
-                    one => one.Tasks.Concat(one.UnreachableTasks).Concat(one.CompletedTasks))
+                    known =>
+                        known.Tasks.Concat(known.UnreachableTasks).Concat(known.CompletedTasks))
                 .Concat(view.AwaitedAgents.SelectMany(agent => agent.Tasks))
                 .DistinctBy(task => (task.FrameworkId, task.Id, task.LaunchedAt))
                 .OrderBy(task => task.LaunchedAt),
@@ -68,7 +70,8 @@ internal sealed partial class LastingNames
     {
         var parsed = step.Action.Parsed;
         var found = new Targets(step);
-        string[] selectors = [.. parsed.Selectors.Select(one => TextOf(Rename(one, found)))];
+        string[] selectors =
+            [.. parsed.Selectors.Select(selector => TextOf(Rename(selector, found)))];
         var arguments = new ActionArguments();
         foreach (var name in parsed.Arguments.Given)
         {
@@ -173,7 +176,7 @@ internal sealed partial class LastingNames
     private string FrameworkOf(string name, WrittenStep step)
     {
         var framework = Array.Find(
-            _frameworks, one => Names(name, one.Id.Value) || one.StreamId == name);
+            _frameworks, known => Names(name, known.Id.Value) || known.StreamId == name);
         var whose = framework?.Info.Name ?? name;
         if (whose != Framework)
         {

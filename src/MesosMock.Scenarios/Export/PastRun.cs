@@ -39,9 +39,10 @@ internal sealed class PastRun
         }
 
         FrameworkView[] real =
-            [.. view.Frameworks.Concat(view.CompletedFrameworks).Where(one => !one.IsPhantom)];
+            [.. view.Frameworks.Concat(view.CompletedFrameworks).Where(known => !known.IsPhantom)];
         IsIdle = real.Length > 0 && _states.Count == 0 && real.All(
-            one => one.Tasks.Count + one.UnreachableTasks.Count + one.CompletedTasks.Count == 0);
+            known =>
+                known.Tasks.Count + known.UnreachableTasks.Count + known.CompletedTasks.Count == 0);
     }
 
     /// <summary>The actions that were not refused, the oldest first.</summary>

@@ -127,7 +127,7 @@ internal static class ScenarioWriter
                 yield return Comment(reason);
             }
 
-            if (bugs.FindUnmended(step) is { } trouble)
+            if (bugs.FindUnrecovered(step) is { } trouble)
             {
                 // While the bug exists, this expect waits for its whole limit.
                 waited = trouble.From + (trouble.Length * steps.Speed);

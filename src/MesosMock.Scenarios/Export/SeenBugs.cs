@@ -41,9 +41,9 @@ internal sealed class SeenBugs
         _findings =
         [
             .. view.Lint.From(Severity.Warning)
-                .Where(one => one.Framework == (framework?.Info.Name ?? one.Framework)
-                    && (!isMarked || one.Last >= begin))
-                .OrderBy(one => one.First).DistinctBy(one => one.Rule),
+                .Where(finding => finding.Framework == (framework?.Info.Name ?? finding.Framework)
+                    && (!isMarked || finding.Last >= begin))
+                .OrderBy(finding => finding.First).DistinctBy(finding => finding.Rule),
         ];
         _left = _written.Length == 0
             ? framework?.UnregisteredAt ?? framework?.DisconnectedAt
@@ -51,8 +51,8 @@ internal sealed class SeenBugs
 
         var subscribed = run.Changes.FirstOrDefault(
             change => change.Kind == ChangeKind.Subscribed)?.Entry.Time ?? view.StartedAt;
-        var early = _findings.Where(one => !isMarked && one.First <= begin)
-            .Select(one => (Instant?)one.First).Append(_left).Max();
+        var early = _findings.Where(finding => !isMarked && finding.First <= begin)
+            .Select(finding => (Instant?)finding.First).Append(_left).Max();
         IsFoundAtStart = early is not null;
         FirstPause = early is { } time ? Pad(time - subscribed) : TimeSpan.Zero;
         LastPause = steps.End is { } end ? FindLastPause(end, run, isMarked) : TimeSpan.Zero;
@@ -76,15 +76,16 @@ internal sealed class SeenBugs
 
     /// <summary>How long its pauses and looks may take.</summary>
     public TimeSpan RealTime => ((FirstPause + LastPause) / _steps.Speed)
-        + (RecoveryTime * _written.Count(step => FindUnmended(step) is not null));
+        + (RecoveryTime * _written.Count(step => FindUnrecovered(step) is not null));
 
     /// <summary>Says what the file should fail on, for its head.</summary>
     public IEnumerable<string> Describe()
     {
         string[] reasons =
         [
-            .. _findings.Select(one => $"lint {Severities.NameOf(one.Severity)} {one.Rule}"),
-            .. _written.Select(step => FindUnmended(step)?.Text
+            .. _findings.Select(finding =>
+                $"lint {Severities.NameOf(finding.Severity)} {finding.Rule}"),
+            .. _written.Select(step => FindUnrecovered(step)?.Text
                 ?? (step == _written[^1] ? FindLasting(step)?.Text : null)).OfType<string>(),
             .. _written.Select(step => step.Story?.Lapse?.Text).OfType<string>(),
             .. _left is null ? [] : (string[])["the framework went away by itself"],
@@ -98,7 +99,7 @@ internal sealed class SeenBugs
     /// Trouble after a step that the last look would miss, because a later step or the cluster
     /// itself may end it. Its length is the time that a mended framework gets, in real time.
     /// </summary>
-    public LastingTrouble? FindUnmended(WrittenStep step)
+    public LastingTrouble? FindUnrecovered(WrittenStep step)
     {
         if (FindLasting(step) is not { } trouble)
         {
@@ -126,7 +127,7 @@ internal sealed class SeenBugs
     /// <summary>How long after its action a story's trouble began.</summary>
     private static TimeSpan FindOnset(ActionStory story) => story.Lapse?.After
         ?? story.Unmended?.From
-        ?? story.Steps.FirstOrDefault(one => one is { IsCaused: true, Kind: StoryStepKind.Told })
+        ?? story.Steps.FirstOrDefault(told => told is { IsCaused: true, Kind: StoryStepKind.Told })
             ?.After
         ?? TimeSpan.Zero;
 
@@ -143,10 +144,10 @@ internal sealed class SeenBugs
             .Where(span => span <= PlannedMax);
         var seen = _written.Select(step => step.Story).OfType<ActionStory>()
             .Select(story => story.Time + FindOnset(story) - end);
-        var found = _findings.Select(one => isMarked ? one.Last : one.First)
+        var found = _findings.Select(finding => isMarked ? finding.Last : finding.First)
             .Where(time => time >= _written[0].Action.Entry.Time)
             .Select(time => Pad(time > end ? time - end : TimeSpan.Zero));
-        var unseen = _findings.Length > 0 && run.Actions.Any(one => one.Name == "time pause")
+        var unseen = _findings.Length > 0 && run.Actions.Any(action => action.Name == "time pause")
             ? PausedLintTime * _steps.Speed
             : TimeSpan.Zero;
         return planned.Concat(seen).Where(span => span > TimeSpan.Zero)

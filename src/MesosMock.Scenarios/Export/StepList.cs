@@ -73,7 +73,7 @@ internal sealed partial class StepList
     private void Take(DoneAction action, bool isMeant)
     {
         var undone = FindUndone(action);
-        _standing.RemoveAll(one => ReferenceEquals(one, undone));
+        _standing.RemoveAll(done => ReferenceEquals(done, undone));
         if (undone is null)
         {
             _standing.Add(action);
@@ -133,9 +133,9 @@ internal sealed partial class StepList
 
     private DoneAction? FindUndone(DoneAction action) => action.Name != "undo" ? null
         : action.Parsed.Arguments.Text("seq") is { } number
-            ? _standing.Find(one => $"{one.Entry.Sequence}" == number.TrimStart('0'))
+            ? _standing.Find(done => $"{done.Entry.Sequence}" == number.TrimStart('0'))
         : _standing.FindLast(
-            one => action.Effect.StartsWith($"undid {one.Line}: ", StringComparison.Ordinal));
+            done => action.Effect.StartsWith($"undid {done.Line}: ", StringComparison.Ordinal));
 
     /// <summary>The number of the rule that an action has added; null for none.</summary>
     private int? RuleOf(DoneAction action) => action.Name == "master failover" ? ++_lastRule

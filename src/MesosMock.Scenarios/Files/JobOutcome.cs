@@ -14,12 +14,13 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
         var hasNames = known.Count > 1 && Finished.All(task => known.Contains(task.Name));
         var all = Finished.ToLookup(task => hasNames ? task.Name : "");
         var due = calm.Finished.CountBy(task => hasNames ? task.Name : "").ToList();
-        string[] lost = [.. due.Where(one => all[one.Key].Count() < one.Value).Select(Name)];
+        string[] lost = [.. due.Where(work => all[work.Key].Count() < work.Value).Select(Name)];
 
         // Who replaces a task that is out of reach cannot keep both from finishing.
         string[] twice =
         [
-            .. due.Where(one => all[one.Key].Count(task => !task.WasLost) > one.Value).Select(Name),
+            .. due.Where(work => all[work.Key].Count(task => !task.WasLost) > work.Value)
+                .Select(Name),
         ];
         var counts = $"{Counts.Of(Finished.Count, "task")} finished, not {calm.Finished.Count}";
         string?[] parts = [Tell(lost, "did not finish"), Tell(twice, "finished twice")];

@@ -103,7 +103,7 @@ internal sealed record Step(string Number, int Line, Verb Verb)
     public string Text => $"{Verb.ToString().ToLowerInvariant()} " + Verb switch
     {
         Verb.Do => string.Join("; ", Lines),
-        Verb.Let => string.Join(", ", Counts.Select(one => $"{one.Key} = count({one.Value})")),
+        Verb.Let => string.Join(", ", Counts.Select(pair => $"{pair.Key} = count({pair.Value})")),
         Verb.Repeat => $"{Times} times",
         _ => Expression,
     };

@@ -73,7 +73,7 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
         if (!Template.Fits(text.Value, _file.Variables.GetValueOrDefault))
         {
             Report(
-                text.Span, $"{key}: its variables add over {Template.FilledLettersMax} letters");
+                text.Span, $"{key}: its variables add over {Template.FilledLengthMax} letters");
             return null;
         }
 

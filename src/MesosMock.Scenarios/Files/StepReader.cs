@@ -28,8 +28,8 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
 
     private static readonly string[] AllKeys =
     [
-        .. Verbs.Select(one => one.Verb), .. ForAll,
-        .. Verbs.SelectMany(one => one.Keys).Distinct(),
+        .. Verbs.Select(form => form.Verb), .. ForAll,
+        .. Verbs.SelectMany(form => form.Keys).Distinct(),
     ];
 
     private static readonly OptionType<string> Word = OptionTypes.Text("a name", _ => null);
@@ -91,7 +91,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
     private Step? Read(ScenarioTable table, string number)
     {
         var areKnown = table.RefuseOthersThan(AllKeys);
-        string[] verbs = [.. table.Keys.Where(key => Verbs.Any(one => one.Verb == key))];
+        string[] verbs = [.. table.Keys.Where(key => Verbs.Any(form => form.Verb == key))];
         if (verbs.Length > 1)
         {
             table.Report(
@@ -100,10 +100,10 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         else if (verbs.Length == 0 && areKnown)
         {
             table.Report("", "has no verb; allowed: "
-                + string.Join(", ", Verbs.Select(one => one.Verb)));
+                + string.Join(", ", Verbs.Select(form => form.Verb)));
         }
 
-        var verb = (Verb)Math.Max(0, Array.FindIndex(Verbs, one => verbs.Contains(one.Verb)));
+        var verb = (Verb)Math.Max(0, Array.FindIndex(Verbs, form => verbs.Contains(form.Verb)));
         var step = ReadTimes(table, new(number, table.Line, verb));
         step = ReadLinks(table, step);
         if (verbs.Length == 1)
@@ -154,7 +154,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         {
             AddName(table, "id", id);
             _ids.Add(id);
-            _awaited.RemoveAll(one => one.Id == id);
+            _awaited.RemoveAll(awaited => awaited.Id == id);
         }
 
         if (step.Until is { } until)
@@ -174,7 +174,8 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
             {
                 _ when !own.Contains(key) => $"{key} does not go with {verb}; it is for "
                     + string.Join(
-                        ", ", Verbs.Where(one => one.Keys.Contains(key)).Select(one => one.Verb)),
+                        ", ",
+                        Verbs.Where(form => form.Keys.Contains(key)).Select(form => form.Verb)),
                 "within" or "since" or "because"
                     when step.Verb == Verb.Do && table.Find("when") is null =>
                     $"{key} needs a when in a step with do",

@@ -11,7 +11,7 @@ internal static partial class Template
     public const string Level = "level";
 
     /// <summary>How many letters the values of variables may add to one text.</summary>
-    public const int FilledLettersMax = 100_000;
+    public const int FilledLengthMax = 100_000;
 
     /// <summary>The variables that a run finds out by itself.</summary>
     public static readonly string[] ReadyMade = [Framework, Agent, Task, Level];
@@ -23,9 +23,9 @@ internal static partial class Template
         .Select(match => match.Groups[1]).Where(name => name.Success)
         .Select(name => name.Value).Distinct();
 
-    /// <summary>Whether the values stay within <see cref="FilledLettersMax"/>.</summary>
+    /// <summary>Whether the values stay within <see cref="FilledLengthMax"/>.</summary>
     public static bool Fits(string text, Func<string, string?> valueOf) => Place().Matches(text)
-        .Sum(match => (long)(valueOf(match.Groups[1].Value)?.Length ?? 0)) <= FilledLettersMax;
+        .Sum(match => (long)(valueOf(match.Groups[1].Value)?.Length ?? 0)) <= FilledLengthMax;
 
     /// <summary>Fills in values, which are not searched for names themselves.</summary>
     /// <param name="text">The text.</param>

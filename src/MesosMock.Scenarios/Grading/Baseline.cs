@@ -81,7 +81,7 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
     public string Write() =>
         "# Failures that mesosmock grade --baseline knows. Say why each is bearable.\n"
         + string.Concat(CheckCatalogue.All.Where(Has).Select(check =>
-            $"\n# {check.Story}\n[{check.Id}]\n"
+            $"\n# {check.Description}\n[{check.Id}]\n"
             + $"verdict = {TomlText.Quote(Entries[check.Id].Verdict)}\n"
             + $"because = {TomlText.Quote(Entries[check.Id].Because)}\n"));
 

@@ -4,9 +4,9 @@ namespace MesosMock.Scenarios.Grading;
 /// </summary>
 /// <param name="Id">Its name; the first word is its family.</param>
 /// <param name="Profile">The smallest profile that has it.</param>
-/// <param name="Story">What happens, in one sentence.</param>
+/// <param name="Description">What happens, in one sentence.</param>
 /// <param name="Steps">The steps between the first <c>steady</c> and the last.</param>
-internal sealed record Check(string Id, Profile Profile, string Story, CheckStep[] Steps)
+internal sealed record Check(string Id, Profile Profile, string Description, CheckStep[] Steps)
 {
     public Needs Needs { get; init; } = Needs.Tasks;
 

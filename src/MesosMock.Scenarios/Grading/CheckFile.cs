@@ -94,8 +94,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         IReadOnlyList<CheckStep> steps, IEnumerable<(string Name, TimeSpan Value)> variables)
     {
         var used = steps.SelectMany(step => Template.NamesIn(step.Text)).ToHashSet();
-        var values = variables.Where(one => used.Contains(one.Name))
-            .Select(one => $"variables.{one.Name} = '{DurationText.Format(one.Value)}'\n");
+        var values = variables.Where(limit => used.Contains(limit.Name))
+            .Select(limit => $"variables.{limit.Name} = '{DurationText.Format(limit.Value)}'\n");
 
         // Each wait has a limit of its own, and so has the command of --work.
         return $"timeout = '24h'\n{string.Concat(values)}"
@@ -108,7 +108,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     {
         CheckStep[] lint =
             [new("never = 'lint(error)'"), new("never = 'lint(warning)', otherwise = 'weak'")];
-        return $"# {check.Story}\nname = '{check.Id}'\n"
+        return $"# {check.Description}\nname = '{check.Id}'\n"
             + Write([.. Opening, .. lint, .. Steps.Skip(Opening.Count)], Variables)
             + $"\n[cluster]\n{string.Concat(GradeCluster.Lines.Select(line => $"{line}\n"))}";
     }

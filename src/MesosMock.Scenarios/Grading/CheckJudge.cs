@@ -17,13 +17,13 @@ internal sealed class CheckJudge(
 
     /// <summary>The findings about the framework under test that fail something.</summary>
     public static IEnumerable<ProvenFinding> FindingsOf(ScenarioResult result) =>
-        result.Findings.Where(one => !one.Finding.IsIgnored
-            && one.Finding.Framework == (result.Framework.Name ?? one.Finding.Framework));
+        result.Findings.Where(proven => !proven.Finding.IsIgnored
+            && proven.Finding.Framework == (result.Framework.Name ?? proven.Finding.Framework));
 
     /// <summary>Why a scenario did not get to its end.</summary>
     public static string WhyStopped(ScenarioResult result) =>
         result.Steps.FirstOrDefault(step => step.Verdict >= Verdict.Broken) is not { } step
-            ? result.Trouble ?? ""
+            ? result.AbortReason ?? ""
             : step.Problem?.Text ?? ExitOf(result.Framework) ?? step.Because
                 ?? $"{step.Text}: {string.Join("; ", step.Details)}";
 
@@ -32,7 +32,7 @@ internal sealed class CheckJudge(
     {
         ProvenFinding[] findings = [.. FindingsOf(result)];
         var calm = Of(CheckCatalogue.Peace, result, findings);
-        if (facts.Trouble is not { } trouble)
+        if (facts.AbortReason is not { } trouble)
         {
             return ByFindings(calm, findings, Severity.Error)
                 ?? ByFindings(calm, findings, Severity.Warning)
@@ -57,8 +57,8 @@ internal sealed class CheckJudge(
     {
         ProvenFinding[] findings =
         [
-            .. FindingsOf(result).Where(one => !facts.RulesOfPeace.TryGetValue(
-                one.Finding.Rule, out var usual) || one.Finding.Severity > usual),
+            .. FindingsOf(result).Where(proven => !facts.RulesOfPeace.TryGetValue(
+                proven.Finding.Rule, out var usual) || proven.Finding.Severity > usual),
         ];
         var plain = Of(check, result, findings) with
         {
@@ -80,7 +80,7 @@ internal sealed class CheckJudge(
 
         // What has failed stays failed, although the scenario could not go on.
         return all.OfType<CheckResult>()
-            .MaxBy(one => (one.Verdict == Verdict.Fail, one.Verdict, one.Damage))
+            .MaxBy(judged => (judged.Verdict == Verdict.Fail, judged.Verdict, judged.Damage))
             ?? plain with { Sentence = DescribeRecovery() };
     }
 
@@ -93,15 +93,15 @@ internal sealed class CheckJudge(
             Findings = findings,
             Timeline = result.Timeline,
             ExitCode = result.Framework.ExitCode,
-            Output = result.Framework.HasExited || result.IsDeserted ? result.Output : [],
+            Output = result.Framework.HasExited || result.HasNoFramework ? result.Output : [],
         };
 
     private static CheckResult? ByFindings(
         CheckResult plain, IEnumerable<ProvenFinding> findings, Severity severity)
     {
         ProvenFinding[] found =
-            [.. findings.Where(one => !one.IsLate && one.Finding.Severity == severity)];
-        if (found.MaxBy(one => DamageOf(one.Finding.Rule)) is not ({ } finding, var evidence))
+            [.. findings.Where(proven => !proven.IsLate && proven.Finding.Severity == severity)];
+        if (found.MaxBy(proven => DamageOf(proven.Finding.Rule)) is not ({ } finding, var evidence))
         {
             return null;
         }
@@ -111,7 +111,7 @@ internal sealed class CheckJudge(
         plain = plain with { Evidence = evidence.Count > 0 ? evidence : plain.Evidence };
         return severity == Severity.Error
             ? Failed(plain, DamageOf(finding.Rule), sentence)
-            : Weak(plain, Price.Noisy, sentence);
+            : Weak(plain, WeakReason.Noisy, sentence);
     }
 
     private static Damage DamageOf(string rule) => rule switch
@@ -127,8 +127,8 @@ internal sealed class CheckJudge(
     private static CheckResult Failed(CheckResult plain, Damage damage, string sentence) =>
         plain with { Verdict = Verdict.Fail, Damage = damage, Sentence = sentence };
 
-    private static CheckResult Weak(CheckResult plain, Price price, string sentence) =>
-        plain with { Verdict = Verdict.Weak, Price = price, Sentence = sentence };
+    private static CheckResult Weak(CheckResult plain, WeakReason reason, string sentence) =>
+        plain with { Verdict = Verdict.Weak, WeakReason = reason, Sentence = sentence };
 
     private static CheckResult Unclear(CheckResult plain, string sentence) =>
         plain with { Verdict = Verdict.Broken, Sentence = sentence };
@@ -153,11 +153,11 @@ internal sealed class CheckJudge(
             Unclear(plain, $"the situation did not come about: {WhyStopped(result)}"),
         ({ Verdict: Verdict.Fail } step, var source) =>
             Failed(plain, source.Damage, Explain(step) + DescribeLaunches(source.Damage)),
-        ({ Step.Late: null } step, _) => Weak(plain, Price.Other, Explain(step)),
-        ({ Because: not null } step, _) => Weak(plain, Price.Slow, Explain(step)),
+        ({ Step.Late: null } step, _) => Weak(plain, WeakReason.Other, Explain(step)),
+        ({ Because: not null } step, _) => Weak(plain, WeakReason.Slow, Explain(step)),
         var (step, _) => Weak(
             plain,
-            Price.Slow,
+            WeakReason.Slow,
             $"{DescribeRecovery(step)}; prompt is {DurationText.Format(file.Prompt)}"),
     };
 
@@ -180,7 +180,7 @@ internal sealed class CheckJudge(
         var isLast = result.Steps[^1].Problem is not null;
         if (isLast && (file.MayWait || (IsJob && check.MayGiveUp)))
         {
-            return Weak(plain, Price.Other, sentence + (file.IsImpatient
+            return Weak(plain, WeakReason.Other, sentence + (file.IsImpatient
                 ? $"; --profile full waits for {DurationText.Format(check.PatienceOfFull)}"
                 : "; that may be its policy"));
         }

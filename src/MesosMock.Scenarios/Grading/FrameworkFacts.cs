@@ -26,7 +26,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
 
     /// <summary>Of a run that was interrupted before it knew the framework.</summary>
     public static FrameworkFacts Unknown { get; } =
-        new(FrameworkKind.Service, "") { Trouble = "interrupted" };
+        new(FrameworkKind.Service, "") { AbortReason = "interrupted" };
 
     /// <summary>The framework at the end of its time without trouble.</summary>
     public SeenFramework Seen { get; init; } = new(null, null, null);
@@ -38,7 +38,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     public TimeSpan JobTime { get; init; }
 
     /// <summary>Why no check can be done; null if they can.</summary>
-    public string? Trouble { get; init; }
+    public string? AbortReason { get; init; }
 
     /// <summary>The rules that it breaks without any trouble, and how badly.</summary>
     public IReadOnlyDictionary<string, Severity> RulesOfPeace { get; init; } =
@@ -47,13 +47,13 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     public bool HasProcess => Seen.HasProcess;
 
     public bool IsPartitionAware => Seen.Info?.Capabilities
-        .Any(one => one.Type == FrameworkInfoCapabilityType.PartitionAware) == true;
+        .Any(capability => capability.Type == FrameworkInfoCapabilityType.PartitionAware) == true;
 
     /// <summary>What it is, such as <c>a service: keeps 6 tasks running</c>.</summary>
     public string Text => Kind switch
     {
         _ when ReferenceEquals(this, Unknown) => "not yet known",
-        _ when Trouble is not null => "never steady",
+        _ when AbortReason is not null => "never steady",
         FrameworkKind.Service => $"a service: keeps {Counts.Of(Seen.Level ?? 0, "task")} running",
         FrameworkKind.Batch => $"a batch job: finishes {Counts.Of(Seen.Job.Finished.Count, "task")}"
             + $" in {Watch.Text(JobTime)}"
@@ -62,7 +62,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     };
 
     /// <summary>Why a check does not apply; null if it does, or if only trying can tell.</summary>
-    public string? FindLack(Needs needs) => needs switch
+    public string? FindUnmetNeed(Needs needs) => needs switch
     {
         Needs.Nothing => null,
         _ when Kind == FrameworkKind.Idle =>

@@ -24,11 +24,11 @@ internal static class GradeCluster
     ];
 
     /// <summary>The same as lines of a configuration.</summary>
-    public static IEnumerable<string> Lines => Defaults.Select(one =>
-        $"{one.Key} = "
-        + (bool.TryParse(one.Value, out _) || one.Value.All(char.IsAsciiDigit)
-            ? one.Value
-            : TomlText.Quote(one.Value)));
+    public static IEnumerable<string> Lines => Defaults.Select(key =>
+        $"{key.Key} = "
+        + (bool.TryParse(key.Value, out _) || key.Value.All(char.IsAsciiDigit)
+            ? key.Value
+            : TomlText.Quote(key.Value)));
 
     /// <summary>Reads the configuration.</summary>
     /// <param name="path">The file of <c>--config</c>; null for none.</param>
@@ -37,8 +37,8 @@ internal static class GradeCluster
         path,
         [
             new("seed", "--seed", seed ?? "1", IsNumber: true) { IsFallback = seed is null },
-            .. Defaults.Select(one =>
-                new FlagValue(one.Key, "grade", one.Value, IsNumber: false) { IsFallback = true }),
+            .. Defaults.Select(key =>
+                new FlagValue(key.Key, "grade", key.Value, IsNumber: false) { IsFallback = true }),
         ]);
 
     /// <summary>One line for each table or key of the file that <see cref="Calm"/> leaves out.

@@ -12,7 +12,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
 
     private FrameworkFacts Facts => grade.Facts;
 
-    private string Kind => Facts.Trouble is null ? TextTypes.WordOf(Facts.Kind) : "";
+    private string Kind => Facts.AbortReason is null ? TextTypes.WordOf(Facts.Kind) : "";
 
     public void WriteJson(Stream stream) => JsonParts.WriteReport(stream, json =>
     {
@@ -20,10 +20,10 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteNumber("seed", grade.Plan.Server.Cluster.Seed);
         json.WriteSeconds("seconds", grade.Duration.TotalSeconds);
         json.WriteNumber("exit_code", grade.ExitCode);
-        json.WriteString("trouble", Facts.Trouble);
+        json.WriteString("trouble", Facts.AbortReason);
         json.WriteStartObject("framework");
         json.WriteString("name", Facts.Seen.Name);
-        json.WriteString("kind", Facts.Trouble is null ? Kind : null);
+        json.WriteString("kind", Facts.AbortReason is null ? Kind : null);
         json.Write("level", Facts.Seen.Level);
         json.WriteString("found_out", Facts.How);
         json.WriteString("compared_by", Facts.Seen.Naming);
@@ -57,7 +57,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         [
             string.Join("; ", GradeText.Tally(grade).Select(row =>
                 $"{row.What} {row.Number}" + (row.Parts.Length > 0 ? $" ({row.Parts})" : ""))),
-            GradeText.Introduce(Facts),
+            GradeText.DescribeFramework(Facts),
             GradeText.Settings(grade),
             .. GradeText.Rest(grade),
         ],
@@ -67,17 +67,18 @@ internal sealed class GradeReports(GradeResult grade) : IReports
     public IEnumerable<string> Annotations()
     {
         var kinds = grade.FailedOrWeak
-            .Concat(grade.Checks.Where(one => one.Verdict == Verdict.Broken))
-            .Where(one => grade.Baseline.Excuse(one) is null)
-            .GroupBy(one => one.Verdict == Verdict.Weak && !grade.Fails(one) ? "warning" : "error");
+            .Concat(grade.Checks.Where(check => check.Verdict == Verdict.Broken))
+            .Where(check => grade.Baseline.Excuse(check) is null)
+            .GroupBy(check =>
+                check.Verdict == Verdict.Weak && !grade.Fails(check) ? "warning" : "error");
         foreach (var kind in kinds)
         {
             var shown = kind.Count() > AnnotationsMax ? AnnotationsMax - 1 : AnnotationsMax;
-            foreach (var one in kind.Take(shown))
+            foreach (var check in kind.Take(shown))
             {
-                var again = TerminalLines.Join(grade.Again(one.Check));
-                yield return $"::{kind.Key} title={one.Check.Id} {one.Word}::"
-                    + $"{Escape(one.Sentence)}%0Aagain: {Escape(again)}";
+                var again = TerminalLines.Join(grade.Again(check.Check));
+                yield return $"::{kind.Key} title={check.Check.Id} {check.Word}::"
+                    + $"{Escape(check.Sentence)}%0Aagain: {Escape(again)}";
             }
 
             if (kind.Count() > shown)
@@ -93,7 +94,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
     private void Write(Utf8JsonWriter json, CheckResult result)
     {
         json.WriteString("id", result.Check.Id);
-        json.WriteString("story", result.Check.Story);
+        json.WriteString("story", result.Check.Description);
         json.WriteString("verdict", result.VerdictWord);
         json.WriteString("damage", result.Damage is null ? null : result.Word);
         json.WriteString("price", result.Verdict == Verdict.Weak ? result.Word : null);
@@ -154,7 +155,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         ];
         return new(result.Check.Id, result.Verdict, word, result.Sentence)
         {
-            Story = result.Check.Story,
+            Description = result.Check.Description,
             Duration = result.Duration,
             Notes = [.. notes.OfType<string>()],
             Timeline = result.Timeline,

@@ -14,7 +14,7 @@ internal sealed record GradeResult(
     public IReadOnlyList<ProvenFinding> LateFindings { get; init; } = [];
 
     /// <summary>Whether no framework subscribed.</summary>
-    public bool IsDeserted { get; init; }
+    public bool HasNoFramework { get; init; }
 
     public TimeSpan Duration { get; init; }
 
@@ -29,35 +29,35 @@ internal sealed record GradeResult(
     /// <summary>The words of the command that repeats a check.</summary>
     public Func<Check, IReadOnlyList<string>> Again { get; init; } = _ => [];
 
-    public string Name => Facts.Seen.Name ?? (IsDeserted ? "no framework" : "the framework");
+    public string Name => Facts.Seen.Name ?? (HasNoFramework ? "no framework" : "the framework");
 
     /// <summary>The checks that failed or were weak, the worst first.</summary>
     public IEnumerable<CheckResult> FailedOrWeak => Checks
-        .Where(one => one.Verdict is Verdict.Fail or Verdict.Weak)
-        .OrderByDescending(one => (one.Verdict, one.Damage));
+        .Where(check => check.Verdict is Verdict.Fail or Verdict.Weak)
+        .OrderByDescending(check => (check.Verdict, check.Damage));
 
     /// <summary>The checks whose evidence a report shows first. If the framework was never steady,
     /// that is among them.</summary>
     public IEnumerable<CheckResult> Noteworthy => FailedOrWeak.Concat(Checks
-        .Where(one => one.Check == CheckCatalogue.Peace && one.Verdict == Verdict.Broken))
+        .Where(check => check.Check == CheckCatalogue.Peace && check.Verdict == Verdict.Broken))
         .Concat(Unplanned);
 
     /// <summary>The checks of the baseline that pass now.</summary>
-    public IEnumerable<CheckResult> Mended =>
-        Checks.Where(one => one.Verdict == Verdict.Pass && Baseline.Has(one.Check));
+    public IEnumerable<CheckResult> NowPassing =>
+        Checks.Where(check => check.Verdict == Verdict.Pass && Baseline.Has(check.Check));
 
     public int ExitCode =>
         IsInterrupted ? ExitCodes.Interrupted
-        : IsDeserted ? ExitCodes.NotReachable
-        : Checks.Any(one => Fails(one) && Baseline.Excuse(one) is null) ? ExitCodes.Refused
-        : Checks.Any(one => one.Verdict == Verdict.Broken && Baseline.Excuse(one) is null)
+        : HasNoFramework ? ExitCodes.NotReachable
+        : Checks.Any(check => Fails(check) && Baseline.Excuse(check) is null) ? ExitCodes.Refused
+        : Checks.Any(check => check.Verdict == Verdict.Broken && Baseline.Excuse(check) is null)
             ? ExitCodes.Broken
         : ExitCodes.Good;
 
     public bool Fails(CheckResult check) =>
         check.Verdict == Verdict.Fail || check.Verdict == FailOn;
 
-    public int Count(Verdict verdict) => Checks.Count(one => one.Verdict == verdict);
+    public int Count(Verdict verdict) => Checks.Count(check => check.Verdict == verdict);
 }
 
 /// <summary>What came of a check.</summary>
@@ -72,7 +72,7 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
     public Damage? Damage { get; init; }
 
     /// <summary>Why it is weak, if it is.</summary>
-    public Price Price { get; init; }
+    public WeakReason WeakReason { get; init; }
 
     public TimeSpan Duration { get; init; }
 
@@ -106,12 +106,12 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
     /// <summary>The most telling word: the damage, the price, or else the verdict.</summary>
     public string Word =>
         Damage is { } damage ? TextTypes.WordOf(damage)
-        : Verdict == Verdict.Weak && Price != Price.Other ? TextTypes.WordOf(Price)
+        : Verdict == Verdict.Weak && WeakReason != WeakReason.Other ? TextTypes.WordOf(WeakReason)
         : VerdictWord;
 }
 
 /// <summary>What it has cost a framework to survive.</summary>
-internal enum Price
+internal enum WeakReason
 {
     Other,
 

@@ -11,7 +11,9 @@ internal static class GradeText
 
     /// <summary>The lines of <c>--list</c>.</summary>
     public static IEnumerable<string> List(IEnumerable<Check> checks) => checks.SelectMany(check =>
-        Wrap($"{check.Id.PadRight(IdWidth)}{TextTypes.WordOf(check.Profile),-9}", check.Story));
+        Wrap(
+            $"{check.Id.PadRight(IdWidth)}{TextTypes.WordOf(check.Profile),-9}",
+            check.Description));
 
     /// <summary>The line of a check as soon as it has a verdict.</summary>
     public static IEnumerable<string> Progress(CheckResult result) =>
@@ -21,7 +23,7 @@ internal static class GradeText
     ];
 
     /// <summary>Its kind and its level, and how they were found out.</summary>
-    public static string Introduce(FrameworkFacts facts) => facts.Trouble is { } trouble
+    public static string DescribeFramework(FrameworkFacts facts) => facts.AbortReason is { } trouble
         ? trouble
         : $"{facts.Seen.Name} is {facts.Text} ({facts.How})"
             + (facts.Seen.Naming is { } naming ? $"; work is compared by {naming}" : "")
@@ -54,7 +56,7 @@ internal static class GradeText
                 (Of(Damage.Wrong), "broke the protocol")));
         }
 
-        int Of(Damage damage) => grade.Checks.Count(one => one.Damage == damage);
+        int Of(Damage damage) => grade.Checks.Count(check => check.Damage == damage);
     }
 
     /// <summary>All that is to say at the end, the worst first.</summary>
@@ -65,7 +67,7 @@ internal static class GradeText
         "",
         .. Tally(grade).SelectMany(row => Wrap($"  {row.What,-10}{row.Number,-11}", row.Parts))
             .Select(line => line.TrimEnd()),
-        .. grade.Noteworthy.SelectMany(one => Explain(grade, one).Prepend("")),
+        .. grade.Noteworthy.SelectMany(check => Explain(grade, check).Prepend("")),
         .. Rest(grade).SelectMany(paragraph => Wrap("", paragraph).Prepend("")),
     ];
 
@@ -85,9 +87,10 @@ internal static class GradeText
             .. head,
             .. Of(evidence.Take(EvidenceShown)),
             .. evidence.Count > EvidenceShown ? [$"{Indent}... --html has more"] : (string[])[],
-            .. result.Findings.Where(one => one.Finding.Severity > Severity.Hint)
-                .DistinctBy(one => one.Finding.Rule)
-                .SelectMany(one => Wrap(Indent, $"{one.Finding.Rule}: {one.Finding.Remedy}")),
+            .. result.Findings.Where(proven => proven.Finding.Severity > Severity.Hint)
+                .DistinctBy(proven => proven.Finding.Rule)
+                .SelectMany(proven =>
+                    Wrap(Indent, $"{proven.Finding.Rule}: {proven.Finding.Remedy}")),
             .. OutputOf(result.Output.Count > 0 ? result.ExitCode : null, result.Output).Skip(1),
             .. Again(Indent, grade.Again(result.Check)),
         ];
@@ -104,15 +107,15 @@ internal static class GradeText
         foreach (var (title, verdict) in kinds.Where(kind => grade.Count(kind.Verdict) > 0))
         {
             yield return $"{title}: " + string.Join("; ", grade.Checks
-                .Where(one => one.Verdict == verdict)
-                .GroupBy(one => one.Sentence, one => one.Check.Id)
+                .Where(check => check.Verdict == verdict)
+                .GroupBy(check => check.Sentence, check => check.Check.Id)
                 .Select(ids => $"{Problem.List([.. ids])} ({ids.Key})"));
         }
 
         if (grade.Unplanned.Count > 0)
         {
             yield return "needed by the chosen checks, and not counted: "
-                + string.Join(", ", grade.Unplanned.Select(one => one.Check.Id));
+                + string.Join(", ", grade.Unplanned.Select(check => check.Check.Id));
         }
 
         foreach (var (finding, _) in grade.LateFindings)
@@ -121,10 +124,10 @@ internal static class GradeText
                 + $"{finding.Rule}: {finding.Message}. {finding.Remedy}";
         }
 
-        if (grade.Mended.Any())
+        if (grade.NowPassing.Any())
         {
             yield return "passes now, and can be deleted from the baseline: "
-                + string.Join(", ", grade.Mended.Select(one => one.Check.Id));
+                + string.Join(", ", grade.NowPassing.Select(check => check.Check.Id));
         }
     }
 

@@ -13,7 +13,7 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
     private CheckResult? _last;
 
     // Why no more checks can be done; null while they can.
-    private string? _trouble;
+    private string? _abortReason;
 
     private bool IsJob => _facts.Kind == FrameworkKind.Batch;
 
@@ -22,20 +22,20 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
     /// <summary>Does all checks. After a cancellation the rest of them is skipped.</summary>
     public async Task<GradeResult> RunAsync()
     {
-        var isDeserted = false;
+        var hasNoFramework = false;
         try
         {
             listener.OnBegin(CheckCatalogue.Peace);
             var probe = new Probe(plan, bed, listener);
             _facts = await probe.RunAsync();
             _results[CheckCatalogue.Peace] = CheckJudge.JudgePeace(_facts, probe.Result);
-            isDeserted = _facts.Seen.Info is null;
-            _trouble = _facts.Trouble is { } why ? $"it was never steady: {why}" : null;
-            listener.OnMet(_facts);
+            hasNoFramework = _facts.Seen.Info is null;
+            _abortReason = _facts.AbortReason is { } why ? $"it was never steady: {why}" : null;
+            listener.OnProbed(_facts);
             foreach (var check in plan.Checks)
             {
                 var result = await ResultOfAsync(check);
-                if (_facts.Trouble is null)
+                if (_facts.AbortReason is null)
                 {
                     listener.OnResult(result);
                 }
@@ -46,26 +46,27 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
             // Ctrl-C stops the run, and the results so far are reported.
         }
 
-        return Conclude() with { IsDeserted = isDeserted };
+        return Conclude() with { HasNoFramework = hasNoFramework };
     }
 
     private GradeResult Conclude()
     {
         var counted = _results.Values.SelectMany(result => result.Findings)
-            .Where(one => !one.IsLate).Select(one => one.Finding.Rule).ToHashSet();
+            .Where(proven => !proven.IsLate).Select(proven => proven.Finding.Rule).ToHashSet();
         var checks = plan.Checks.Select(check => _results.GetValueOrDefault(check)
             ?? new(check, Verdict.Skipped, "the run was interrupted"));
         return new(plan, _facts, [.. checks])
         {
             Unplanned =
             [
-                .. _results.Values.Where(one => !plan.Checks.Contains(one.Check)
-                    && one.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Broken),
+                .. _results.Values.Where(result => !plan.Checks.Contains(result.Check)
+                    && result.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Broken),
             ],
             LateFindings =
             [
-                .. bed.Findings.Where(one =>
-                    one.Finding.Severity > Severity.Hint && !counted.Contains(one.Finding.Rule)),
+                .. bed.Findings.Where(proven =>
+                    proven.Finding.Severity > Severity.Hint
+                        && !counted.Contains(proven.Finding.Rule)),
             ],
         };
     }
@@ -75,7 +76,7 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
 
     private async Task<CheckResult> JudgeAsync(Check check)
     {
-        var lack = _facts.Trouble is null ? _facts.FindLack(check.Needs) : null;
+        var lack = _facts.AbortReason is null ? _facts.FindUnmetNeed(check.Needs) : null;
 
         // One bug is to fail one check, and not all that need a launch.
         if (lack is null && check.Needs == Needs.Retry
@@ -92,8 +93,8 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
 
         var result = await PlayAsync(check, null);
         var isDoubtful = result is { Verdict: Verdict.Fail or Verdict.Broken }
-            or { Verdict: Verdict.Weak, Price: Price.Slow };
-        return isDoubtful && !result.IsOnFreshStart && _trouble is null && !plan.IsByHand
+            or { Verdict: Verdict.Weak, WeakReason: WeakReason.Slow };
+        return isDoubtful && !result.IsOnFreshStart && _abortReason is null && !plan.IsByHand
             ? await RepeatAsync(result)
             : result;
     }
@@ -124,17 +125,17 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
     /// <param name="reason">Why it needs a fresh start; null if it does not.</param>
     private async Task<CheckResult> PlayAsync(Check check, string? reason)
     {
-        var restart = _trouble is null ? await PrepareAsync(check, reason) : null;
-        if (_trouble is not null)
+        var restart = _abortReason is null ? await PrepareAsync(check, reason) : null;
+        if (_abortReason is not null)
         {
             return plan.IsByHand && _last?.Check.Ending == Ending.Open
                 ? new(check, Verdict.NotApplicable, "it has left after the check before, as it may")
-                : new(check, Verdict.Broken, _trouble);
+                : new(check, Verdict.Broken, _abortReason);
         }
 
         var file = new CheckFile(check, _facts, plan);
         var played = await bed.PlayAsync(Assumptions, CheckFile.Write(file.Steps, file.Variables));
-        _trouble = played.IsDeserted ? played.Trouble : null;
+        _abortReason = played.HasNoFramework ? played.AbortReason : null;
         return _last = new CheckJudge(check, file, _facts, played).Judge() with
         {
             Restart = restart,
@@ -163,7 +164,7 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
 
         if (plan.IsByHand)
         {
-            _trouble = await HealAsync(_last, "{patience}") is { } why
+            _abortReason = await HealAsync(_last, "{patience}") is { } why
                 ? "it is not steady since an earlier check, and only a command after -- can be "
                     + $"started anew: {why}"
                 : null;
@@ -177,7 +178,7 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
         {
             var started = await Probe.StartAsync(bed, _facts, plan);
             _last = null;
-            _trouble = started.Verdict == Verdict.Pass
+            _abortReason = started.Verdict == Verdict.Pass
                 ? null
                 : $"it was not steady after a new start: {CheckJudge.WhyStopped(started)}";
         }
@@ -219,7 +220,7 @@ internal interface IGradeListener
     /// <summary>Getting to know it takes longer than usual.</summary>
     void OnDelay(string why);
 
-    void OnMet(FrameworkFacts facts);
+    void OnProbed(FrameworkFacts facts);
 
     void OnResult(CheckResult result);
 }

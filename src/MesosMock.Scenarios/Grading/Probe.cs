@@ -18,12 +18,13 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     /// <summary>The last scenario, with the findings and the time of all.</summary>
     public ScenarioResult Result => _seen[^1] with
     {
-        Duration = _seen.Aggregate(TimeSpan.Zero, (sum, one) => sum + one.Duration),
+        Duration = _seen.Aggregate(TimeSpan.Zero, (sum, result) => sum + result.Duration),
         Findings =
         [
-            .. _seen.SelectMany(one => one.Findings).Reverse()
-                .DistinctBy(one => (one.Finding.Rule, one.Finding.Framework, one.Finding.Subject))
-                .Reverse().Select(one => one with { IsLate = false }),
+            .. _seen.SelectMany(result => result.Findings).Reverse()
+                .DistinctBy(proven =>
+                    (proven.Finding.Rule, proven.Finding.Framework, proven.Finding.Subject))
+                .Reverse().Select(proven => proven with { IsLate = false }),
         ],
     };
 
@@ -42,7 +43,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             facts.NeedsWork ? [CheckFile.Work, Steady] : [Steady]);
 
         // One that keeps a queue on disk may have less work now.
-        return result is { Verdict: Verdict.Broken, IsDeserted: false } && plan.Level is null
+        return result is { Verdict: Verdict.Broken, HasNoFramework: false } && plan.Level is null
             ? await bed.PlayAsync(assumptions, new CheckStep("wait = 'steady', within = '15s'"))
             : result;
     }
@@ -52,18 +53,19 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     {
         _needsWork = plan is { Kind: FrameworkKind.Batch, HasWork: true };
         var facts = plan.Kind == FrameworkKind.Batch
-            ? await RunJobAsync(Given) ?? Troubled(NoEnd)
-            : await MeetAsync();
+            ? await RunJobAsync(Given) ?? Aborted(NoEnd)
+            : await ObserveAsync();
         return facts with
         {
             Seen = Last.Framework,
             NeedsWork = _needsWork,
-            RulesOfPeace = CheckJudge.FindingsOf(Result).GroupBy(one => one.Finding.Rule)
-                .ToDictionary(rule => rule.Key, rule => rule.Max(one => one.Finding.Severity)),
+            RulesOfPeace = CheckJudge.FindingsOf(Result).GroupBy(proven => proven.Finding.Rule)
+                .ToDictionary(
+                    rule => rule.Key, rule => rule.Max(proven => proven.Finding.Severity)),
         };
     }
 
-    private async Task<FrameworkFacts> MeetAsync()
+    private async Task<FrameworkFacts> ObserveAsync()
     {
         await bed.StartAsync(FrameworkKind.Service);
         if (plan.Kind == FrameworkKind.Idle)
@@ -83,11 +85,11 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             return Last.Verdict == Verdict.NotApplicable && plan is { Kind: null, Level: null }
                 && !Last.Framework.HasExited
                 ? await KeepPeaceAsync(new(FrameworkKind.Idle, "no task ran in 60 s"))
-                : Troubled();
+                : Aborted();
         }
 
         var service = await KeepPeaceAsync(new(FrameworkKind.Service, Given));
-        return service.Trouble is null && plan.Kind is null ? await FinishOneAsync() : service;
+        return service.AbortReason is null && plan.Kind is null ? await FinishOneAsync() : service;
     }
 
     /// <summary>Learns the level, again and again while the framework still grows.</summary>
@@ -108,7 +110,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             }
         }
 
-        return Troubled();
+        return Aborted();
     }
 
     /// <summary>Lets one task finish, and sees what comes after it.</summary>
@@ -138,7 +140,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         if (await RunJobAsync(How) is { } job)
         {
             // A job that notes on disk what is done had one task less to do in that run.
-            return job.Trouble is null ? await RunJobAsync(How) ?? Troubled(NoEnd) : job;
+            return job.AbortReason is null ? await RunJobAsync(How) ?? Aborted(NoEnd) : job;
         }
 
         var queue = new FrameworkFacts(
@@ -147,7 +149,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             NeedsWork = _needsWork,
         };
         _seen.Add(await StartAsync(bed, queue, plan));
-        return Last.Verdict == Verdict.Pass ? await KeepPeaceAsync(queue) : Troubled();
+        return Last.Verdict == Verdict.Pass ? await KeepPeaceAsync(queue) : Aborted();
     }
 
     /// <returns>Null if its work does not end.</returns>
@@ -162,27 +164,27 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         var job = Last.Framework.Job;
         if (Last is { Verdict: Verdict.Broken, Framework: { HasExited: true, ExitCode: 0 } })
         {
-            return Troubled("it exited before a task ran; if it stores what is done, let its "
+            return Aborted("it exited before a task ran; if it stores what is done, let its "
                 + "command delete that first");
         }
 
         if (!isOver)
         {
-            return Last.Verdict == Verdict.NotApplicable ? null : Troubled();
+            return Last.Verdict == Verdict.NotApplicable ? null : Aborted();
         }
 
         if (job.Finished.Count == 0)
         {
-            return Troubled($"it exited with code {job.ExitCode} before a task finished");
+            return Aborted($"it exited with code {job.ExitCode} before a task finished");
         }
 
         if (job.ExitCode is not (null or 0) && plan.Kind is null)
         {
-            return Troubled($"it exits with code {job.ExitCode} when tasks finish; if it is meant "
+            return Aborted($"it exits with code {job.ExitCode} when tasks finish; if it is meant "
                 + "to, give --kind batch");
         }
 
-        var quiet = Last.Framework.HasExited ? TimeSpan.Zero : Subject.JobEndTime;
+        var quiet = Last.Framework.HasExited ? TimeSpan.Zero : FrameworkUnderTest.JobEndTime;
         var time = Last.Steps[^1].Duration;
         return new(FrameworkKind.Batch, how) { JobTime = time > quiet ? time - quiet : time };
     }
@@ -198,6 +200,6 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         return Last.Verdict == Verdict.Pass;
     }
 
-    private FrameworkFacts Troubled(string? why = null) =>
-        new(FrameworkKind.Service, "") { Trouble = why ?? CheckJudge.WhyStopped(Last) };
+    private FrameworkFacts Aborted(string? why = null) =>
+        new(FrameworkKind.Service, "") { AbortReason = why ?? CheckJudge.WhyStopped(Last) };
 }

@@ -46,14 +46,14 @@ internal sealed class TestBed(
         var result = await _runner!.PlayAsync( // all callers start one first
             scenario with { Assumptions = assumptions }, cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
-        foreach (var one in CheckJudge.FindingsOf(result))
+        foreach (var proven in CheckJudge.FindingsOf(result))
         {
-            var known = _findings.GetValueOrDefault(one.Finding.Rule);
-            _findings[one.Finding.Rule] =
-                known?.Finding.Severity >= one.Finding.Severity ? known : one;
+            var known = _findings.GetValueOrDefault(proven.Finding.Rule);
+            _findings[proven.Finding.Rule] =
+                known?.Finding.Severity >= proven.Finding.Severity ? known : proven;
         }
 
-        return result.IsOwnFault ? throw new InvalidOperationException(result.Trouble) : result;
+        return result.IsOwnFault ? throw new InvalidOperationException(result.AbortReason) : result;
     }
 
     public async ValueTask DisposeAsync()

@@ -41,7 +41,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private const int SignalNone = 0;
     private const int SignalKill = 9;
     private const int SignalTerminate = 15;
-    private const int OutputLettersMax = 8192;
+    private const int OutputLengthMax = 8192;
     private const int OutputLinesMax = 20;
 
     // The code of shells for a program that cannot be started.
@@ -291,7 +291,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             lock (_output)
             {
                 _output.Append(buffer, 0, count);
-                _output.Remove(0, Math.Max(0, _output.Length - OutputLettersMax));
+                _output.Remove(0, Math.Max(0, _output.Length - OutputLengthMax));
                 _onOutput?.Invoke(new(buffer, 0, count), isError);
             }
         }

@@ -7,7 +7,7 @@ internal static class HtmlPage
 {
     private const int FindingsMax = 5;
     private const int NotesMax = 100;
-    private const int LineLettersMax = 200;
+    private const int LineLengthMax = 200;
 
     /// <param name="stream">Gets the page.</param>
     /// <param name="title">Its heading.</param>
@@ -71,7 +71,7 @@ internal static class HtmlPage
         html.Add($"""
             <section id="s{index}">
             <h2>{section.Name} <b class="badge {ToneOf(section.Verdict)}">{section.Word}</b></h2>
-            <p class="quiet">{section.Story}</p>
+            <p class="quiet">{section.Description}</p>
             <p class="sentence">{section.Sentence}</p>
             """);
         foreach (var note in section.Notes.Take(NotesMax))
@@ -80,7 +80,7 @@ internal static class HtmlPage
         }
 
         new TimelinePicture(html, section.Timeline).Write();
-        WriteFindings(html, [.. section.Findings.Where(one => !one.Finding.IsIgnored)]);
+        WriteFindings(html, [.. section.Findings.Where(proven => !proven.Finding.IsIgnored)]);
         var isOpen = section.Verdict is Verdict.Fail or Verdict.Broken;
         WriteLines(html, "Evidence", isOpen, [.. section.Evidence.SelectMany(LinesOf)]);
         WriteLines(html, "The framework wrote last", isOpen, section.Output);
@@ -124,7 +124,7 @@ internal static class HtmlPage
         html.Add($"<details{(isOpen ? " open" : "")}><summary>{title}</summary><pre>");
         foreach (var line in lines)
         {
-            html.Add($"{HtmlText.Cut(line, LineLettersMax)}");
+            html.Add($"{HtmlText.Cut(line, LineLengthMax)}");
         }
 
         html.AddMarkup("</pre></details>");
@@ -153,7 +153,7 @@ internal static class HtmlPage
 internal sealed record HtmlSection(string Name, Verdict Verdict, string Word, string Sentence)
 {
     /// <summary>What was tried.</summary>
-    public string Story { get; init; } = "";
+    public string Description { get; init; } = "";
 
     public TimeSpan Duration { get; init; }
 

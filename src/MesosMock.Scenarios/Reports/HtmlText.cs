@@ -8,7 +8,7 @@ namespace MesosMock.Scenarios.Reports;
 internal sealed class HtmlText
 {
     // Keeps the page small, whatever the length of ids and messages.
-    private const int ValueLettersMax = 400;
+    private const int ValueLengthMax = 400;
 
     private readonly StringBuilder _html = new();
 
@@ -35,6 +35,6 @@ internal sealed class HtmlText
     {
         double number => Math.Round(number, 1),
         int or long => value,
-        _ => WebUtility.HtmlEncode(SafeText.Of(Cut($"{value}", ValueLettersMax))),
+        _ => WebUtility.HtmlEncode(SafeText.Of(Cut($"{value}", ValueLengthMax))),
     };
 }

@@ -32,7 +32,7 @@ internal static class JUnitFile
             ("skipped", Count(JUnitOutcome.Skipped)),
             ("time", Seconds(suite.Duration)));
         Start(xml, "properties");
-        foreach (var (name, value) in suite.Properties.Where(one => one.Value.Length > 0)
+        foreach (var (name, value) in suite.Properties.Where(pair => pair.Value.Length > 0)
             .Append(("version", ProgramVersion.Text)))
         {
             Start(xml, "property", ("name", name), ("value", value));
@@ -40,39 +40,40 @@ internal static class JUnitFile
         }
 
         xml.WriteEndElement();
-        foreach (var one in suite.Cases)
+        foreach (var test in suite.Cases)
         {
-            Write(xml, one);
+            Write(xml, test);
         }
 
         xml.WriteElementString("system-out", Clean(suite.Output));
         xml.WriteEndElement();
 
-        string Count(JUnitOutcome outcome) => $"{suite.Cases.Count(one => one.Outcome == outcome)}";
+        string Count(JUnitOutcome outcome) =>
+            $"{suite.Cases.Count(test => test.Outcome == outcome)}";
     }
 
-    private static void Write(XmlWriter xml, JUnitCase one)
+    private static void Write(XmlWriter xml, JUnitCase test)
     {
         Start(
             xml,
             "testcase",
-            ("classname", one.ClassName),
-            ("name", one.Name),
-            ("time", Seconds(one.Duration)));
-        if (one.Outcome != JUnitOutcome.Passed)
+            ("classname", test.ClassName),
+            ("name", test.Name),
+            ("time", Seconds(test.Duration)));
+        if (test.Outcome != JUnitOutcome.Passed)
         {
-            Start(xml, TextTypes.WordOf(one.Outcome), ("message", one.Message));
-            if (one.Outcome != JUnitOutcome.Skipped)
+            Start(xml, TextTypes.WordOf(test.Outcome), ("message", test.Message));
+            if (test.Outcome != JUnitOutcome.Skipped)
             {
-                xml.WriteAttributeString("type", one.Type);
+                xml.WriteAttributeString("type", test.Type);
             }
 
-            xml.WriteString(Clean(one.Lines));
+            xml.WriteString(Clean(test.Lines));
             xml.WriteEndElement();
         }
-        else if (one.Lines.Count > 0)
+        else if (test.Lines.Count > 0)
         {
-            xml.WriteElementString("system-out", Clean(one.Lines));
+            xml.WriteElementString("system-out", Clean(test.Lines));
         }
 
         xml.WriteEndElement();

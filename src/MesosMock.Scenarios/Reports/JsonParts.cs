@@ -57,7 +57,7 @@ internal static class JsonParts
             json.WriteString("name", lane.Name);
             json.WriteString("work", lane.Work);
             json.WriteString("agent", lane.Agent);
-            json.Write("states", lane.Stretches.Select(one => new Moment(one.From, one.State)));
+            json.Write("states", lane.Stretches.Select(part => new Moment(part.From, part.State)));
         });
         json.Write("marks", timeline.Marks);
         json.Write("messages", timeline.Messages);

@@ -38,7 +38,7 @@ internal sealed class ScenarioReports(
         json.WriteString("again", TerminalLines.Join(again(result.Scenario)));
         json.WriteString("verdict", ScenarioResult.WordOf(result.Verdict));
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
-        json.WriteString("trouble", result.Trouble);
+        json.WriteString("trouble", result.AbortReason);
         json.Write(result.Evidence);
         json.WriteStartObject("framework");
         json.WriteString("name", result.Framework.Name);
@@ -94,7 +94,8 @@ internal sealed class ScenarioReports(
             };
         }
 
-        if (result.Trouble is { } trouble && result.Steps.All(one => one.Verdict != Verdict.Broken))
+        if (result.AbortReason is { } trouble
+            && result.Steps.All(step => step.Verdict != Verdict.Broken))
         {
             yield return new(className, "run", result.Duration, JUnitOutcome.Error)
             {
@@ -117,12 +118,12 @@ internal sealed class ScenarioReports(
         var worst = result.Steps.Where(step => step.Verdict > Verdict.Pass)
             .MaxBy(step => step.Verdict == result.Verdict);
         var sentence = worst is null
-            ? result.Trouble ?? "all steps passed"
+            ? result.AbortReason ?? "all steps passed"
             : $"step {worst.Step.Number}: {Why(worst)}";
         return new(
             result.Scenario.Name, result.Verdict, ScenarioResult.WordOf(result.Verdict), sentence)
         {
-            Story = $"{result.Scenario.File}, seed {result.Scenario.Server.Cluster.Seed}",
+            Description = $"{result.Scenario.File}, seed {result.Scenario.Server.Cluster.Seed}",
             Duration = result.Duration,
             Notes =
             [

@@ -9,7 +9,7 @@ internal static partial class TerminalLines
     public const string Indent = "         ";
 
     private const int Columns = 80;
-    private const int WrappedLettersMax = 4000;
+    private const int WrappedLengthMax = 4000;
     private const int FindingsMax = 10;
 
     public static void Print(TextWriter writer, IEnumerable<string> lines)
@@ -22,10 +22,10 @@ internal static partial class TerminalLines
         writer.Flush();
     }
 
-    /// <summary>Breaks a text at spaces; later lines begin below its first letter.</summary>
+    /// <summary>Breaks a text at spaces; later lines begin below its first character.</summary>
     public static IEnumerable<string> Wrap(string start, string text)
     {
-        var shown = text.Length > WrappedLettersMax ? $"{text[..WrappedLettersMax]}…" : text;
+        var shown = text.Length > WrappedLengthMax ? $"{text[..WrappedLengthMax]}…" : text;
         var rest = SafeText.Of(shown.Replace('\t', ' '));
         var width = Math.Max(Columns / 4, Columns - start.Length);
         while (rest.Length > width)
@@ -48,7 +48,8 @@ internal static partial class TerminalLines
 
     public static IEnumerable<string> Of(IEnumerable<ProvenFinding> findings)
     {
-        Finding[] counted = [.. findings.Select(one => one.Finding).Where(one => !one.IsIgnored)];
+        Finding[] counted =
+            [.. findings.Select(item => item.Finding).Where(item => !item.IsIgnored)];
         foreach (var finding in counted.Take(FindingsMax))
         {
             string[] lines =
@@ -119,10 +120,10 @@ internal static partial class TerminalLines
         ? $"'{word.Replace("'", "''", StringComparison.Ordinal)}'"
         : $"\"{word}\"";
 
-    private static string Escape(char letter) =>
-        letter is '\'' or '\\' ? $"\\{letter}"
-        : char.IsControl(letter) ? $"\\u{(int)letter:x4}"
-        : $"{letter}";
+    private static string Escape(char character) =>
+        character is '\'' or '\\' ? $"\\{character}"
+        : char.IsControl(character) ? $"\\u{(int)character:x4}"
+        : $"{character}";
 
     // Braces need quotes in PowerShell.
     [GeneratedRegex(@"^[A-Za-z0-9_./:=@%+-]+\z")]

@@ -26,7 +26,7 @@ internal static class TextReport
                 : step.Details.SelectMany(note => Wrap($"  step {step.Step.Number}: ", note)));
         }
 
-        if (result.Trouble is { } trouble
+        if (result.AbortReason is { } trouble
             && !result.Steps.Any(step => step.Details.Contains(trouble)))
         {
             lines.AddRange(["", .. Wrap("BROKEN   ", trouble), .. Of(result.Evidence)]);
@@ -49,9 +49,9 @@ internal static class TextReport
     /// <summary>The last line after several scenarios.</summary>
     public static IEnumerable<string> Total(IReadOnlyList<ScenarioResult> results, int files) =>
         files == 1 ? [] : Wrap("", $"{files} scenarios: " + string.Join(", ", results
-            .CountBy(one => one.Verdict)
-            .OrderBy(one => one.Key)
-            .Select(one => $"{one.Value} {ScenarioResult.WordOf(one.Key)}")
+            .CountBy(result => result.Verdict)
+            .OrderBy(count => count.Key)
+            .Select(count => $"{count.Value} {ScenarioResult.WordOf(count.Key)}")
             .Concat(files > results.Count ? [$"{files - results.Count} not run"] : [])));
 
     /// <summary>Why a step did not pass, with its evidence.</summary>

@@ -21,8 +21,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     private const int BarsMax = 20;
     private const int StretchesMax = 8;
     private const int MarksMax = 20;
-    private const int MarkLettersMax = 160;
-    private const int NameLettersMax = 30;
+    private const int MarkLengthMax = 160;
+    private const int NameLengthMax = 30;
 
     private static readonly Dictionary<string, char> Letters = new()
     {
@@ -196,15 +196,16 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     private void DrawCalls(int y)
     {
         DrawLabel("calls", y);
-        var slots = timeline.Messages.Where(one => one.Text != Timeline.Offers)
-            .GroupBy(one => (int)X(one.At) / SlotWidth);
+        var slots = timeline.Messages.Where(call => call.Text != Timeline.Offers)
+            .GroupBy(call => (int)X(call.At) / SlotWidth);
         var free = 0;
         foreach (var slot in slots)
         {
             var x = slot.Key * SlotWidth;
             var letters = string.Concat(
-                slot.Select(one => Letters.GetValueOrDefault(one.Text)).Distinct().Except(['\0']));
-            if (slot.Count(one => !Letters.ContainsKey(one.Text)) is > 0 and var others)
+                slot.Select(call => Letters.GetValueOrDefault(call.Text)).Distinct()
+                    .Except(['\0']));
+            if (slot.Count(call => !Letters.ContainsKey(call.Text)) is > 0 and var others)
             {
                 var height = Math.Min(6, others + 1);
                 html.Add($"""<path class="many" d="M{x} {y + 20}h8v-{height}h-8z"/>""");
@@ -257,7 +258,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         {
             html.Add($"<li>at {TextOf(group[0].At)}:");
             group.ForEach(mark =>
-                html.Add($"<code>{HtmlText.Cut(mark.Text, MarkLettersMax)}</code>"));
+                html.Add($"<code>{HtmlText.Cut(mark.Text, MarkLengthMax)}</code>"));
         }
 
         html.AddMarkup("</ol>");
@@ -271,12 +272,12 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         foreach (var lane in rows.SelectMany(row => row.Lanes))
         {
             var states = StretchesOf(lane)
-                .Select(one => $"{one.Stretch.State} from {TextOf(one.Stretch.From)}");
+                .Select(part => $"{part.Stretch.State} from {TextOf(part.Stretch.From)}");
             html.Add($"<li>{NameOf(lane)}: {string.Join(", ", states)}");
         }
 
-        var calls = timeline.Messages.Where(one => one.Text != Timeline.Offers)
-            .CountBy(one => one.Text).Select(type => $"{type.Value} {type.Key}");
+        var calls = timeline.Messages.Where(call => call.Text != Timeline.Offers)
+            .CountBy(call => call.Text).Select(type => $"{type.Value} {type.Key}");
         html.Add($"<li>calls: {string.Join(", ", calls.DefaultIfEmpty("none"))}</ul></details>");
     }
 
@@ -284,8 +285,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         .Zip(lane.Stretches.Skip(1).Select(next => next.From).Append(timeline.Seconds))
         .Take(StretchesMax);
 
-    private static string NameOf(Lane lane) => HtmlText.Cut(lane.Name, NameLettersMax)
-        + (lane.Agent.Length > 0 ? $" on {HtmlText.Cut(lane.Agent, NameLettersMax)}" : "");
+    private static string NameOf(Lane lane) => HtmlText.Cut(lane.Name, NameLengthMax)
+        + (lane.Agent.Length > 0 ? $" on {HtmlText.Cut(lane.Agent, NameLengthMax)}" : "");
 
     private static string TextOf(double seconds) => Watch.Text(TimeSpan.FromSeconds(seconds));
 

@@ -56,7 +56,8 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
     /// <param name="before">All findings as they were before that time.</param>
     public IReadOnlyList<ProvenFinding> Prove(IEnumerable<Finding> findings, LintView before)
     {
-        var counts = before.Findings.ToDictionary(finding => finding.Number, one => one.Count);
+        var counts =
+            before.Findings.ToDictionary(finding => finding.Number, finding => finding.Count);
         return [.. findings.Where(finding => finding.LastEntry > _seen).Select(ProveOne)];
 
         ProvenFinding ProveOne(Finding finding)

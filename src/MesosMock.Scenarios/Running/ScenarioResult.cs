@@ -10,13 +10,13 @@ namespace MesosMock.Scenarios.Running;
 internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResult> Steps)
 {
     /// <summary>Why it ended although no step said so, such as its timeout; else null.</summary>
-    public string? Trouble { get; init; }
+    public string? AbortReason { get; init; }
 
     /// <summary>The first and the last entries that tell its story.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
     /// <summary>Whether it ended because no framework subscribed.</summary>
-    public bool IsDeserted { get; init; }
+    public bool HasNoFramework { get; init; }
 
     /// <summary>Whether the mock itself failed.</summary>
     public bool IsOwnFault { get; init; }
@@ -38,7 +38,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>A need that is not met does not take back a failure before it.</summary>
     public Verdict Verdict => Steps.Select(step => step.Verdict)
         .Where(verdict => verdict != Verdict.NotApplicable || !HasFailure)
-        .Append(Trouble is null ? Verdict.Pass : Verdict.Broken).Max();
+        .Append(AbortReason is null ? Verdict.Pass : Verdict.Broken).Max();
 
     public bool HasFailure => Steps.Any(step => step.Verdict == Verdict.Fail);
 
@@ -46,7 +46,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     public static int ExitCodeOf(IReadOnlyList<ScenarioResult> results) =>
         results.Any(result => result.IsOwnFault) ? ExitCodes.Internal
         : results.Any(result => result.HasFailure) ? ExitCodes.Refused
-        : results.Any(result => result.IsDeserted) ? ExitCodes.NotReachable
+        : results.Any(result => result.HasNoFramework) ? ExitCodes.NotReachable
         : results.Any(result => result.Verdict == Verdict.Broken) ? ExitCodes.Broken
         : ExitCodes.Good;
 
@@ -59,8 +59,8 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
         return this with
         {
             Standstill = why,
-            IsDeserted = false,
-            Trouble = Trouble is null ? null : $"{why}; {Trouble}",
+            HasNoFramework = false,
+            AbortReason = AbortReason is null ? null : $"{why}; {AbortReason}",
             Steps = [.. Steps.Select(step => IsInDoubt(step)
                 ? step with { Verdict = Verdict.Broken, Details = [why, .. step.Details] }
                 : step)],

@@ -15,7 +15,7 @@ internal interface IScenarioRunner : IAsyncDisposable
 }
 
 /// <summary>Runs scenarios with a server and a real process. It prints nothing.</summary>
-internal sealed class ScenarioRunner : IScenarioRunner, IStage
+internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 {
     // After a look the story rests so many times as long, so that a large cluster can go on.
     private const int RestShare = 4;
@@ -34,15 +34,15 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     private readonly ClientSetup _setup;
     private readonly RunPlan _plan;
     private readonly TimeProvider _time;
-    private readonly Subject _subject;
+    private readonly FrameworkUnderTest _subject;
     private readonly long _start;
 
     // What a turn of the loop leaves to be done outside it. A turn adds a few, and each tick takes
     // all.
-    private readonly ConcurrentQueue<Action> _errands = new();
+    private readonly ConcurrentQueue<Action> _deferred = new();
     private readonly ConcurrentDictionary<ChildProcess, bool> _workers = [];
     private volatile IFrameworkProcess? _framework;
-    private volatile Story? _story;
+    private volatile ScenarioInterpreter? _interpreter;
     private volatile ScenarioResult? _result;
     private Task _restart = Task.CompletedTask;
     private volatile bool _isInterrupted;
@@ -73,7 +73,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
 
     public IPEndPoint EndPoint => _server.EndPoint;
 
-    public IEnumerable<int> FollowerPorts => _server.EndPoints.Skip(1).Select(one => one.Port);
+    public IEnumerable<int> FollowerPorts => _server.EndPoints.Skip(1).Select(point => point.Port);
 
     private RefusalLog? Refusals { get; init; }
 
@@ -110,21 +110,21 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     {
         (_result, _standstill, _lastTurn) = (null, TimeSpan.Zero, _time.GetElapsedTime(_start));
         _failedBeforeStandstill = [];
-        _story = new(scenario, this, _server.Journal, _subject);
+        _interpreter = new(scenario, this, _server.Journal, _subject);
         using var ticks = new PeriodicTimer(TickInterval, _time);
         while (_result is null && !_server.Fault.IsCompleted)
         {
             _isInterrupted = cancellationToken.IsCancellationRequested;
             _server.Tick();
-            RunErrands();
+            RunDeferred();
             await ticks.WaitForNextTickAsync(CancellationToken.None);
         }
 
-        RunErrands();
+        RunDeferred();
         await _restart;
         var result = _result ?? new(scenario, [])
         {
-            Trouble = $"stopped by an internal error: {await _server.Fault}",
+            AbortReason = $"stopped by an internal error: {await _server.Fault}",
             IsOwnFault = true,
         };
         if (_framework is { ExitCode: not null } ended && !_subject.IsDetached)
@@ -132,9 +132,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
             await ended.WaitAsync();
         }
 
-        if (result.IsDeserted && Refusals?.Last is { } refusal)
+        if (result.HasNoFramework && Refusals?.Last is { } refusal)
         {
-            result = result with { Trouble = $"{result.Trouble}; {refusal}" };
+            result = result with { AbortReason = $"{result.AbortReason}; {refusal}" };
         }
 
         return result with { Output = _framework?.LastLines ?? [] };
@@ -143,8 +143,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
     public async ValueTask DisposeAsync()
     {
         // While the mock is there, so that the framework can take its leave.
-        await Task.WhenAll(_workers.Keys.Where(TryTake).Cast<IFrameworkProcess?>().Append(_framework)
-            .OfType<IFrameworkProcess>().Select(child => child.DisposeAsync().AsTask()));
+        IFrameworkProcess?[] children = [.. _workers.Keys.Where(TryTake), _framework];
+        await Task.WhenAll(
+            children.OfType<IFrameworkProcess>().Select(child => child.DisposeAsync().AsTask()));
         if (OwnsServer)
         {
             await _server.DisposeAsync();
@@ -152,22 +153,22 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         }
     }
 
-    public void Invite() => _errands.Enqueue(() =>
+    public void StartFramework() => _deferred.Enqueue(() =>
     {
         _plan.OnListening(DescribeAddress());
-        StartFramework();
+        StartProcess();
     });
 
-    public Task<Deed> DoAsync(string line)
+    public Task<LineOutcome> DoAsync(string line)
     {
         if (line is Step.Work or Step.Restart)
         {
-            var started = new TaskCompletionSource<Task<Deed>>();
-            _errands.Enqueue(() => started.SetResult(line == Step.Work ? WorkAsync() : Restart()));
+            var started = new TaskCompletionSource<Task<LineOutcome>>();
+            _deferred.Enqueue(() => started.SetResult(line == Step.Work ? WorkAsync() : Restart()));
             return started.Task.Unwrap();
         }
 
-        var done = new TaskCompletionSource<Deed>();
+        var done = new TaskCompletionSource<LineOutcome>();
         _server.Console.Act(line, reply =>
         {
             done.SetResult(reply.Content is ReplyContent.Action { Result: var result }
@@ -178,7 +179,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         return done.Task;
     }
 
-    public void Tell(StepResult result)
+    public void Report(StepResult result)
     {
         if (_standstill == TimeSpan.Zero && result.Verdict > Verdict.Pass)
         {
@@ -188,20 +189,20 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         var isInDoubt =
             _standstill > TimeSpan.Zero && result.Verdict is Verdict.Weak or Verdict.Fail;
         var shown = isInDoubt ? result with { Verdict = Verdict.Broken } : result;
-        _errands.Enqueue(() => _plan.OnStep(shown));
+        _deferred.Enqueue(() => _plan.OnStep(shown));
     }
 
-    private void RunErrands()
+    private void RunDeferred()
     {
-        while (_errands.TryDequeue(out var errand))
+        while (_deferred.TryDequeue(out var action))
         {
-            errand();
+            action();
         }
     }
 
     private void AfterTurn(Cluster cluster)
     {
-        if (_story is not { } story)
+        if (_interpreter is not { } interpreter)
         {
             return;
         }
@@ -214,10 +215,10 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         _standstill += gap >= StandstillMin ? gap : TimeSpan.Zero;
         if (now >= _restUntil)
         {
-            story.Advance(cluster, now - _gaps, _isInterrupted);
-            if (story.Result is { } result)
+            interpreter.Advance(cluster, now - _gaps, _isInterrupted);
+            if (interpreter.Result is { } result)
             {
-                _story = null;
+                _interpreter = null;
                 _result = _standstill > TimeSpan.Zero && !_isInterrupted
                     ? result.AfterStandstill(_standstill, _failedBeforeStandstill)
                     : result;
@@ -230,7 +231,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         }
     }
 
-    private void StartFramework()
+    private void StartProcess()
     {
         _framework = _plan.Command is { } words
             ? new ChildProcess(
@@ -242,14 +243,14 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         IsStarted |= _framework is not null;
     }
 
-    private Task<Deed> Restart()
+    private Task<LineOutcome> Restart()
     {
         var restart = RestartAsync(_restart);
         _restart = restart;
         return restart;
     }
 
-    private async Task<Deed> RestartAsync(Task earlier)
+    private async Task<LineOutcome> RestartAsync(Task earlier)
     {
         await earlier;
 
@@ -262,11 +263,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
         }
 
         await old.KillAsync();
-        StartFramework();
+        StartProcess();
         return new(null, null);
     }
 
-    private async Task<Deed> WorkAsync()
+    private async Task<LineOutcome> WorkAsync()
     {
         if (_plan.GiveWork is { } give)
         {
@@ -289,7 +290,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
                 + $"{DurationText.Format(_plan.WorkTimeMax)}; it is only to submit the work");
         }
 
-        var deed = new Deed(null, worker.ExitCode is not 0 and var code
+        var outcome = new LineOutcome(null, worker.ExitCode is not 0 and var code
             ? $"the command of --work exited with code {code}"
                 + (worker.LastLines is [.., var last] ? $": {last}" : "")
             : null);
@@ -298,7 +299,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IStage
             await worker.DisposeAsync();
         }
 
-        return deed;
+        return outcome;
     }
 
     /// <summary>Who takes a worker ends it.</summary>

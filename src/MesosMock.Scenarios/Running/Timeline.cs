@@ -24,7 +24,8 @@ internal sealed record Timeline(
     private double FirstMark => Marks is [var first, ..] ? first.At : double.MaxValue;
 
     /// <summary>How many messages of a type there were after the first action.</summary>
-    public int Count(string type) => Messages.Count(one => one.At >= FirstMark && one.Text == type);
+    public int Count(string type) =>
+        Messages.Count(call => call.At >= FirstMark && call.Text == type);
 }
 
 /// <summary>The states of one stream, agent or task.</summary>

@@ -44,14 +44,14 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     public void Observe(Simulator simulator, IReadOnlyList<Framework> frameworks, KnownWork? known)
     {
         _now = (simulator.Now - start).TotalSeconds;
-        var isConnected = frameworks.Any(one => one.CanAnswer);
+        var isConnected = frameworks.Any(framework => framework.CanAnswer);
         Move(_stream, isConnected ? Phase.Well : Phase.Away, isConnected ? "connected" : "away");
         foreach (var agent in simulator.AgentTable.All)
         {
             Observe(agent);
         }
 
-        foreach (var task in frameworks.SelectMany(one => one.Tasks).Where(IsNew))
+        foreach (var task in frameworks.SelectMany(framework => framework.Tasks).Where(IsNew))
         {
             var work = WorkCensus.PieceOf(task, known);
             var lane = _live[task] = new(LaneKind.Task, task.Id.Value, work)

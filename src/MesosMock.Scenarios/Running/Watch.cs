@@ -64,7 +64,7 @@ internal sealed class Watch(
     /// <param name="elapsed">Real time since the first look.</param>
     /// <param name="subject">Tells whether waiting is of any use; null if it always is.</param>
     /// <returns>The verdict; null while it is open.</returns>
-    public Verdict? Judge(in WaitFacts facts, TimeSpan elapsed, Subject? subject)
+    public Verdict? Judge(in WaitFacts facts, TimeSpan elapsed, FrameworkUnderTest? subject)
     {
         var within = DurationText.Format(step.Within);
         if (Holds(facts))

@@ -191,7 +191,7 @@ internal sealed class PrintVersionAction : SynchronousCommandLineAction
 internal sealed class ShutdownSignals : IDisposable
 {
     // timeout(1) signals the process and then its group; both count as one signal.
-    private static readonly TimeSpan SameWish = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan SameSignalTime = TimeSpan.FromMilliseconds(500);
 
     private readonly CancellationTokenSource _source = new();
     private readonly PosixSignalRegistration[] _registrations;
@@ -226,7 +226,7 @@ internal sealed class ShutdownSignals : IDisposable
     {
         var now = _time.GetTimestamp();
         var first = Interlocked.CompareExchange(ref _first, now, 0);
-        context.Cancel = first == 0 || _time.GetElapsedTime(first, now) < SameWish;
+        context.Cancel = first == 0 || _time.GetElapsedTime(first, now) < SameSignalTime;
         _source.Cancel();
     }
 }

@@ -16,7 +16,7 @@ internal static class DoctorCommand
         command.SetAction(result =>
         {
             var loaded = options.Load(result);
-            var findings = new Examination(Environment.GetEnvironmentVariable)
+            var findings = new DoctorChecks(Environment.GetEnvironmentVariable)
                 .Examine(loaded, options.FileOf(result));
             foreach (var finding in findings)
             {
@@ -27,7 +27,8 @@ internal static class DoctorCommand
             }
 
             return loaded.Settings is null ? ExitCodes.Usage
-                : findings.Any(one => one.Diagnosis == Diagnosis.Problem) ? ExitCodes.Refused
+                : findings.Any(finding => finding.Diagnosis == Diagnosis.Problem)
+                    ? ExitCodes.Refused
                 : ExitCodes.Good;
         });
         return command;

@@ -263,8 +263,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
         public void OnDelay(string why) => Print(output, Wrap("", why));
 
-        public void OnMet(FrameworkFacts facts) =>
-            Print(output, Wrap("", GradeText.Introduce(facts)));
+        public void OnProbed(FrameworkFacts facts) =>
+            Print(output, Wrap("", GradeText.DescribeFramework(facts)));
 
         public void OnResult(CheckResult result) => Print(output, GradeText.Progress(result));
     }

@@ -62,7 +62,7 @@ internal sealed class GradeOptions
 
     /// <summary>Whether the command line says which checks are meant.</summary>
     public bool HasChoice(ParseResult line) =>
-        Array.Exists<Option>([_profile, _only, _skip], one => line.GetResult(one) is not null);
+        Array.Exists<Option>([_profile, _only, _skip], flag => line.GetResult(flag) is not null);
 
     public string? WorkOf(ParseResult line) => line.GetValue(_work);
 

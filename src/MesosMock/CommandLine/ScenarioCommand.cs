@@ -59,7 +59,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var problems = new List<string>();
         var scenarios = Load(line, null, problems);
         Print(context.Error, problems.Select(SafeText.Of));
-        Print(context.Output, scenarios.Select(one => SafeText.Of($"{one.File}: ok")));
+        Print(context.Output, scenarios.Select(scenario => SafeText.Of($"{scenario.File}: ok")));
         return problems.Count > 0 ? ExitCodes.Usage : ExitCodes.Good;
     }
 
@@ -134,12 +134,12 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             .. line.GetRequiredValue(_files).SelectMany(Expand)
                 .Select(path => ScenarioReader.Load(path, new(values, seed))),
         ];
-        string[] known = [.. loaded.SelectMany(one => one.Variables)];
-        problems.AddRange(loaded.SelectMany(one => one.Problems));
+        string[] known = [.. loaded.SelectMany(file => file.Variables)];
+        problems.AddRange(loaded.SelectMany(file => file.Problems));
         problems.AddRange(values.Keys.Except(known).Select(name =>
             $"{_set.Name}: no file has a variable \"{name}\"{NearestName.Suggest(name, known)}"));
-        Print(context.Error, loaded.SelectMany(one => one.Warnings).Select(SafeText.Of));
-        return [.. loaded.Select(one => one.Scenario).OfType<Scenario>()];
+        Print(context.Error, loaded.SelectMany(file => file.Warnings).Select(SafeText.Of));
+        return [.. loaded.Select(file => file.Scenario).OfType<Scenario>()];
     }
 
     /// <summary>The shells of Windows leave a pattern such as <c>*.toml</c> to the program.
@@ -150,7 +150,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var parent = folder.Length == 0 ? "." : folder;
         return name.AsSpan().ContainsAny('*', '?') && !File.Exists(path) && Directory.Exists(parent)
             && Directory.GetFiles(parent, name, new EnumerationOptions()) is [_, ..] found
-                ? [.. found.Select(one => Path.Combine(folder, Path.GetFileName(one))).Order()]
+                ? [.. found.Select(match => Path.Combine(folder, Path.GetFileName(match))).Order()]
                 : [path];
     }
 
@@ -158,19 +158,20 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     {
         var files = line.GetRequiredValue(_files);
         if (framework is null && files.Any(path => !path.EndsWith(".toml", StringComparison.Ordinal)
-            && !scenarios.Exists(one => one.File == path)))
+            && !scenarios.Exists(scenario => scenario.File == path)))
         {
             yield return "all these words were taken for files; the framework's command follows --";
         }
 
-        foreach (var one in scenarios.Where(one => one.NeedsWork && line.GetValue(_work) is null))
+        var hasWork = line.GetValue(_work) is not null;
+        foreach (var scenario in scenarios.Where(file => file.NeedsWork && !hasWork))
         {
-            yield return $"{one.File}: do = \"work\" needs {_work.Name} CMD";
+            yield return $"{scenario.File}: do = \"work\" needs {_work.Name} CMD";
         }
 
-        foreach (var one in scenarios.Where(one => one.NeedsProcess && framework is null))
+        foreach (var scenario in scenarios.Where(file => file.NeedsProcess && framework is null))
         {
-            yield return $"{one.File}: process(…) or restart needs the framework's command "
+            yield return $"{scenario.File}: process(…) or restart needs the framework's command "
                 + "after --";
         }
     }

@@ -47,7 +47,7 @@ internal sealed class Announcement(
 
     /// <summary>Writes what <c>--port-file</c> and <c>--json</c> ask for.</summary>
     /// <exception cref="IOException">The port file cannot be written.</exception>
-    public void TellScripts()
+    public void WriteForScripts()
     {
         if (settings.PortFile is { } path)
         {

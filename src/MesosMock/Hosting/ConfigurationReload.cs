@@ -34,7 +34,7 @@ internal sealed class ConfigurationReload(
         var loaded = Read();
         if (loaded.Settings is not { } changed)
         {
-            TellProblems(loaded.Problems);
+            LogProblems(loaded.Problems);
             return;
         }
 
@@ -85,7 +85,7 @@ internal sealed class ConfigurationReload(
             : [.. lines.Take(LinesMax), $"and {lines.Count - LinesMax:N0} more"];
 
     // Editors may save a file in several steps. Log the same problems only once.
-    private void TellProblems(IReadOnlyList<string> problems)
+    private void LogProblems(IReadOnlyList<string> problems)
     {
         if (problems.SequenceEqual(_problems))
         {

@@ -93,7 +93,7 @@ internal static class RunCommand
         var sink = console is null ? null : new ConsoleLogSink(console);
         var level = new LoggingLevelSwitch(LevelConvert.ToSerilogLevel(settings.Log.Level));
         using var loggers = LoggerFactoryBuilder.Create(settings.Log, level, sink);
-        SocketThreads.AnswerWhereHeard();
+        SocketThreads.UseInlineCompletions();
         var time = TimeProvider.System;
         var ratios = settings.File is { } path ? new RatioFile(path) : null;
         var start = time.GetTimestamp();
@@ -112,7 +112,7 @@ internal static class RunCommand
             new Announcement(settings with { Server = options }, server, setup, production);
         using var demo = new DemoRun(settings, server, setup, loggers);
         using var watcher = Watch(settings, ratios, demo, level, loggers, console is null);
-        announcement.TellScripts();
+        announcement.WriteForScripts();
         server.BeginRecord();
         if (console is null)
         {

@@ -278,9 +278,9 @@ internal sealed class TerminalSettings
             _ = text.Append(CultureInfo.InvariantCulture, $"{flag:x}:");
         }
 
-        foreach (var letter in _found.AsSpan(ControlCharactersStart, ControlCharacters))
+        foreach (var character in _found.AsSpan(ControlCharactersStart, ControlCharacters))
         {
-            _ = text.Append(CultureInfo.InvariantCulture, $"{letter:x}:");
+            _ = text.Append(CultureInfo.InvariantCulture, $"{character:x}:");
         }
 
         return text.ToString(0, text.Length - 1);

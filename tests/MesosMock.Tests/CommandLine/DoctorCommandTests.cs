@@ -45,7 +45,7 @@ public sealed class DoctorCommandTests
     [Fact]
     public void Without_a_terminal_the_console_is_not_to_be_had()
     {
-        var finding = Assert.Single(new TerminalExamination(_ => null).Examine());
+        var finding = Assert.Single(new TerminalChecks(_ => null).Examine());
 
         Assert.Equal((Diagnosis.Warn, "terminal"), (finding.Diagnosis, finding.Subject));
     }

@@ -221,7 +221,7 @@ public sealed class CheckTests
         var path = Path.Combine(Checkout.Root, "docs", "GRADE.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var rows = CheckCatalogue.All.Select(check =>
-            $"| `{check.Id}` | {TextTypes.WordOf(check.Profile)} | {check.Story} |\n");
+            $"| `{check.Id}` | {TextTypes.WordOf(check.Profile)} | {check.Description} |\n");
         var expected = text[..(text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length)]
             + $"| check | from profile | what happens |\n|---|---|---|\n{string.Concat(rows)}"
             + text[text.IndexOf("<!-- end of checks -->", StringComparison.Ordinal)..];

@@ -16,7 +16,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(Purpose: purpose));
 
-        Assert.StartsWith($"flawed is {expected}", GradeText.Introduce(grade.Facts));
+        Assert.StartsWith($"flawed is {expected}", GradeText.DescribeFramework(grade.Facts));
         Assert.Equal(("", passed), (Trouble(grade), grade.Count(Verdict.Pass)));
     }
 
@@ -162,7 +162,8 @@ public sealed class GraderTests
     public async Task A_finding_that_comes_after_its_check_is_told_and_counts_for_no_other()
     {
         var plan = Only("stream-closed", "agent-restarts");
-        Check[] checks = [plan.Checks[0], plan.Checks[1] with { Trouble = TimeSpan.FromSeconds(130) }];
+        Check[] checks =
+            [plan.Checks[0], plan.Checks[1] with { Trouble = TimeSpan.FromSeconds(130) }];
 
         var grade = await RunAsync(new(Bug.NeverReconciles), plan with { Checks = checks });
 
@@ -185,7 +186,7 @@ public sealed class GraderTests
         var grade = await RunAsync(new(), Only("peace") with { Framework = "other" });
 
         Assert.Equal(3, grade.ExitCode);
-        Assert.Contains("only flawed has", GradeText.Introduce(grade.Facts));
+        Assert.Contains("only flawed has", GradeText.DescribeFramework(grade.Facts));
     }
 
     [Fact]

@@ -46,7 +46,7 @@ internal sealed class SimulatedGrade : IGradeListener
     {
     }
 
-    public void OnMet(FrameworkFacts facts)
+    public void OnProbed(FrameworkFacts facts)
     {
     }
 

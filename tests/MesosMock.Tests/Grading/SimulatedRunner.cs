@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Grading;
 /// A mock and a <see cref="FlawedFramework"/> without sockets, in a time that takes none. It does
 /// what the server does: heartbeats, silence, refusals at the door and the linter's ticks.
 /// </summary>
-internal sealed class SimulatedRunner : IScenarioRunner, IStage
+internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 {
     /// <summary>The cluster's time at the start, in seconds.</summary>
     public const long Epoch = 1_700_000_000;
@@ -21,7 +21,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IStage
     private readonly FrameworkTraits _traits;
     private readonly Cluster _cluster;
     private readonly Linter _linter;
-    private readonly Subject _subject;
+    private readonly FrameworkUnderTest _subject;
     private readonly TimeSpan _heartbeatInterval;
     private FlawedFramework? _framework;
     private StreamShape _shape = StreamShape.Usual;
@@ -52,13 +52,14 @@ internal sealed class SimulatedRunner : IScenarioRunner, IStage
 
     public Task<ScenarioResult> PlayAsync(Scenario scenario, CancellationToken cancellationToken)
     {
-        var story = new Story(scenario, this, _journal, _subject);
-        for (story.Advance(_cluster, Now); story.Result is null; story.Advance(_cluster, Now))
+        var interpreter = new ScenarioInterpreter(scenario, this, _journal, _subject);
+        for (interpreter.Advance(_cluster, Now); interpreter.Result is null;
+            interpreter.Advance(_cluster, Now))
         {
             Pass();
         }
 
-        return Task.FromResult(story.Result);
+        return Task.FromResult(interpreter.Result);
     }
 
     /// <summary>Lets time pass without a scenario, as a user at a console does.</summary>
@@ -72,28 +73,28 @@ internal sealed class SimulatedRunner : IScenarioRunner, IStage
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    public void Invite() => _framework = new(this, _traits, _store);
+    public void StartFramework() => _framework = new(this, _traits, _store);
 
-    public Task<Deed> DoAsync(string line)
+    public Task<LineOutcome> DoAsync(string line)
     {
         switch (line)
         {
             case Step.Work:
                 _framework!.TakeWork();
-                return Task.FromResult(new Deed(null, null));
+                return Task.FromResult(new LineOutcome(null, null));
             case Step.Restart:
                 Close();
-                Invite();
-                return Task.FromResult(new Deed(null, null));
+                StartFramework();
+                return Task.FromResult(new LineOutcome(null, null));
             default:
                 var reply = _cluster.Apply(new Command.Act(line));
                 return Task.FromResult(reply.Content is ReplyContent.Action { Result: var result }
-                    ? new Deed(result.Sequence, null)
-                    : new Deed(null, reply.Body));
+                    ? new LineOutcome(result.Sequence, null)
+                    : new LineOutcome(null, reply.Body));
         }
     }
 
-    public void Tell(StepResult result)
+    public void Report(StepResult result)
     {
     }
 

@@ -15,7 +15,7 @@ public sealed class ReportTests
 
     public ReportTests()
     {
-        var stage = new TestStage("""
+        var stage = new TestHost("""
             { expect = "event(SUBSCRIBED)" },
             { expect = "call(KILL)", because = "it is to kill" },
             { expect = "call(KILL)", otherwise = "weak" },

@@ -24,9 +24,9 @@ public sealed class ControlRouteTests
     {
         var operations = await DescribeAsync();
 
-        Assert.All(CtlQuestion.All, question =>
+        Assert.All(CtlQuery.All, question =>
         {
-            var isWait = question.Name == CtlQuestion.Wait;
+            var isWait = question.Name == CtlQuery.Wait;
             string[] words = isWait ? ["expr"] : [];
             var route = $"{(isWait ? "POST" : "GET")} /{question.Name}";
             Assert.Equal(

@@ -18,7 +18,7 @@ internal sealed class HandRun
             },
         };
         Runner = new(options, traits);
-        Runner.Invite();
+        Runner.StartFramework();
         Runner.Wait(seconds);
     }
 

@@ -17,7 +17,8 @@ internal sealed class Transcript
     private readonly StringBuilder _text;
     private int _seen;
 
-    public Transcript(TestCluster cluster, StringBuilder text) => (_cluster, _text) = (cluster, text);
+    public Transcript(TestCluster cluster, StringBuilder text) =>
+        (_cluster, _text) = (cluster, text);
 
     /// <summary>The subscriptions by the names that the story gives them.</summary>
     public Dictionary<string, TestFramework> Frameworks => _frameworks;

@@ -10,7 +10,7 @@ internal static class CtlWords
     /// <summary>The nouns of actions, and the queries.</summary>
     public static IEnumerable<string> First =>
         ActionCatalogue.Infos.Select(info => info.Name.Split(' ')[0])
-            .Concat(CtlQuestion.All.Select(question => question.Name));
+            .Concat(CtlQuery.All.Select(query => query.Name));
 
     /// <summary>What can follow the words, but for options.</summary>
     public static IEnumerable<string> After(string[] words) => LineOf(words) switch
@@ -33,7 +33,7 @@ internal static class CtlWords
     public static IEnumerable<string> OptionsOf(string[] words)
     {
         var line = LineOf(words);
-        var names = CtlQuestion.Find(line.FirstOrDefault() ?? "")?.OptionNames
+        var names = CtlQuery.Find(line.FirstOrDefault() ?? "")?.OptionNames
             ?? ActionOf(line)?.Parameters.Where(parameter => !parameter.IsPositional)
                 .Select(parameter => parameter.Name.Replace('_', '-'));
         return names?.Select(name => $"--{name}") ?? [];

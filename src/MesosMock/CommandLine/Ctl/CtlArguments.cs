@@ -121,7 +121,8 @@ internal sealed class CtlArguments
         [.., "--help" or "-h"] => null,
         [var word, ..] when File is not null => $"\"{word}\" is not expected beside --file",
         [['-', ..] option, ..] => $"unknown option {option.Split('=')[0]} of ctl"
-            + NearestName.Suggest(option.Split('=')[0], CreateOptions().Select(one => one.Name)),
+            + NearestName.Suggest(
+                option.Split('=')[0], CreateOptions().Select(known => known.Name)),
         _ => Address is null
             ? MockAddress.DescribeInvalid(_url)
             : MockAddress.FindTokenProblem(Access.Token),

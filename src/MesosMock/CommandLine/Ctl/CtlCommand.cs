@@ -109,7 +109,7 @@ internal static class CtlCommand
         context.Error.WriteLine($"{CommandLineProgram.Name}: {problem}; usage: "
             + $"{CommandLineProgram.Name} {Name} [--url URL] [--port PORT] [--token TOKEN] "
             + "[--json] LINE | --file FILE | -, "
-            + "or one of: " + string.Join(", ", CtlQuestion.All.Select(question => question.Name))
+            + "or one of: " + string.Join(", ", CtlQuery.All.Select(query => query.Name))
             + $"; see {CommandLineProgram.Name} {Name} --help");
         return ExitCodes.Usage;
     }
@@ -119,13 +119,13 @@ internal static class CtlCommand
 /// <param name="Name">Name of the query.</param>
 /// <param name="Help">Description of the result.</param>
 /// <param name="Options">Options without dashes, with their descriptions.</param>
-internal sealed record CtlQuestion(
+internal sealed record CtlQuery(
     string Name, string Help, IReadOnlyList<KeyValuePair<string, string>> Options)
 {
     /// <summary>The query that waits and needs an expression.</summary>
     public const string Wait = "wait";
 
-    public static IReadOnlyList<CtlQuestion> All { get; } =
+    public static IReadOnlyList<CtlQuery> All { get; } =
     [
         new("actions", "All actions with their parameters.", []),
         new("state", "Seed, clock, ratios, agents, frameworks, tasks, offers, faults, waits, "
@@ -164,5 +164,5 @@ internal sealed record CtlQuestion(
     public IEnumerable<string> OptionNames => Options.Select(option => option.Key);
 
     /// <summary>Finds a query by name; null if there is none.</summary>
-    public static CtlQuestion? Find(string word) => All.FirstOrDefault(one => one.Name == word);
+    public static CtlQuery? Find(string word) => All.FirstOrDefault(query => query.Name == word);
 }

@@ -11,9 +11,9 @@ internal static class CtlHelp
     public static int Print(IReadOnlyList<string> words, CommandContext context)
     {
         var name = string.Join(' ', words);
-        if (words is [var first, ..] && CtlQuestion.Find(first) is { } question)
+        if (words is [var first, ..] && CtlQuery.Find(first) is { } query)
         {
-            Print(question, context.Output);
+            Print(query, context.Output);
             return ExitCodes.Good;
         }
 
@@ -39,7 +39,7 @@ internal static class CtlHelp
             string[] names =
             [
                 .. ActionCatalogue.Infos.Select(action => action.Name),
-                .. CtlQuestion.All.Select(one => one.Name),
+                .. CtlQuery.All.Select(query => query.Name),
             ];
             context.Error.WriteLine(
                 $"{CommandLineProgram.Name}: unknown action \"{name}\""
@@ -55,7 +55,7 @@ internal static class CtlHelp
 
         if (found is [{ Name: AddFault }])
         {
-            var ids = FaultCatalogue.All.Select(one => one.Id);
+            var ids = FaultCatalogue.All.Select(fault => fault.Id);
             context.Output.WriteLine($"Faults: {string.Join(", ", ids)}");
             context.Output.WriteLine($"What one does: {AddFault} ID --help");
             context.Output.WriteLine();
@@ -79,13 +79,13 @@ internal static class CtlHelp
         output.WriteLine($"More: {FaultPage}");
     }
 
-    private static void Print(CtlQuestion question, TextWriter output)
+    private static void Print(CtlQuery query, TextWriter output)
     {
-        output.WriteLine(question.Name == CtlQuestion.Wait
-            ? $"{question.Name} EXPR"
-            : question.Name);
-        output.WriteLine($"  {question.Help}");
-        foreach (var (name, help) in question.Options)
+        output.WriteLine(query.Name == CtlQuery.Wait
+            ? $"{query.Name} EXPR"
+            : query.Name);
+        output.WriteLine($"  {query.Help}");
+        foreach (var (name, help) in query.Options)
         {
             output.WriteLine($"    --{name}: {help}");
         }

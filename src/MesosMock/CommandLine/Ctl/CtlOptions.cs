@@ -12,16 +12,16 @@ internal sealed class CtlOptions
     private readonly Dictionary<string, string> _values = new(StringComparer.Ordinal);
     private readonly string? _expression;
 
-    public CtlOptions(CtlQuestion question, IReadOnlyList<string> words)
+    public CtlOptions(CtlQuery query, IReadOnlyList<string> words)
     {
         var rest = CtlArguments.Split(words, IsOption, (option, value) =>
         {
             var name = option[2..];
-            if (!question.OptionNames.Contains(name))
+            if (!query.OptionNames.Contains(name))
             {
-                Problem ??= $"unknown option {option} of {question.Name}; allowed: "
-                    + string.Join(", ", question.OptionNames)
-                    + NearestName.Suggest(name, question.OptionNames);
+                Problem ??= $"unknown option {option} of {query.Name}; allowed: "
+                    + string.Join(", ", query.OptionNames)
+                    + NearestName.Suggest(name, query.OptionNames);
             }
             else if (value is null)
             {
@@ -33,7 +33,7 @@ internal sealed class CtlOptions
             }
         });
         _expression = rest.Count > 0 ? string.Join(' ', rest) : null;
-        Problem ??= FindProblem(question, rest);
+        Problem ??= FindProblem(query, rest);
         if (_values.Remove(CtlLint.FailOn, out var severity))
         {
             FailOn = Severities.Find(severity);
@@ -78,17 +78,17 @@ internal sealed class CtlOptions
     private static bool IsNumber(string text, out long number) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number);
 
-    private string? FindProblem(CtlQuestion question, List<string> rest)
+    private string? FindProblem(CtlQuery query, List<string> rest)
     {
         if (_values.TryGetValue(After, out var after)
             && !IsNumber(after, out _)
-            && (question.Name != CtlQuestion.Wait || after != LastAction))
+            && (query.Name != CtlQuery.Wait || after != LastAction))
         {
             return $"--{After} needs the number of an entry, not \"{after}\"";
         }
 
-        return (question.Name == CtlQuestion.Wait) == (rest.Count > 0) ? null
-            : rest.Count == 0 ? $"{question.Name} needs an expression"
-            : $"\"{rest[0]}\" is not expected after {question.Name}";
+        return (query.Name == CtlQuery.Wait) == (rest.Count > 0) ? null
+            : rest.Count == 0 ? $"{query.Name} needs an expression"
+            : $"\"{rest[0]}\" is not expected after {query.Name}";
     }
 }

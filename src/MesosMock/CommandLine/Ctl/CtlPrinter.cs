@@ -6,7 +6,7 @@ namespace MesosMock.CommandLine;
 internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
 {
     /// <summary>Maximum length of an unknown response that is printed.</summary>
-    private const int SaidMax = 200;
+    private const int ExcerptMax = 200;
 
     /// <summary>Journal entries that the API sends if no limit is given.</summary>
     private const int EntriesShown = 1000;
@@ -119,7 +119,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
             var said = answer.Text.Split('\n', 2)[0].Trim();
             Context.Error.WriteLine(
                 $"{Place}: no control API at this address (HTTP {answer.Status})"
-                    + (said.Length is > 0 and <= SaidMax ? $": {SafeText.Of(said)}" : ""));
+                    + (said.Length is > 0 and <= ExcerptMax ? $": {SafeText.Of(said)}" : ""));
         }
 
         return ExitCodes.Refused;
@@ -166,7 +166,8 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
             }
             else if (part.Value.ValueKind == JsonValueKind.Object)
             {
-                var pairs = part.Value.EnumerateObject().Select(one => $"{one.Name}={one.Value}");
+                var pairs = part.Value.EnumerateObject()
+                    .Select(pair => $"{pair.Name}={pair.Value}");
                 WriteLine($"{part.Name}: {string.Join(' ', pairs)}");
             }
             else

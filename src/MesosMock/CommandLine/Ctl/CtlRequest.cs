@@ -19,7 +19,7 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
 
     public bool IsAction => Path == Actions && Body is not null;
 
-    public bool IsWait => Path == CtlQuestion.Wait;
+    public bool IsWait => Path == CtlQuery.Wait;
 
     /// <summary>Reads words that a shell has split; a single one may be a whole action.</summary>
     public static CtlRequest Of(IReadOnlyList<string> words)
@@ -34,15 +34,15 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
             return new($"{CtlLint.Name}/{CtlLint.Rules}", null);
         }
 
-        if (CtlQuestion.Find(words[0]) is { } question)
+        if (CtlQuery.Find(words[0]) is { } query)
         {
-            var options = new CtlOptions(question, [.. words.Skip(1)]);
+            var options = new CtlOptions(query, [.. words.Skip(1)]);
             return options.Problem is { } problem ? Refused(problem)
-                : question.Name == CtlQuestion.Wait ? new(CtlQuestion.Wait, options.WaitBody())
-                : new(question.Name + options.Query(), null) { FailOn = options.FailOn };
+                : query.Name == CtlQuery.Wait ? new(CtlQuery.Wait, options.WaitBody())
+                : new(query.Name + options.Query(), null) { FailOn = options.FailOn };
         }
 
-        return FindMeantQuestion(words[0]) is { } meant
+        return FindMeantQuery(words[0]) is { } meant
             ? Refused($"\"{words[0]}\" is unknown; did you mean \"{meant}\"?")
             : new(Actions, new() { ["action"] = ActionRequest.ToLine(words) });
     }
@@ -53,8 +53,8 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
     {
         if (ActionLexer.Split(line) is [var first, ..] words
             && (IsList(words)
-                || CtlQuestion.Find(first) is not null
-                || FindMeantQuestion(first) is not null))
+                || CtlQuery.Find(first) is not null
+                || FindMeantQuery(first) is not null))
         {
             // Quotes inside of a word, as in task("a b"), belong to the expression.
             var request = Of(
@@ -80,8 +80,8 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
 
     private static CtlRequest Refused(string problem) => new("", null) { Problem = problem };
 
-    private static string? FindMeantQuestion(string word) =>
+    private static string? FindMeantQuery(string word) =>
         ActionCatalogue.Infos.Any(info => info.Name.Split(' ')[0] == word)
             ? null
-            : NearestName.Find(word, CtlQuestion.All.Select(one => one.Name));
+            : NearestName.Find(word, CtlQuery.All.Select(query => query.Name));
 }

@@ -76,13 +76,14 @@ internal sealed class CtlScript(ControlClient client, CtlPrinter printer, Comman
     private static string? ReadLine(StreamReader input)
     {
         var line = new StringBuilder();
-        var letter = input.Read();
-        for (; letter is not (-1 or '\n') && line.Length <= LineLengthMax; letter = input.Read())
+        var character = input.Read();
+        for (; character is not (-1 or '\n') && line.Length <= LineLengthMax;
+            character = input.Read())
         {
-            _ = line.Append((char)letter);
+            _ = line.Append((char)character);
         }
 
-        return letter == -1 && line.Length == 0 ? null : line.ToString();
+        return character == -1 && line.Length == 0 ? null : line.ToString();
     }
 
     private async Task<int> RunFileAsync(string path, CancellationToken cancellationToken)

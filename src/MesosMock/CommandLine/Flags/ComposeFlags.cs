@@ -17,7 +17,8 @@ internal static partial class ComposeFlags
     public static List<SavedWord> Read(string text)
     {
         var services =
-            from root in Parse(text).Documents.Select(one => one.RootNode).OfType<YamlMappingNode>()
+            from root in Parse(text).Documents.Select(document => document.RootNode)
+                .OfType<YamlMappingNode>()
             from service in Find(root, "services") as YamlMappingNode ?? root
             where service.Value is YamlMappingNode
             let keys = (YamlMappingNode)service.Value
@@ -61,7 +62,7 @@ internal static partial class ComposeFlags
         var merged = mapping.Children.TryGetValue("<<", out var other)
             ? (other as YamlSequenceNode)?.Children.Reverse() ?? [other]
             : [];
-        return merged.OfType<YamlMappingNode>().SelectMany(one => one.Children)
+        return merged.OfType<YamlMappingNode>().SelectMany(node => node.Children)
             .Concat(mapping.Children).Where(pair => pair.Key is YamlScalarNode);
     }
 

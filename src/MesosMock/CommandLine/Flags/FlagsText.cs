@@ -32,7 +32,7 @@ internal static partial class FlagsText
         {
             var line = text.AsSpan(0, start).Count('\n') + 1;
             return FlagsOf([.. LoggedFlag().Matches(text, start + Startup.Length).Select(
-                one => new SavedWord($"{one.Groups["name"]}={one.Groups["value"]}", line))]);
+                match => new SavedWord($"{match.Groups["name"]}={match.Groups["value"]}", line))]);
         }
 
         // Other YAML, and a part of a Compose file, has its flags as items of lists.
@@ -126,10 +126,10 @@ internal static partial class FlagsText
             using var document = JsonDocument.Parse(text);
             var flags = Member(Member(document.RootElement, "get_flags"), "flags");
             var pairs = flags.ValueKind == JsonValueKind.Array
-                ? flags.EnumerateArray().Select(one => (
-                    Name: one.GetProperty("name").ToString(),
-                    Value: one.TryGetProperty("value", out var value) ? value : default))
-                : flags.EnumerateObject().Select(one => (one.Name, one.Value));
+                ? flags.EnumerateArray().Select(flag => (
+                    Name: flag.GetProperty("name").ToString(),
+                    Value: flag.TryGetProperty("value", out var value) ? value : default))
+                : flags.EnumerateObject().Select(flag => (flag.Name, flag.Value));
             return
             [
                 .. from pair in pairs

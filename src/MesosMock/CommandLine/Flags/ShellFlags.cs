@@ -106,7 +106,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         {
             _outerQuote = '\0';
         }
-        else if (word[0] is '"' or '\'' && word.Count(letter => letter == word[0]) == 1)
+        else if (word[0] is '"' or '\'' && word.Count(character => character == word[0]) == 1)
         {
             _outerQuote = word[0];
         }

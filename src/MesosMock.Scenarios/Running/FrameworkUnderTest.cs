@@ -8,7 +8,8 @@ namespace MesosMock.Scenarios.Running;
 
 /// <summary>The framework under test, through all scenarios on one mock. Knows whether it is
 /// steady.</summary>
-internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenarioFacts
+internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal journal)
+    : IScenarioFacts
 {
     /// <summary>How long a job that stays must run no task before its work counts as over. A
     /// service that is slow to launch again is not to look like one.</summary>
@@ -50,9 +51,9 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     /// <summary>Why it was not steady when that was last asked; null if it was.</summary>
     public Problem? Problem { get; private set; }
 
-    public bool IsStarted => stage.IsStarted;
+    public bool IsStarted => host.IsStarted;
 
-    public int? ExitCode => stage.ExitCode;
+    public int? ExitCode => host.ExitCode;
 
     /// <summary>Whether the process has exited with 0 and left the framework running.</summary>
     public bool IsDetached { get; private set; }
@@ -71,7 +72,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     private Framework? Record => Name is null ? null : _simulator.FrameworkTable.Known.Find(_id);
 
     private IEnumerable<Framework> Clients => _simulator.FrameworkTable.Known
-        .Concat(_simulator.FrameworkTable.Completed).Where(one => !one.IsPhantom);
+        .Concat(_simulator.FrameworkTable.Completed).Where(known => !known.IsPhantom);
 
     private IEnumerable<ClusterTask> Running =>
         Record?.Tasks.Where(task => task.State == TaskState.Running) ?? [];
@@ -100,7 +101,8 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     {
         _now = now;
         if (Info is null
-            && Clients.FirstOrDefault(one => (Assumptions.Name ?? one.Info.Name) == one.Info.Name)
+            && Clients.FirstOrDefault(known =>
+                (Assumptions.Name ?? known.Info.Name) == known.Info.Name)
                 is { } first)
         {
             (_id, Info) = (first.Id, first.Info);
@@ -110,7 +112,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         _cursor.Read(Observe);
         _recorder.Observe(
             _simulator,
-            [.. _simulator.FrameworkTable.Known.Where(one => one.Info.Name == Name)],
+            [.. _simulator.FrameworkTable.Known.Where(known => known.Info.Name == Name)],
             KnownWork);
         while (_calls.TryPeek(out var oldest) && now - oldest > Steadiness.CalmTime)
         {
@@ -131,7 +133,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     }
 
     /// <summary>A line of a <c>do</c> begins.</summary>
-    public void Announce(string line)
+    public void MarkStart(string line)
     {
         if (line is Step.Work or Step.Restart)
         {
@@ -159,7 +161,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         whyNot = Problem?.Text ?? "";
         if (Problem is null && Level is null && !isJob)
         {
-            var census = TakeCensus();
+            var census = CountWork();
             (Level, _callRate) = (_running.Count, CallRate);
             (KnownWork, Naming) = (census.Learn(), census.Naming);
         }
@@ -174,11 +176,12 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         HasExited = HasExited,
         HasProcess = IsStarted && !IsDetached,
         Job = Job,
-        Others = [.. Clients.Select(one => one.Info.Name).Where(name => name != Name).Distinct()],
+        Others =
+            [.. Clients.Select(known => known.Info.Name).Where(name => name != Name).Distinct()],
     };
 
     /// <summary>An addition to the message that it has not subscribed; may be empty.</summary>
-    public string DescribeStrangers() => Describe().Others is { Count: > 0 } others
+    public string DescribeOthers() => Describe().Others is { Count: > 0 } others
         ? $" under the name {Assumptions.Name}; only {Problem.List(others)} has"
         : "";
 
@@ -187,8 +190,8 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
     {
         Template.Framework => Name is null ? null : SelectorWriter.Quote(_id.Value),
         Template.Agent => Running.CountBy(task => task.Agent)
-            .OrderByDescending(one => one.Value).ThenBy(one => one.Key.Index)
-            .Select(one => SelectorMatcher.ShortIdOf(one.Key)).FirstOrDefault(),
+            .OrderByDescending(agent => agent.Value).ThenBy(agent => agent.Key.Index)
+            .Select(agent => SelectorMatcher.ShortIdOf(agent.Key)).FirstOrDefault(),
         Template.Task =>
             Running.Select(task => SelectorWriter.Quote(task.Id.Value)).FirstOrDefault(),
         _ => Level is not null || IsSteady(out _) == true ? $"{Level}" : null,
@@ -204,7 +207,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         }
     }
 
-    private WorkCensus TakeCensus() => new(_simulator, task => task.Framework.Id == _id, KnownWork);
+    private WorkCensus CountWork() => new(_simulator, task => task.Framework.Id == _id, KnownWork);
 
     /// <summary>Why it is not there with the id that it had; null if it is.</summary>
     private Problem? FindAbsence()
@@ -221,7 +224,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
 
         // If its process is about to exit, the verdict is not to depend on which is seen first.
         var isFinal = _now - _connectedAt > ExitTime;
-        var gone = _simulator.FrameworkTable.Completed.FirstOrDefault(one => one.Id == _id);
+        var gone = _simulator.FrameworkTable.Completed.FirstOrDefault(known => known.Id == _id);
         if (gone is { HasLeft: true })
         {
             return new(Damage.Dead, $"{Name} has left by a TEARDOWN", isFinal);
@@ -241,10 +244,10 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
 
     /// <summary>A framework of its name that has subscribed since it went away.</summary>
     private Framework? FindSuccessor() =>
-        Clients.FirstOrDefault(one => one.Id == _id) is { IsConnected: false } own
+        Clients.FirstOrDefault(known => known.Id == _id) is { IsConnected: false } own
         && (own.DisconnectedAt ?? own.UnregisteredAt) is { } left
             ? Clients.FirstOrDefault(
-                one => one.Info.Name == Name && one.IsConnected && one.RegisteredAt >= left)
+                known => known.Info.Name == Name && known.IsConnected && known.RegisteredAt >= left)
             : null;
 
     private Problem? ExamineService()
@@ -257,10 +260,10 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
 
         if (Level is null)
         {
-            return FindUnrest(Steadiness.LearningTime) ?? FindLateAcknowledgement();
+            return FindRecentChange(Steadiness.LearningTime) ?? FindLateAcknowledgement();
         }
 
-        return FindUnrest(Steadiness.CalmTime) ?? FindLateAcknowledgement()
+        return FindRecentChange(Steadiness.CalmTime) ?? FindLateAcknowledgement()
             ?? (hasTasks ? FindCopies() : null) ?? FindFlood();
     }
 
@@ -278,7 +281,8 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         }
 
         // A job may leave before its process exits.
-        var hasLeft = _simulator.FrameworkTable.Completed.Any(one => one.Id == _id && one.HasLeft);
+        var hasLeft =
+            _simulator.FrameworkTable.Completed.Any(known => known.Id == _id && known.HasLeft);
         if (((hasLeft ? null : FindAbsence()) ?? difference) is { } found)
         {
             return found;
@@ -295,7 +299,9 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         }
 
         var isExitUnseen = hasLeft && (IsDetached || !IsStarted);
-        return isExitUnseen ? null : FindUnrest(usual is null ? JobEndTime : Steadiness.CalmTime);
+        return isExitUnseen
+            ? null
+            : FindRecentChange(usual is null ? JobEndTime : Steadiness.CalmTime);
     }
 
     private Problem? FindWrongNumber()
@@ -311,7 +317,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
             return _running.Count == level ? null : FindCopies() ?? new(Damage.Twice, count);
         }
 
-        return new(Damage.Lost, TakeCensus().FindMissing() is { Count: > 0 } missing
+        return new(Damage.Lost, CountWork().FindMissing() is { Count: > 0 } missing
             ? $"{Problem.List(missing)} did not run again: {count}"
             : count);
     }
@@ -323,7 +329,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
         }
         : null;
 
-    private Problem? FindUnrest(TimeSpan calm) => _now - _calmSince < calm
+    private Problem? FindRecentChange(TimeSpan calm) => _now - _calmSince < calm
         ? new(
             Damage.Wrong,
             $"its stream and tasks have not stayed the same for {DurationText.Format(calm)}")
@@ -337,7 +343,7 @@ internal sealed class Subject(IStage stage, IClusterJournal journal) : IScenario
             ? new(Damage.Wrong, $"an update of {late} is not acknowledged")
             : null;
 
-    private Problem? FindCopies() => TakeCensus().FindCopies() is { Count: > 1 } copies
+    private Problem? FindCopies() => CountWork().FindCopies() is { Count: > 1 } copies
         ? new(Damage.Twice, $"{Problem.List(copies)} run for the same work")
         : null;
 

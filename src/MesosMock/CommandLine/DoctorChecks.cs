@@ -7,7 +7,7 @@ namespace MesosMock.CommandLine;
 
 /// <summary>Checks everything that a run needs.</summary>
 /// <param name="variable">Reads an environment variable.</param>
-internal sealed class Examination(Func<string, string?> variable)
+internal sealed class DoctorChecks(Func<string, string?> variable)
 {
     /// <summary>Open files that a run with many frameworks may need.</summary>
     private const int FilesWanted = 4096;
@@ -26,7 +26,7 @@ internal sealed class Examination(Func<string, string?> variable)
             .. loaded.Settings is { } settings ? ExaminePorts(settings.Server) : [],
             .. ExamineAccess(),
             ExamineFiles(),
-            .. new TerminalExamination(variable).Examine(),
+            .. new TerminalChecks(variable).Examine(),
         ];
 
     private static Finding[] ExamineConfiguration(
@@ -95,7 +95,7 @@ internal sealed class Examination(Func<string, string?> variable)
 
 /// <summary>Checks the terminal for the console. Problems here never prevent a run.</summary>
 /// <param name="variable">Reads an environment variable.</param>
-internal sealed class TerminalExamination(Func<string, string?> variable)
+internal sealed class TerminalChecks(Func<string, string?> variable)
 {
     private const int WidthWanted = 80;
     private const int HeightWanted = 24;

@@ -1,7 +1,7 @@
 namespace MesosMock.Tests.ScenarioFiles;
 
 /// <summary>The steps of a scenario, in time that the test moves.</summary>
-public sealed class StoryTests
+public sealed class InterpreterTests
 {
     private const string Recovery = """
         { wait = "steady" },
@@ -35,7 +35,7 @@ public sealed class StoryTests
         + "{ expect = 'count(agent(*)) == 4' }", "pass pass pass: 0")]
     public void Each_verb_has_its_verdict(string steps, string expected)
     {
-        var stage = new TestStage(steps);
+        var stage = new TestHost(steps);
         stage.World.Subscribe();
 
         Assert.Equal(expected, stage.Finish());
@@ -44,7 +44,7 @@ public sealed class StoryTests
     [Fact]
     public void A_wait_for_a_framework_that_has_exited_ends_at_once()
     {
-        var stage = new TestStage("{ expect = 'steady', within = '5m' }");
+        var stage = new TestHost("{ expect = 'steady', within = '5m' }");
         stage.World.Subscribe();
         stage.Pass(1);
 
@@ -99,7 +99,7 @@ public sealed class StoryTests
     [Fact]
     public void One_too_many_of_tasks_that_look_alike_is_a_copy()
     {
-        var stage = new TestStage("""
+        var stage = new TestHost("""
             { wait = "steady" }, { never = "copies(task(*)) > 1" }, { after = "1m", do = "panic" },
             """);
         stage.World.Launch("web.1", "web");
@@ -190,7 +190,7 @@ public sealed class StoryTests
     [Fact]
     public void After_at_every_and_repeat_keep_their_times()
     {
-        var stage = new TestStage("""
+        var stage = new TestHost("""
             { do = "agents add 1", every = "4s", times = 3 },
             { after = "2s", do = "agents add 2" },
             { at = "10s", repeat = 2, step = [{ after = "3s", do = "agents add 3" }] },
@@ -224,13 +224,13 @@ public sealed class StoryTests
     public void The_first_actions_come_before_a_framework_that_may_never_come(
         int? exitCode, string expected)
     {
-        var stage = new TestStage("{ do = 'agents add 1' }, { expect = 'call(KILL)' }")
+        var stage = new TestHost("{ do = 'agents add 1' }, { expect = 'call(KILL)' }")
         {
             ExitCode = exitCode,
         };
 
         Assert.Equal("pass skipped: 3", stage.Finish());
-        Assert.Equal(expected, stage.Result!.Trouble);
+        Assert.Equal(expected, stage.Result!.AbortReason);
     }
 
     [Fact]
@@ -248,7 +248,7 @@ public sealed class StoryTests
     [Fact]
     public void The_id_of_a_task_stays_one_word_of_an_action()
     {
-        var stage = new TestStage("{ do = 'tasks force task({task}) FAILED' }");
+        var stage = new TestHost("{ do = 'tasks force task({task}) FAILED' }");
         stage.World.Launch("a),task(b", "a");
         stage.World.Launch("b", "b");
 
@@ -256,12 +256,12 @@ public sealed class StoryTests
         Assert.Equal("b", Assert.Single(stage.World.Framework.Record.Tasks).Id.Value);
     }
 
-    private static IReadOnlyList<string> Details(TestStage stage, int step) =>
+    private static IReadOnlyList<string> Details(TestHost stage, int step) =>
         stage.Result!.Steps[step].Details;
 
-    private static TestStage Service(string steps)
+    private static TestHost Service(string steps)
     {
-        var stage = new TestStage(steps);
+        var stage = new TestHost(steps);
         stage.World.Launch("a.1", "a");
         stage.World.Launch("b.1", "b", agent: 1);
         return stage;

@@ -4,7 +4,7 @@ using MesosMock.Simulation.Journal;
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>What a story needs of the world outside the cluster's turn. No call blocks.</summary>
-internal interface IStage
+internal interface IScenarioHost
 {
     /// <summary>Whether the framework's process was started.</summary>
     bool IsStarted { get; }
@@ -16,37 +16,37 @@ internal interface IStage
     TimeSpan? Patience { get; }
 
     /// <summary>The cluster is ready for the framework. Called once.</summary>
-    void Invite();
+    void StartFramework();
 
     /// <summary>Runs a line of the action language, <c>work</c> or <c>restart</c>.</summary>
-    Task<Deed> DoAsync(string line);
+    Task<LineOutcome> DoAsync(string line);
 
     /// <summary>A step has a verdict.</summary>
-    void Tell(StepResult result);
+    void Report(StepResult result);
 }
 
 /// <summary>What came of a line.</summary>
 /// <param name="Sequence">The number of its entry in the journal; null without one.</param>
 /// <param name="Refusal">Why it was not done; null if it was.</param>
-internal sealed record Deed(long? Sequence, string? Refusal);
+internal sealed record LineOutcome(long? Sequence, string? Refusal);
 
 /// <summary>
 /// The steps of one scenario while they run. It reads no clock and never waits: it is shown the
 /// cluster after each turn, and goes on as far as it can. In the methods that return
 /// <c>IEnumerable&lt;bool&gt;</c>, each <c>yield</c> lasts until the next turn.
 /// </summary>
-internal sealed class Story
+internal sealed class ScenarioInterpreter
 {
     private readonly Scenario _scenario;
-    private readonly IStage _stage;
+    private readonly IScenarioHost _host;
     private readonly IClusterJournal _journal;
-    private readonly Subject _subject;
-    private readonly StoryVariables _variables;
-    private readonly IEnumerator<bool> _plot;
+    private readonly FrameworkUnderTest _subject;
+    private readonly ScenarioVariables _variables;
+    private readonly IEnumerator<bool> _steps;
     private readonly Dictionary<string, StepResult> _results = [];
     private readonly Dictionary<string, long> _marks = [];
     private readonly List<Watch> _nevers = [];
-    private readonly List<(Step Step, IEnumerator<bool> Rounds)> _beside = [];
+    private readonly List<(Step Step, IEnumerator<bool> Rounds)> _backgroundSteps = [];
     private readonly List<string> _notes = [];
     private Cluster _cluster = null!; // set by each turn before anything reads it
     private LintView _findingsBefore = LintView.Off;
@@ -64,11 +64,12 @@ internal sealed class Story
     private Watch? _awaited;
     private bool _isWaitingForFramework;
 
-    public Story(Scenario scenario, IStage stage, IClusterJournal journal, Subject subject)
+    public ScenarioInterpreter(
+        Scenario scenario, IScenarioHost host, IClusterJournal journal, FrameworkUnderTest subject)
     {
-        (_scenario, _stage, _journal, _subject) = (scenario, stage, journal, subject);
+        (_scenario, _host, _journal, _subject) = (scenario, host, journal, subject);
         _variables = new(scenario.Variables, _subject);
-        _plot = PlayAll().GetEnumerator();
+        _steps = PlayAll().GetEnumerator();
     }
 
     /// <summary>Null until it has ended.</summary>
@@ -101,22 +102,23 @@ internal sealed class Story
         _subject.Observe(now);
         if (isInterrupted)
         {
-            GiveUp("interrupted");
+            Abort("interrupted");
             return;
         }
 
         Array.ForEach([.. _nevers], CheckNever);
-        _beside.RemoveAll(part => IsOver || !part.Rounds.MoveNext());
-        if (!IsOver && _plot.MoveNext() && !IsOver && _now > _scenario.Timeout)
+        _backgroundSteps.RemoveAll(part => IsOver || !part.Rounds.MoveNext());
+        if (!IsOver && _steps.MoveNext() && !IsOver && _now > _scenario.Timeout)
         {
             var limit = DurationText.Format(_scenario.Timeout);
             if (_isWaitingForFramework)
             {
-                Desert($"no framework subscribed in {limit}, the timeout of the scenario");
+                AbortWithoutFramework(
+                    $"no framework subscribed in {limit}, the timeout of the scenario");
             }
             else
             {
-                GiveUp($"the timeout of the scenario, {limit}, has run out");
+                Abort($"the timeout of the scenario, {limit}, has run out");
             }
         }
     }
@@ -176,21 +178,22 @@ internal sealed class Story
         (_current, _isWaitingForFramework) = (null, true);
         if (_firstEntry == 0)
         {
-            _stage.Invite();
+            _host.StartFramework();
         }
 
         var invited = _now;
         while (_subject.Name is null)
         {
             // A command that ends well may have left the framework running in the background.
-            if (_stage.ExitCode is { } code and not 0)
+            if (_host.ExitCode is { } code and not 0)
             {
-                Desert($"no framework subscribed: the process exited with code {code}");
+                AbortWithoutFramework(
+                    $"no framework subscribed: the process exited with code {code}");
             }
-            else if (_stage.Patience is { } patience && _now - invited > patience)
+            else if (_host.Patience is { } patience && _now - invited > patience)
             {
-                Desert($"no framework subscribed in {DurationText.Format(patience)}"
-                    + _subject.DescribeStrangers());
+                AbortWithoutFramework($"no framework subscribed in {DurationText.Format(patience)}"
+                    + _subject.DescribeOthers());
             }
 
             yield return true;
@@ -304,7 +307,7 @@ internal sealed class Story
         }
 
         var began = _now;
-        while (watch.Judge(Facts, _now - began, _beside.Count == 0 ? _subject : null) is null)
+        while (watch.Judge(Facts, _now - began, _backgroundSteps is [] ? _subject : null) is null)
         {
             yield return true;
         }
@@ -333,19 +336,19 @@ internal sealed class Story
         long? first = null;
         foreach (var line in step.Lines.TakeWhile(_ => !IsOver))
         {
-            var deed = Begin(line);
-            while (!deed.IsCompleted)
+            var outcome = Begin(line);
+            while (!outcome.IsCompleted)
             {
                 yield return true;
             }
 
-            if (deed.Result.Refusal is { } refusal)
+            if (outcome.Result.Refusal is { } refusal)
             {
                 Conclude(step, Verdict.Broken, [$"refused: {refusal}"], before);
                 yield break;
             }
 
-            first ??= deed.Result.Sequence ?? before;
+            first ??= outcome.Result.Sequence ?? before;
             _subject.Disturb(line);
         }
 
@@ -364,13 +367,14 @@ internal sealed class Story
         if (step.Every is { } every)
         {
             // Inside a repeat it begins anew.
-            _beside.RemoveAll(part => ReferenceEquals(part.Step, step));
-            _beside.Add((step, GoOn(step, every, _cluster.Now).GetEnumerator()));
+            _backgroundSteps.RemoveAll(part => ReferenceEquals(part.Step, step));
+            _backgroundSteps.Add(
+                (step, PlayLaterRounds(step, every, _cluster.Now).GetEnumerator()));
         }
     }
 
     /// <summary>The later rounds of a step with <c>every</c>.</summary>
-    private IEnumerable<bool> GoOn(Step step, DurationDistribution every, Instant due)
+    private IEnumerable<bool> PlayLaterRounds(Step step, DurationDistribution every, Instant due)
     {
         var random = new DeterministicRandom(_scenario.Server.Cluster.Seed);
         var (subject, refused, reason) = ((ulong)_draws++, 0, "");
@@ -385,8 +389,8 @@ internal sealed class Story
 
             foreach (var line in step.Lines)
             {
-                var deed = Begin(line);
-                while (!deed.IsCompleted)
+                var outcome = Begin(line);
+                while (!outcome.IsCompleted)
                 {
                     yield return true;
                 }
@@ -394,7 +398,7 @@ internal sealed class Story
                 _subject.Disturb(line);
 
                 // Trouble by the clock finds no target now and then; that is no mistake.
-                if (deed.Result.Refusal is { } refusal)
+                if (outcome.Result.Refusal is { } refusal)
                 {
                     (refused, reason) = (refused + 1, refusal);
                     if (line == Step.Work)
@@ -413,14 +417,14 @@ internal sealed class Story
         }
     }
 
-    private Task<Deed> Begin(string line)
+    private Task<LineOutcome> Begin(string line)
     {
         // A variable may come from the framework, so the reader's check is not enough.
         var filled = _variables.Fill(line);
-        _subject.Announce(line);
+        _subject.MarkStart(line);
         return ActionLines.FindDanger(filled) is { } danger
-            ? Task.FromResult(new Deed(null, danger))
-            : _stage.DoAsync(filled);
+            ? Task.FromResult(new LineOutcome(null, danger))
+            : _host.DoAsync(filled);
     }
 
     private void BeginNever(Step step)
@@ -527,14 +531,14 @@ internal sealed class Story
     /// <summary>Of the rounds of a step, the first of the worst is kept.</summary>
     private void Record(StepResult result)
     {
-        _stage.Tell(result);
+        _host.Report(result);
         if (!(_results.GetValueOrDefault(result.Step.Number)?.Verdict >= result.Verdict))
         {
             _results[result.Step.Number] = result;
         }
     }
 
-    private void GiveUp(string why)
+    private void Abort(string why)
     {
         if (_current is { } step)
         {
@@ -548,10 +552,10 @@ internal sealed class Story
         End(why);
     }
 
-    private void Desert(string why)
+    private void AbortWithoutFramework(string why)
     {
         End(why);
-        Result = Result! with { IsDeserted = true }; // just ended
+        Result = Result! with { HasNoFramework = true }; // just ended
     }
 
     private void End(string? trouble) => Result ??= new(
@@ -561,7 +565,7 @@ internal sealed class Story
                 ?? ResultOf(step, Verdict.Skipped, _now)),
         ])
     {
-        Trouble = trouble,
+        AbortReason = trouble,
         Duration = _now,
         Framework = _subject.Describe(),
         Timeline = _subject.Timeline,

@@ -4,20 +4,20 @@ namespace MesosMock.Tests.ScenarioFiles;
 
 /// <summary>Plays a scenario on a cluster whose time the test moves; real time is the same.
 /// </summary>
-internal sealed class TestStage : IStage
+internal sealed class TestHost : IScenarioHost
 {
-    private readonly Story _story;
+    private readonly ScenarioInterpreter _interpreter;
     private readonly Instant _start;
 
     /// <param name="steps">What stands between the brackets of <c>step</c>.</param>
     /// <param name="keys">Other keys of the file.</param>
-    public TestStage(string steps, string keys = "")
+    public TestHost(string steps, string keys = "")
     {
         var loaded = ScenarioReader.Read(
             "a.toml", $"step = [\n{steps}\n]\n{keys}", ScenarioOverrides.None);
         Assert.Empty(loaded.Problems);
         World = new(loaded.Scenario!.Server.Cluster);
-        _story = new(loaded.Scenario, this, World.Journal, new(this, World.Journal));
+        _interpreter = new(loaded.Scenario, this, World.Journal, new(this, World.Journal));
         _start = World.Cluster.Now;
     }
 
@@ -32,33 +32,33 @@ internal sealed class TestStage : IStage
 
     public TimeSpan? Patience => TimeSpan.FromSeconds(60);
 
-    public ScenarioResult? Result => _story.Result;
+    public ScenarioResult? Result => _interpreter.Result;
 
     private TimeSpan Now => World.Cluster.Now - _start;
 
-    public void Invite() => IsStarted = true;
+    public void StartFramework() => IsStarted = true;
 
-    public Task<Deed> DoAsync(string line)
+    public Task<LineOutcome> DoAsync(string line)
     {
         Done.Add($"{Now.TotalSeconds:0} {line}");
         var reply = World.Cluster.Apply(new Command.Act(line));
         return Task.FromResult(reply.Content is ReplyContent.Action { Result: var result }
-            ? new Deed(result.Sequence, null)
-            : new Deed(null, reply.Body));
+            ? new LineOutcome(result.Sequence, null)
+            : new LineOutcome(null, reply.Body));
     }
 
-    public void Tell(StepResult result)
+    public void Report(StepResult result)
     {
     }
 
     /// <summary>Shows the story the cluster now, and after each of so many seconds.</summary>
     public void Pass(int seconds, bool isInterrupted = false)
     {
-        _story.Advance(World.Cluster.Cluster, Now, isInterrupted);
+        _interpreter.Advance(World.Cluster.Cluster, Now, isInterrupted);
         for (var i = 0; i < seconds && Result is null; i++)
         {
             World.Cluster.Advance(1);
-            _story.Advance(World.Cluster.Cluster, Now);
+            _interpreter.Advance(World.Cluster.Cluster, Now);
         }
     }
 

@@ -5,8 +5,8 @@ namespace MesosMock.Scenarios.Running;
 /// <summary>The variables of a running scenario.</summary>
 /// <param name="given">Those of its file.</param>
 /// <param name="subject">Knows the ready-made ones.</param>
-internal sealed partial class StoryVariables(
-    IReadOnlyDictionary<string, string> given, Subject subject)
+internal sealed partial class ScenarioVariables(
+    IReadOnlyDictionary<string, string> given, FrameworkUnderTest subject)
 {
     private readonly Dictionary<string, string> _values = new(given);
 
@@ -16,7 +16,7 @@ internal sealed partial class StoryVariables(
     /// <param name="step">The step.</param>
     /// <param name="withLines">Whether those of its action lines count.</param>
     public IEnumerable<string> FindOpen(Step step, bool withLines = true) =>
-        (withLines ? step.Lines : []).Concat(step.Counts.Select(one => one.Value))
+        (withLines ? step.Lines : []).Concat(step.Counts.Select(count => count.Value))
             .Append(step.Expression ?? "").Append(step.Because ?? "")
             .SelectMany(Template.NamesIn)
             .Where(name => Template.ReadyMade.Contains(name) && !_values.ContainsKey(name));
