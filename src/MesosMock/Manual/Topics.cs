@@ -7,6 +7,13 @@ internal static class Topics
 {
     private const string Folder = "manual/";
 
+    /// <summary>Topics of released versions whose pages were renamed or merged.</summary>
+    private static readonly Dictionary<string, string> Aliases = new(StringComparer.Ordinal)
+    {
+        ["readers"] = "clients",
+        ["web-page"] = "console",
+    };
+
     /// <summary>The names of all pages, such as <c>command-line</c>, in alphabetical order.
     /// </summary>
     public static IReadOnlyList<string> Names { get; } =
@@ -21,12 +28,15 @@ internal static class Topics
         Path.GetFileName(text).ToLowerInvariant().Replace(".md", "", StringComparison.Ordinal)
             .Replace('_', '-').Replace(' ', '-');
 
-    /// <summary>Reads a page.</summary>
+    /// <summary>Reads a page by its name or an alias.</summary>
     /// <returns>Its Markdown; null if there is no such topic.</returns>
-    public static string? Read(string name) =>
-        Resources.FirstOrDefault(resource => NameOf(resource) == name) is { } found
+    public static string? Read(string name)
+    {
+        var page = Aliases.GetValueOrDefault(name, name);
+        return Resources.FirstOrDefault(resource => NameOf(resource) == page) is { } found
             ? Encoding.UTF8.GetString(EmbeddedFiles.Read(found))
             : null;
+    }
 
     public static bool Mentions(string name, string text) =>
         Read(name)?.Contains(text, StringComparison.OrdinalIgnoreCase) == true;

@@ -23,6 +23,30 @@ public sealed class HelpCommandTests
     }
 
     [Theory]
+    [InlineData("readers", "clients")]
+    [InlineData("docs/READERS.md", "clients")]
+    [InlineData("web-page", "console")]
+    [InlineData("web page", "console")]
+    public async Task An_old_topic_shows_the_page_that_replaced_it(string old, string current)
+    {
+        var answer = await InvokeAsync($"help {old}");
+
+        Assert.Equal((0, ""), (answer.Code, answer.Error));
+        Assert.StartsWith(Topics.TitleOf(current) + "\n===", answer.Output);
+    }
+
+    [Fact]
+    public void Every_released_topic_still_has_a_page()
+    {
+        const string Released = "architecture changelog command-line concepts configuration "
+            + "console containers control faults fidelity grade install limits lint performance "
+            + "production readers readme samples scenarios testing walkthrough web-page "
+            + "writing-a-fault";
+
+        Assert.All(Released.Split(' '), topic => Assert.NotNull(Topics.Read(topic)));
+    }
+
+    [Theory]
     [InlineData("help docs/COMMAND_LINE.md", "The command line\n")]
     [InlineData("help command line", "The command line\n")]
     [InlineData("help config init", "mesosmock config init")]
