@@ -14,7 +14,7 @@ public sealed class ManualTests : IDisposable
 
     private static readonly string[] PagesOfTests =
     [
-        "docs/CONFIGURATION.md", "docs/CONSOLE.md", "docs/READERS.md", "docs/WALKTHROUGH.md",
+        "docs/CLIENTS.md", "docs/CONFIGURATION.md", "docs/CONSOLE.md", "docs/WALKTHROUGH.md",
     ];
 
     private readonly TemporaryFolder _folder = new();
@@ -29,7 +29,7 @@ public sealed class ManualTests : IDisposable
     [FactWith("bash", "node", "npm")]
     public async Task The_scheduler_of_the_walkthrough_sees_tasks_finish_fail_and_finish()
     {
-        var blocks = BlocksOf("docs/WALKTHROUGH.md", count: 4);
+        var blocks = BlocksOf("docs/WALKTHROUGH.md", count: 2);
         var copy = Directory.CreateDirectory(
             Path.Combine(_folder.Path, Path.GetRelativePath(Checkout.Root, NodeClient.Folder)));
         foreach (var file in Directory.EnumerateFiles(NodeClient.Folder))
@@ -38,7 +38,7 @@ public sealed class ManualTests : IDisposable
         }
 
         await using var mock = await StartAsync($"{blocks[0]} --speed 3");
-        var output = await RunAsync(string.Join('\n', blocks[1..]), mock.Port);
+        var output = await RunAsync(blocks[1], mock.Port);
 
         Assert.Equal(
             ["TASK_FINISHED", "TASK_FAILED", "TASK_FINISHED"],
@@ -69,7 +69,7 @@ public sealed class ManualTests : IDisposable
     [FactWith("bash", "curl")]
     public async Task An_agent_answers_on_its_own_port()
     {
-        var blocks = BlocksOf("docs/READERS.md", count: 2);
+        var blocks = BlocksOf("docs/CLIENTS.md", count: 2);
         await using var mock = await StartAsync(
             blocks[0].Replace("5051", "0", StringComparison.Ordinal));
         var agents = await RunAsync($"curl -fsS http://127.0.0.1:{Port}/slaves", mock.Port);
