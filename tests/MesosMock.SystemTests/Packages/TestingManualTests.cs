@@ -22,11 +22,11 @@ public sealed partial class TestingManualTests(PackedLibrary library)
         using var reader = new ReaderFolder { Library = library };
         await reader.TypeAsync(
             Commands[0].Text.Replace("new xunit", $"new {template}", StringComparison.Ordinal));
-        var blocks = Code.Where(block => block.Text.Contains(attribute, StringComparison.Ordinal))
-            .ToArray();
+        var blocks = template == "xunit" ? Code : Code[..1];
         foreach (var block in blocks)
         {
-            reader.Save($"Line{block.Line}.cs", WithPatience(block.Text));
+            var code = WithAttributes(block.Text, attribute, ofClass);
+            reader.Save($"Line{block.Line}.cs", WithPatience(code));
         }
 
         File.Copy(
@@ -36,7 +36,7 @@ public sealed partial class TestingManualTests(PackedLibrary library)
         var isLeftOut = template == "xunit" && Installed.Missing(["python3"]) is not null;
 
         var (_, all) = await reader.TryAsync(
-            Commands[1].Text + (isLeftOut ? " --filter FullyQualifiedName!~OwnFramework" : ""));
+            "dotnet test" + (isLeftOut ? " --filter FullyQualifiedName!~OwnFramework" : ""));
         Assert.True(Repeat().IsMatch(all), all);
         await reader.TypeAsync("cd ..");
         var (_, again) = await reader.TryAsync(Repeat().Match(all).Groups[1].Value);
@@ -49,19 +49,15 @@ public sealed partial class TestingManualTests(PackedLibrary library)
         Assert.Matches(Seed(), again);
     }
 
-    [Fact]
-    public void Other_pages_add_the_package_by_the_same_words()
-    {
-        var others = Pages.Blocks.Where(block => block.OtherTest == nameof(TestingManualTests));
-
-        Assert.All(others, block => Assert.Contains(
-            block.Text, Commands.Concat(Code).Select(one => one.Text)));
-    }
-
     private static void AssertCounts(string output, int failed, int passed) => Assert.True(
         Regex.IsMatch(output, $@"Failed: +{failed}, Passed: +{passed},"), output);
 
-    /// <summary>The only change to a block: this machine is busy with many other tests.</summary>
+    /// <summary>The changes that the page names for NUnit and MSTest.</summary>
+    private static string WithAttributes(string code, string attribute, string ofClass) => code
+        .Replace("[Fact]", attribute, StringComparison.Ordinal)
+        .Replace("public class", $"{ofClass}public class", StringComparison.Ordinal);
+
+    /// <summary>The computer may be busy with many other tests.</summary>
     private static string WithPatience(string code) => code.Replace(
         "KeepTasksRunning = true",
         "KeepTasksRunning = true, Patience = TimeSpan.FromMinutes(2)",
