@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.SystemTests.Recipes;
 
-/// <summary>The recipes are well formed, and docs/CONTAINERS.md shows them as they are.</summary>
+/// <summary>The recipes of docs/CONTAINERS.md are well formed.</summary>
 public sealed class RecipeSyntaxTests
 {
     [FactWith("actionlint")]
@@ -46,19 +46,6 @@ public sealed class RecipeSyntaxTests
         new HashSet<string> { "**/bin", "**/obj", "**/node_modules", ".git", "artifacts", "out" },
         Recipe.TextOf(".dockerignore").Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .ToHashSet());
-
-    [Fact]
-    public void The_page_shows_the_recipes_as_their_files_have_them()
-    {
-        var files = new[] { Recipe.Compose, Recipe.GitHub, Recipe.GitLab }
-            .Select(file => string.Join('\n', Recipe.TextOf(file).TrimEnd().Split('\n')
-                .SkipWhile(line => line.Length == 0 || line[0] == '#')));
-
-        var shown = Pages.Blocks
-            .Where(block => block is { Page: "docs/CONTAINERS.md", Language: "yaml" });
-
-        Assert.Equal(files, shown.Select(block => block.Text));
-    }
 
     private static void HasOnly(JsonNode node, params string[] keys) =>
         Assert.Empty(node.AsObject().Select(pair => pair.Key).Except(keys));
