@@ -25,10 +25,10 @@ internal static class HelpPages
         [CommandLineProgram.Name] = new(
             CommandLine,
             [
-                ("mesosmock", "a mock master on 127.0.0.1:5050, with a console if there is one"),
+                ("mesosmock", "a mock master on 127.0.0.1:5050, with the console in a terminal"),
                 ("mesosmock demo", "the same with a framework whose tasks you can break"),
-                ("mesosmock --headless --port 0 --seed 7", "for tests: any port, the same results"),
-                ("mesosmock ctl ratio set task_failed=0.5 for 30s", "break a running one"),
+                ("mesosmock --headless --port 0 --seed 7", "for tests: a free port, a fixed seed"),
+                ("mesosmock ctl ratio set task_failed=0.5 for 30s", "break a running mock"),
                 ("mesosmock help", "the pages of the manual"),
             ]),
         ["run"] = new(
@@ -46,9 +46,9 @@ internal static class HelpPages
             "mesosmock help console",
             [
                 ("mesosmock demo", "press 3, then x p: partitions an agent, and its tasks move"),
-                ("mesosmock demo --headless --port 0", "without a console, on any port"),
+                ("mesosmock demo --headless --port 0", "without a console, on a free port"),
                 ("mesosmock demo --production",
-                    "three masters, TLS, credentials and ACLs; :log tells how to get in"),
+                    "three masters, TLS, credentials and ACLs; :log shows how to connect"),
             ]),
         ["doctor"] = new(
             CommandLine,
@@ -57,18 +57,18 @@ internal static class HelpPages
                 ("mesosmock doctor -c config.toml --port 5051", "the same with these options"),
             ]),
         ["config"] = new(
-            Configuration, [("mesosmock config init", "begin with a file of all keys")]),
+            Configuration, [("mesosmock config init", "writes a file with all keys")]),
         ["config init"] = new(
             Configuration,
             [
                 ("mesosmock config init", "writes ./config.toml"),
-                ("mesosmock config init - | less", "to look at"),
+                ("mesosmock config init - | less", "prints the file instead"),
             ]),
         ["config import"] = new(
             CommandLine,
             [
-                ("mesosmock config import state.json config.toml", "begin with a real cluster"),
-                ("curl http://master:5050/state | mesosmock config import -", "to look at"),
+                ("mesosmock config import state.json config.toml", "copies a saved cluster"),
+                ("curl http://master:5050/state | mesosmock config import -", "prints the result"),
             ]),
         ["config validate"] = new(
             Configuration,
@@ -81,7 +81,7 @@ internal static class HelpPages
             ]),
         ["config decode"] = new(
             CommandLine,
-            [("mesosmock config decode < config.toml", "TOML as JSON that names the types")]),
+            [("mesosmock config decode < config.toml", "prints TOML as typed JSON")]),
         ["replay"] = new(
             CommandLine,
             [
@@ -90,7 +90,7 @@ internal static class HelpPages
             ]),
         ["scenario"] = new(
             Scenarios,
-            [("mesosmock scenario run rack.toml -- ./scheduler '{url}'", "does it survive this?")]),
+            [("mesosmock scenario run rack.toml -- ./scheduler '{url}'", "runs one scenario")]),
         ["scenario run"] = new(
             Scenarios,
             [
@@ -108,7 +108,7 @@ internal static class HelpPages
                 ("mesosmock grade --profile quick -- ./scheduler '{url}'", Places),
                 ("mesosmock grade --wait --port 5050", "waits for a framework that you start"),
                 ("mesosmock grade --only 'agent-*' --html report.html -- ./scheduler '{url}'",
-                    "some checks, with a picture of each"),
+                    "some checks, with an HTML report"),
                 ("mesosmock grade --list", "all checks"),
             ]),
         ["console"] = new(
@@ -136,12 +136,12 @@ internal static class HelpPages
         ["ctl"] = new(
             Control,
             [
-                ("mesosmock ctl agents partition agent:S1 --return-after 60s", "act"),
+                ("mesosmock ctl agents partition agent:S1 --return-after 60s", "runs an action"),
                 ("mesosmock ctl agents partition --help", "what an action does"),
                 ("mesosmock ctl actions", "all actions"),
-                ("mesosmock ctl state --only tasks", "ask"),
-                ("mesosmock ctl wait 'count(task(state=RUNNING)) == 6'", "wait"),
-                ("mesosmock ctl --file chaos.txt", "a line after the other, until one fails"),
+                ("mesosmock ctl state --only tasks", "lists the tasks"),
+                ("mesosmock ctl wait 'count(task(state=RUNNING)) == 6'", "waits for a condition"),
+                ("mesosmock ctl --file chaos.txt", "runs each line, until one fails"),
                 ("mesosmock ctl --url http://host:5050 undo", "on another host"),
                 ("mesosmock ctl --ca-file mesosmock-ca.pem --credential credentials.json undo",
                     "with TLS and credentials"),

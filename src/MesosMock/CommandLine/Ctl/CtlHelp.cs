@@ -57,7 +57,7 @@ internal static class CtlHelp
         {
             var ids = FaultCatalogue.All.Select(fault => fault.Id);
             context.Output.WriteLine($"Faults: {string.Join(", ", ids)}");
-            context.Output.WriteLine($"What one does: {AddFault} ID --help");
+            context.Output.WriteLine($"Help for one fault: {AddFault} ID --help");
             context.Output.WriteLine();
         }
 
