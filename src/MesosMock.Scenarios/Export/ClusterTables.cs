@@ -45,7 +45,8 @@ internal static class ClusterTables
         if (options.ChangedKeys is null)
         {
             yield return "";
-            yield return "# The mock has not told its configuration. Its settings of HTTP, TLS and";
+            yield return "# This mock does not send its configuration. Its settings of HTTP, TLS "
+                + "and";
             yield return "# authentication are left out, and ignored lint rules without findings.";
         }
     }

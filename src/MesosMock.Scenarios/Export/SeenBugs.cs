@@ -92,7 +92,8 @@ internal sealed class SeenBugs
         ];
         return reasons.Length == 0
             ? []
-            : [$"Until the framework is mended, it should fail: {string.Join("; ", reasons)}."];
+            : ["Until the framework is fixed, this scenario should fail: "
+                + $"{string.Join("; ", reasons)}."];
     }
 
     /// <summary>

@@ -120,11 +120,11 @@ internal sealed partial class StepList
             case "undo":
                 var first = _written.GetValueOrDefault(undone?.Entry.Sequence ?? 0);
                 step.Line = first is null ? null : $"undo {{{first.Id ??= IdOf(first.Action)}}}";
-                return first is null ? "it undoes what is no step here" : null;
+                return first is null ? "it undoes an action that is not exported" : null;
             case "fault arm" or "fault fire" or "fault disarm" or "fault heal":
                 var isKnown = _rules.TryGetValue(action.Parsed.Arguments.Integer("n"), out var now);
                 step.Line = isKnown ? $"{action.Name} {now}" : null;
-                return isKnown ? null : "no step here adds that fault";
+                return isKnown ? null : "no exported step adds that fault";
             default:
                 _names.Write(step);
                 return null;

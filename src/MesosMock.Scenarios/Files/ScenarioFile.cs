@@ -14,7 +14,7 @@ internal sealed class ScenarioFile(string path, TomlDocument document)
     /// <summary>Why a new name is not allowed; null if it is.</summary>
     public string? FindNameProblem(string name) =>
         !Template.IsName(name) ? $"\"{name}\" is no name; allowed: letters, digits, _ and -"
-        : Template.ReadyMade.Contains(name) ? $"{{{name}}} is ready-made; take another name"
+        : Template.ReadyMade.Contains(name) ? $"{{{name}}} is built in; choose another name"
         : Variables.ContainsKey(name) || Names.Contains(name) ? $"\"{name}\" is taken already"
         : null;
 }
@@ -64,7 +64,7 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
             {
                 isValid = false;
                 Report(text.Span, isKnown
-                    ? $"{key}: {{{name}}} is only known during the run, and cannot stand here"
+                    ? $"{key}: {{{name}}} is only known during the run, and cannot be used here"
                     : $"{{{name}}} is no variable" + NearestName.Suggest(
                         name, [.. _file.Variables.Keys, .. _file.Names, .. Template.ReadyMade]));
             }
@@ -73,7 +73,7 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
         if (!Template.Fits(text.Value, _file.Variables.GetValueOrDefault))
         {
             Report(
-                text.Span, $"{key}: its variables add over {Template.FilledLengthMax} letters");
+                text.Span, $"{key}: its variables add over {Template.FilledLengthMax} characters");
             return null;
         }
 

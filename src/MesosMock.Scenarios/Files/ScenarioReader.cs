@@ -168,7 +168,7 @@ internal static class ScenarioReader
         {
             if (table is not null)
             {
-                root.Report("config", "config and [cluster] cannot stand together");
+                root.Report("config", "config and [cluster] cannot be combined");
             }
 
             return ConfigurationLoader.Load(

@@ -95,7 +95,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         if (verbs.Length > 1)
         {
             table.Report(
-                verbs[1], $"{verbs[0]} and {verbs[1]} cannot stand together; a step has one verb");
+                verbs[1], $"{verbs[0]} and {verbs[1]} cannot be combined; a step has one verb");
         }
         else if (verbs.Length == 0 && areKnown)
         {
@@ -250,7 +250,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
             return parsed.NeedsLinter && !hasLinter
                 ? "lint(…) needs the linter, and [lint] enabled is false"
                 : !words.Contains(SteadyCondition.Word) ? null
-                : key == "never" ? "steady cannot stand in a never: each do makes it false"
+                : key == "never" ? "steady cannot be used in a never: each do makes it false"
                 : Learn(SteadyCondition.Word);
         });
 
@@ -311,7 +311,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         var isLate = _isDisturbed && !_isLearned;
         _isLearned = true;
         return isLate
-            ? $"the first {word} learns what is healthy, so it must stand before the first do; "
+            ? $"the first {word} learns the normal state, so it must come before the first do; "
                 + "begin with { wait = \"steady\", within = \"60s\" }"
             : null;
     }

@@ -67,7 +67,8 @@ internal sealed class CheckJudge(
         };
         if (result.Steps.Take(file.Opening.Count).Any(step => step.Verdict != Verdict.Pass))
         {
-            return Unclear(plain, $"it was not well before the check: {WhyStopped(result)}");
+            return Unclear(plain, "the framework was not steady before the check: "
+                + $"{WhyStopped(result)}");
         }
 
         var steps = result.Steps.Zip(file.Steps).Select(pair => JudgeStep(plain, pair));
@@ -135,7 +136,8 @@ internal sealed class CheckJudge(
 
     private CheckResult JudgeExit(CheckResult plain) =>
         IsJob && check.MayGiveUp && Framework.ExitCode != 0
-            ? plain with { Sentence = $"it gave up, and said so by exit code {Framework.ExitCode}" }
+            ? plain with { Sentence = "the job gave up, and reported that by exit code "
+                + $"{Framework.ExitCode}" }
             : Failed(plain, Damage.Dead, ExitOf(Framework)!); // it has exited
 
     /// <returns>Null if the step has nothing to tell.</returns>
@@ -150,7 +152,7 @@ internal sealed class CheckJudge(
         ({ Verdict: Verdict.NotApplicable } step, _) =>
             plain with { Verdict = step.Verdict, Sentence = step.Because ?? "" },
         ({ Verdict: Verdict.Broken }, _) =>
-            Unclear(plain, $"the situation did not come about: {WhyStopped(result)}"),
+            Unclear(plain, $"the failure could not be injected: {WhyStopped(result)}"),
         ({ Verdict: Verdict.Fail } step, var source) =>
             Failed(plain, source.Damage, Explain(step) + DescribeLaunches(source.Damage)),
         ({ Step.Late: null } step, _) => Weak(plain, WeakReason.Other, Explain(step)),

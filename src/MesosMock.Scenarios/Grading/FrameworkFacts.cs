@@ -68,7 +68,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
         _ when Kind == FrameworkKind.Idle =>
             "it ran no task; --work can give it some, and --config the agents that it needs",
         _ when needs.HasFlag(Needs.Service) && Kind != FrameworkKind.Service =>
-            "that needs tasks which run on",
+            "the check needs long-running tasks",
         Needs.Restart when !HasProcess => "its process was not started by mesosmock",
         Needs.Restart when Seen.Info?.FailoverTimeout is not > 0 => "its failover_timeout is 0",
         _ => null,

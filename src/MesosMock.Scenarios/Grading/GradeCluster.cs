@@ -49,8 +49,8 @@ internal static class GradeCluster
         let key = Array.Find(Ignored, key => row.Path.StartsWith(key, StringComparison.Ordinal))
         where key is not null
         group row by key into same
-        select $"{same.First().Source}: {same.First().Path} is ignored, like all that breaks "
-            + "things, writes files or says where to listen";
+        select $"{same.First().Source}: {same.First().Path} is ignored, like all keys that inject "
+            + "failures, write files or set addresses";
 
     /// <summary>Takes the cluster's shape, and leaves out all that breaks or ends tasks.</summary>
     public static MasterServerOptions Calm(MasterServerOptions server)

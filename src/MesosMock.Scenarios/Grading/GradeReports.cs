@@ -151,7 +151,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         string?[] notes =
         [
             known?.Text,
-            result.Restart is { } why ? $"First all was started anew, {why}." : null,
+            result.Restart is { } why ? "The mock and the framework were restarted first, "
+                + $"{why}." : null,
         ];
         return new(result.Check.Id, result.Verdict, word, result.Sentence)
         {

@@ -83,7 +83,8 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
             && await ResultOfAsync(CheckCatalogue.TaskFailed)
                 is { HasRecovered: false, Verdict: not Verdict.Broken })
         {
-            lack = $"it does not get over a failed task; see {CheckCatalogue.TaskFailed.Id}";
+            lack = "the framework does not recover from a failed task; see "
+                + $"{CheckCatalogue.TaskFailed.Id}";
         }
 
         if (lack is not null)
@@ -129,7 +130,8 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
         if (_abortReason is not null)
         {
             return plan.IsByHand && _last?.Check.Ending == Ending.Open
-                ? new(check, Verdict.NotApplicable, "it has left after the check before, as it may")
+                ? new(check, Verdict.NotApplicable, "the framework left, which the last check "
+                    + "allows")
                 : new(check, Verdict.Broken, _abortReason);
         }
 
@@ -165,8 +167,8 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
         if (plan.IsByHand)
         {
             _abortReason = await HealAsync(_last, "{patience}") is { } why
-                ? "it is not steady since an earlier check, and only a command after -- can be "
-                    + $"started anew: {why}"
+                ? "the framework is not steady since an earlier check, and grade can only restart "
+                    + "a command after --: {why}"
                 : null;
             return null;
         }

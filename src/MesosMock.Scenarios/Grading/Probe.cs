@@ -134,7 +134,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         }
 
         listener.OnDelay("it may be a batch job: waiting up to 3 min for its work to end; "
-            + "--kind spares that");
+            + "--kind skips this wait");
         const string How = "its work came to an end when tasks took 3 s; if it is a service, give "
             + "--kind service";
         if (await RunJobAsync(How) is { } job)
@@ -164,8 +164,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         var job = Last.Framework.Job;
         if (Last is { Verdict: Verdict.Broken, Framework: { HasExited: true, ExitCode: 0 } })
         {
-            return Aborted("it exited before a task ran; if it stores what is done, let its "
-                + "command delete that first");
+            return Aborted("it exited before a task ran; if the job saves its progress, make its "
+                + "command delete that state first");
         }
 
         if (!isOver)

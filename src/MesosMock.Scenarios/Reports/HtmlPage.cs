@@ -83,7 +83,7 @@ internal static class HtmlPage
         WriteFindings(html, [.. section.Findings.Where(proven => !proven.Finding.IsIgnored)]);
         var isOpen = section.Verdict is Verdict.Fail or Verdict.Broken;
         WriteLines(html, "Evidence", isOpen, [.. section.Evidence.SelectMany(LinesOf)]);
-        WriteLines(html, "The framework wrote last", isOpen, section.Output);
+        WriteLines(html, "Last output of the framework", isOpen, section.Output);
         html.AddMarkup("""<p class="quiet">Again: <code>""");
         html.AddWhole(TerminalLines.Join(section.Again));
         html.AddMarkup("</code></p></section>");

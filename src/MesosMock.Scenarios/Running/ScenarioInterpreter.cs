@@ -468,7 +468,7 @@ internal sealed class ScenarioInterpreter
                 ? result with
                 {
                     Verdict = Verdict.Broken,
-                    Details = ["nobody can tell: the journal has forgotten entries that count"],
+                    Details = ["unknown: the journal has dropped entries that this step needs"],
                 }
                 : result);
         }

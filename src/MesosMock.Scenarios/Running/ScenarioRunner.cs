@@ -287,7 +287,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         if (worker.ExitCode is null)
         {
             return new(null, "the command of --work has not exited in "
-                + $"{DurationText.Format(_plan.WorkTimeMax)}; it is only to submit the work");
+                + $"{DurationText.Format(_plan.WorkTimeMax)}; it must submit the work and exit");
         }
 
         var outcome = new LineOutcome(null, worker.ExitCode is not 0 and var code

@@ -15,7 +15,7 @@ internal static class AccessFlags
             "--token",
             "TOKEN",
             nameof(ClientAccess.Token),
-            "What the control API asks for, if [control] token is set."),
+            "The token of the control API, if [control] token is set."),
         new(
             "--credential",
             "CREDENTIAL",
@@ -25,7 +25,7 @@ internal static class AccessFlags
             "--ca-file",
             "FILE",
             nameof(ClientAccess.CaFile),
-            "The authority to trust, as PEM. With it an address without a scheme is https."),
+            "The CA certificate to trust, as PEM. It makes https the default scheme."),
         new(
             "--cert-file",
             "FILE",

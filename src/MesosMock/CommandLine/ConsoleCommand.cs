@@ -125,7 +125,7 @@ internal sealed class ConsoleFlags
 
     private readonly Option<bool> _noGuard = new("--no-guard")
     {
-        Description = "Start no guard that restores the terminal after kill -9.",
+        Description = "Do not start the process that restores the terminal after kill -9.",
     };
 
     public void AddTo(Command command)

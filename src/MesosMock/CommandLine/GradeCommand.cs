@@ -27,10 +27,10 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         TextOptions.Create("--show", "ID", "Print a check as a scenario file.");
 
     private readonly Option<string?> _failOn = TextOptions.Create(
-        "--fail-on", "VERDICT", "What makes the exit code 1: fail (the default) or weak.");
+        "--fail-on", "VERDICT", "The verdict that causes exit code 1: fail (the default) or weak.");
 
     private readonly Option<string?> _baseline = TextOptions.Create(
-        "--baseline", "FILE", "Known failures, which do not make the exit code 1.");
+        "--baseline", "FILE", "Known failures, which do not cause exit code 1.");
 
     private readonly Option<string?> _writeBaseline = TextOptions.Create(
         "--write-baseline", "FILE", "Write the failures of this run as known ones.");
@@ -40,7 +40,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
     private readonly Option<bool> _github = new("--github")
     {
-        Description = "Write annotations for GitHub. On by itself where GITHUB_ACTIONS is true.",
+        Description = "Write annotations for GitHub. The default where GITHUB_ACTIONS is true.",
     };
 
     private int _port;
@@ -164,7 +164,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
                 context.Output,
                 plan.IsByHand ? [$"listening on {url}; start the framework now"] : []),
         };
-        Print(context.Output, ["getting to know the framework; that takes 40 s or more"]);
+        Print(context.Output, ["observing the framework; that takes 40 s or more"]);
         await using var bed = new TestBed(
             plan, options => StartAsync(options, run, time), cancellationToken);
         var grade = await new Grader(plan, bed, new Listener(context.Output, logs)).RunAsync();
@@ -235,7 +235,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
                 (null, false) => "no framework: put its command after --, as in "
                     + "mesosmock grade -- ./scheduler '{url}', or give --wait and start it "
                     + "yourself",
-                (not null, true) => "--wait and a command after -- cannot stand together",
+                (not null, true) => "--wait and a command after -- cannot be combined",
                 _ => null,
             },
             line.GetValue(_writeBaseline) is { } path && ReportOptions.FindProblem(path) is { } why

@@ -10,28 +10,30 @@ internal sealed class GradeOptions
     private static readonly TimeSpan PatienceMax = TimeSpan.FromHours(1);
 
     private readonly Option<string?> _profile = TextOptions.Create(
-        "--profile", "PROFILE", "How many checks: quick, standard (the default) or full.");
+        "--profile", "PROFILE", "The set of checks: quick, standard (the default) or full.");
 
     private readonly Option<string[]> _only = Patterns("--only", "Run only these checks.");
     private readonly Option<string[]> _skip = Patterns("--skip", "Leave these checks out.");
 
     private readonly Option<string?> _kind = TextOptions.Create(
-        "--kind", "KIND", "What the framework is: service, batch or idle. Default: find out.");
+        "--kind", "KIND", "Kind of framework: service, batch or idle. Default: detected.");
 
     private readonly Option<string?> _level = TextOptions.Create(
-        "--level", "N", "How many tasks a service keeps running. Default: find out.");
+        "--level", "N", "How many tasks a service keeps running. Default: detected.");
 
     private readonly Option<string?> _work = TextOptions.Create(
         "--work", "CMD", "Shell command that gives work to a framework that works on demand.");
 
     private readonly Option<string?> _patience = TextOptions.Create(
-        "--patience", "D", "How long it may take to recover; a quarter is prompt. Default 2m.");
+        "--patience", "D", "Time limit for a recovery. After a quarter of it the verdict is weak. "
+            + "Default 2m.");
 
     private readonly Option<string?> _framework = TextOptions.Create(
-        "--framework", "NAME", "The one that is judged if several subscribe. Default: the first.");
+        "--framework", "NAME", "The framework to judge if several subscribe. Default: the first.");
 
     private readonly Option<string?> _config = TextOptions.Create(
-        "--config", "FILE", "The cluster, if the framework needs attributes, GPUs or roles.");
+        "--config", "FILE", "A configuration file, if the framework needs attributes, GPUs or "
+            + "roles.");
 
     private readonly Option<string?> _seed = TextOptions.Create(
         "--seed", "N", "Seed of all IDs and random draws. Default 1.");
@@ -115,7 +117,7 @@ internal sealed class GradeOptions
 
     private static Option<string[]> Patterns(string name, string description) => new(name)
     {
-        Description = $"{description} Commas part them, and * stands for any letters.",
+        Description = $"{description} Separate ids by commas; * is a wildcard.",
         HelpName = "ID,…",
     };
 

@@ -55,8 +55,7 @@ internal static class ReplayCommand
         {
             return $": replayed to its end: {result.Commands} commands, {result.Effects} effects, "
                 + $"digest {result.Digest}; from line {first.Line} on ({first.Command}) not the "
-                + "same, because another version recorded it: what is corrected since happens "
-                + "otherwise";
+                + "same, because another version recorded it: behaviour has been corrected since";
         }
 
         if (result.Difference is { } difference)

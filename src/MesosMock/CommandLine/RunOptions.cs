@@ -30,7 +30,8 @@ internal sealed class RunOptions
     private readonly Option<bool> _realistic = new("--realistic")
     {
         Description = "Behave as Mesos does where the defaults differ: finite capacity, no "
-            + "TASK_STAGING, states by capabilities, and host names that resolve (with "
+            + "TASK_STAGING, task states that follow the framework's capabilities, and host names "
+            + "that resolve (with "
             + "--agent-port they end in .localhost).",
     };
 
@@ -54,7 +55,8 @@ internal sealed class RunOptions
 
     private readonly Option<string?> _failOn = new("--fail-on")
     {
-        Description = "End with exit code 1 if the linter has found this or worse: error, warning "
+        Description = "End with exit code 1 if the linter has a finding of this severity or a "
+            + "worse one: error, warning "
             + "or hint.",
         HelpName = "SEVERITY",
     };
@@ -100,7 +102,7 @@ internal sealed class RunOptions
         }, "port", true),
         (new("--agent-port")
         {
-            Description = "Port of the first agent's own HTTP; 0 picks free ones.",
+            Description = "Port of the first agent's HTTP API; 0 picks free ones.",
             HelpName = "PORT",
         }, "agent_port", true),
         (new("--zk")

@@ -51,7 +51,8 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             own._files, own._set,
         };
         check.SetAction(own.Check);
-        return new(Name, "Judge a framework by a story of faults in a file.") { run, check };
+        return new(Name, "Test a framework with a file of failures and "
+            + "expectations.") { run, check };
     }
 
     private int Check(ParseResult line)

@@ -78,7 +78,7 @@ internal static class StartChecks
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // A start would fail in the same way.
-            return error is IOException ? "no file can be made there" : "permission denied";
+            return error is IOException ? "no file can be created there" : "permission denied";
         }
     }
 }

@@ -7,7 +7,7 @@ public sealed class GradeCommandTests
     [InlineData("", "no framework: put its command after --")]
     [InlineData("./scheduler", "the framework's command follows --")]
     [InlineData("--", "the framework's command is missing")]
-    [InlineData("--wait -- x", "cannot stand together")]
+    [InlineData("--wait -- x", "cannot be combined")]
     [InlineData("--only agent-gon -- x", "did you mean \"agent-gone\"?")]
     [InlineData("--only peace --skip * -- x", "--skip: leaves no check")]
     [InlineData("--show nothing", "--list shows all")]

@@ -186,7 +186,7 @@ public sealed class ExportTests
         Assert.Equal(
             ["master failover --gap 1s", "fault add update.duplicate", "fault heal 2"],
             LinesOf(Export([.. marked])));
-        Assert.Contains("no step here adds that fault: fault heal 1", _text);
+        Assert.Contains("no exported step adds that fault: fault heal 1", _text);
     }
 
     [Fact]

@@ -27,7 +27,7 @@ public sealed class ScenarioReaderTests
             loaded.Problems,
             Is("a.toml:3: step 1: \"nevr\" is unknown", "did you mean \"never\"?"),
             Is("a.toml:4: step 2: do: ", "partition\"?"),
-            Is("a.toml:5: step 3: expect and wait cannot stand together", "one verb"),
+            Is("a.toml:5: step 3: expect and wait cannot be combined", "one verb"),
             Is("a.toml:5: step 3: within = \"30\": a duration needs a unit", "\"30s\""),
             Is("a.toml:6: step 4: {outige} is no variable", "did you mean \"outage\"?"),
             Is("a.toml:6: step 4: expect: \"cout\" is unknown", "did you mean \"count\"?"),

@@ -23,7 +23,7 @@ internal static class CompletionCommand
     {
         var shell = new Argument<string>("SHELL") { Description = "bash, zsh, fish or pwsh." };
         var line = new Option<string?>("--line") { Hidden = true };
-        var command = new Command(Name, "Print a script that completes words in a shell.")
+        var command = new Command(Name, "Print a completion script for a shell.")
         {
             shell, line,
         };

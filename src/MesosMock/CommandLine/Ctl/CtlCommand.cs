@@ -145,9 +145,9 @@ internal sealed record CtlQuery(
                 new("kind", "kinds separated by commas, such as fault,action"),
                 new("match", "text that an entry must contain; * matches anything"),
             ]),
-        new(CtlLint.Name, "What the linter has found, the worst first. 'lint rules': its rules.",
+        new(CtlLint.Name, "The linter's findings, the worst first. 'lint rules' lists its rules.",
             [
-                new("severity", "only this or worse: error, warning or hint"),
+                new("severity", "only this severity or a worse one: error, warning or hint"),
                 new("framework", "only frameworks of this name; * matches anything"),
                 new("rule", "only these rules, such as ACK-*"),
                 new("after", "only what happened since that entry of the journal"),

@@ -14,7 +14,7 @@ internal sealed class FlagsOption
     private readonly Option<string?> _file = new(Name)
     {
         Description = "Take the flags of a real master: its saved /flags, its log, or the file "
-            + "that starts it. The configuration file and other options rank above them.",
+            + "that starts it. The configuration file and other options override them.",
         HelpName = "FILE",
     };
 

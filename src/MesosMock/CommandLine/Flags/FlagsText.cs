@@ -111,7 +111,7 @@ internal static partial class FlagsText
             let name = match.Groups["name"].Value.ToLowerInvariant()
             select new SavedFlag(name, "", line.Index + 1, match.Groups["tls"].Success)
             {
-                Obstacle = "it does not stand among the master's own flags",
+                Obstacle = "it is not one of the master's own flags",
             };
         return mentions.GroupBy(flag => flag.Name)
             .Where(same => same.Count() > lines[same.Key].Count())
