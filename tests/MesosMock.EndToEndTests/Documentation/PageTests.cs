@@ -89,7 +89,8 @@ public sealed partial class PageTests
     {
         var blocks = Pages.Blocks
             .Where(one => one is { IsToml: true, Excuse: null })
-            .Where(one => one.OtherTest is not ("ScenarioTests" or "GradeTests"))
+            .Where(one => one.OtherTest
+                is not ("ScenarioTests" or "GradeTests" or "TestingManualTests"))
             .ToArray();
 
         var problems = blocks.SelectMany(block => ConfigurationLoader

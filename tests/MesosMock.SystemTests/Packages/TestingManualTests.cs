@@ -32,6 +32,8 @@ public sealed partial class TestingManualTests(PackedLibrary library)
         File.Copy(
             Path.Combine(Checkout.Root, "samples", "python", "framework.py"),
             Path.Combine(reader.Current, "framework.py"));
+        reader.Save(
+            "agent-gone.toml", ReaderFolder.BlocksOf(nameof(TestingManualTests), "toml")[0].Text);
         reader.Save("Failing.cs", FailingTest(attribute, ofClass));
         var isLeftOut = template == "xunit" && Installed.Missing(["python3"]) is not null;
 
