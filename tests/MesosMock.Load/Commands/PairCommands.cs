@@ -43,7 +43,12 @@ internal static class PairCommands
         var pairs = arguments.Count("--pairs", 10);
         var length = arguments.Length(warmUp: 1, measured: 2);
         var table = new MarkdownTable(
-            "load", "ratio", $"per s, {sides}", $"CPU us per unit, {sides}", "peak MB");
+            "load",
+            "ratio of rates",
+            "ratio of CPU",
+            $"per s, {sides}",
+            $"CPU us per unit, {sides}",
+            "peak MB");
         var errors = new ErrorList();
         foreach (var row in TableCommand.Choose(arguments.Text("--rows", "")))
         {
@@ -67,21 +72,26 @@ internal static class PairCommands
     private static string[] CellsOf(
         LoadRow row, List<LoadFigures> first, List<LoadFigures> second)
     {
-        var ratios = first.Zip(second)
-            .Select(pair => pair.First.PerSecond(row.Unit) / pair.Second.PerSecond(row.Unit))
-            .ToArray();
-        var mean = ratios.Average();
-        var error = Math.Sqrt(
-            ratios.Sum(ratio => (ratio - mean) * (ratio - mean))
-            / Math.Max(1, ratios.Length - 1) / ratios.Length);
         return
         [
             row.Name,
-            $"{mean:0.000} ± {error:0.000}",
+            Ratio(run => run.PerSecond(row.Unit)),
+            Ratio(run => run.CpuMicroseconds(row.Unit)),
             Both(run => run.PerSecond(row.Unit)),
             Both(run => run.CpuMicroseconds(row.Unit)),
             Both(run => run.Server.PeakBytes / 1e6),
         ];
+
+        // The mean of the pairs, and its standard error.
+        string Ratio(Func<LoadFigures, double> figure)
+        {
+            double[] ratios = [.. first.Zip(second, (left, right) => figure(left) / figure(right))];
+            var mean = ratios.Average();
+            var error = Math.Sqrt(
+                ratios.Sum(ratio => (ratio - mean) * (ratio - mean))
+                / Math.Max(1, ratios.Length - 1) / ratios.Length);
+            return $"{mean:0.000} ± {error:0.000}";
+        }
 
         string Both(Func<LoadFigures, double> figure) =>
             $"{Spread.Of(first, figure).Median:0.0} / {Spread.Of(second, figure).Median:0.0}";
