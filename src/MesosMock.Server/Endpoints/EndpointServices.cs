@@ -35,8 +35,6 @@ internal sealed record EndpointServices
 
     public required ILogger Logger { get; init; }
 
-    public SharedPages SharedPages { get; } = new();
-
     /// <summary>The number of the master whose endpoints these are, from 1.</summary>
     public int Master { get; private init; } = 1;
 

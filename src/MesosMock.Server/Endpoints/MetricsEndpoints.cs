@@ -33,7 +33,7 @@ internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
             .PostAsync(new Command.Read(Reading.Metrics)).ConfigureAwait(false));
         var groups = ((ReplyContent.Metrics)reply.Content!).Groups // the reply to Reading.Metrics
             .Concat(HostMetrics.Take());
-        await JsonStream.SendAsync(context, services.SharedPages, async (_, stream) =>
+        await JsonStream.SendAsync(context, async (_, stream) =>
         {
             stream.Write(static (ref json) => json.StartObject());
             foreach (var (prefix, name, value) in MetricGroup.Sort(groups))

@@ -56,14 +56,10 @@ internal sealed class OperatorEndpoint(EndpointServices services)
 
     /// <summary>Sends an answer that grows with the cluster, item by item.</summary>
     public static Task SendAsync(
-        HttpContext context,
-        CallType asked,
-        AnswerPart.Message body,
-        WireFormat format,
-        SharedPages shared)
+        HttpContext context, CallType asked, AnswerPart.Message body, WireFormat format)
     {
         var head = new Response { Type = Enum.Parse<ResponseType>(asked.ToString()) };
-        return ChunkedResponse.SendAsync(context, MediaType.Of(format), shared, pieces =>
+        return ChunkedResponse.SendAsync(context, MediaType.Of(format), pieces =>
             format == WireFormat.Json
                 ? LargeJsonWriter.WriteAsync(head, body, pieces)
                 : new LargeProtobufWriter().WriteAsync(head, body, pieces));
@@ -134,7 +130,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
         };
         if (large is not null && call.Type is { } about)
         {
-            return SendAsync(context, about, large, format, services.SharedPages);
+            return SendAsync(context, about, large, format);
         }
 
         var response = reply.Content switch

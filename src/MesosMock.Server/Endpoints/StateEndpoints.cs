@@ -19,7 +19,7 @@ internal sealed class ViewEndpoint(EndpointServices services, ViewWriter write)
             context, CallReply.Done with { Content = new ReplyContent.View(taken) });
         reply = _access.Filter(context, services.Addresses.Adapt(context, reply));
         var view = ((ReplyContent.View)reply.Content!).Cluster; // the reply to View
-        await JsonStream.SendAsync(context, services.SharedPages, async (query, stream) =>
+        await JsonStream.SendAsync(context, async (query, stream) =>
         {
             stream.Write(static (ref json) => json.StartObject());
             await write(view, query, stream).ConfigureAwait(false);

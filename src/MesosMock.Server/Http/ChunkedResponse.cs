@@ -11,8 +11,7 @@ namespace MesosMock.Server.Http;
 /// longer one in chunks, so that only a few parts are in memory at a time. Differs from Mesos for
 /// long responses, which have a length there.
 /// </summary>
-internal sealed class ChunkedResponse(HttpContext context, string contentType, SharedPages shared)
-    : IChunkWriter
+internal sealed class ChunkedResponse(HttpContext context, string contentType) : IChunkWriter
 {
     // Up to this size a response is sent in one piece with its length, as a master sends all.
     private const int WholeMax = 1024 * 1024;
@@ -25,13 +24,11 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType, S
 
     public IBufferWriter<byte> Buffer => _buffer;
 
-    public SharedPages Shared => shared;
-
     /// <summary>Answers 200 with what a function writes.</summary>
     public static async Task SendAsync(
-        HttpContext context, string contentType, SharedPages shared, Func<IChunkWriter, Task> write)
+        HttpContext context, string contentType, Func<IChunkWriter, Task> write)
     {
-        var response = new ChunkedResponse(context, contentType, shared);
+        var response = new ChunkedResponse(context, contentType);
         try
         {
             await write(response).ConfigureAwait(false);
@@ -40,13 +37,6 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType, S
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {
             // The client is gone and does not need the rest.
-        }
-        finally
-        {
-            if (response._output is not null)
-            {
-                shared.Count(-1);
-            }
         }
     }
 
@@ -71,12 +61,7 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType, S
 
     private async Task SendAsync()
     {
-        if (_output is null)
-        {
-            _output = Start();
-            shared.Count(1);
-        }
-
+        _output ??= Start();
         await WaitForClientAsync().ConfigureAwait(false);
         await _output.WriteAsync(_buffer.WrittenMemory, context.RequestAborted)
             .ConfigureAwait(false);
@@ -129,9 +114,6 @@ internal interface IChunkWriter
 {
     IBufferWriter<byte> Buffer { get; }
 
-    /// <summary>What it has in common with other responses; null for nothing.</summary>
-    SharedPages? Shared => null;
-
     /// <summary>Passes on the buffered bytes, if there are many.</summary>
     /// <exception cref="OperationCanceledException">The client is gone.</exception>
     ValueTask FlushAsync();
@@ -145,14 +127,12 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
     private ItemPages Pages => field ??= new(pieces, [(byte)',']);
 
     /// <summary>Answers a query with what a function writes.</summary>
-    public static Task SendAsync(
-        HttpContext context, SharedPages shared, Func<RequestQuery, JsonStream, Task> write)
+    public static Task SendAsync(HttpContext context, Func<RequestQuery, JsonStream, Task> write)
     {
         var query = RequestQuery.Of(context);
         return ChunkedResponse.SendAsync(
             context,
             JsonResponse.ContentTypeOf(query),
-            shared,
             async pieces =>
             {
                 JsonResponse.Begin(query, pieces.Buffer);
@@ -193,15 +173,13 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
                 var json = new JsonOutput(output);
                 write((T)view, ref json);
                 json.Flush();
-            },
-            form: write.Target is null ? write : null); // a closure is of one response
+            });
 
     /// <summary>Writes a list as a member; see <see cref="ItemPages.WriteAsync"/>.</summary>
-    public async Task WritePagesAsync(
-        string name, IEnumerable<object> items, ItemWriter write, object? form)
+    public async Task WritePagesAsync(string name, IEnumerable<object> items, ItemWriter write)
     {
         StartList(name);
-        await Pages.WriteAsync(items, write, form).ConfigureAwait(false);
+        await Pages.WriteAsync(items, write).ConfigureAwait(false);
         EndList();
     }
 

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Runtime.CompilerServices;
 
 namespace MesosMock.Server.Http;
 
@@ -24,12 +23,7 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
     private readonly Stack<ArrayBufferWriter<byte>> _spare = [];
 
     /// <summary>Writes one list.</summary>
-    /// <param name="items">The items.</param>
-    /// <param name="write">Writes one.</param>
-    /// <param name="form">
-    /// Equal for the writers of other responses that make the same bytes of an item; null for none.
-    /// </param>
-    public async Task WriteAsync(IEnumerable<object> items, ItemWriter write, object? form)
+    public async Task WriteAsync(IEnumerable<object> items, ItemWriter write)
     {
         using var chunks = items.Chunk(ItemsPerPage).GetEnumerator();
         if (!chunks.MoveNext())
@@ -38,11 +32,11 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
         }
 
         // Most lists have only one page, which is not worth another thread.
-        await WriteSinglyAsync(new(chunks.Current, write, form, separator), 0)
+        await WriteSinglyAsync(new(chunks.Current, write, separator), 0)
             .ConfigureAwait(false);
         while (chunks.MoveNext())
         {
-            Start(new(chunks.Current, write, form, separator));
+            Start(new(chunks.Current, write, separator));
             if (_ahead.Count > PagesAhead)
             {
                 await SendOldestAsync().ConfigureAwait(false);
@@ -59,7 +53,7 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
     {
         var bytes = _spare.TryPop(out var spare) ? spare : new();
         var count = Task.Factory.StartNew(
-            () => pieces.Shared is { } shared ? shared.Encode(page, bytes) : page.Encode(bytes),
+            () => page.Encode(bytes),
             CancellationToken.None,
             TaskCreationOptions.PreferFairness,
             TaskScheduler.Default);
@@ -89,15 +83,12 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
 }
 
 /// <summary>Some items of a list, and how they are written.</summary>
-internal sealed class ItemPage(object[] items, ItemWriter write, object? form, byte[] separator)
+internal sealed class ItemPage(object[] items, ItemWriter write, byte[] separator)
 {
     /// <summary>After so many bytes no further item is encoded ahead.</summary>
     public const int BytesMax = 512 * 1024;
 
     public int Count => items.Length;
-
-    /// <summary>Null if no other response has this page.</summary>
-    public PageKey? Key { get; } = form is null ? null : new(items, form);
 
     /// <summary>Writes one item, with the separator before all but the first.</summary>
     public void Write(int place, IBufferWriter<byte> output)
@@ -121,91 +112,5 @@ internal sealed class ItemPage(object[] items, ItemWriter write, object? form, b
         }
 
         return count;
-    }
-}
-
-/// <summary>
-/// Equal for pages that have the same bytes. Unlike a page, it does not keep the snapshot of a
-/// response in memory.
-/// </summary>
-internal sealed record PageKey(object[] Items, object Form)
-{
-    public bool Equals(PageKey? other) =>
-        Form.Equals(other?.Form)
-        && Items.AsSpan().SequenceEqual(other.Items, ReferenceEqualityComparer.Instance);
-
-    public override int GetHashCode() =>
-        HashCode.Combine(RuntimeHelpers.GetHashCode(Items[0]), Form);
-}
-
-/// <summary>
-/// The pages that were encoded last, while several long responses are written. Snapshots share the
-/// tasks that have not changed, so a reader that follows another one finds most pages here.
-/// docs/PERFORMANCE.md has the times of one reader and of two.
-/// </summary>
-internal sealed class SharedPages
-{
-    // About 12 MB for usual tasks. Nothing is kept after the last response.
-    private const int SlotCount = 128;
-
-    private readonly Lock _counting = new();
-    private int _responses;
-    private volatile Slot[]? _slots;
-
-    /// <summary>Counts a long response in or out.</summary>
-    /// <param name="sign">1 or -1.</param>
-    public void Count(int sign)
-    {
-        lock (_counting)
-        {
-            _responses += sign;
-            if (_responses == 0)
-            {
-                _slots = null;
-            }
-            else if (_responses > 1)
-            {
-                _slots ??= [.. Enumerable.Range(0, SlotCount).Select(_ => new Slot())];
-            }
-        }
-    }
-
-    /// <summary>As <see cref="ItemPage.Encode"/>, but copies what another reader has.</summary>
-    public int Encode(ItemPage page, ArrayBufferWriter<byte> output)
-    {
-        if (page.Key is not { } key || _slots is not { } slots)
-        {
-            return page.Encode(output);
-        }
-
-        // A reader that wants the same page waits here, instead of encoding it, too.
-        var slot = slots[(uint)key.GetHashCode() % SlotCount];
-        lock (slot.Lock)
-        {
-            if (key == slot.Key)
-            {
-                output.Write(slot.Bytes.WrittenSpan);
-                return page.Count;
-            }
-
-            var count = page.Encode(output);
-            if (output.WrittenCount < ItemPage.BytesMax)
-            {
-                slot.Bytes.ResetWrittenCount();
-                slot.Bytes.Write(output.WrittenSpan);
-                slot.Key = key;
-            }
-
-            return count;
-        }
-    }
-
-    private sealed class Slot
-    {
-        public Lock Lock { get; } = new();
-
-        public ArrayBufferWriter<byte> Bytes { get; } = new();
-
-        public PageKey? Key { get; set; }
     }
 }

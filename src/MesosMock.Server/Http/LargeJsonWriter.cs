@@ -45,8 +45,8 @@ internal static class LargeJsonWriter
                 await stream.WritePagesAsync(
                     part.Name,
                     items.Sources,
-                    (source, output) => items.Write(source, WireFormat.Json, output),
-                    items.Form).ConfigureAwait(false);
+                    (source, output) => items.Write(source, WireFormat.Json, output))
+                    .ConfigureAwait(false);
                 break;
         }
     }

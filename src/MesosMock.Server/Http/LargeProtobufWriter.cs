@@ -38,8 +38,8 @@ internal sealed class LargeProtobufWriter
             case AnswerPart.Items items:
                 await new ItemPages(pieces, separator: []).WriteAsync(
                     items.Sources,
-                    (source, output) => WriteItem(items, source, field.Number, output),
-                    items.Form is { } form ? (form, field.Number) : null).ConfigureAwait(false);
+                    (source, output) => WriteItem(items, source, field.Number, output))
+                    .ConfigureAwait(false);
                 break;
             case AnswerPart.Number number:
                 var output = new ProtobufOutput(pieces.Buffer);

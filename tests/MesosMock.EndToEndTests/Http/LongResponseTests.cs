@@ -89,7 +89,7 @@ public sealed class LongResponseTests : IAsyncLifetime, IDisposable
         {
             var isCounted = context.Request.Path == "/counted";
             await ChunkedResponse.SendAsync(
-                context, "text/plain", new(), pieces => WriteAsync(pieces, isCounted));
+                context, "text/plain", pieces => WriteAsync(pieces, isCounted));
             Sent.TrySetResult();
         }
 

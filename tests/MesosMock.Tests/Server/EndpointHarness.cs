@@ -39,15 +39,12 @@ internal sealed class EndpointHarness : IDisposable
             Options = new() { Cluster = cluster.Simulator.Options, LogFile = logFile },
             Logger = NullLogger.Instance,
         };
-        SharedPages = services.SharedPages;
         _endpoints = EndpointTable.Create(services);
         _agentEndpoints = AgentEndpointTable.Create(services);
     }
 
     /// <summary>The messages that are kept once somebody looks.</summary>
     public TrafficLog Traffic { get; } = new(new FakeTimeProvider());
-
-    public SharedPages SharedPages { get; }
 
     public void Dispose()
     {

@@ -26,21 +26,7 @@ public sealed class LargeAnswerTests
     {
         var view = new ClusterView(ClusterWith(tasks).Simulator);
 
-        await AssertSameAsync(asked, view, format, new());
-    }
-
-    [Fact]
-    public async Task Readers_of_both_formats_can_share_pages()
-    {
-        var view = new ClusterView(ClusterWith(300).Simulator);
-        var shared = new SharedPages();
-        shared.Count(2);
-
-        foreach (var format in Enum.GetValues<WireFormat>())
-        {
-            await AssertSameAsync(CallType.GetState, view, format, shared);
-            await AssertSameAsync(CallType.GetTasks, view, format, shared);
-        }
+        await AssertSameAsync(asked, view, format);
     }
 
     [Theory]
@@ -88,8 +74,7 @@ public sealed class LargeAnswerTests
         Assert.InRange(CountTurns(cluster, between: () => cluster.Subscribe()), 3, 10);
     }
 
-    private static async Task AssertSameAsync(
-        CallType asked, ClusterView view, WireFormat format, SharedPages shared)
+    private static async Task AssertSameAsync(CallType asked, ClusterView view, WireFormat format)
     {
         var expected = new ArrayBufferWriter<byte>();
         WireCodec.Write(OperatorAnswers.Of(asked, view, format), format, expected);
@@ -98,7 +83,7 @@ public sealed class LargeAnswerTests
         context.Response.Body = actual;
 
         await OperatorEndpoint.SendAsync(
-            context, asked, LargeAnswers.Of(asked, view, format)!, format, shared);
+            context, asked, LargeAnswers.Of(asked, view, format)!, format);
 
         await context.Response.BodyWriter.CompleteAsync();
         Assert.Equal(expected.WrittenMemory.ToArray(), actual.ToArray());

@@ -9,7 +9,7 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
     public async Task HandleAsync(HttpContext context)
     {
         var agent = await AgentReader.ReadAsync(services, context).ConfigureAwait(false);
-        await JsonStream.SendAsync(context, services.SharedPages, async (_, stream) =>
+        await JsonStream.SendAsync(context, async (_, stream) =>
         {
             stream.Write((ref json) =>
             {

@@ -299,16 +299,13 @@ public abstract class AnswerPart
         private Items(
             string name,
             IEnumerable<object> sources,
-            object? form,
             Action<object, WireFormat, IBufferWriter<byte>> write)
-            : base(name) => (Sources, Form, _write) = (sources, form, write);
+            : base(name) => (Sources, _write) = (sources, write);
 
         /// <summary>What the items are made of; every enumeration gives equal ones.</summary>
         public IEnumerable<object> Sources { get; }
 
-        /// <summary>
-        /// Equal for fields of other answers that make the same item of a source; null for none.
-        /// </summary>
+        /// <summary>Always null. Kept for programs that read it.</summary>
         public object? Form { get; }
 
         /// <summary>Writes the items, one each. Kept for programs that use 0.1.0.</summary>
@@ -329,7 +326,6 @@ public abstract class AnswerPart
             where T : IWireMessage<T> => new(
                 name,
                 sources,
-                make.Target is null ? make : null, // a closure is of one answer
                 (source, format, output) => WireCodec.Write(make((TSource)source), format, output));
     }
 }
