@@ -91,10 +91,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <returns>The reply; the command's effects have left the loop or are about to.</returns>
     public ValueTask<CallReply> PostAsync(Command command)
     {
-        var posted = PostedCommand.Rent(command);
-        var reply = posted.Reply;
+        var posted = new PostedCommand(command);
         Enter(posted);
-        return reply;
+        return new(posted.Task);
     }
 
     /// <summary>Makes most of the next snapshot in short turns, with others between them.</summary>
@@ -171,14 +170,14 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     {
         if (_isBroken)
         {
-            posted?.Fail(new InvalidOperationException("The machine broke before."));
+            posted?.SetException(new InvalidOperationException("The machine broke before."));
             return;
         }
 
         try
         {
             var reply = Step(posted?.Command);
-            posted?.Complete(reply);
+            posted?.SetResult(reply);
         }
         catch (Exception error)
         {
@@ -186,7 +185,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             // all commands fail.
             _isBroken = true;
             _fault.TrySetResult(error);
-            posted?.Fail(error);
+            posted?.SetException(error);
         }
     }
 
@@ -330,4 +329,20 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             }
         }
     }
+
+    // Posters must not continue inside the loop's turn.
+    private sealed class PostedCommand(Command command)
+        : TaskCompletionSource<CallReply>(TaskCreationOptions.RunContinuationsAsynchronously)
+    {
+        public Command Command => command;
+    }
 }
+
+/// <summary>What a loop has done so far.</summary>
+/// <param name="Commands">Commands that were carried out.</param>
+/// <param name="Ticks">Wake-ups by the clock.</param>
+/// <param name="Waiting">Commands and wake-ups in the mailbox and the current one.</param>
+/// <param name="LagSeconds">How late the last wake-up was, in simulated time.</param>
+/// <param name="LagSecondsTotal">The sum of the lags of all wake-ups.</param>
+internal sealed record LoopFigures(
+    long Commands, long Ticks, int Waiting, double LagSeconds, double LagSecondsTotal);
