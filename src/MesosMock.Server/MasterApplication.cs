@@ -83,6 +83,6 @@ internal sealed class MasterApplication(
     private static async Task HandleInPoolAsync(ServedEndpoint endpoint, HttpContext context)
     {
         await Task.Yield();
-        await endpoint.HandleAsync(context).ConfigureAwait(false);
+        await endpoint.HandleAsync(context);
     }
 }

@@ -21,7 +21,7 @@ internal sealed class ActionHandlers(EndpointServices services)
     public async Task<ControlAnswer?> ActAsync(HttpContext context)
     {
         var (request, unreadable) = await ControlBody.ReadAsync(
-            context, services.Bodies, "action", "targets", "parameters").ConfigureAwait(false);
+            context, services.Bodies, "action", "targets", "parameters");
         if (unreadable is not null)
         {
             return unreadable;
@@ -37,7 +37,7 @@ internal sealed class ActionHandlers(EndpointServices services)
             return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, forbidden);
         }
 
-        var reply = await services.Loop.PostAsync(new Command.Act(line)).ConfigureAwait(false);
+        var reply = await services.Loop.PostAsync(new Command.Act(line));
         return reply.Content switch
         {
             ReplyContent.Action { Result: var result } =>
@@ -53,8 +53,7 @@ internal sealed class ActionHandlers(EndpointServices services)
     /// </summary>
     public async Task<ControlAnswer?> CheckAsync(HttpContext context)
     {
-        var (request, unreadable) = await ControlBody.ReadAsync(context, services.Bodies, "lines")
-            .ConfigureAwait(false);
+        var (request, unreadable) = await ControlBody.ReadAsync(context, services.Bodies, "lines");
         if (unreadable is not null)
         {
             return unreadable;
@@ -70,9 +69,8 @@ internal sealed class ActionHandlers(EndpointServices services)
         }
 
         string[] given = [.. lines.EnumerateArray().Select(line => line.GetString() ?? "")];
-        var checks = await services.Loop.PostAsync(new Command.Check(given)).ConfigureAwait(false);
-        var forecasts = await services.Loop.PostAsync(new Command.Foretell(given))
-            .ConfigureAwait(false);
+        var checks = await services.Loop.PostAsync(new Command.Check(given));
+        var forecasts = await services.Loop.PostAsync(new Command.Foretell(given));
         return ControlAnswer.Of(json =>
         {
             // Check and Foretell always get these replies.

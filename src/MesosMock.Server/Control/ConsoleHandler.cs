@@ -33,7 +33,7 @@ internal sealed class ConsoleHandler(EndpointServices services)
         {
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, services.Stopping);
-            var part = await line.NextAsync(stop.Token).ConfigureAwait(false);
+            var part = await line.NextAsync(stop.Token);
             var headers = context.Response.Headers;
             headers.CacheControl = "no-store";
             headers[SnapshotHeaders.Version] = ProgramVersion.Text;
@@ -41,8 +41,7 @@ internal sealed class ConsoleHandler(EndpointServices services)
             headers[SnapshotHeaders.Run] = _run;
             headers[SnapshotHeaders.Part] = line.Part;
             await PlainResponse.SendAsync(
-                context, StatusCodes.Status200OK, SnapshotHeaders.MediaType, part)
-                .ConfigureAwait(false);
+                context, StatusCodes.Status200OK, SnapshotHeaders.MediaType, part);
         }
         catch (OperationCanceledException)
         {

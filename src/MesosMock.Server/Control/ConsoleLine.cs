@@ -40,7 +40,7 @@ internal sealed class ConsoleLine(EndpointServices services, int number)
     public async Task<ReadOnlyMemory<byte>> NextAsync(CancellationToken cancellation)
     {
         _part++;
-        _pieces ??= await BeginAsync(cancellation).ConfigureAwait(false);
+        _pieces ??= await BeginAsync(cancellation);
         var start = _time.GetTimestamp();
         _answer.ResetWrittenCount();
         while (_answer.WrittenCount < AnswerSize)
@@ -67,11 +67,11 @@ internal sealed class ConsoleLine(EndpointServices services, int number)
         rest -= _time.GetElapsedTime(_ended);
         if (_part > 1 && rest > TimeSpan.Zero)
         {
-            await Task.Delay(rest, _time, cancellation).ConfigureAwait(false);
+            await Task.Delay(rest, _time, cancellation);
         }
 
         var start = _time.GetTimestamp();
-        var view = await services.Loop.TakeViewAsync().ConfigureAwait(false);
+        var view = await services.Loop.TakeViewAsync();
         var pieces = _writer.Write(SnapshotOf(view)).GetEnumerator();
         _cost = _time.GetElapsedTime(start);
         return pieces;

@@ -24,7 +24,7 @@ internal static class ControlBody
 
         try
         {
-            using var body = await bodies.ReadAsync(context).ConfigureAwait(false);
+            using var body = await bodies.ReadAsync(context);
 
             // This may run on a socket's thread, which a long action would block.
             await Task.Yield();

@@ -37,8 +37,7 @@ internal sealed class JournalHandlers(EndpointServices services)
         }
 
         await PlainResponse.SendAsync(
-            context, StatusCodes.Status200OK, "application/x-ndjson", body.WrittenMemory)
-            .ConfigureAwait(false);
+            context, StatusCodes.Status200OK, "application/x-ndjson", body.WrittenMemory);
         return null;
     }
 
@@ -52,8 +51,8 @@ internal sealed class JournalHandlers(EndpointServices services)
 
         context.Response.ContentType = "text/event-stream";
         context.Response.Headers.CacheControl = "no-store";
-        await context.Response.StartAsync().ConfigureAwait(false);
-        await context.Response.BodyWriter.FlushAsync().ConfigureAwait(false);
+        await context.Response.StartAsync();
+        await context.Response.BodyWriter.FlushAsync();
         var after = given ?? services.Journal.Last;
         var stop = context.RequestAborted;
         while (!stop.IsCancellationRequested && !services.Stopping.IsCancellationRequested)
@@ -64,15 +63,14 @@ internal sealed class JournalHandlers(EndpointServices services)
             // Entries may have been added since `last` was read.
             var seen = entries.Count == 0 ? after : entries[^1].Sequence;
             after = entries.Count == BatchMax ? seen : Math.Max(seen, last);
-            if (!await WriteAsync(context, entries).ConfigureAwait(false))
+            if (!await WriteAsync(context, entries))
             {
                 break;
             }
 
-            if (entries.Count < BatchMax && !await NextAsync(after, stop).ConfigureAwait(false))
+            if (entries.Count < BatchMax && !await NextAsync(after, stop))
             {
-                await context.Response.BodyWriter.WriteAsync(KeepAliveComment)
-                    .ConfigureAwait(false);
+                await context.Response.BodyWriter.WriteAsync(KeepAliveComment);
             }
         }
 
@@ -84,7 +82,7 @@ internal sealed class JournalHandlers(EndpointServices services)
         using var both = CancellationTokenSource.CreateLinkedTokenSource(stop, services.Stopping);
         var patience = Task.Delay(KeepAlive, services.Streams.Time, both.Token);
         var next = services.Journal.WaitAsync(after);
-        return await Task.WhenAny(next, patience).ConfigureAwait(false) == next;
+        return await Task.WhenAny(next, patience) == next;
     }
 
     private static async Task<bool> WriteAsync(
@@ -103,8 +101,7 @@ internal sealed class JournalHandlers(EndpointServices services)
             body.Write("\n"u8);
         }
 
-        var flush = await context.Response.BodyWriter.WriteAsync(body.WrittenMemory)
-            .ConfigureAwait(false);
+        var flush = await context.Response.BodyWriter.WriteAsync(body.WrittenMemory);
         return !flush.IsCompleted;
     }
 

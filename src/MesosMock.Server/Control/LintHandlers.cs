@@ -38,7 +38,7 @@ internal sealed class LintHandlers(EndpointServices services)
             return ControlAnswer.BadRequest(problem);
         }
 
-        var lint = (await services.Loop.TakeViewAsync().ConfigureAwait(false)).Lint;
+        var lint = (await services.Loop.TakeViewAsync()).Lint;
         if (!lint.IsEnabled)
         {
             return Off;

@@ -22,8 +22,7 @@ internal static class OpenApiDocument
         var origin = JsonEncodedText.Encode(
             host.HasValue ? $"{context.Request.Scheme}://{host}" : "", JournalJson.Options.Encoder);
         var body = Encoding.UTF8.GetBytes($"{Halves[0]}{Server}{origin}{Halves[1]}");
-        await PlainResponse.SendAsync(context, StatusCodes.Status200OK, MediaType.Json, body)
-            .ConfigureAwait(false);
+        await PlainResponse.SendAsync(context, StatusCodes.Status200OK, MediaType.Json, body);
         return null;
     }
 

@@ -30,8 +30,7 @@ internal sealed class StateHandlers(EndpointServices services)
 
         var overview =
             parts.Contains(Overview) ? new OverviewQuery(query["match"] ?? "", after) : null;
-        return await ShowAsync([.. Parts.Where(parts.Contains)], offset, limit, overview)
-            .ConfigureAwait(false);
+        return await ShowAsync([.. Parts.Where(parts.Contains)], offset, limit, overview);
     }
 
     public Task<ControlAnswer?> FaultsAsync(HttpContext context) =>
@@ -40,7 +39,7 @@ internal sealed class StateHandlers(EndpointServices services)
     private async Task<ControlAnswer?> ShowAsync(
         string[] parts, int offset, int limit, OverviewQuery? overview)
     {
-        var view = await services.Loop.TakeViewAsync().ConfigureAwait(false);
+        var view = await services.Loop.TakeViewAsync();
         return ControlAnswer.Of(json =>
         {
             var writer = new StateWriter(view, json, offset, limit);

@@ -58,7 +58,7 @@ internal sealed class StoryHandlers(EndpointServices services)
             return ControlAnswer.BadRequest("seq must be the number of an action");
         }
 
-        var view = await services.Loop.TakeViewAsync().ConfigureAwait(false);
+        var view = await services.Loop.TakeViewAsync();
         ActionStory[] stories = [.. view.Stories.Where(one => text is null || one.Sequence == seq)];
         if (text is not null && stories.Length == 0)
         {

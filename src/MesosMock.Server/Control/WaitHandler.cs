@@ -20,7 +20,7 @@ internal sealed class WaitHandler(EndpointServices services)
     public async Task<ControlAnswer?> WaitAsync(HttpContext context)
     {
         var (request, unreadable) = await ControlBody.ReadAsync(
-            context, services.Bodies, "expr", "timeout", "after").ConfigureAwait(false);
+            context, services.Bodies, "expr", "timeout", "after");
         if (unreadable is not null)
         {
             return unreadable;
@@ -40,7 +40,6 @@ internal sealed class WaitHandler(EndpointServices services)
             && entry.ValueKind == JsonValueKind.Number;
         return services.Waits.Add(expression, after, countsAllFindings: !isFromEntry) is { } wait
             ? await WaitAsync(context, wait, timeout, request.GetProperty("expr").ToString())
-                .ConfigureAwait(false)
             : ControlAnswer.Refuse(
                 StatusCodes.Status503ServiceUnavailable,
                 $"{PendingWaits.WaitsMax} waits are under way already");
@@ -55,8 +54,7 @@ internal sealed class WaitHandler(EndpointServices services)
             services.Loop.Tick();
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, services.Stopping);
-            var met = await wait.Met.WaitAsync(timeout, services.Streams.Time, stop.Token)
-                .ConfigureAwait(false);
+            var met = await wait.Met.WaitAsync(timeout, services.Streams.Time, stop.Token);
             return ControlAnswer.Of(json => json.WriteNumber("seq"u8, met));
         }
         catch (TimeoutException)
@@ -68,8 +66,7 @@ internal sealed class WaitHandler(EndpointServices services)
             services.Waits.Remove(wait);
             var unmet = wait.Expression.DescribeUnmet();
             var report = await ReportAsync(
-                context, new($"within {timeout.TotalSeconds:0.###} s", text, unmet, wait.After))
-                .ConfigureAwait(false);
+                context, new($"within {timeout.TotalSeconds:0.###} s", text, unmet, wait.After));
             return ControlAnswer.Of(
                 json =>
                 {
@@ -94,7 +91,7 @@ internal sealed class WaitHandler(EndpointServices services)
 
     private async Task<string> ReportAsync(HttpContext context, FailedExpectation failed)
     {
-        var view = await services.Loop.TakeViewAsync().ConfigureAwait(false);
+        var view = await services.Loop.TakeViewAsync();
         var journal = services.Journal.Read(
             services.Journal.Last - ReportedEntriesMax, ReportedEntriesMax, JournalQuery.All);
         return FailureText.Of(

@@ -28,7 +28,7 @@ internal sealed class CallReader(EndpointServices services)
 
         try
         {
-            using var body = await services.Bodies.ReadAsync(context).ConfigureAwait(false);
+            using var body = await services.Bodies.ReadAsync(context);
             services.Traffic.Begin(context, body.Body, format);
             return Parse(body.Body, format, validate, prefix);
         }

@@ -27,66 +27,64 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
         var query = RequestQuery.Of(context);
         if (query["path"] is not { Length: > 0 } path)
         {
-            await Refuse(context, NoPath).ConfigureAwait(false);
+            await Refuse(context, NoPath);
             return;
         }
 
         if (IsForbidden(context, path))
         {
-            await PlainResponse.SendEmpty(context, StatusCodes.Status403Forbidden)
-                .ConfigureAwait(false);
+            await PlainResponse.SendEmpty(context, StatusCodes.Status403Forbidden);
             return;
         }
 
-        var files = await find(context).ConfigureAwait(false);
+        var files = await find(context);
         await (files.Browse(path) is { } entries
             ? JsonResponse.SendAsync(context, query, (ref json) => Write(entries, ref json))
-            : PlainResponse.SendEmpty(context, StatusCodes.Status404NotFound))
-            .ConfigureAwait(false);
+            : PlainResponse.SendEmpty(context, StatusCodes.Status404NotFound));
     }
 
     public async Task ReadAsync(HttpContext context)
     {
-        var files = await find(context).ConfigureAwait(false);
-        await Read(context, files).ConfigureAwait(false);
+        var files = await find(context);
+        await Read(context, files);
     }
 
     public async Task DownloadAsync(HttpContext context)
     {
         if (RequestQuery.Of(context)["path"] is not { Length: > 0 } name)
         {
-            await Refuse(context, NoPath).ConfigureAwait(false);
+            await Refuse(context, NoPath);
             return;
         }
 
         if (IsForbidden(context, name))
         {
-            await AccessGuard.ForbidAsync(context).ConfigureAwait(false);
+            await AccessGuard.ForbidAsync(context);
             return;
         }
 
-        var files = await find(context).ConfigureAwait(false);
+        var files = await find(context);
         await (files.Find(name) switch
         {
             null => PlainResponse.SendNotFound(context),
             { IsDirectory: true } => Refuse(context, "Cannot download a directory.\n"),
             { } file => SendAsync(context, file),
-        }).ConfigureAwait(false);
+        });
     }
 
     public async Task DebugAsync(HttpContext context)
     {
         if (_access?.Allows(context, AclAction.GetEndpoints, "/files/debug") == false)
         {
-            await AccessGuard.ForbidAsync(context).ConfigureAwait(false);
+            await AccessGuard.ForbidAsync(context);
             return;
         }
 
-        var files = await find(context).ConfigureAwait(false);
+        var files = await find(context);
         await JsonResponse.SendAsync(
             context,
             RequestQuery.Of(context),
-            (ref json) => Json.Texts(files.Attached, ref json)).ConfigureAwait(false);
+            (ref json) => Json.Texts(files.Attached, ref json));
     }
 
     private bool IsForbidden(HttpContext context, string path) =>
@@ -189,8 +187,7 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
         {
             var count = await file
                 .ReadAsync(
-                    buffer.AsMemory(0, (int)Math.Min(left, buffer.Length)), context.RequestAborted)
-                .ConfigureAwait(false);
+                    buffer.AsMemory(0, (int)Math.Min(left, buffer.Length)), context.RequestAborted);
             if (count == 0)
             {
                 context.Abort();
@@ -198,8 +195,7 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
             }
 
             left -= count;
-            await response.Body.WriteAsync(buffer.AsMemory(0, count), context.RequestAborted)
-                .ConfigureAwait(false);
+            await response.Body.WriteAsync(buffer.AsMemory(0, count), context.RequestAborted);
         }
     }
 

@@ -45,8 +45,7 @@ internal sealed class QuotaEndpoint(OperatorRelay relay)
         {
             var text = $"Failed to parse remove quota request for path '{path}': expected 3 "
                 + $"tokens, found {tokens.Length} tokens";
-            await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, text)
-                .ConfigureAwait(false);
+            await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, text);
             return;
         }
 
@@ -55,7 +54,7 @@ internal sealed class QuotaEndpoint(OperatorRelay relay)
         {
             Type = CallType.RemoveQuota,
             RemoveQuota = new() { Role = role },
-        }).ConfigureAwait(false);
+        });
 
         // The same text as for the call, but with the path in it.
         var body = reply.Body.Replace(
@@ -68,7 +67,7 @@ internal sealed class QuotaEndpoint(OperatorRelay relay)
                 + $"'{role}'";
         }
 
-        await PlainResponse.SendText(context, reply.Status, body).ConfigureAwait(false);
+        await PlainResponse.SendText(context, reply.Status, body);
     }
 }
 

@@ -82,7 +82,7 @@ internal sealed class LoggingEndpoint(EndpointServices services)
     {
         if (!_access.Allows(context, AclAction.GetEndpoints, "/logging/toggle"))
         {
-            await AccessGuard.ForbidAsync(context).ConfigureAwait(false);
+            await AccessGuard.ForbidAsync(context);
             return;
         }
 
@@ -90,29 +90,26 @@ internal sealed class LoggingEndpoint(EndpointServices services)
         var (level, duration) = (query["level"], query["duration"]);
         if (level is null && duration is null)
         {
-            var text = (await LevelAsync().ConfigureAwait(false))
-                .ToString(CultureInfo.InvariantCulture) + "\n";
-            await PlainResponse.SendText(context, StatusCodes.Status200OK, text)
-                .ConfigureAwait(false);
+            var text = (await LevelAsync()).ToString(CultureInfo.InvariantCulture) + "\n";
+            await PlainResponse.SendText(context, StatusCodes.Status200OK, text);
         }
         else if (Read(level, duration, out var call) is { } problem)
         {
-            await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, problem + ".\n")
-                .ConfigureAwait(false);
+            await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, problem + ".\n");
         }
         else
         {
-            var reply = await services.OperateAsync(call).ConfigureAwait(false);
+            var reply = await services.OperateAsync(call);
             await (reply.Status == StatusCodes.Status403Forbidden
                 ? PlainResponse.SendText(context, reply.Status, reply.Body)
-                : PlainResponse.SendEmpty(context, StatusCodes.Status200OK)).ConfigureAwait(false);
+                : PlainResponse.SendEmpty(context, StatusCodes.Status200OK));
         }
     }
 
     private async ValueTask<uint> LevelAsync()
     {
         var call = new Call { Type = CallType.GetLoggingLevel };
-        var reply = await services.OperateAsync(call).ConfigureAwait(false);
+        var reply = await services.OperateAsync(call);
         return reply.Content is ReplyContent.Operator { Response.GetLoggingLevel: { } answer }
             ? answer.Level
             : 0;

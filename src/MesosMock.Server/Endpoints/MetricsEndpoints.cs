@@ -17,20 +17,19 @@ internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
     {
         if (!_access.Allows(context, AclAction.GetEndpoints, "/metrics/snapshot"))
         {
-            await AccessGuard.ForbidAsync(context).ConfigureAwait(false);
+            await AccessGuard.ForbidAsync(context);
             return;
         }
 
         var query = RequestQuery.Of(context);
         if (FindProblem(query) is { } problem)
         {
-            await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, problem)
-                .ConfigureAwait(false);
+            await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, problem);
             return;
         }
 
         var reply = ReadGuard.Age(context, await services.Loop
-            .PostAsync(new Command.Read(Reading.Metrics)).ConfigureAwait(false));
+            .PostAsync(new Command.Read(Reading.Metrics)));
         var groups = ((ReplyContent.Metrics)reply.Content!).Groups // the reply to Reading.Metrics
             .Concat(HostMetrics.Take());
         await JsonStream.SendAsync(context, async (_, stream) =>
@@ -43,11 +42,11 @@ internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
                     json.Key(prefix, name);
                     json.Number(value);
                 });
-                await stream.FlushAsync().ConfigureAwait(false);
+                await stream.FlushAsync();
             }
 
             stream.Write(static (ref json) => json.EndObject());
-        }).ConfigureAwait(false);
+        });
     }
 
     /// <summary>What is wrong with the timeout; null if nothing is.</summary>
@@ -70,12 +69,11 @@ internal sealed class PrometheusEndpoint(EndpointServices services)
     {
         if (RequestPath.Of(context) is not (Path or $"{Path}/"))
         {
-            await PlainResponse.SendNotFound(context).ConfigureAwait(false);
+            await PlainResponse.SendNotFound(context);
             return;
         }
 
-        var reply = await services.Loop.PostAsync(new Command.Read(Reading.Figures))
-            .ConfigureAwait(false);
+        var reply = await services.Loop.PostAsync(new Command.Read(Reading.Figures));
         var figures = ((ReplyContent.Figures)reply.Content!).Values; // the reply to Reading.Figures
         var text = new PrometheusText();
         text.Metric("mesosmock_build_info", "Always 1; the label says which version it claims.");
@@ -89,8 +87,7 @@ internal sealed class PrometheusEndpoint(EndpointServices services)
         ProcessMetrics.Write(text);
         var body = Encoding.UTF8.GetBytes(text.ToString());
         await PlainResponse.SendAsync(
-            context, StatusCodes.Status200OK, PrometheusText.ContentType, body)
-            .ConfigureAwait(false);
+            context, StatusCodes.Status200OK, PrometheusText.ContentType, body);
     }
 }
 

@@ -22,35 +22,32 @@ internal sealed class OperatorEndpoint(EndpointServices services)
     public async Task HandleAsync(HttpContext context)
     {
         var (call, refusal) = await _calls.ReadAsync<Call>(
-            context, OperatorCallValidation.Validate, OperatorCallValidation.Prefix)
-            .ConfigureAwait(false);
+            context, OperatorCallValidation.Validate, OperatorCallValidation.Prefix);
 
         // This may run on a socket's thread, which a long answer would block.
         await Task.Yield();
         if (call is null)
         {
-            await _calls.RefuseAsync(context, refusal).ConfigureAwait(false);
+            await _calls.RefuseAsync(context, refusal);
         }
         else if (AcceptedFormat.Of(context) is not { } format)
         {
-            await _calls.RefuseAsync(context, AcceptedFormat.Refusal).ConfigureAwait(false);
+            await _calls.RefuseAsync(context, AcceptedFormat.Refusal);
         }
         else if (call.Type == CallType.Subscribe && services.Hub.AsksBeforeSubscribe
-            && await services.OperateAsync(call).ConfigureAwait(false)
+            && await services.OperateAsync(call)
                 is { Status: StatusCodes.Status503ServiceUnavailable } closed)
         {
-            await _calls.RefuseAsync(context, closed).ConfigureAwait(false);
+            await _calls.RefuseAsync(context, closed);
         }
         else if (call.Type == CallType.Subscribe)
         {
-            await _streams.WatchAsync(context, call, format, _access.RightsOf(context))
-                .ConfigureAwait(false);
+            await _streams.WatchAsync(context, call, format, _access.RightsOf(context));
         }
         else
         {
             var read = ReadEndpoints.OfCall(call.Type ?? CallType.Unknown);
-            await _reads.AnswerAsync(context, read, one => CallAsync(one, call, format))
-                .ConfigureAwait(false);
+            await _reads.AnswerAsync(context, read, one => CallAsync(one, call, format));
         }
     }
 
@@ -74,7 +71,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
 
         var reply = Refuse(context, call)
             ?? _files.Answer(call)
-            ?? await AskAsync(context, call).ConfigureAwait(false);
+            ?? await AskAsync(context, call);
         if (services.Logger.IsEnabled(LogLevel.Debug))
         {
             services.Logger.OperatorAnswered(
@@ -87,7 +84,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
                 context, new TrafficMessage.OfOperator(call), null, reply, null);
         }
 
-        await SendAsync(context, call, reply, format).ConfigureAwait(false);
+        await SendAsync(context, call, reply, format);
     }
 
     /// <summary>
@@ -109,10 +106,10 @@ internal sealed class OperatorEndpoint(EndpointServices services)
     {
         if (OperatorAnswers.NeedsSnapshot(call.Type))
         {
-            await services.Loop.PrepareViewAsync().ConfigureAwait(false);
+            await services.Loop.PrepareViewAsync();
         }
 
-        var reply = await services.OperateAsync(call, Principal.Of(context)).ConfigureAwait(false);
+        var reply = await services.OperateAsync(call, Principal.Of(context));
         return _access.Filter(
             context, services.Addresses.Adapt(context, ReadGuard.Age(context, reply)));
     }

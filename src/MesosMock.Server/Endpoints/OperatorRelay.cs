@@ -26,23 +26,23 @@ internal sealed class OperatorRelay(EndpointServices services)
     /// <summary>Turns the body into a call, and answers with the reply's text.</summary>
     public async Task TakeAsync(HttpContext context, CallOfBody read)
     {
-        if (await ReadBodyAsync(context).ConfigureAwait(false) is { } body)
+        if (await ReadBodyAsync(context) is { } body)
         {
             var reply = read(body, out var problem) is { } call
-                ? await AskAsync(context, call).ConfigureAwait(false)
+                ? await AskAsync(context, call)
                 : CallReply.BadRequest(problem);
-            await PlainResponse.SendText(context, reply.Status, reply.Body).ConfigureAwait(false);
+            await PlainResponse.SendText(context, reply.Status, reply.Body);
         }
     }
 
     /// <summary>Makes a call that only has a type, and writes its answer.</summary>
     public async Task ShowAsync(HttpContext context, CallType type, JsonWriter<Response> write)
     {
-        var reply = await AskAsync(context, new() { Type = type }).ConfigureAwait(false);
+        var reply = await AskAsync(context, new() { Type = type });
         await (reply.Content is ReplyContent.Operator { Response: var response }
             ? JsonResponse.SendAsync(
                 context, RequestQuery.Of(context), (ref json) => write(response, ref json))
-            : PlainResponse.SendText(context, reply.Status, reply.Body)).ConfigureAwait(false);
+            : PlainResponse.SendText(context, reply.Status, reply.Body));
     }
 
     /// <summary>Reads a body as text; its content type does not matter.</summary>
@@ -51,7 +51,7 @@ internal sealed class OperatorRelay(EndpointServices services)
     {
         try
         {
-            using var body = await services.Bodies.ReadAsync(context).ConfigureAwait(false);
+            using var body = await services.Bodies.ReadAsync(context);
 
             // As in OperatorEndpoint.
             await Task.Yield();
@@ -60,8 +60,7 @@ internal sealed class OperatorRelay(EndpointServices services)
         catch (Exception error) when (error is InvalidDataException or IOException)
         {
             var refusal = RequestBodyReader.Refuse(context, error);
-            await PlainResponse.SendText(context, refusal.Status, refusal.Body)
-                .ConfigureAwait(false);
+            await PlainResponse.SendText(context, refusal.Status, refusal.Body);
             return null;
         }
     }

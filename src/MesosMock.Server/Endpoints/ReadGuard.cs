@@ -45,18 +45,17 @@ internal sealed class ReadGuard(EndpointServices services)
     private async Task AskAsync(HttpContext context, string endpoint, RequestDelegate answer)
     {
         var time = services.Streams.Time;
-        var reply = await services.Loop.PostAsync(new Command.Ask(endpoint)).ConfigureAwait(false);
+        var reply = await services.Loop.PostAsync(new Command.Ask(endpoint));
         switch (reply.Content)
         {
             case ReplyContent.Spoilt spoilt when !reply.IsSuccess:
-                await CorruptedResponse.SendAsync(context, reply, spoilt, time)
-                    .ConfigureAwait(false);
+                await CorruptedResponse.SendAsync(context, reply, spoilt, time);
                 return;
             case ReplyContent.Spoilt { After: var delay }
-                when !await CorruptedResponse.WaitAsync(context, delay, time).ConfigureAwait(false):
+                when !await CorruptedResponse.WaitAsync(context, delay, time):
                 return;
             case ReplyContent.CutShort cut:
-                await CutResponse.SendAsync(context, cut, answer, time).ConfigureAwait(false);
+                await CutResponse.SendAsync(context, cut, answer, time);
                 return;
 
             // A master that does not lead keeps its own view.
@@ -65,7 +64,7 @@ internal sealed class ReadGuard(EndpointServices services)
                 break;
         }
 
-        await answer(context).ConfigureAwait(false);
+        await answer(context);
     }
 }
 
@@ -85,8 +84,8 @@ internal static class CutResponse
         features.Set<IHttpResponseBodyFeature>(capture);
         try
         {
-            await answer(context).ConfigureAwait(false);
-            await capture.CompleteAsync().ConfigureAwait(false);
+            await answer(context);
+            await capture.CompleteAsync();
         }
         catch (OperationCanceledException) when (beginning.IsFull)
         {
@@ -103,13 +102,13 @@ internal static class CutResponse
             context.Response.ContentLength = sent.Length;
         }
 
-        await body.Writer.WriteAsync(sent).ConfigureAwait(false);
+        await body.Writer.WriteAsync(sent);
         await (cut.End switch
         {
             AnswerEnd.Fin => BrokenConnection.CloseAsync(context, time),
             AnswerEnd.Rst => BrokenConnection.ResetAfterSendingAsync(context, time),
             _ => Task.CompletedTask,
-        }).ConfigureAwait(false);
+        });
     }
 
     /// <summary>Keeps what is written first, and takes no more than that.</summary>

@@ -33,7 +33,6 @@ internal static class ReadOnlyGuard
             && !isRead && call.Type != CallType.SetLoggingLevel;
         return isLost
             ? CallReply.Done
-            : await services.Loop.PostAsync(new Command.Operator(call) { Principal = principal })
-                .ConfigureAwait(false);
+            : await services.Loop.PostAsync(new Command.Operator(call) { Principal = principal });
     }
 }

@@ -22,18 +22,18 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         var (call, refusal) = await _calls.ReadAsync(
             context,
             principal is null ? static call => CallValidation.Validate(call) : For(principal),
-            "Failed to validate scheduler::Call: ").ConfigureAwait(false);
+            "Failed to validate scheduler::Call: ");
         if (call is null)
         {
-            await RefuseAsync(context, refusal).ConfigureAwait(false);
+            await RefuseAsync(context, refusal);
         }
         else if (call.Type == CallType.Subscribe)
         {
-            await SubscribeAsync(context, WithPrincipal(call, principal)).ConfigureAwait(false);
+            await SubscribeAsync(context, WithPrincipal(call, principal));
         }
         else
         {
-            await CallAsync(context, call, principal).ConfigureAwait(false);
+            await CallAsync(context, call, principal);
         }
     }
 
@@ -53,28 +53,26 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
     {
         if (AcceptedFormat.Of(context) is not { } format)
         {
-            await RefuseAsync(context, AcceptedFormat.Refusal).ConfigureAwait(false);
+            await RefuseAsync(context, AcceptedFormat.Refusal);
         }
         else if (context.Request.Headers.ContainsKey(StreamIdHeader))
         {
             const string Text = $"Subscribe calls should not include the '{StreamIdHeader}' header";
             var info = call.Subscribe!.FrameworkInfo; // validated
-            await ObserveAsync(new SeenRequest.SubscribeWithStreamId(StreamIdOf(context), info))
-                .ConfigureAwait(false);
-            await _calls.RefuseAsync(context, CallReply.BadRequest(Text), StreamIdOf(context))
-                .ConfigureAwait(false);
+            await ObserveAsync(new SeenRequest.SubscribeWithStreamId(StreamIdOf(context), info));
+            await _calls.RefuseAsync(context, CallReply.BadRequest(Text), StreamIdOf(context));
         }
         else if (services.Hub.AsksBeforeSubscribe && !services.IsAtDeposed(context)
-            && await services.Loop.PostAsync(new Command.Knock(call)).ConfigureAwait(false)
+            && await services.Loop.PostAsync(new Command.Knock(call))
                 is { Content: ReplyContent.Spoilt } refusal)
         {
             services.Traffic.End(
                 context, new TrafficMessage.OfScheduler(call), null, refusal, null);
-            await AnswerAsync(context, refusal).ConfigureAwait(false);
+            await AnswerAsync(context, refusal);
         }
         else
         {
-            await _subscriptions.RunAsync(context, call, format).ConfigureAwait(false);
+            await _subscriptions.RunAsync(context, call, format);
         }
     }
 
@@ -83,7 +81,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         // Apart from SUBSCRIBE, only this call once had a body in its answer.
         if (call.Type == CallType.ReconcileOperations && AcceptedFormat.Of(context) is null)
         {
-            await RefuseAsync(context, AcceptedFormat.Refusal).ConfigureAwait(false);
+            await RefuseAsync(context, AcceptedFormat.Refusal);
             return;
         }
 
@@ -96,7 +94,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         Command command = services.IsAtDeposed(context)
             ? new Command.AtDeposed(services.Master, streamId, call)
             : new Command.Scheduler(streamId, call) { Principal = principal };
-        var reply = await services.Loop.PostAsync(command).ConfigureAwait(false);
+        var reply = await services.Loop.PostAsync(command);
         if (services.Logger.IsEnabled(LogLevel.Debug))
         {
             var frameworkId = call.FrameworkId?.Value ?? "";
@@ -112,13 +110,12 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         }
 
         var answer = AnswerAsync(context, reply);
-        if (reply.Content is ReplyContent.Spoilt && await IsLateAsync(answer).ConfigureAwait(false))
+        if (reply.Content is ReplyContent.Spoilt && await IsLateAsync(answer))
         {
-            await ObserveAsync(new SeenRequest.Unanswered(streamId, call.Type ?? CallType.Unknown))
-                .ConfigureAwait(false);
+            await ObserveAsync(new SeenRequest.Unanswered(streamId, call.Type ?? CallType.Unknown));
         }
 
-        await answer.ConfigureAwait(false);
+        await answer;
     }
 
     private static string? StreamIdOf(HttpContext context) =>
@@ -138,7 +135,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
     {
         if (services.Loop.Lint is not null && request.StreamId is not null)
         {
-            await services.Loop.PostAsync(new Command.Observe(request)).ConfigureAwait(false);
+            await services.Loop.PostAsync(new Command.Observe(request));
         }
     }
 
@@ -153,10 +150,9 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         var streamId = StreamIdOf(context);
         if (!context.RequestAborted.IsCancellationRequested && refusal.Body.Length > 0)
         {
-            await ObserveAsync(new SeenRequest.Malformed(streamId, refusal.Status, refusal.Body))
-                .ConfigureAwait(false);
+            await ObserveAsync(new SeenRequest.Malformed(streamId, refusal.Status, refusal.Body));
         }
 
-        await _calls.RefuseAsync(context, refusal, streamId).ConfigureAwait(false);
+        await _calls.RefuseAsync(context, refusal, streamId);
     }
 }

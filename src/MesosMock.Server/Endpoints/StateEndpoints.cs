@@ -14,7 +14,7 @@ internal sealed class ViewEndpoint(EndpointServices services, ViewWriter write)
 
     public async Task HandleAsync(HttpContext context)
     {
-        var taken = await services.Loop.TakeViewAsync().ConfigureAwait(false);
+        var taken = await services.Loop.TakeViewAsync();
         var reply = ReadGuard.Age(
             context, CallReply.Done with { Content = new ReplyContent.View(taken) });
         reply = _access.Filter(context, services.Addresses.Adapt(context, reply));
@@ -22,9 +22,9 @@ internal sealed class ViewEndpoint(EndpointServices services, ViewWriter write)
         await JsonStream.SendAsync(context, async (query, stream) =>
         {
             stream.Write(static (ref json) => json.StartObject());
-            await write(view, query, stream).ConfigureAwait(false);
+            await write(view, query, stream);
             stream.Write(static (ref json) => json.EndObject());
-        }).ConfigureAwait(false);
+        });
     }
 }
 
@@ -44,14 +44,11 @@ internal sealed class StateEndpoint(MasterServerOptions options)
         await stream.WriteViewsAsync(
             WireNames.Agents,
             view.Agents,
-            (AgentView agent, ref JsonOutput json) => AgentModel.Write(agent, view, ref json))
-            .ConfigureAwait(false);
-        await AgentModel.WriteAwaitedAsync(view, stream).ConfigureAwait(false);
-        await FrameworkModel.WriteAllAsync("frameworks", view.Frameworks, view.Rights, stream)
-            .ConfigureAwait(false);
+            (AgentView agent, ref JsonOutput json) => AgentModel.Write(agent, view, ref json));
+        await AgentModel.WriteAwaitedAsync(view, stream);
+        await FrameworkModel.WriteAllAsync("frameworks", view.Frameworks, view.Rights, stream);
         await FrameworkModel.WriteAllAsync(
-            "completed_frameworks", view.CompletedFrameworks, view.Rights, stream)
-            .ConfigureAwait(false);
+            "completed_frameworks", view.CompletedFrameworks, view.Rights, stream);
         stream.Write(static (ref json) =>
         {
             Json.Strings("orphan_tasks"u8, [], ref json);
@@ -146,7 +143,7 @@ internal static class StateSummaryEndpoint
                 tally.Write(ref json);
                 Json.Strings("framework_ids"u8, tally.Ids, ref json);
                 json.EndObject();
-            }).ConfigureAwait(false);
+            });
         await stream.WriteListAsync(
             "frameworks",
             view.Rights.Filter(view.Frameworks),
@@ -158,7 +155,7 @@ internal static class StateSummaryEndpoint
                 tally.Write(ref json);
                 Json.Strings(WireNames.AgentIds, tally.Ids, ref json);
                 json.EndObject();
-            }).ConfigureAwait(false);
+            });
     }
 
     private static (Dictionary<string, TaskTally>, Dictionary<string, TaskTally>) Count(
@@ -194,8 +191,8 @@ internal static class AgentsEndpoint
             WireNames.Agents,
             view.Agents.Where(agent => wanted is null || agent.Id.Value == wanted),
             (AgentView agent, ref JsonOutput json) =>
-                AgentModel.WriteFull(agent, view, ref json)).ConfigureAwait(false);
-        await AgentModel.WriteAwaitedAsync(view, stream).ConfigureAwait(false);
+                AgentModel.WriteFull(agent, view, ref json));
+        await AgentModel.WriteAwaitedAsync(view, stream);
     }
 }
 
@@ -211,11 +208,9 @@ internal static class FrameworksEndpoint
         bool IsWanted(FrameworkView framework) => wanted is null || framework.Id.Value == wanted;
 
         await FrameworkModel.WriteAllAsync(
-            "frameworks", view.Frameworks.Where(IsWanted), view.Rights, stream)
-            .ConfigureAwait(false);
+            "frameworks", view.Frameworks.Where(IsWanted), view.Rights, stream);
         await FrameworkModel.WriteAllAsync(
-            "completed_frameworks", view.CompletedFrameworks.Where(IsWanted), view.Rights, stream)
-            .ConfigureAwait(false);
+            "completed_frameworks", view.CompletedFrameworks.Where(IsWanted), view.Rights, stream);
         stream.Write(static (ref json) =>
         {
             Json.Strings("unregistered_frameworks"u8, [], ref json);
@@ -246,8 +241,7 @@ internal static class TasksEndpoint
             ? tasks.OrderBy(FirstTime)
             : tasks.OrderByDescending(FirstTime);
         var (start, end) = RangeOf(query, tasks.Count);
-        await stream.WriteViewsAsync("tasks", sorted.Take(start..end), TaskModel.Write)
-            .ConfigureAwait(false);
+        await stream.WriteViewsAsync("tasks", sorted.Take(start..end), TaskModel.Write);
     }
 
     /// <summary>A task without a status comes before all others.</summary>

@@ -18,7 +18,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         // Random even if the run has a given seed: a stream id must never repeat.
         var streamId = Guid.NewGuid().ToString();
         context.Response.Headers[SchedulerEndpoint.StreamIdHeader] = streamId;
-        var output = await RecordOutput.StartAsync(context, format).ConfigureAwait(false);
+        var output = await RecordOutput.StartAsync(context, format);
         using var stream = new SchedulerStream(streamId, format, output, services.Streams)
         {
             Framework = call.Subscribe?.FrameworkInfo.Name,
@@ -33,7 +33,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             () => WireText.Of(call),
             services.IsAtDeposed(context)
                 ? new Command.AtDeposed(services.Master, streamId, call)
-                : new Command.Subscribe(streamId, call)).ConfigureAwait(false);
+                : new Command.Subscribe(streamId, call));
     }
 
     /// <summary>Opens an operator's stream and waits for its end. Its id is not sent.</summary>
@@ -42,9 +42,9 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         HttpContext context, MasterCall call, WireFormat format, ViewRights rights)
     {
         // Its first event is a snapshot.
-        await services.Loop.PrepareViewAsync().ConfigureAwait(false);
+        await services.Loop.PrepareViewAsync();
         var streamId = Guid.NewGuid().ToString();
-        var output = await RecordOutput.StartAsync(context, format).ConfigureAwait(false);
+        var output = await RecordOutput.StartAsync(context, format);
         using var stream = new OperatorStream(streamId, format, output, services.Streams)
         {
             Rights = rights,
@@ -55,7 +55,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             output,
             new TrafficMessage.OfOperator(call),
             () => WireText.Of(call),
-            new Command.Watch(streamId)).ConfigureAwait(false);
+            new Command.Watch(streamId));
     }
 
     private async Task RunAsync(
@@ -76,9 +76,9 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         services.Hub.Add(stream);
         try
         {
-            await services.Loop.PostAsync(opening).ConfigureAwait(false);
-            var end = await WaitForEndAsync(context, stream).ConfigureAwait(false);
-            await CloseAsync(context, stream, output, end).ConfigureAwait(false);
+            await services.Loop.PostAsync(opening);
+            var end = await WaitForEndAsync(context, stream);
+            await CloseAsync(context, stream, output, end);
         }
         finally
         {
@@ -92,7 +92,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         // at a master, too (3rdparty/libprocess/src/process.cpp).
         using var whenGone = context.RequestAborted.UnsafeRegister(
             static stream => ((EventStream)stream!).Finish(StreamEnd.ByClient), stream);
-        return await stream.Ended.ConfigureAwait(false);
+        return await stream.Ended;
     }
 
     private async Task CloseAsync(
@@ -110,18 +110,17 @@ internal sealed class SubscriptionHandler(EndpointServices services)
                 context.Abort();
                 break;
             case StreamEnd.ByFault:
-                await BreakOffAsync(context, stream, output).ConfigureAwait(false);
+                await BreakOffAsync(context, stream, output);
                 break;
             default:
-                await output.EndAsync().ConfigureAwait(false);
+                await output.EndAsync();
                 break;
         }
 
         // The simulator knows the streams that it ended; all others are reported to it.
         if (end is not (StreamEnd.ByMaster or StreamEnd.ByFault))
         {
-            await services.Loop.PostAsync(new Command.StreamClosed(stream.Id))
-                .ConfigureAwait(false);
+            await services.Loop.PostAsync(new Command.StreamClosed(stream.Id));
         }
     }
 
@@ -132,15 +131,15 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         switch (stream.Cut)
         {
             case StreamCut.Fin:
-                await BrokenConnection.CloseAsync(context, time).ConfigureAwait(false);
+                await BrokenConnection.CloseAsync(context, time);
                 break;
             case StreamCut.MidRecord:
                 // The beginning of a record that never ends.
-                await output.WriteAsync("100\n{"u8).ConfigureAwait(false);
-                await BrokenConnection.ResetAfterSendingAsync(context, time).ConfigureAwait(false);
+                await output.WriteAsync("100\n{"u8);
+                await BrokenConnection.ResetAfterSendingAsync(context, time);
                 break;
             default:
-                await BrokenConnection.ResetAfterSendingAsync(context, time).ConfigureAwait(false);
+                await BrokenConnection.ResetAfterSendingAsync(context, time);
                 break;
         }
     }

@@ -31,8 +31,8 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
         var response = new ChunkedResponse(context, contentType);
         try
         {
-            await write(response).ConfigureAwait(false);
-            await response.CompleteAsync().ConfigureAwait(false);
+            await write(response);
+            await response.CompleteAsync();
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {
@@ -50,21 +50,19 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
         if (_output is null)
         {
             await PlainResponse.SendAsync(
-                context, StatusCodes.Status200OK, contentType, _buffer.WrittenMemory)
-                .ConfigureAwait(false);
+                context, StatusCodes.Status200OK, contentType, _buffer.WrittenMemory);
             return;
         }
 
-        await SendAsync().ConfigureAwait(false);
-        await _output.DisposeAsync().ConfigureAwait(false);
+        await SendAsync();
+        await _output.DisposeAsync();
     }
 
     private async Task SendAsync()
     {
         _output ??= Start();
-        await WaitForClientAsync().ConfigureAwait(false);
-        await _output.WriteAsync(_buffer.WrittenMemory, context.RequestAborted)
-            .ConfigureAwait(false);
+        await WaitForClientAsync();
+        await _output.WriteAsync(_buffer.WrittenMemory, context.RequestAborted);
         _buffer.ResetWrittenCount();
 
         // Lets other work have the thread, which may be one that receives calls.
@@ -85,8 +83,7 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
         try
         {
             // A socket completes its sends in order, also an empty one.
-            await socket.SendAsync(ReadOnlyMemory<byte>.Empty, context.RequestAborted)
-                .ConfigureAwait(false);
+            await socket.SendAsync(ReadOnlyMemory<byte>.Empty, context.RequestAborted);
         }
         catch (Exception error) when (error is SocketException or ObjectDisposedException)
         {
@@ -136,7 +133,7 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
             async pieces =>
             {
                 JsonResponse.Begin(query, pieces.Buffer);
-                await write(query, new JsonStream(pieces)).ConfigureAwait(false);
+                await write(query, new JsonStream(pieces));
                 JsonResponse.End(query, pieces.Buffer);
             });
     }
@@ -157,7 +154,7 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
         foreach (var value in values)
         {
             WriteItem(value, write);
-            await pieces.FlushAsync().ConfigureAwait(false);
+            await pieces.FlushAsync();
         }
 
         EndList();
@@ -179,7 +176,7 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
     public async Task WritePagesAsync(string name, IEnumerable<object> items, ItemWriter write)
     {
         StartList(name);
-        await Pages.WriteAsync(items, write).ConfigureAwait(false);
+        await Pages.WriteAsync(items, write);
         EndList();
     }
 

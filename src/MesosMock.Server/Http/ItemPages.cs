@@ -32,20 +32,19 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
         }
 
         // Most lists have only one page, which is not worth another thread.
-        await WriteSinglyAsync(new(chunks.Current, write, separator), 0)
-            .ConfigureAwait(false);
+        await WriteSinglyAsync(new(chunks.Current, write, separator), 0);
         while (chunks.MoveNext())
         {
             Start(new(chunks.Current, write, separator));
             if (_ahead.Count > PagesAhead)
             {
-                await SendOldestAsync().ConfigureAwait(false);
+                await SendOldestAsync();
             }
         }
 
         while (_ahead.Count > 0)
         {
-            await SendOldestAsync().ConfigureAwait(false);
+            await SendOldestAsync();
         }
     }
 
@@ -63,13 +62,13 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
     private async ValueTask SendOldestAsync()
     {
         var (page, bytes, count) = _ahead.Dequeue();
-        var encoded = await count.ConfigureAwait(false);
+        var encoded = await count;
         pieces.Buffer.Write(separator);
         pieces.Buffer.Write(bytes.WrittenSpan);
         bytes.ResetWrittenCount();
         _spare.Push(bytes);
-        await pieces.FlushAsync().ConfigureAwait(false);
-        await WriteSinglyAsync(page, encoded).ConfigureAwait(false);
+        await pieces.FlushAsync();
+        await WriteSinglyAsync(page, encoded);
     }
 
     private async ValueTask WriteSinglyAsync(ItemPage page, int first)
@@ -77,7 +76,7 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
         for (var place = first; place < page.Count; place++)
         {
             page.Write(place, pieces.Buffer);
-            await pieces.FlushAsync().ConfigureAwait(false);
+            await pieces.FlushAsync();
         }
     }
 }

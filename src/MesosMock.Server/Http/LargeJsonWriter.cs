@@ -13,7 +13,7 @@ internal static class LargeJsonWriter
         WireCodec.Write(head, WireFormat.Json, start);
         pieces.Buffer.Write(start.WrittenSpan[..^1]); // without the closing brace
         var stream = new JsonStream(pieces, isFirst: false);
-        await WriteAsync(body, stream).ConfigureAwait(false);
+        await WriteAsync(body, stream);
         stream.Write(static (ref json) => json.EndObject());
     }
 
@@ -29,7 +29,7 @@ internal static class LargeJsonWriter
                 });
                 foreach (var field in message.Fields)
                 {
-                    await WriteAsync(field, stream).ConfigureAwait(false);
+                    await WriteAsync(field, stream);
                 }
 
                 stream.Write(static (ref json) => json.EndObject());
@@ -45,8 +45,7 @@ internal static class LargeJsonWriter
                 await stream.WritePagesAsync(
                     part.Name,
                     items.Sources,
-                    (source, output) => items.Write(source, WireFormat.Json, output))
-                    .ConfigureAwait(false);
+                    (source, output) => items.Write(source, WireFormat.Json, output));
                 break;
         }
     }

@@ -18,7 +18,7 @@ internal sealed class LargeProtobufWriter
         where T : IWireMessage<T>
     {
         WireCodec.Write(head, WireFormat.Protobuf, pieces.Buffer);
-        await WriteAsync(body, T.Descriptor, pieces).ConfigureAwait(false);
+        await WriteAsync(body, T.Descriptor, pieces);
     }
 
     /// <summary>The length of a whole message in bytes.</summary>
@@ -27,7 +27,7 @@ internal sealed class LargeProtobufWriter
     {
         var start = new MeasuredPieces();
         WireCodec.Write(head, WireFormat.Protobuf, start.Buffer);
-        return start.Length + await MeasureAsync(body, T.Descriptor).ConfigureAwait(false);
+        return start.Length + await MeasureAsync(body, T.Descriptor);
     }
 
     private async Task WriteAsync(AnswerPart part, MessageDescriptor parent, IChunkWriter pieces)
@@ -38,8 +38,7 @@ internal sealed class LargeProtobufWriter
             case AnswerPart.Items items:
                 await new ItemPages(pieces, separator: []).WriteAsync(
                     items.Sources,
-                    (source, output) => WriteItem(items, source, field.Number, output))
-                    .ConfigureAwait(false);
+                    (source, output) => WriteItem(items, source, field.Number, output));
                 break;
             case AnswerPart.Number number:
                 var output = new ProtobufOutput(pieces.Buffer);
@@ -48,12 +47,12 @@ internal sealed class LargeProtobufWriter
                 break;
             case AnswerPart.Message fields:
                 var message = field.Message!(); // a part with fields is a message
-                var length = await MeasureContentAsync(fields, message).ConfigureAwait(false);
+                var length = await MeasureContentAsync(fields, message);
                 WriteHead(field.Number, length, pieces.Buffer);
                 foreach (var child in fields.Fields
                     .OrderBy(child => message.Find(child.Name)!.Number))
                 {
-                    await WriteAsync(child, message, pieces).ConfigureAwait(false);
+                    await WriteAsync(child, message, pieces);
                 }
 
                 break;
@@ -67,12 +66,12 @@ internal sealed class LargeProtobufWriter
         {
             var field = parent.Find(part.Name)!; // as above
             var message = field.Message!(); // as above
-            var length = await MeasureContentAsync(fields, message).ConfigureAwait(false);
+            var length = await MeasureContentAsync(fields, message);
             return HeadLength(field.Number, length) + length;
         }
 
         var measured = new MeasuredPieces();
-        await WriteAsync(part, parent, measured).ConfigureAwait(false);
+        await WriteAsync(part, parent, measured);
         return measured.Length;
     }
 
@@ -85,7 +84,7 @@ internal sealed class LargeProtobufWriter
 
         foreach (var child in part.Fields)
         {
-            length += await MeasureAsync(child, message).ConfigureAwait(false);
+            length += await MeasureAsync(child, message);
         }
 
         return _lengths[part] = length;

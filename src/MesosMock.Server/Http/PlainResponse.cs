@@ -70,8 +70,7 @@ internal static class PlainResponse
         response.ContentLength = body.Length;
         if (!HttpMethods.IsHead(context.Request.Method))
         {
-            await response.BodyWriter.WriteAsync(body, context.RequestAborted)
-                .ConfigureAwait(false);
+            await response.BodyWriter.WriteAsync(body, context.RequestAborted);
         }
     }
 
@@ -94,7 +93,7 @@ internal static class CorruptedResponse
     public static async Task SendAsync(
         HttpContext context, CallReply reply, ReplyContent.Spoilt spoilt, TimeProvider time)
     {
-        if (!await WaitAsync(context, spoilt.After, time).ConfigureAwait(false))
+        if (!await WaitAsync(context, spoilt.After, time))
         {
             return;
         }
@@ -113,7 +112,7 @@ internal static class CorruptedResponse
 
         await (spoilt.IsHtml
             ? PlainResponse.SendHtml(context, reply.Status, reply.Body)
-            : PlainResponse.SendText(context, reply.Status, reply.Body)).ConfigureAwait(false);
+            : PlainResponse.SendText(context, reply.Status, reply.Body));
     }
 
     /// <summary>Waits before an answer.</summary>
@@ -128,7 +127,7 @@ internal static class CorruptedResponse
 
         try
         {
-            await Task.Delay(span, time, context.RequestAborted).ConfigureAwait(false);
+            await Task.Delay(span, time, context.RequestAborted);
             return true;
         }
         catch (OperationCanceledException)
@@ -150,7 +149,7 @@ internal static class BrokenConnection
     /// <summary>Resets the connection (TCP RST) after everything written was sent.</summary>
     public static async Task ResetAfterSendingAsync(HttpContext context, TimeProvider time)
     {
-        await Task.Delay(UntilSent, time).ConfigureAwait(false);
+        await Task.Delay(UntilSent, time);
         context.Abort();
     }
 
@@ -164,9 +163,8 @@ internal static class BrokenConnection
         var transport = context.Features.Get<IConnectionTransportFeature>();
         if (transport is not null)
         {
-            await transport.Transport.Output.CompleteAsync().ConfigureAwait(false);
-            await Task.WhenAny(
-                Task.Delay(Patience, time), WhenGoneAsync(context)).ConfigureAwait(false);
+            await transport.Transport.Output.CompleteAsync();
+            await Task.WhenAny(Task.Delay(Patience, time), WhenGoneAsync(context));
         }
 
         context.Abort();
@@ -177,6 +175,6 @@ internal static class BrokenConnection
         var gone = new TaskCompletionSource();
         using var registration = context.RequestAborted.UnsafeRegister(
             static gone => ((TaskCompletionSource)gone!).TrySetResult(), gone);
-        await gone.Task.ConfigureAwait(false);
+        await gone.Task;
     }
 }

@@ -24,7 +24,7 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
     /// <exception cref="InvalidDataException">The header says gzip, but it is not.</exception>
     public async ValueTask<RecordBuffer> ReadAsync(HttpContext context)
     {
-        var body = await CollectAsync(context).ConfigureAwait(false);
+        var body = await CollectAsync(context);
 
         // 3rdparty/libprocess/src/decoder.hpp: only this one coding, spelled like this.
         if (context.Request.Headers.ContentEncoding != "gzip")
@@ -71,7 +71,7 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
         long length = 0;
         while (true)
         {
-            var read = await reader.ReadAsync().ConfigureAwait(false);
+            var read = await reader.ReadAsync();
             length += read.Buffer.Length;
             if (length <= bytesMax)
             {

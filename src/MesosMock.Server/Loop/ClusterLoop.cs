@@ -162,8 +162,17 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         }
         while (Interlocked.Decrement(ref _unfinished) > 0);
 
-        // No command waits for the loop, so running this here costs less than waking a thread.
-        left?.Execute();
+        // No command waits for the loop, so writing the stream here costs less than waking a
+        // thread. But the awaits of a stream must not capture the context of a library's caller.
+        if (SynchronizationContext.Current is null
+            && TaskScheduler.Current == TaskScheduler.Default)
+        {
+            left?.Execute();
+        }
+        else if (left is not null)
+        {
+            ThreadPool.UnsafeQueueUserWorkItem(left, preferLocal: false);
+        }
     }
 
     private void TakeTurn(PostedCommand? posted)

@@ -235,15 +235,14 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
         }
 
         var flush = _output.WriteAsync(piece.Span).AsTask();
-        if (!flush.IsCompleted && await Task.WhenAny(flush, _finishing.Task).ConfigureAwait(false)
-            != flush)
+        if (!flush.IsCompleted && await Task.WhenAny(flush, _finishing.Task) != flush)
         {
             // The end of a stream does not wait for a client that is behind.
             _lateFlush = flush;
             throw new OperationCanceledException();
         }
 
-        NoticeClosedClient(await flush.ConfigureAwait(false));
+        NoticeClosedClient(await flush);
         await Task.Yield();
     }
 
@@ -257,7 +256,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
 
     private async Task GoOnAfterAsync(Task unwritten)
     {
-        await unwritten.ConfigureAwait(false);
+        await unwritten;
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: true);
     }
 
@@ -314,7 +313,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     {
         try
         {
-            await written.ConfigureAwait(false);
+            await written;
             StartHeartbeats();
         }
         catch (OperationCanceledException)
@@ -465,7 +464,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
 
     private async Task EndAfterAsync(ShapedOutput shaped, StreamEnd end)
     {
-        await shaped.Done.ConfigureAwait(false);
+        await shaped.Done;
         _ended.TrySetResult(end);
     }
 }

@@ -82,7 +82,7 @@ internal sealed class ShapedOutput
                     Take(item);
                 }
 
-                if (!await GoOnAsync().ConfigureAwait(false))
+                if (!await GoOnAsync())
                 {
                     return;
                 }
@@ -101,7 +101,7 @@ internal sealed class ShapedOutput
         if (!_due.TryPeek(out var next))
         {
             var isOver = _isEnding && !_shape.IsSilent;
-            return !isOver && await _items.Reader.WaitToReadAsync().ConfigureAwait(false);
+            return !isOver && await _items.Reader.WaitToReadAsync();
         }
 
         var wait = next.Due - Now;
@@ -109,13 +109,13 @@ internal sealed class ShapedOutput
         {
             var more = _items.Reader.WaitToReadAsync().AsTask();
             var delay = Task.Delay(wait, _context.Time);
-            await Task.WhenAny(more, delay).ConfigureAwait(false);
+            await Task.WhenAny(more, delay);
             return true;
         }
 
         _due.Dequeue();
         Interlocked.Add(ref _bytesHeld, -next.Bytes.Length);
-        var flush = await _output.WriteAsync(next.Bytes.Span).ConfigureAwait(false);
+        var flush = await _output.WriteAsync(next.Bytes.Span);
         if (flush.IsCompleted)
         {
             _finish(StreamEnd.ByClient);

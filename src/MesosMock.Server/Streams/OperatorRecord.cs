@@ -35,7 +35,7 @@ internal sealed class RecordPieces : IChunkWriter
     /// <exception cref="InvalidOperationException">The body has another length.</exception>
     public async Task CompleteAsync()
     {
-        await SendAsync().ConfigureAwait(false);
+        await SendAsync();
         if (Written != _length)
         {
             // A client would misread the events that follow.
@@ -46,7 +46,7 @@ internal sealed class RecordPieces : IChunkWriter
     private async Task SendAsync()
     {
         Written += _buffer.WrittenCount;
-        await _send(_buffer.WrittenMemory).ConfigureAwait(false);
+        await _send(_buffer.WrittenMemory);
         _buffer.ResetWrittenCount();
     }
 }
@@ -95,24 +95,24 @@ internal sealed class SnapshotRecord(ClusterView cluster, WireFormat format)
     private async Task<long> WriteJsonAsync(Func<ReadOnlyMemory<byte>, Task> send)
     {
         var measured = new MeasuredPieces();
-        await LargeJsonWriter.WriteAsync(Head, _body, measured).ConfigureAwait(false);
+        await LargeJsonWriter.WriteAsync(Head, _body, measured);
         var pieces = new RecordPieces(measured.Length, send);
-        await LargeJsonWriter.WriteAsync(Head, _body, pieces).ConfigureAwait(false);
-        return await EndAsync(pieces).ConfigureAwait(false);
+        await LargeJsonWriter.WriteAsync(Head, _body, pieces);
+        return await EndAsync(pieces);
     }
 
     private async Task<long> WriteProtobufAsync(Func<ReadOnlyMemory<byte>, Task> send)
     {
         var writer = new LargeProtobufWriter();
-        var length = await writer.MeasureAsync(Head, _body).ConfigureAwait(false);
+        var length = await writer.MeasureAsync(Head, _body);
         var pieces = new RecordPieces(length, send);
-        await writer.WriteAsync(Head, _body, pieces).ConfigureAwait(false);
-        return await EndAsync(pieces).ConfigureAwait(false);
+        await writer.WriteAsync(Head, _body, pieces);
+        return await EndAsync(pieces);
     }
 
     private static async Task<long> EndAsync(RecordPieces pieces)
     {
-        await pieces.CompleteAsync().ConfigureAwait(false);
+        await pieces.CompleteAsync();
         return pieces.Written;
     }
 }

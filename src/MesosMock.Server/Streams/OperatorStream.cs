@@ -70,8 +70,7 @@ internal sealed class OperatorStream(
     {
         // A snapshot takes long, and the calling thread has other clients to answer.
         await Task.Yield();
-        var size = await new SnapshotRecord(cluster, Format).WriteAsync(SendAsync)
-            .ConfigureAwait(false);
+        var size = await new SnapshotRecord(cluster, Format).WriteAsync(SendAsync);
         Show(size, new TrafficMessage.Snapshot(cluster));
     }
 

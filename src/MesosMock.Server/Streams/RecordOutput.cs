@@ -39,8 +39,8 @@ internal sealed class RecordOutput(PipeWriter body, bool isChunked)
             response.Headers.TransferEncoding = "chunked";
         }
 
-        await response.StartAsync().ConfigureAwait(false);
-        await response.BodyWriter.FlushAsync().ConfigureAwait(false);
+        await response.StartAsync();
+        await response.BodyWriter.FlushAsync();
         return new RecordOutput(response.BodyWriter, isChunked);
     }
 
@@ -85,7 +85,7 @@ internal sealed class RecordOutput(PipeWriter body, bool isChunked)
     {
         if (isChunked)
         {
-            await body.WriteAsync(LastChunk).ConfigureAwait(false);
+            await body.WriteAsync(LastChunk);
         }
     }
 }

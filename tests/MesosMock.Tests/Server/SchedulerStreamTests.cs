@@ -102,6 +102,37 @@ public sealed class SchedulerStreamTests
     }
 
     [Fact]
+    public async Task A_stream_is_not_written_on_the_synchronization_context_of_a_caller()
+    {
+        var time = new FakeTimeProvider();
+        var cluster = new TestCluster(TestCluster.Options()).Cluster;
+        var hub = new StreamHub(NullLogger.Instance);
+        var pipe = new Pipe(new PipeOptions(
+            readerScheduler: PipeScheduler.Inline, useSynchronizationContext: false));
+        using var stream = StreamTo(pipe.Writer);
+        using var loop = new ClusterLoop(cluster, new(time, cluster.Now, 1), hub, new(), null);
+        var contextOfWriter = new TaskCompletionSource<SynchronizationContext?>(
+            TaskCreationOptions.RunContinuationsAsynchronously);
+        _ = ReadAsync();
+        hub.Add(stream);
+        hub.Take(new Effect.Send(stream.Id, Rescind(1)));
+
+        await Task.Run(() =>
+        {
+            SynchronizationContext.SetSynchronizationContext(new());
+            loop.Tick();
+        });
+
+        Assert.Null(await contextOfWriter.Task);
+
+        async Task ReadAsync()
+        {
+            await pipe.Reader.ReadAsync().ConfigureAwait(false);
+            contextOfWriter.SetResult(SynchronizationContext.Current);
+        }
+    }
+
+    [Fact]
     public async Task A_record_of_many_megabytes_is_one_chunk()
     {
         using var stream = StreamTo(_pipe.Writer);

@@ -13,10 +13,10 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
     {
         if (call is { Type: CallType.SetLoggingLevel, SetLoggingLevel: { } set })
         {
-            return (await SetLevelAsync(set).ConfigureAwait(false), null);
+            return (await SetLevelAsync(set), null);
         }
 
-        var agent = await AgentReader.ReadAsync(services, context).ConfigureAwait(false);
+        var agent = await AgentReader.ReadAsync(services, context);
         return call switch
         {
             { Type: CallType.ListFiles, ListFiles: { } list } => List(agent, list),

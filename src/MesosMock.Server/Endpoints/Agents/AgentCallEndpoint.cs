@@ -16,18 +16,17 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
 
     public async Task HandleAsync(HttpContext context)
     {
-        var (reply, response, format) = await AnswerAsync(context).ConfigureAwait(false);
+        var (reply, response, format) = await AnswerAsync(context);
         if (response is null)
         {
-            await PlainResponse.SendText(context, reply.Status, reply.Body).ConfigureAwait(false);
+            await PlainResponse.SendText(context, reply.Status, reply.Body);
             return;
         }
 
         var body = new ArrayBufferWriter<byte>();
         WireCodec.Write(response, format, body);
         await PlainResponse.SendAsync(
-            context, StatusCodes.Status200OK, MediaType.Of(format), body.WrittenMemory)
-            .ConfigureAwait(false);
+            context, StatusCodes.Status200OK, MediaType.Of(format), body.WrittenMemory);
     }
 
     private async ValueTask<(CallReply Reply, Response? Response, WireFormat Format)> AnswerAsync(
@@ -46,7 +45,7 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
             return (CallReply.NotImplemented(), null, default);
         }
 
-        var (call, problem) = await ReadAsync(context).ConfigureAwait(false);
+        var (call, problem) = await ReadAsync(context);
         if (call is null)
         {
             return (problem, null, default);
@@ -57,8 +56,7 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
             return (unfit, null, default);
         }
 
-        var (reply, response) = await new AgentAnswers(services, context).OfAsync(call)
-            .ConfigureAwait(false);
+        var (reply, response) = await new AgentAnswers(services, context).OfAsync(call);
         return (reply, response, accepted ?? WireFormat.Json);
     }
 
@@ -70,7 +68,7 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
         var format = MediaType.Read(header, services.Options.IsContentTypeLenient)!.Value;
         try
         {
-            using var body = await services.Bodies.ReadAsync(context).ConfigureAwait(false);
+            using var body = await services.Bodies.ReadAsync(context);
             return CallReader.Parse<Call>(
                 body.Body, format, AgentCallRules.Validate, AgentCallRules.Prefix);
         }

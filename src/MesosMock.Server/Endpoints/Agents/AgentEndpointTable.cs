@@ -56,7 +56,7 @@ internal static class AgentEndpointTable
 
     private static FilesEndpoint FilesOf(EndpointServices services) => new(
         async context => new SandboxFiles(
-            await AgentReader.ReadAsync(services, context).ConfigureAwait(false),
+            await AgentReader.ReadAsync(services, context),
             services.Options));
 
     /// <summary>Executors and resource providers are emulated and never call.</summary>
@@ -81,8 +81,7 @@ internal static class AgentReader
         EndpointServices services, HttpContext context)
     {
         var id = context.Features.GetRequiredFeature<AgentConnection>().AgentId;
-        var reply = await services.Loop.PostAsync(new Command.ViewAgent(new(id)))
-            .ConfigureAwait(false);
+        var reply = await services.Loop.PostAsync(new Command.ViewAgent(new(id)));
         return ((ReplyContent.Agent)reply.Content!).Process; // an agent that listens is known
     }
 }
@@ -92,7 +91,7 @@ internal sealed class AgentFlagsEndpoint(EndpointServices services)
 {
     public async Task HandleAsync(HttpContext context)
     {
-        var agent = await AgentReader.ReadAsync(services, context).ConfigureAwait(false);
+        var agent = await AgentReader.ReadAsync(services, context);
         var flags = AgentFlags.Of(agent, services.Options.LogFile);
         await JsonResponse.SendAsync(context, RequestQuery.Of(context), (ref json) =>
         {
@@ -100,6 +99,6 @@ internal sealed class AgentFlagsEndpoint(EndpointServices services)
             json.Name("flags"u8);
             Json.Texts(flags, ref json);
             json.EndObject();
-        }).ConfigureAwait(false);
+        });
     }
 }

@@ -11,12 +11,11 @@ internal sealed class AgentMetricsEndpoint(EndpointServices services)
         var query = RequestQuery.Of(context);
         if (MetricsSnapshotEndpoint.FindProblem(query) is { } problem)
         {
-            await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, problem)
-                .ConfigureAwait(false);
+            await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, problem);
             return;
         }
 
-        var agent = await AgentReader.ReadAsync(services, context).ConfigureAwait(false);
+        var agent = await AgentReader.ReadAsync(services, context);
         await JsonResponse.SendAsync(context, query, (ref json) =>
         {
             json.StartObject();
@@ -27,7 +26,7 @@ internal sealed class AgentMetricsEndpoint(EndpointServices services)
             }
 
             json.EndObject();
-        }).ConfigureAwait(false);
+        });
     }
 }
 

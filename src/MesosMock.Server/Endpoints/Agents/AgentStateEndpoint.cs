@@ -8,7 +8,7 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
 {
     public async Task HandleAsync(HttpContext context)
     {
-        var agent = await AgentReader.ReadAsync(services, context).ConfigureAwait(false);
+        var agent = await AgentReader.ReadAsync(services, context);
         await JsonStream.SendAsync(context, async (_, stream) =>
         {
             stream.Write((ref json) =>
@@ -19,14 +19,13 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
                 WriteFlags(agent, ref json);
             });
             await stream.WriteListAsync(
-                "frameworks", agent.Frameworks.Where(one => !one.IsCompleted), AgentSideModel.Write)
-                .ConfigureAwait(false);
+                "frameworks", agent.Frameworks.Where(one => !one.IsCompleted), AgentSideModel.Write);
             await stream.WriteListAsync(
                 "completed_frameworks",
                 agent.Frameworks.Where(one => one.IsCompleted),
-                AgentSideModel.Write).ConfigureAwait(false);
+                AgentSideModel.Write);
             stream.Write(static (ref json) => json.EndObject());
-        }).ConfigureAwait(false);
+        });
     }
 
     private static void WriteAgent(AgentProcessView process, ref JsonOutput json)

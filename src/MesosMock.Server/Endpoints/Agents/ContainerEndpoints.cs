@@ -17,13 +17,11 @@ internal sealed class ContainersEndpoint(EndpointServices services)
         if ((container is not null && (framework ?? executor) is not null)
             || (container is null && executor is not null && framework is null))
         {
-            await PlainResponse
-                .SendText(context, StatusCodes.Status400BadRequest, WrongFilter)
-                .ConfigureAwait(false);
+            await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, WrongFilter);
             return;
         }
 
-        var agent = await AgentReader.ReadAsync(services, context).ConfigureAwait(false);
+        var agent = await AgentReader.ReadAsync(services, context);
         var wanted = ExecutorUsage.Running(agent).Where(one =>
             (container is null || one.ContainerId == container)
             && (framework is null || one.FrameworkId.Value == framework)
@@ -45,7 +43,7 @@ internal sealed class ContainersEndpoint(EndpointServices services)
             }
 
             json.EndArray();
-        }).ConfigureAwait(false);
+        });
     }
 }
 
@@ -57,7 +55,7 @@ internal sealed class StatisticsEndpoint(EndpointServices services)
 {
     public async Task HandleAsync(HttpContext context)
     {
-        var agent = await AgentReader.ReadAsync(services, context).ConfigureAwait(false);
+        var agent = await AgentReader.ReadAsync(services, context);
         await JsonResponse.SendAsync(context, RequestQuery.Of(context), (ref json) =>
         {
             json.StartArray();
@@ -72,7 +70,7 @@ internal sealed class StatisticsEndpoint(EndpointServices services)
             }
 
             json.EndArray();
-        }).ConfigureAwait(false);
+        });
     }
 }
 

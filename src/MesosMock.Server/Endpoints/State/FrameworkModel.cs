@@ -42,7 +42,7 @@ internal static class FrameworkModel
         stream.StartList(name);
         foreach (var framework in rights.Filter(frameworks))
         {
-            await WriteAsync(framework, rights, stream).ConfigureAwait(false);
+            await WriteAsync(framework, rights, stream);
         }
 
         stream.EndList();
@@ -74,13 +74,11 @@ internal static class FrameworkModel
             WriteSummary(framework, ref json);
             WriteDetails(framework, ref json);
         });
-        await WriteTasksAsync("tasks", framework.Tasks).ConfigureAwait(false);
-        await WriteTasksAsync("unreachable_tasks", framework.UnreachableTasks)
-            .ConfigureAwait(false);
-        await WriteTasksAsync("completed_tasks", framework.CompletedTasks).ConfigureAwait(false);
-        await stream.WriteViewsAsync("offers", framework.Offers, WriteOffer).ConfigureAwait(false);
-        await stream.WriteListAsync("executors", framework.Executors, WriteExecutor)
-            .ConfigureAwait(false);
+        await WriteTasksAsync("tasks", framework.Tasks);
+        await WriteTasksAsync("unreachable_tasks", framework.UnreachableTasks);
+        await WriteTasksAsync("completed_tasks", framework.CompletedTasks);
+        await stream.WriteViewsAsync("offers", framework.Offers, WriteOffer);
+        await stream.WriteListAsync("executors", framework.Executors, WriteExecutor);
         stream.Write((ref json) =>
         {
             Json.Labels(framework.Info.Labels, ref json);
