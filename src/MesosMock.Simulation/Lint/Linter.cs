@@ -23,10 +23,6 @@ public sealed class Linter
     private readonly Dictionary<string, SeenStream> _streams = [];
     private readonly Dictionary<FrameworkId, WatchedFramework> _frameworks = [];
     private readonly Dictionary<string, WatchedName> _names = [];
-
-    // Null or one of the open streams. Calls and events come in runs for one stream, and their
-    // lookups cost 0.2 % of the server's processor time under load.
-    private SeenStream? _recent;
     private TimeSpan _lastTick;
     private int _sweepAt;
 
@@ -131,7 +127,7 @@ public sealed class Linter
         }
 
         var held = info.Id is { } id ? Simulator.FrameworkTable.Known.Find(id) : null;
-        _recent = _streams[streamId] = new(streamId, new(info, Now, entry))
+        _streams[streamId] = new(streamId, new(info, Now, entry))
         {
             TakesOver = held is { IsConnected: true },
             TakesOverTwin = held is { IsConnected: true, IsPhantom: true },
@@ -160,7 +156,7 @@ public sealed class Linter
 
     internal void OnEvent(string streamId, SeenEvent seen)
     {
-        if (FindStream(streamId) is not { } stream)
+        if (!_streams.TryGetValue(streamId, out var stream))
         {
             return;
         }
@@ -207,7 +203,6 @@ public sealed class Linter
 
     internal void OnEnded(string streamId, long entry, bool isByClient)
     {
-        _recent = null;
         if (_streams.Remove(streamId, out var stream))
         {
             stream.Framework?.OnEnded(stream, entry, isByClient);
@@ -231,7 +226,6 @@ public sealed class Linter
     /// <summary>Its next subscription is judged again, as one with an unknown past.</summary>
     private void GiveUp(WatchedFramework framework)
     {
-        _recent = null;
         _streams.Remove(framework.Streams[^1].Id);
         _frameworks.Remove(framework.Id);
         framework.Caller.Forget(framework);
@@ -264,10 +258,7 @@ public sealed class Linter
     }
 
     private WatchedFramework? FindByStream(string? streamId) =>
-        streamId is null ? null : FindStream(streamId)?.Framework;
-
-    private SeenStream? FindStream(string id) =>
-        _recent?.Id == id || _streams.TryGetValue(id, out _recent) ? _recent : null;
+        streamId is null ? null : _streams.GetValueOrDefault(streamId)?.Framework;
 
     private WatchedFramework? FindByRecord(string streamId) =>
         Simulator.FrameworkTable.FindByStream(streamId) is { } record

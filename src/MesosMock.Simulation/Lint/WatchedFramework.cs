@@ -14,10 +14,6 @@ internal sealed class WatchedFramework
     private readonly FrameworkRule[] _rules;
     private readonly List<SeenStream> _streams = [];
 
-    // Most rules have nothing to say of most messages. To call them all cost 1 % of the server's
-    // processor time under load.
-    private readonly (Traffic Watches, FrameworkRule Rule)[] _watchers;
-
     // Since when nothing keeps it from acting on events; may lie ahead.
     private TimeSpan _clearSince;
 
@@ -27,7 +23,6 @@ internal sealed class WatchedFramework
         (Tasks, Offers) = (new(this), new(this));
         _rules = [.. LintCatalogue.Create<FrameworkRule>()];
         Array.ForEach(_rules, rule => rule.Framework = this);
-        _watchers = Array.ConvertAll(_rules, rule => (rule.Watches, rule));
     }
 
     /// <summary>The master's record: what is true, whatever the framework was told.</summary>
@@ -94,9 +89,9 @@ internal sealed class WatchedFramework
     public void OnCall(in SeenCall seen)
     {
         var kinds = seen.Kinds;
-        foreach (var (watches, rule) in _watchers)
+        foreach (var rule in _rules)
         {
-            if ((watches & kinds) != Traffic.None)
+            if ((rule.Watches & kinds) != Traffic.None)
             {
                 rule.OnCall(seen);
             }
@@ -118,9 +113,9 @@ internal sealed class WatchedFramework
     public void OnEvent(in SeenEvent seen)
     {
         var kind = seen.Kind;
-        foreach (var (watches, rule) in _watchers)
+        foreach (var rule in _rules)
         {
-            if ((watches & kind) != Traffic.None)
+            if ((rule.Watches & kind) != Traffic.None)
             {
                 rule.OnEvent(seen);
             }
