@@ -53,8 +53,6 @@ internal sealed class TaskFixture : ITaskValidationContext
     public static Repeated<Resource> Wire(string text) =>
         ResourceSetText.Parse(text).Resources.ToWire(new(null, HasRefinement: true));
 
-    public bool WasLaunched(MesosMock.Protocol.Repeated<Resource> resources) => false;
-
     public bool HasTask(TaskId taskId) => false;
 
     public bool HasUnreachableTask(TaskId taskId) => false;

@@ -1,4 +1,3 @@
-using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
@@ -11,22 +10,13 @@ internal sealed class LastLaunch
 {
     private TaskInfo? _info;
     private ResourcesView _resources = ResourcesView.Empty;
-    private string? _role;
-
-    /// <summary>
-    /// Whether the last task had these resources, so that they are known to be valid. To check
-    /// them again took 3 % of the processor time of a launch.
-    /// </summary>
-    public bool Had(Repeated<Resource> resources, string role) =>
-        _role == role && _info?.Resources == resources;
 
     /// <summary>Makes a valid task the last one.</summary>
     /// <returns>An equal description, and its resources.</returns>
-    public (TaskInfo Info, ResourcesView Resources) Take(TaskInfo info, Agent agent, string role)
+    public (TaskInfo Info, ResourcesView Resources) Take(TaskInfo info, Agent agent)
     {
         var last = _info ?? info;
         var isSame = _info?.Resources == info.Resources;
-        _role = role;
         if (isSame)
         {
             _resources.IsShared = true;

@@ -185,9 +185,6 @@ internal sealed class LaunchContext(OfferedResources grant, bool isGroup) : ITas
 
     public bool HasTask(TaskId taskId) => grant.Framework.Tasks.Contains(taskId);
 
-    public bool WasLaunched(Repeated<Resource> resources) =>
-        grant.Framework.LastLaunch.Had(resources, grant.Role);
-
     public bool HasUnreachableTask(TaskId taskId) =>
         grant.Framework.UnreachableTasks.Contains(taskId);
 
@@ -231,7 +228,7 @@ internal static class TaskLauncher
     public static ClusterTask RecordOf(
         TaskInfo info, Executor? executor, OfferedResources grant, Instant now)
     {
-        (info, var resources) = grant.Framework.LastLaunch.Take(info, grant.Agent, grant.Role);
+        (info, var resources) = grant.Framework.LastLaunch.Take(info, grant.Agent);
         return new()
         {
             Info = info,

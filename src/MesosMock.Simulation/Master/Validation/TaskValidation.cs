@@ -1,4 +1,3 @@
-using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
@@ -23,9 +22,7 @@ internal static class TaskValidation
         ?? ValidateTimes(task)
         ?? ValidateChecks(task)
         ?? (task.Resources.IsEmpty ? "Task uses no resources" : null)
-        ?? (context.WasLaunched(task.Resources)
-            ? null
-            : ResourceRules.ValidateUse(task.Resources, context.Role, "Task"))
+        ?? ResourceRules.ValidateUse(task.Resources, context.Role, "Task")
         ?? CommandValidation.Validate(task.Command, "Task's")
         ?? ContainerValidation.Validate(task.Container, "Task's")
         ?? TaskLimitsValidation.Validate(task);
@@ -240,9 +237,6 @@ internal interface ITaskValidationContext
     /// that are not acknowledged.
     /// </summary>
     bool HasTask(TaskId taskId);
-
-    /// <summary>True if the framework's last task had these resources, for this role.</summary>
-    bool WasLaunched(Repeated<Resource> resources);
 
     /// <summary>True if the framework has an unreachable task with this id.</summary>
     bool HasUnreachableTask(TaskId taskId);
