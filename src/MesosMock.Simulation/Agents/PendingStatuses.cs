@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Agents;
 internal sealed class PendingStatuses
 {
     private readonly PagedList<PendingStatus, FrameworkWait> _order =
-        new(static status => status.View, keepsPage: true);
+        new(static status => status.View);
 
     public ViewList<FrameworkWait> Views => _order.Views;
 

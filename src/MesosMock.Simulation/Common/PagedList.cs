@@ -12,12 +12,7 @@ namespace MesosMock.Simulation.Common;
 /// An item that changes reports it with <see cref="PageSlot.Touch"/>.
 /// </remarks>
 /// <param name="view">Returns the snapshot of an item; the same one until the item changes.</param>
-/// <param name="keepsPage">
-/// Whether an empty page is kept for the next item. For lists in which items come and go all the
-/// time, mostly one by one: saves 100 bytes per launch.
-/// </param>
-internal sealed class PagedList<T, TView>(Func<T, TView> view, bool keepsPage = false)
-    : IEnumerable<T>
+internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     where T : class
 {
     // A page holds this many references even for one item, and a page with a change is copied.
@@ -94,7 +89,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view, bool keepsPage = 
         var page = (Page)seat.Page!; // a taken slot has a page
         page.Remove(seat.Place);
         Count--;
-        if (page.Count == 0 && !(keepsPage && page == _last && !page.IsFull))
+        if (page.Count == 0)
         {
             Unlink(page);
         }

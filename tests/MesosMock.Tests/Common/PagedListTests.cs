@@ -6,20 +6,20 @@ public sealed class PagedListTests
     private int _viewsAsked;
 
     [Theory]
-    [InlineData(1, false)]
-    [InlineData(2, false)]
-    [InlineData(3, false)]
-    [InlineData(4, true)]
-    [InlineData(5, true)]
-    public void It_is_a_list_whatever_comes_changes_and_goes(int seed, bool keepsPage)
+    [InlineData(1, 5)]
+    [InlineData(2, 5)]
+    [InlineData(3, 5)]
+    [InlineData(4, 4)]
+    [InlineData(5, 4)]
+    public void It_is_a_list_whatever_comes_changes_and_goes(int seed, int addsInTen)
     {
         var random = new Random(seed);
-        var list = NewList(keepsPage);
+        var list = NewList();
         var model = new List<Thing>();
         for (var step = 0; step < 3000; step++)
         {
             var choice = random.Next(10);
-            if (choice < (keepsPage ? 4 : 5) || model.Count == 0)
+            if (choice < addsInTen || model.Count == 0)
             {
                 model.Add(Add(list, $"{step}"));
             }
@@ -137,13 +137,12 @@ public sealed class PagedListTests
         return thing;
     }
 
-    private PagedList<Thing, View> NewList(bool keepsPage = false) => new(
+    private PagedList<Thing, View> NewList() => new(
         thing =>
         {
             _viewsAsked++;
             return thing.View;
-        },
-        keepsPage);
+        });
 
     private sealed record View(string Text);
 
