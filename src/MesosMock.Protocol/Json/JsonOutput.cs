@@ -15,7 +15,7 @@ namespace MesosMock.Protocol.Json;
 /// </summary>
 /// <remarks>
 /// Names and brackets are inlined, so that their bytes become constants, and plain text is checked
-/// while it is copied. Before, these took 40 % of the time of a large GET_STATE.
+/// while it is copied. Without that, they take 40 % of the time of a large GET_STATE.
 /// </remarks>
 internal ref struct JsonOutput
 {
@@ -182,6 +182,10 @@ internal ref struct JsonOutput
     public readonly void Flush() => output.Advance(used);
 
     /// <summary>Copies ASCII text that needs no escapes, and checks it on the way.</summary>
+    /// <remarks>
+    /// With <c>ContainsAny</c> and <c>Ascii.FromUtf16</c> instead, an UPDATE takes 6 % more
+    /// processor time, and the tasks of GET_STATE take 10 % more.
+    /// </remarks>
     private static bool TryCopyPlain(ReadOnlySpan<char> text, Span<byte> room)
     {
         const int Step = 8;
