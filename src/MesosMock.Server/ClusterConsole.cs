@@ -8,18 +8,14 @@ internal sealed class ClusterConsole(ClusterLoop loop) : IClusterConsole
 
     public void TakeView(Action<ClusterView> take) => Post(loop.TakeViewAsync, take);
 
-    public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) => Post(
-        new Command.Check(lines),
-        reply => take(((ReplyContent.Checks)reply.Content!).Reasons)); // the reply to Check
+    public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
+        Post(() => loop.ReadAsync(cluster => cluster.Check(lines)), take);
 
-    public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) => Post(
-        new Command.Foretell(lines),
-        reply => take(((ReplyContent.Forecasts)reply.Content!).Texts)); // the reply to Foretell
+    public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
+        Post(() => loop.ReadAsync(cluster => cluster.Predict(lines)), take);
 
-    public void Act(string line, Action<CallReply> take) => Post(new Command.Act(line), take);
-
-    private void Post(Command command, Action<CallReply> take) =>
-        Post(() => loop.PostAsync(command), take);
+    public void Act(string line, Action<CallReply> take) =>
+        Post(() => loop.PostAsync(new Command.Act(line)), take);
 
     // One command at a time, so that two quick keys keep their order.
     private void Post<T>(Func<ValueTask<T>> post, Action<T> take)

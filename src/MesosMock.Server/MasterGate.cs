@@ -80,8 +80,8 @@ internal sealed class MasterGate(EndpointServices services)
     private async Task AnswerWithOwnViewAsync(
         HttpContext context, ServedEndpoint endpoint, MasterStatus self)
     {
-        var reply = await services.Loop.PostAsync(new Command.ViewMaster(self.Number));
-        context.Features.Set((ReplyContent.Older?)reply.Content);
+        context.Features.Set(
+            await services.Loop.ReadAsync(cluster => cluster.ViewMaster(self.Number)));
         context.Features.Set(self);
 
         // This may run on a socket's thread, which a long answer would block.

@@ -70,6 +70,11 @@ public sealed class Cluster
 
     internal Simulator Simulator => _simulator;
 
+    /// <summary>The leading master's metrics, unsorted.</summary>
+    internal IReadOnlyList<MetricGroup> Metrics => MetricsSnapshot.Of(_simulator);
+
+    internal ClusterFigures Figures => ClusterFigures.Of(_simulator);
+
     /// <summary>Lets a linter look on from now on. Call it before the first command.</summary>
     public Linter StartLinter(LintOptions options) => _simulator.Linter = new(_simulator, options);
 
@@ -117,6 +122,21 @@ public sealed class Cluster
     /// <summary>Moves all effects since the last call to the end of a list, in order.</summary>
     public void TakeEffects(List<Effect> effects) => _simulator.TakeEffects(effects);
 
+    /// <inheritdoc cref="LeaderElection.ShownBy"/>
+    internal ReplyContent.Older ViewMaster(int number) => _simulator.Masters.ShownBy(number);
+
+    /// <summary>What an agent knows itself; null for an unknown agent.</summary>
+    internal AgentProcessView? ViewAgent(Protocol.V1.AgentId id) =>
+        _simulator.AgentTable.TryFind(id, out var agent) ? new(agent, _simulator) : null;
+
+    /// <summary>For each action line, why it would be refused now; null if it would run.</summary>
+    internal IReadOnlyList<string?> Check(IReadOnlyList<string> lines) =>
+        _simulator.Actions.Check(lines);
+
+    /// <summary>For each action line, what it would do; null where that is not certain.</summary>
+    internal IReadOnlyList<string?> Predict(IReadOnlyList<string> lines) =>
+        _simulator.Actions.Foretell(lines);
+
     private CallReply Handle(Command command)
     {
         switch (command)
@@ -141,9 +161,11 @@ public sealed class Cluster
             case Command.AtDeposed deposed:
                 return _simulator.Masters.Handle(deposed);
             case Command.ViewMaster { Master: var number }:
-                return new(200, "", _simulator.Masters.ShownBy(number));
-            case Command.Read { Wanted: var wanted }:
-                return new(200, "", Read(wanted));
+                return new(200, "", ViewMaster(number));
+            case Command.Read { Wanted: Reading.Metrics }:
+                return new(200, "", new ReplyContent.Metrics(Metrics));
+            case Command.Read:
+                return new(200, "", new ReplyContent.Figures(Figures));
             case Command.Reconfigure { Options: var options }:
                 Reconfiguration.Apply(options, _simulator);
                 break;
@@ -159,27 +181,18 @@ public sealed class Cluster
                 _simulator.OperatorSubscribers.Add(watch.StreamId);
                 break;
             case Command.View:
-                return CallReply.Done with { Content = new ReplyContent.View(View) };
+                return new(200, "", new ReplyContent.View(View));
             case Command.PrepareView prepare:
                 prepare.Progress ??= new(_simulator);
                 return prepare.Progress.Step() ? CallReply.Done : CallReply.Accepted;
             case Command.ViewAgent { AgentId: var id }:
-                return _simulator.AgentTable.TryFind(id, out var agent)
-                    ? CallReply.Done with
-                    {
-                        Content = new ReplyContent.Agent(new(agent, _simulator)),
-                    }
+                return ViewAgent(id) is { } agent
+                    ? new(200, "", new ReplyContent.Agent(agent))
                     : CallReply.NotFound("");
             case Command.Check { Lines: var lines }:
-                return CallReply.Done with
-                {
-                    Content = new ReplyContent.Checks(_simulator.Actions.Check(lines)),
-                };
+                return new(200, "", new ReplyContent.Checks(Check(lines)));
             case Command.Foretell { Lines: var lines }:
-                return CallReply.Done with
-                {
-                    Content = new ReplyContent.Forecasts(_simulator.Actions.Foretell(lines)),
-                };
+                return new(200, "", new ReplyContent.Forecasts(Predict(lines)));
             case Command.Act act:
                 return _simulator.Actions.Act(act.Line);
             default:
@@ -203,8 +216,4 @@ public sealed class Cluster
 
         return reply;
     }
-
-    private ReplyContent Read(Reading wanted) => wanted == Reading.Metrics
-        ? new ReplyContent.Metrics(MetricsSnapshot.Of(_simulator))
-        : new ReplyContent.Figures(ClusterFigures.Of(_simulator));
 }

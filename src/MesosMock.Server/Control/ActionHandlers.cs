@@ -69,15 +69,15 @@ internal sealed class ActionHandlers(EndpointServices services)
         }
 
         string[] given = [.. lines.EnumerateArray().Select(line => line.GetString() ?? "")];
-        var checks = await services.Loop.PostAsync(new Command.Check(given));
-        var forecasts = await services.Loop.PostAsync(new Command.Foretell(given));
+        var reasons = await services.Loop.ReadAsync(cluster => cluster.Check(given));
+        var forecasts = await services.Loop.ReadAsync(cluster => cluster.Predict(given));
         return ControlAnswer.Of(json =>
         {
-            // Check and Foretell always get these replies.
-            ControlAnswer.WriteList(json, "reasons", ((ReplyContent.Checks)checks.Content!).Reasons
-                .Zip(given, (reason, line) => services.ForbidAction(line) ?? reason));
             ControlAnswer.WriteList(
-                json, "forecasts", ((ReplyContent.Forecasts)forecasts.Content!).Texts);
+                json,
+                "reasons",
+                reasons.Zip(given, (reason, line) => services.ForbidAction(line) ?? reason));
+            ControlAnswer.WriteList(json, "forecasts", forecasts);
         });
     }
 

@@ -42,9 +42,10 @@ internal sealed class AccessGuard(EndpointServices services)
     public ViewRights RightsOf(HttpContext context) =>
         _authorizer is null ? ViewRights.All : ViewRights.Of(_authorizer, Principal.Of(context));
 
-    /// <summary>Limits the snapshot in a reply to what the sender of a request may see.</summary>
-    public CallReply Filter(HttpContext context, CallReply reply) =>
-        HasAcls && reply.Content is ReplyContent.View { Cluster: var cluster }
-            ? reply with { Content = new ReplyContent.View(cluster.With(RightsOf(context))) }
-            : reply;
+    /// <summary>What the sender of a request sees of a snapshot.</summary>
+    public ClusterView ViewFor(HttpContext context, ClusterView current)
+    {
+        var view = services.Addresses.Adapt(context, ReadGuard.ViewFor(context, current));
+        return HasAcls ? view.With(RightsOf(context)) : view;
+    }
 }

@@ -50,14 +50,9 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
         return new(host, $"{ip}", port, options.AgentAdvertiseIp);
     }
 
-    /// <summary>Puts the client's address into what a reply shows of the cluster.</summary>
-    public CallReply Adapt(HttpContext context, CallReply reply) =>
-        reply.Content is ReplyContent.View { Cluster: var view } && Of(context) is { } address
-            ? reply with
-            {
-                Content = new ReplyContent.View(view.With(address.Adapt(view.Master.Info))),
-            }
-            : reply;
+    /// <summary>Puts the client's address into a snapshot.</summary>
+    public ClusterView Adapt(HttpContext context, ClusterView view) =>
+        Of(context) is { } address ? view.With(address.Adapt(view.Master.Info)) : view;
 
     private static bool IsLoopback(string host) => host == Defaults.Hostname
         || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));

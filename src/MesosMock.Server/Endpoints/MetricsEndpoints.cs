@@ -28,14 +28,13 @@ internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
             return;
         }
 
-        var reply = ReadGuard.Age(context, await services.Loop
-            .PostAsync(new Command.Read(Reading.Metrics)));
-        var groups = ((ReplyContent.Metrics)reply.Content!).Groups // the reply to Reading.Metrics
-            .Concat(HostMetrics.Take());
+        var groups = ReadGuard.MetricsFor(
+            context, await services.Loop.ReadAsync(cluster => cluster.Metrics));
+        var all = groups.Concat(HostMetrics.Take());
         await JsonStream.SendAsync(context, async (_, stream) =>
         {
             stream.Write(static (ref json) => json.StartObject());
-            foreach (var (prefix, name, value) in MetricGroup.Sort(groups))
+            foreach (var (prefix, name, value) in MetricGroup.Sort(all))
             {
                 stream.Write((ref json) =>
                 {
@@ -73,8 +72,7 @@ internal sealed class PrometheusEndpoint(EndpointServices services)
             return;
         }
 
-        var reply = await services.Loop.PostAsync(new Command.Read(Reading.Figures));
-        var figures = ((ReplyContent.Figures)reply.Content!).Values; // the reply to Reading.Figures
+        var figures = await services.Loop.ReadAsync(cluster => cluster.Figures);
         var text = new PrometheusText();
         text.Metric("mesosmock_build_info", "Always 1; the label says which version it claims.");
         text.Sample("version", services.Version, 1);

@@ -109,34 +109,32 @@ internal sealed class OperatorEndpoint(EndpointServices services)
             await services.Loop.PrepareViewAsync();
         }
 
-        var reply = await services.OperateAsync(call, Principal.Of(context));
-        return _access.Filter(
-            context, services.Addresses.Adapt(context, ReadGuard.Age(context, reply)));
+        return await services.OperateAsync(call, Principal.Of(context));
     }
 
-    private Task SendAsync(
-        HttpContext context, Call call, CallReply reply, WireFormat format)
+    private Task SendAsync(HttpContext context, Call call, CallReply reply, WireFormat format)
     {
-        var large = reply.Content switch
+        var asked = call.Type ?? CallType.Unknown;
+        Response? response = null;
+        switch (reply.Content)
         {
-            ReplyContent.View { Cluster: var shown } when call.Type is { } asked =>
-                LargeAnswers.Of(asked, shown, format),
-            ReplyContent.Metrics { Groups: var groups } =>
-                LargeAnswers.Metrics(groups.Concat(HostMetrics.Take())),
-            _ => null,
-        };
-        if (large is not null && call.Type is { } about)
-        {
-            return SendAsync(context, about, large, format);
+            case ReplyContent.View { Cluster: var current }:
+                var view = _access.ViewFor(context, current);
+                if (LargeAnswers.Of(asked, view, format) is { } large)
+                {
+                    return SendAsync(context, asked, large, format);
+                }
+
+                response = OperatorAnswers.Of(asked, view, format);
+                break;
+            case ReplyContent.Metrics { Groups: var current }:
+                var groups = ReadGuard.MetricsFor(context, current).Concat(HostMetrics.Take());
+                return SendAsync(context, asked, LargeAnswers.Metrics(groups), format);
+            case ReplyContent.Operator made:
+                response = made.Response;
+                break;
         }
 
-        var response = reply.Content switch
-        {
-            ReplyContent.Operator { Response: var made } => made,
-            ReplyContent.View { Cluster: var cluster } when call.Type is { } type =>
-                OperatorAnswers.Of(type, cluster, format),
-            _ => null,
-        };
         if (response is null)
         {
             return PlainResponse.SendText(context, reply.Status, reply.Body);

@@ -27,16 +27,14 @@ internal sealed class ReadGuard(EndpointServices services)
             ? AskAsync(context, endpoint, answer)
             : answer(context);
 
-    /// <summary>Replaces what a reply shows of the cluster if this request gets an older state.
-    /// </summary>
-    public static CallReply Age(HttpContext context, CallReply reply) =>
-        context.Features.Get<ReplyContent.Older>() is not { } older ? reply
-        : reply.Content switch
-        {
-            ReplyContent.View => reply with { Content = new ReplyContent.View(older.Cluster) },
-            ReplyContent.Metrics => reply with { Content = new ReplyContent.Metrics(older.Groups) },
-            _ => reply,
-        };
+    /// <summary>The current snapshot, or an older one if this request gets a stale state.</summary>
+    public static ClusterView ViewFor(HttpContext context, ClusterView current) =>
+        context.Features.Get<ReplyContent.Older>()?.Cluster ?? current;
+
+    /// <summary>The current metrics, or older ones if this request gets a stale state.</summary>
+    public static IReadOnlyList<MetricGroup> MetricsFor(
+        HttpContext context, IReadOnlyList<MetricGroup> current) =>
+        context.Features.Get<ReplyContent.Older>()?.Groups ?? current;
 
     /// <summary>Endpoints without methods of their own only read, whatever the method.</summary>
     private static bool IsRead(EndpointRow row, string method) =>

@@ -14,11 +14,7 @@ internal sealed class ViewEndpoint(EndpointServices services, ViewWriter write)
 
     public async Task HandleAsync(HttpContext context)
     {
-        var taken = await services.Loop.TakeViewAsync();
-        var reply = ReadGuard.Age(
-            context, CallReply.Done with { Content = new ReplyContent.View(taken) });
-        reply = _access.Filter(context, services.Addresses.Adapt(context, reply));
-        var view = ((ReplyContent.View)reply.Content!).Cluster; // the reply to View
+        var view = _access.ViewFor(context, await services.Loop.TakeViewAsync());
         await JsonStream.SendAsync(context, async (query, stream) =>
         {
             stream.Write(static (ref json) => json.StartObject());

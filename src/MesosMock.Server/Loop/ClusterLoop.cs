@@ -19,7 +19,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     // delay its own caller.
     private const int TurnsPerRunMax = 64;
 
-    private readonly ConcurrentQueue<PostedCommand?> _mailbox = new();
+    private readonly ConcurrentQueue<MailboxEntry?> _mailbox = new();
     private readonly List<Effect> _effects = [];
     private readonly Cluster _cluster;
     private readonly SimulationClock _clock;
@@ -89,31 +89,35 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
     /// <summary>Posts a command to the simulator.</summary>
     /// <returns>The reply; the command's effects have left the loop or are about to.</returns>
-    public ValueTask<CallReply> PostAsync(Command command)
+    public ValueTask<CallReply> PostAsync(Command command) =>
+        EnterAsync(new() { Command = command });
+
+    /// <summary>Reads the cluster in a turn of its own, after the timers that are due.</summary>
+    /// <param name="read">Must be quick, change nothing and return an immutable value.</param>
+    public async ValueTask<T> ReadAsync<T>(Func<Cluster, T> read)
     {
-        var posted = new PostedCommand(command);
-        Enter(posted);
-        return new(posted.Task);
+        T result = default!; // set in the turn, unless the await throws
+        await EnterAsync(new() { Read = cluster => result = read(cluster) }).ConfigureAwait(false);
+        return result;
     }
 
     /// <summary>Makes most of the next snapshot in short turns, with others between them.</summary>
     public async ValueTask PrepareViewAsync()
     {
-        var command = new Command.PrepareView();
-        CallReply reply;
-        do
+        ViewPreparation? preparation = null;
+        var isPrepared = false;
+        while (!isPrepared)
         {
-            reply = await PostAsync(command).ConfigureAwait(false);
+            isPrepared = await ReadAsync(cluster => (preparation ??= new(cluster.Simulator)).Step())
+                .ConfigureAwait(false);
         }
-        while (reply != CallReply.Done);
     }
 
     /// <summary>Takes a snapshot, without keeping other commands waiting for long.</summary>
     public async ValueTask<ClusterView> TakeViewAsync()
     {
         await PrepareViewAsync().ConfigureAwait(false);
-        var reply = await PostAsync(new Command.View()).ConfigureAwait(false);
-        return ((ReplyContent.View)reply.Content!).Cluster; // the reply to View
+        return await ReadAsync(cluster => cluster.View).ConfigureAwait(false);
     }
 
     /// <summary>Makes the simulator do what is due.</summary>
@@ -128,7 +132,13 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         Lint?.Dispose();
     }
 
-    private void Enter(PostedCommand? posted)
+    private ValueTask<CallReply> EnterAsync(MailboxEntry posted)
+    {
+        Enter(posted);
+        return new(posted.Task);
+    }
+
+    private void Enter(MailboxEntry? posted)
     {
         _mailbox.Enqueue(posted);
         if (Interlocked.Increment(ref _unfinished) == 1)
@@ -175,7 +185,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         }
     }
 
-    private void TakeTurn(PostedCommand? posted)
+    private void TakeTurn(MailboxEntry? posted)
     {
         if (_isBroken)
         {
@@ -185,7 +195,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
         try
         {
-            var reply = Step(posted?.Command);
+            var reply = Step(posted);
             posted?.SetResult(reply);
         }
         catch (Exception error)
@@ -213,26 +223,30 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         }
     }
 
-    private CallReply Step(Command? command)
+    private CallReply Step(MailboxEntry? posted)
     {
         var now = _clock.Now;
         var reply = CallReply.Done;
         Lint?.BeginTurn();
-        if (command is null)
+        if (posted is null)
         {
             CountTick(now);
         }
-        else if (command is not Command.PrepareView)
+        else
         {
             _commands++;
         }
 
         _cluster.AdvanceTo(now);
-        if (command is null)
+        if (posted is null)
         {
             _wakeUp.Disarm();
         }
-        else
+        else if (posted.Read is { } read)
+        {
+            read(_cluster);
+        }
+        else if (posted.Command is { } command)
         {
             reply = _log is null ? _cluster.Apply(command) : ApplyAndRecord(command, now, _log);
 
@@ -339,16 +353,18 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         }
     }
 
-    // Posters must not continue inside the loop's turn.
-    private sealed class PostedCommand(Command command)
+    /// <summary>A command or a read. Its poster must not continue inside the turn.</summary>
+    private sealed class MailboxEntry()
         : TaskCompletionSource<CallReply>(TaskCreationOptions.RunContinuationsAsynchronously)
     {
-        public Command Command => command;
+        public Command? Command { get; init; }
+
+        public Action<Cluster>? Read { get; init; }
     }
 }
 
 /// <summary>What a loop has done so far.</summary>
-/// <param name="Commands">Commands that were carried out.</param>
+/// <param name="Commands">Commands and reads that were carried out.</param>
 /// <param name="Ticks">Wake-ups by the clock.</param>
 /// <param name="Waiting">Commands and wake-ups in the mailbox and the current one.</param>
 /// <param name="LagSeconds">How late the last wake-up was, in simulated time.</param>

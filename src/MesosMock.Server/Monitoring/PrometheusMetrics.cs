@@ -104,7 +104,7 @@ internal static class ServerMetrics
     {
         text.Metric(
             "mesosmock_loop_commands_total",
-            "Commands that the cluster machine carried out.",
+            "Commands and reads that the simulator carried out.",
             loop.Commands);
         text.Metric(
             "mesosmock_loop_ticks_total", "Wake-ups of the machine by the clock.", loop.Ticks);

@@ -84,9 +84,7 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
 
     private async Task<string> FiguresAsync()
     {
-        var reply = await services.Loop.PostAsync(new Command.Read(Reading.Figures))
-            .ConfigureAwait(false);
-        var figures = ((ReplyContent.Figures)reply.Content!).Values; // The reply to Figures.
+        var figures = await services.Loop.ReadAsync(cluster => cluster.Figures);
         return Figure("agents", figures.Agents.FirstOrDefault(one => one.Key == "registered").Value)
             + Figure("frameworks", figures.FrameworksConnected)
             + Figure("offers", figures.Offers)

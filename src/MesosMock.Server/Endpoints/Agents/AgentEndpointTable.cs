@@ -81,8 +81,8 @@ internal static class AgentReader
         EndpointServices services, HttpContext context)
     {
         var id = context.Features.GetRequiredFeature<AgentConnection>().AgentId;
-        var reply = await services.Loop.PostAsync(new Command.ViewAgent(new(id)));
-        return ((ReplyContent.Agent)reply.Content!).Process; // an agent that listens is known
+        var agent = await services.Loop.ReadAsync(cluster => cluster.ViewAgent(new(id)));
+        return agent!; // an agent that listens is known
     }
 }
 
