@@ -87,10 +87,22 @@ internal sealed class ServedEndpoint(EndpointRow row, RequestDelegate handle)
     public EndpointRow Row => row;
 
     /// <summary>Its realm at a master; null if it never asks for credentials.</summary>
-    public Realm? Realm { get; } = Realm.Of(row.Path);
+    public Realm? Realm { get; } = RealmOf(row.Path);
 
     /// <summary>Answers a request: with 405 if the endpoint does not allow its method.</summary>
     public Task HandleAsync(HttpContext context) => row.Takes(context.Request.Method)
         ? handle(context)
         : PlainResponse.SendMethodNotAllowed(context, row.Methods);
+
+    private static Realm? RealmOf(string path) => path switch
+    {
+        "/master/api/v1/scheduler" => Realm.Scheduler,
+        "" or "/" or "/help" or "/master/health" or "/master/redirect" or "/system/stats.json"
+            or "/version" or ControlEndpoint.Path => null,
+        "/files/browse" or "/files/debug" or "/files/download" or "/files/read" or "/master/flags"
+            or "/master/frameworks" or "/master/maintenance/status" or "/master/roles"
+            or WireNames.AgentsPath or "/master/state" or "/master/state-summary" or "/master/tasks"
+            or "/metrics/snapshot" or PrometheusEndpoint.Path => Realm.ReadOnly,
+        _ => Realm.ReadWrite,
+    };
 }

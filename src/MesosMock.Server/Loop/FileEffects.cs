@@ -1,4 +1,4 @@
-namespace MesosMock.Server.Control;
+namespace MesosMock.Server.Loop;
 
 /// <summary>
 /// Carries out effects that need a file. This runs in the loop's turn, since it is rare and short,

@@ -1,0 +1,152 @@
+namespace MesosMock.Server.Loop;
+
+/// <summary>
+/// The expressions that clients wait for. Checked after each turn of the loop, so that short-lived
+/// states are not missed. Costs two comparisons while no client waits.
+/// </summary>
+internal sealed class PendingWaits
+{
+    /// <summary>The most waits at one time; further ones are refused.</summary>
+    public const int WaitsMax = 1000;
+
+    private readonly Lock _lock = new();
+    private readonly List<PendingWait> _waits = [];
+    private readonly JournalStore _journal;
+
+    public PendingWaits(JournalStore journal) => _journal = journal;
+
+    /// <summary>Looks at the cluster after each turn; null for nobody.</summary>
+    public Action<Cluster>? Onlooker { get; set; }
+
+    /// <summary>Adds a wait; null if there are too many.</summary>
+    public PendingWait? Add(WaitExpression expression, long? after, bool countsAllFindings = false)
+    {
+        lock (_lock)
+        {
+            if (_waits.Count == WaitsMax)
+            {
+                return null;
+            }
+
+            var wait = new PendingWait(expression, Math.Max(0, after ?? _journal.Last))
+            {
+                NeedsFindings = countsAllFindings && expression.NeedsLinter,
+            };
+            _waits.Add(wait);
+
+            // Watch first, so that no entry is missed; a wait ignores an entry that comes twice.
+            _journal.Watcher = Observe;
+            foreach (var entry in _journal.Read(wait.Seen, int.MaxValue, JournalQuery.All))
+            {
+                wait.Observe(entry);
+            }
+
+            return wait;
+        }
+    }
+
+    public void Remove(PendingWait wait)
+    {
+        lock (_lock)
+        {
+            _waits.Remove(wait);
+            if (_waits.Count == 0)
+            {
+                _journal.Watcher = null;
+            }
+        }
+    }
+
+    /// <summary>Completes the waits whose expression is true after a turn.</summary>
+    public void AfterTurn(Cluster cluster)
+    {
+        Onlooker?.Invoke(cluster);
+        if (_journal.Watcher is null)
+        {
+            return;
+        }
+
+        lock (_lock)
+        {
+            foreach (var wait in _waits)
+            {
+                wait.TakeFindings(cluster);
+                if (wait.Expression.IsMet(cluster))
+                {
+                    wait.Complete(_journal.Last);
+                }
+            }
+        }
+    }
+
+    private void Observe(JournalEntry entry)
+    {
+        lock (_lock)
+        {
+            foreach (var wait in _waits)
+            {
+                wait.Observe(entry);
+            }
+        }
+    }
+}
+
+/// <summary>A client's wait for an expression to become true.</summary>
+internal sealed class PendingWait(WaitExpression expression, long after)
+{
+    private readonly TaskCompletionSource<long> _met =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public WaitExpression Expression => expression;
+
+    /// <summary>The entry after which calls and events count.</summary>
+    public long After { get; } = after;
+
+    /// <summary>The number of the last entry that it observed.</summary>
+    public long Seen { get; private set; } = after;
+
+    /// <summary>Whether it has yet to count the findings from before its start.</summary>
+    public bool NeedsFindings { get; set; }
+
+    /// <summary>Observes an entry, unless it has already observed it.</summary>
+    public void Observe(in JournalEntry entry)
+    {
+        if (entry.Sequence > Seen)
+        {
+            if (entry.Sequence > Seen + 1)
+            {
+                expression.Miss();
+            }
+
+            Seen = entry.Sequence;
+            if (entry.Kind != JournalKind.Lint || !NeedsFindings)
+            {
+                expression.Observe(entry);
+            }
+        }
+    }
+
+    /// <summary>Counts the findings so far, once. A finding is a state and not an event: without
+    /// this, <c>not lint(error)</c> would hold beside an error.</summary>
+    public void TakeFindings(Cluster cluster)
+    {
+        foreach (var finding in NeedsFindings ? cluster.View.Lint.From(Severity.Hint) : [])
+        {
+            expression.Observe(new JournalEntry
+            {
+                Kind = JournalKind.Lint,
+                Type = finding.Rule,
+                State = Severities.NameOf(finding.Severity),
+                Framework = finding.Framework,
+                Detail = finding.Message,
+            });
+        }
+
+        NeedsFindings = false;
+    }
+
+    /// <summary>Completes with the number of the newest entry at that moment.</summary>
+    public Task<long> Met => _met.Task;
+
+    public void Complete(long sequence) => _met.TrySetResult(sequence);
+}
