@@ -13,9 +13,6 @@ namespace MesosMock.Server;
 /// </summary>
 internal static class KestrelFactory
 {
-    // Twice the size seen from a Java client with long tokens.
-    public const int HeaderBytesMax = 64 * 1024;
-
     // Not Timeout.InfiniteTimeSpan: Kestrel adds that to the current time, which overflows, and
     // then closes idle connections at its next heartbeat.
     private static readonly TimeSpan Forever = TimeSpan.FromDays(365);
@@ -60,9 +57,10 @@ internal static class KestrelFactory
         var limits = kestrel.Limits;
         limits.MaxConcurrentConnections = MasterServer.ConnectionsMax;
         limits.MaxRequestBodySize = null; // RequestBodyReader has the limit
-        limits.MaxRequestHeadersTotalSize = HeaderBytesMax;
-        limits.MaxRequestLineSize = HeaderBytesMax;
-        limits.MaxRequestBufferSize = Math.Max(limits.MaxRequestBufferSize!.Value, HeaderBytesMax);
+        limits.MaxRequestHeadersTotalSize = RequestHeader.BytesMax;
+        limits.MaxRequestLineSize = RequestHeader.BytesMax;
+        limits.MaxRequestBufferSize =
+            Math.Max(limits.MaxRequestBufferSize!.Value, RequestHeader.BytesMax);
         limits.MaxResponseBufferSize = options.StreamBacklogBytesMax;
 
         // A scheduler that is paused in a debugger, or an idle connection, must stay connected.

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using MesosMock.Scenarios.Processes;
+using MesosMock.Server.Common;
 
 namespace MesosMock.Testing;
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
+using MesosMock.Server.Common;
 
 namespace MesosMock.Scenarios.Processes;
 

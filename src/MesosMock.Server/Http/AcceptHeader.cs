@@ -92,8 +92,11 @@ internal static class AcceptedFormat
 /// <summary>Reads a header as libprocess does.</summary>
 internal static class RequestHeader
 {
+    /// <summary>Limits all headers: twice the size seen from a Java client with tokens.</summary>
+    public const int BytesMax = 64 * 1024;
+
     /// <summary>
-    /// Its value; empty if it is missing. Of several lines the last one counts
+    /// A header's value; empty if it is missing. Of several lines the last one counts
     /// (3rdparty/libprocess/src/decoder.hpp, on_header_field).
     /// </summary>
     public static string ValueOf(StringValues header) => header is [.., { } last] ? last : "";

@@ -74,7 +74,7 @@ internal static partial class MissingHost
     private static string? FindHead(ReadOnlySequence<byte> bytes, out bool needsMore)
     {
         var reader = new SequenceReader<byte>(bytes);
-        needsMore = bytes.Length < KestrelFactory.HeaderBytesMax;
+        needsMore = bytes.Length < RequestHeader.BytesMax;
         for (var isFirst = true; reader.TryReadTo(out ReadOnlySpan<byte> line, (byte)'\n');)
         {
             if (isFirst ? !line.EndsWith(" HTTP/1.1\r"u8) : line.Length <= 1)

@@ -11,8 +11,8 @@ public sealed partial class TidyTests
     /// <summary>Wire strings and only wire strings: one file for each layer.</summary>
     private static readonly string[] FilesWithOldWords =
     [
-        "src/MesosMock.Simulation/WireNames.cs", "src/MesosMock.Server/WireText.cs",
-        "src/MesosMock.Server/WireNames.cs", "src/MesosMock.Configuration/Import/WireNames.cs",
+        "src/MesosMock.Simulation/WireNames.cs", "src/MesosMock.Server/Common/WireText.cs",
+        "src/MesosMock.Configuration/Import/WireNames.cs",
     ];
 
     [Fact]

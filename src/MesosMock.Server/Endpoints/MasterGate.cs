@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Http;
 
-namespace MesosMock.Server;
+namespace MesosMock.Server.Endpoints;
 
 /// <summary>
 /// What one master does with a request before its endpoint sees it: first it authenticates

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
 
-namespace MesosMock.Server;
+namespace MesosMock.Server.Common;
 
 /// <summary>
 /// A file of lines. If it cannot be written any more, as on a full disk, that is reported once and

@@ -1,4 +1,4 @@
-namespace MesosMock.Server;
+namespace MesosMock.Server.Common;
 
 /// <summary>Finds the file of a program as the shells of Windows do. .NET only tries <c>.exe</c>,
 /// but <c>npm</c>, <c>mvn</c> and <c>gradlew</c> are <c>.cmd</c> or <c>.bat</c> files.</summary>

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 
-namespace MesosMock.Server;
+namespace MesosMock.Server.Common;
 
 /// <summary>
 /// Everything that the server logs; the methods cost nothing while their level is off.

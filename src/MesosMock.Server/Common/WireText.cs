@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Text;
 
-namespace MesosMock.Server;
+namespace MesosMock.Server.Common;
 
 internal static class WireText
 {

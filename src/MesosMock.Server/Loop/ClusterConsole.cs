@@ -1,4 +1,4 @@
-namespace MesosMock.Server;
+namespace MesosMock.Server.Loop;
 
 /// <summary>Gives a console in this process access to the loop.</summary>
 internal sealed class ClusterConsole(ClusterLoop loop) : IClusterConsole

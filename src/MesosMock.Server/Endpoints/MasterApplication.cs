@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Hosting.Server.Abstractions;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace MesosMock.Server;
+namespace MesosMock.Server.Endpoints;
 
 /// <summary>
 /// Handles the requests of the web server. There is no middleware and no framework's routing in
