@@ -85,7 +85,7 @@ internal static class AgentGroupReader
         }));
 
     private static readonly OptionType<string> Role = OptionTypes.Text(
-        "a role, or \"*\" for none", Simulation.Master.RoleValidation.Validate);
+        "a role, or \"*\" for none", Simulation.Resources.RoleValidation.Validate);
 
     private static readonly OptionType<string> Revocable = OptionTypes.Text(
         "resources as above, or \"\" for none",

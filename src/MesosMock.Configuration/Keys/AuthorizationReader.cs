@@ -1,4 +1,5 @@
 using MesosMock.Simulation.Master;
+using MesosMock.Simulation.Resources;
 
 namespace MesosMock.Configuration.Keys;
 

@@ -153,11 +153,11 @@ internal static class UpdateQuotaHandler
     public static CallReply Handle(UpdateQuotaCall call, Caller caller, Simulator simulator)
     {
         var isForced = call.Force ?? false;
-        var problem = ResourceRules.First(
+        var problem = Errors.First(
                 call.QuotaConfigs, config => ValidateShape(config, simulator.Options))
             ?? (isForced
                 ? null
-                : ResourceRules.First(
+                : Errors.First(
                     call.QuotaConfigs, config => ValidateLimits(config, simulator))
                     ?? ValidateCapacity(call, simulator));
         if (problem is not null)

@@ -11,7 +11,7 @@ internal static class CommandValidation
     /// <param name="command">The command; null if there is none.</param>
     /// <param name="owner">Whose it is, such as <c>Task's</c>.</param>
     public static string? Validate(CommandInfo? command, string owner) =>
-        ResourceRules.First(command?.Environment?.Variables ?? [], Validate) is { } error
+        Errors.First(command?.Environment?.Variables ?? [], Validate) is { } error
             ? $"{owner} `CommandInfo` is invalid: {error}"
             : null;
 
@@ -157,7 +157,7 @@ internal static class ContainerValidation
     {
         var problem = container is null
             ? null
-            : ResourceRules.First(container.Volumes, Validate) is { } error
+            : Errors.First(container.Volumes, Validate) is { } error
                 ? $"Invalid volume: {error}"
                 : ValidateDocker(container);
         return problem is null ? null : $"{owner} `ContainerInfo` is invalid: {problem}";

@@ -17,7 +17,7 @@ internal static class FrameworkInfoValidation
     public static string? Validate(FrameworkInfo info) =>
         ValidateRoles(info)
         ?? (info.Id is { Value.Length: > 0 } id ? IdValidation.Validate(id.Value) : null)
-        ?? ResourceRules.First(info.OfferFilters, entry => ValidateFilters(entry.Value))
+        ?? Errors.First(info.OfferFilters, entry => ValidateFilters(entry.Value))
         ?? ValidateFailoverTimeout(info.FailoverTimeout);
 
     /// <summary>The roles a framework subscribes to; exactly one without MULTI_ROLE.</summary>
@@ -86,17 +86,17 @@ internal static class FrameworkInfoValidation
             return "'FrameworkInfo.roles' contains duplicate items: " + SetText.Print(duplicates);
         }
 
-        return ResourceRules.First(roles, RoleValidation.Validate) is { } why
+        return Errors.First(roles, RoleValidation.Validate) is { } why
             ? $"'FrameworkInfo.roles' contains invalid role: {why}"
             : null;
     }
 
     // src/common/validation.cpp, validateOfferFilters.
-    private static string? ValidateFilters(OfferFilters filters) => ResourceRules.First(
+    private static string? ValidateFilters(OfferFilters filters) => Errors.First(
         filters.MinAllocatableResources?.Quantities ?? [],
         alternative => alternative.Quantities.IsEmpty
             ? "Resource quantities must contain at least one quantity"
-            : ResourceRules.First(alternative.Quantities, ValidateQuantity));
+            : Errors.First(alternative.Quantities, ValidateQuantity));
 
     private static string? ValidateQuantity(OfferFiltersResourceQuantitiesQuantitiesEntry entry) =>
         ResourceRules.ValidateAmount(entry.Value.Value) is { } why

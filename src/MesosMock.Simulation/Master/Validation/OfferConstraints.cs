@@ -33,7 +33,7 @@ internal sealed class OfferConstraintsFilter
     /// </returns>
     public static string? Validate(
         OfferConstraints? constraints, int regexSizeMax = MasterConstants.RegexProgramSizeMax) =>
-        ResourceRules.First(
+        Errors.First(
             constraints?.RoleConstraints ?? [],
             entry => Validate(entry.Key, entry.Value, regexSizeMax));
 
@@ -46,7 +46,7 @@ internal sealed class OfferConstraintsFilter
         constraints.Groups.IsEmpty
             ? "'OfferConstraints::role_constraints' has an empty"
                 + $" 'RoleConstraints::groups' for role {role}"
-            : ResourceRules.First(
+            : Errors.First(
                 constraints.Groups,
                 group => Validate(role, group.AttributeConstraints, regexSizeMax));
 
@@ -60,7 +60,7 @@ internal sealed class OfferConstraintsFilter
                 + "contains an empty RoleConstraints::Group";
         }
 
-        var error = ResourceRules.First(
+        var error = Errors.First(
             group, one => AttributeConstraintMatcher.Validate(one, regexSizeMax));
         return error is null
             ? null

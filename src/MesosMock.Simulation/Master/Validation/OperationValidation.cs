@@ -88,11 +88,11 @@ internal static class OperationShapeValidation
     public static string? ValidateBody(OfferOperation operation) => operation.Type switch
     {
         OfferOperationType.Launch => operation.Launch is { } launch
-            ? ResourceRules.First(launch.TaskInfos, Validate)
+            ? Errors.First(launch.TaskInfos, Validate)
             : Missing("A LAUNCH offer", "launch"),
         OfferOperationType.LaunchGroup => operation.LaunchGroup is { } group
             ? ResourceValidation.Validate(group.Executor.Resources)
-                ?? ResourceRules.First(group.TaskGroup.Tasks, Validate)
+                ?? Errors.First(group.TaskGroup.Tasks, Validate)
             : Missing("A LAUNCH_GROUP offer", "launch_group"),
         OfferOperationType.Reserve => operation.Reserve is { } reserve
             ? Validate(reserve)

@@ -21,18 +21,18 @@ internal static class QuotaValidation
         var guarantees = config.Guarantees.Select(entry => (entry.Key, entry.Value.Value))
             .ToArray();
         var limits = config.Limits.Select(entry => (entry.Key, entry.Value.Value)).ToArray();
-        if (ResourceRules.First(guarantees, TooLarge) is { } guarantee)
+        if (Errors.First(guarantees, TooLarge) is { } guarantee)
         {
             return $"Invalid 'QuotaConfig.guarantees': {guarantee}";
         }
 
-        if (ResourceRules.First(limits, TooLarge) is { } limit)
+        if (Errors.First(limits, TooLarge) is { } limit)
         {
             return $"Invalid 'QuotaConfig.limits': {limit}";
         }
 
-        if ((ResourceRules.First(guarantees, amount => NotScalar("guarantee", amount))
-            ?? ResourceRules.First(limits, amount => NotScalar("limit", amount))) is { } problem)
+        if ((Errors.First(guarantees, amount => NotScalar("guarantee", amount))
+            ?? Errors.First(limits, amount => NotScalar("limit", amount))) is { } problem)
         {
             return problem;
         }
@@ -109,7 +109,7 @@ internal static class QuotaValidation
     private static string? ValidateGuarantee(QuotaRequest request)
     {
         var names = new HashSet<string>();
-        return ResourceRules.First(request.Guarantee, resource => resource switch
+        return Errors.First(request.Guarantee, resource => resource switch
         {
             _ when !WireResources.Read(resource).Key.IsUnreserved =>
                 "QuotaInfo must not contain any ReservationInfo",

@@ -44,12 +44,12 @@ internal static class ResourceRules
             return "Invalid 'gpus' resource: The 'gpus' resource must be an unsigned integer";
         }
 
-        if (First(resources, ValidateDisk) is { } diskError)
+        if (Errors.First(resources, ValidateDisk) is { } diskError)
         {
             return $"Invalid DiskInfo: {diskError}";
         }
 
-        return First(resources, ValidateReservation) is { } error
+        return Errors.First(resources, ValidateReservation) is { } error
             ? $"Invalid ReservationInfo: {error}"
             : null;
     }
@@ -159,7 +159,7 @@ internal static class ResourceRules
 
     /// <summary>All resources must be writable persistent volumes.</summary>
     public static string? ValidatePersistentVolumes(IReadOnlyList<RequestedResource> resources) =>
-        First(resources, resource => resource.Key.Disk switch
+        Errors.First(resources, resource => resource.Key.Disk switch
         {
             null => $"Resource {resource} does not have DiskInfo",
             { Persistence: null } => "'persistence' is not set in DiskInfo",
@@ -250,18 +250,4 @@ internal static class ResourceRules
         resource.Key.IsDynamicallyReserved && resource.Key.Details.IsRevocable
             ? $"Dynamically reserved resource {resource} cannot be created from revocable resources"
             : null;
-
-    /// <summary>The first error that a rule finds in some items; null if there is none.</summary>
-    public static string? First<T>(IEnumerable<T> items, Func<T, string?> rule)
-    {
-        foreach (var item in items)
-        {
-            if (rule(item) is { } error)
-            {
-                return error;
-            }
-        }
-
-        return null;
-    }
 }

@@ -67,7 +67,7 @@ internal static class TaskGroupValidation
             { Type: ExecutorInfoType.Unknown } => "Unknown executor type",
             { Container.Type: ContainerInfoType.Docker } =>
                 "Docker ContainerInfo is not supported on the executor",
-            _ => ResourceRules.First(group.Tasks, task =>
+            _ => Errors.First(group.Tasks, task =>
                 task.Executor is { } own && !ExecutorEquality.AreSame(own, executor)
                     ? $"The `ExecutorInfo` of task '{task.TaskId.Value}' is different from"
                         + $" executor '{executor.ExecutorId.Value}'"

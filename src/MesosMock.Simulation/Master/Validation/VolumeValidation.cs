@@ -28,7 +28,7 @@ internal static class VolumeValidation
             return duplicate;
         }
 
-        var resourceError = ResourceRules.First(volumes, volume =>
+        var resourceError = Errors.First(volumes, volume =>
             ValidateShared(volume, context.Framework)
             ?? ValidatePrincipal(volume, context.Principal));
         if (resourceError is not null)

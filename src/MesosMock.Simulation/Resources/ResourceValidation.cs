@@ -1,7 +1,7 @@
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Simulation.Master;
+namespace MesosMock.Simulation.Resources;
 
 /// <summary>
 /// The shape of single resources: what makes one valid in either reservation format

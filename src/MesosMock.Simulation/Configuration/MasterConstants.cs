@@ -1,4 +1,4 @@
-namespace MesosMock.Simulation.Master;
+namespace MesosMock.Simulation.Configuration;
 
 /// <summary>
 /// The defaults of a Mesos master's flags (src/master/constants.hpp, src/master/flags.cpp).

@@ -1,0 +1,29 @@
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>Why an action was refused.</summary>
+/// <param name="Status">
+/// 400 for an invalid line, 404 for a selector that matches nothing, 409 for what is not possible
+/// now.
+/// </param>
+/// <param name="Message">What is wrong and what is allowed, in one line.</param>
+/// <param name="Nearest">Similar names that may have been meant.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<string> Nearest)
+{
+    /// <summary>The line is invalid.</summary>
+    public static ActionRefusal Bad(string message, IReadOnlyList<string>? nearest = null) =>
+        new(400, message, nearest ?? []);
+
+    /// <summary>A word, if not empty, is unknown; the message suggests a similar one.</summary>
+    internal static ActionRefusal Unknown(
+        string message, string word, IEnumerable<string> known) =>
+        Bad(message + NearestName.Suggest(word, known), NearestName.FindAll(word, known));
+
+    /// <summary>The selector matches nothing.</summary>
+    public static ActionRefusal Missing(string message, IReadOnlyList<string>? nearest = null) =>
+        new(404, message, nearest ?? []);
+
+    /// <summary>The action is not possible now.</summary>
+    public static ActionRefusal Impossible(
+        string message, IReadOnlyList<string>? nearest = null) => new(409, message, nearest ?? []);
+}
