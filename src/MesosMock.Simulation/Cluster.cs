@@ -148,7 +148,7 @@ public sealed class Cluster
                 _simulator.Frameworks.Subscribe(subscribe.StreamId, subscribe.Call);
                 break;
             case Command.Knock { Call: var knock }:
-                return FaultInjector.Knock(_simulator.Faults.Doors, knock);
+                return FaultInjector.Subscribe(_simulator.Faults.Subscribes, knock);
             case Command.Ask { Endpoint: var endpoint }:
                 return FaultInjector.Read(_simulator.Faults.Reads, endpoint);
             case Command.Inherit { State: var state }:

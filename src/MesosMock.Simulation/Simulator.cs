@@ -90,7 +90,7 @@ internal sealed class Simulator
     /// <summary>The plans that rules and labels give to single executors.</summary>
     public ExecutorRules ExecutorRules { get; set; }
 
-    public InternalStreams Phantoms { get; } = new();
+    public InternalStreams InternalStreams { get; } = new();
 
     public Instant Started { get; }
 
@@ -102,10 +102,10 @@ internal sealed class Simulator
 
     public IdGenerator Ids { get; set; }
 
-    public OccurrenceCounter Lives { get; } = new();
+    public OccurrenceCounter TaskIdUses { get; } = new();
 
     /// <summary>Counts launches for the random draw that refuses them before they start.</summary>
-    public OccurrenceCounter ErrorLives { get; } = new();
+    public OccurrenceCounter LaunchErrorCounts { get; } = new();
 
     public MasterMetrics Metrics { get; } = new();
 
@@ -206,7 +206,7 @@ internal sealed class Simulator
     /// <summary>
     /// Publishes events to operators; null while nobody reads them, so that none are created.
     /// </summary>
-    public OperatorSubscribers? Watchers =>
+    public OperatorSubscribers? OperatorStreams =>
         OperatorSubscribers.Count > 0 ? OperatorSubscribers : null;
 
     /// <summary>Sends an event to a framework; has no effect if it is not connected.</summary>
@@ -234,7 +234,7 @@ internal sealed class Simulator
         {
             framework.Metrics.CountEvent(message.Type ?? EventType.Unknown);
             Metrics.CountEvent(message.Type ?? EventType.Unknown);
-            if (Phantoms.TryReceive(stream, framework, message))
+            if (InternalStreams.TryReceive(stream, framework, message))
             {
                 return;
             }
@@ -295,7 +295,7 @@ internal sealed class Simulator
 
     public void EndStream(string streamId)
     {
-        if (!Phantoms.Forget(streamId))
+        if (!InternalStreams.Forget(streamId))
         {
             Emit(new Effect.EndStream(streamId));
         }

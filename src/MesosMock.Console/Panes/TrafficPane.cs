@@ -148,7 +148,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
     }
 
     protected override Tone TroubleOf(TrafficRow row) =>
-        row.Record.Interference is { KeepsBack: true } ? Tone.Lost : Tone.Text;
+        row.Record.Interference is { IsWithheld: true } ? Tone.Lost : Tone.Text;
 
     protected override void OpenCopyMenu(ConsoleContext context) =>
         OnRow((row, _) => context.Open(MessagePage.CopyMenuOf(row, context)))(context);
@@ -279,7 +279,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
         var record = row.Record;
         if (record.Interference is { } fault)
         {
-            _ = fault.KeepsBack
+            _ = fault.IsWithheld
                 ? line.Add(Tone.Lost, $"✖ {fault} ")
                 : line.Add(Tone.Changing, $"◐ {fault} ");
         }

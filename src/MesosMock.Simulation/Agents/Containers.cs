@@ -23,7 +23,7 @@ internal sealed class Containers(Simulator simulator)
 
     /// <summary>The id that the container of a new executor gets with its first task.</summary>
     public string NextExecutorId(ClusterTask first) => simulator.Random.UuidText(
-        first.Executor is null ? TaskIdRule : ExecutorIdRule, first.Subject, first.Life);
+        first.Executor is null ? TaskIdRule : ExecutorIdRule, first.Subject, first.IdUse);
 
     /// <summary>The container of a task, as an update about one of its states shows it.</summary>
     public ContainerStatus Of(ClusterTask task, TaskState state)
@@ -120,11 +120,11 @@ internal sealed class Containers(Simulator simulator)
         {
             ContainerId = new()
             {
-                Value = simulator.Random.UuidText(idRule, task.Subject, task.Life),
+                Value = simulator.Random.UuidText(idRule, task.Subject, task.IdUse),
             },
             ExecutorPid = info is { Type: ContainerInfoType.Docker }
                 ? null
-                : ProcessOf(simulator.Random.Bits(processRule, task.Subject, task.Life)),
+                : ProcessOf(simulator.Random.Bits(processRule, task.Subject, task.IdUse)),
         };
 
     public static uint ProcessOf(ulong bits) => 1000 + (uint)(bits % 31_000);

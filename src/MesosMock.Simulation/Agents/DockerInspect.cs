@@ -93,7 +93,7 @@ internal static class DockerInspect
             json.WriteBoolean("OOMKilled", false);
             json.WriteBoolean("Dead", false);
             json.WriteNumber("Pid", Containers.ProcessOf(
-                simulator.Random.Bits("executor_pid", task.Subject, task.Life)));
+                simulator.Random.Bits("executor_pid", task.Subject, task.IdUse)));
             json.WriteNumber("ExitCode", 0);
             json.WriteString("Error", "");
             json.WriteString("StartedAt", started);
@@ -220,7 +220,7 @@ internal static class DockerInspect
 
         /// <summary>Sixty-four hexadecimal digits, the same for the same task.</summary>
         private string Digest(string rule) => string.Concat(Enumerable.Range(0, 4).Select(
-            part => $"{simulator.Random.Bits(rule, task.Subject, (4 * task.Life) + part):x16}"));
+            part => $"{simulator.Random.Bits(rule, task.Subject, (4 * task.IdUse) + part):x16}"));
 
         private static string[] CommandOf(CommandInfo? command) => command switch
         {

@@ -114,7 +114,7 @@ internal sealed class Executors(Simulator simulator)
 
         if (executor.RegistersAt > simulator.Now)
         {
-            simulator.Timers.Set(task.LifeTimer, executor.RegistersAt);
+            simulator.Timers.Set(task.StageTimer, executor.RegistersAt);
             return false;
         }
 
@@ -328,7 +328,7 @@ internal sealed class Executors(Simulator simulator)
         }
 
         TimeSpan? Sample(string rule, DurationDistribution? time) =>
-            time?.Sample(simulator.Random.Uniform(rule, first.Subject, first.Life));
+            time?.Sample(simulator.Random.Uniform(rule, first.Subject, first.IdUse));
     }
 
     private void OnIdle(Executor executor)

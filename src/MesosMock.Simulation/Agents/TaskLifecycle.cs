@@ -61,7 +61,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
     /// <param name="last">What is known of its last status; null for nothing.</param>
     public void Inherit(ClusterTask task, TaskStatusInfo? last)
     {
-        task.Life = simulator.Lives.Next(task.Subject);
+        task.IdUse = simulator.TaskIdUses.Next(task.Subject);
         task.Agent.Tasks.Add((task.Framework.Id, task.Id), task);
         simulator.TaskRules.Apply(task, simulator);
         task.Stage = TaskStage.Running;
@@ -87,7 +87,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
     public void Advance(ClusterTask task)
     {
-        if (FaultInjector.Keeps(simulator.Faults.Lives, task))
+        if (FaultInjector.HoldsStage(simulator.Faults.TaskStages, task))
         {
             return;
         }
@@ -292,7 +292,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
     }
 
     public void Wait(ClusterTask task, string rule, DurationDistribution delay) =>
-        simulator.Timers.Set(task.LifeTimer, simulator.Now + delay.Sample(Draw(task, rule)));
+        simulator.Timers.Set(task.StageTimer, simulator.Now + delay.Sample(Draw(task, rule)));
 
     /// <summary>Cancels everything that a task would still do by itself.</summary>
     public void Stop(ClusterTask task)
@@ -303,7 +303,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
 
         task.Stage = TaskStage.Ended;
-        simulator.Timers.Cancel(task.LifeTimer);
+        simulator.Timers.Cancel(task.StageTimer);
         simulator.TaskChecks.Stop(task);
         if (task.Kill is { } kill)
         {
@@ -437,7 +437,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
 
         var kill = task.Kill = new TaskKill(task, simulator.Now, trigger);
-        simulator.Timers.Cancel(task.LifeTimer);
+        simulator.Timers.Cancel(task.StageTimer);
         simulator.TaskChecks.Stop(task);
         if (trigger != KillTrigger.TimeLimit && !isTold
             && task.Framework.Has(Capabilities.TaskKillingState))
@@ -491,7 +491,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
     }
 
     private double Draw(ClusterTask task, string rule) =>
-        simulator.Random.Uniform(rule, task.Subject, task.Life);
+        simulator.Random.Uniform(rule, task.Subject, task.IdUse);
 }
 
 internal enum TaskStage

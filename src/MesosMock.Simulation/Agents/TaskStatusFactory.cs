@@ -175,5 +175,5 @@ internal sealed class TaskStatusFactory(Simulator simulator)
         Timestamp = simulator.Now.UnixSeconds,
     };
 
-    private static long NextNumber(ClusterTask task) => (task.Life << 20) | task.UpdatesMade++;
+    private static long NextNumber(ClusterTask task) => (task.IdUse << 20) | task.UpdatesMade++;
 }

@@ -8,25 +8,25 @@ internal sealed class OccurrenceCounter
 {
     private const int SubjectsMax = 100_000;
 
-    private readonly Dictionary<ulong, long> _lives = [];
+    private readonly Dictionary<ulong, long> _counts = [];
     private readonly Queue<ulong> _oldestFirst = new();
 
     /// <summary>The number of this launch: 0 for the first under its id.</summary>
     public long Next(ulong subject)
     {
-        if (_lives.TryGetValue(subject, out var lived))
+        if (_counts.TryGetValue(subject, out var lived))
         {
-            _lives[subject] = lived + 1;
+            _counts[subject] = lived + 1;
             return lived;
         }
 
         if (_oldestFirst.Count == SubjectsMax)
         {
-            _lives.Remove(_oldestFirst.Dequeue());
+            _counts.Remove(_oldestFirst.Dequeue());
         }
 
         _oldestFirst.Enqueue(subject);
-        _lives[subject] = 1;
+        _counts[subject] = 1;
         return 0;
     }
 }

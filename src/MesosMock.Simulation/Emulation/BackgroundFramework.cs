@@ -36,7 +36,7 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
     /// <summary>Subscribes; offers come at once.</summary>
     public void Subscribe()
     {
-        simulator.Phantoms.Open(StreamId, this);
+        simulator.InternalStreams.Open(StreamId, this);
         simulator.Frameworks.SubscribeUnharmed(StreamId, new()
         {
             Type = CallType.Subscribe,

@@ -21,7 +21,7 @@ internal sealed class EmulatedTaskLoss(Simulator simulator)
         }
 
         var willReturn = status.State == TaskState.Lost
-            && simulator.Random.Uniform("lost_recovered", task.Subject, task.Life)
+            && simulator.Random.Uniform("lost_recovered", task.Subject, task.IdUse)
                 < simulator.Ratios.RatioTaskLostRecovered;
         if (willReturn)
         {
@@ -59,7 +59,7 @@ internal sealed class EmulatedTaskLoss(Simulator simulator)
             return;
         }
 
-        task.Life = simulator.Lives.Next(task.Subject);
+        task.IdUse = simulator.TaskIdUses.Next(task.Subject);
         task.UpdatesMade = 0;
         task.Stage = TaskStage.Running;
         simulator.TaskLifecycle.Wait(

@@ -175,7 +175,7 @@ internal sealed class AgentRemoval(Simulator simulator)
         Close(agent);
         SendFailure(agent);
         ForgetAgentSide(agent);
-        simulator.Watchers?.Publish(OperatorEvents.AgentRemoved(agent));
+        simulator.OperatorStreams?.Publish(OperatorEvents.AgentRemoved(agent));
     }
 
     private static ClusterTask[] TrackedTasks(Agent agent) =>

@@ -13,7 +13,7 @@ internal sealed class ClusterTask
 {
     private TaskView? _view;
 
-    public ClusterTask() => LifeTimer = new(this);
+    public ClusterTask() => StageTimer = new(this);
 
     public required TaskInfo Info { get; init; }
 
@@ -150,7 +150,7 @@ internal sealed class ClusterTask
     public required ulong Subject { get; init; }
 
     /// <summary>How often its id was used before; each use gets new random draws.</summary>
-    public required long Life { get; set; }
+    public required long IdUse { get; set; }
 
     /// <summary>Numbers its uuids.</summary>
     public long UpdatesMade { get; set; }
@@ -164,10 +164,10 @@ internal sealed class ClusterTask
     /// state, or a fault has replaced its plan.</summary>
     public bool IsKnownAsService { get; set; }
 
-    public NextTaskStage LifeTimer { get; }
+    public NextTaskStage StageTimer { get; }
 
     /// <summary>Whether its agent was unreachable at the launch and has not received it.</summary>
-    public bool IsUndelivered => Stage == TaskStage.Launched && !LifeTimer.IsWaiting;
+    public bool IsUndelivered => Stage == TaskStage.Launched && !StageTimer.IsWaiting;
 
     /// <summary>How long its process takes to exit after SIGTERM.</summary>
     public TimeSpan ExitAfterKill { get; set; }

@@ -21,7 +21,7 @@ internal sealed class DeposedMaster
         Shown = simulator.Shown;
         foreach (var framework in simulator.FrameworkTable.Known.ToArray())
         {
-            if (framework.StreamId is { } stream && !simulator.Phantoms.Contains(stream))
+            if (framework.StreamId is { } stream && !simulator.InternalStreams.Contains(stream))
             {
                 _streams.Add(stream);
                 simulator.Linter?.OnEnded(stream, simulator.Journal.Last, isByClient: false);

@@ -12,7 +12,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     /// <summary>Handles a SUBSCRIBE that already got a 200: a refusal is an ERROR event.</summary>
     public void Subscribe(string streamId, Call call)
     {
-        if (!FaultInjector.Takes(simulator.Faults.Streams, streamId, call))
+        if (!FaultInjector.Intercepts(simulator.Faults.Streams, streamId, call))
         {
             SubscribeUnharmed(streamId, call);
         }
@@ -41,7 +41,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
 
         var refusal = SubscriptionRules.Refuse(
             simulator, info, subscribe.SuppressedRoles, subscribe.OfferConstraints);
-        if (refusal is null && !simulator.Phantoms.Contains(streamId))
+        if (refusal is null && !simulator.InternalStreams.Contains(streamId))
         {
             refusal = Caller.Of(info.Principal, simulator).RefuseRegistration(info);
         }
@@ -101,7 +101,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         RoleSubscriptions.Apply(simulator, framework, call.SuppressedRoles, call.OfferConstraints);
         if (isNews)
         {
-            simulator.Watchers?.Publish(OperatorEvents.FrameworkUpdated(framework));
+            simulator.OperatorStreams?.Publish(OperatorEvents.FrameworkUpdated(framework));
             simulator.StatusUpdateManager.ResendAll(framework);
         }
 
@@ -123,13 +123,13 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         }
 
         framework.Update(info ?? framework.Info);
-        simulator.Watchers?.Publish(OperatorEvents.FrameworkAdded(framework));
+        simulator.OperatorStreams?.Publish(OperatorEvents.FrameworkAdded(framework));
         return framework;
     }
 
     public void OnStreamClosed(string streamId)
     {
-        FaultInjector.Closed(simulator.Faults.Streams, streamId);
+        FaultInjector.OnStreamClosed(simulator.Faults.Streams, streamId);
         simulator.Faults.Shapes.Forget(streamId);
 
         // After a failover, the old stream belongs to no framework.
@@ -154,7 +154,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     /// </summary>
     public void OnMasterFailed(Framework framework, StreamCut how)
     {
-        if (framework.StreamId is { } stream && simulator.Phantoms.Contains(stream))
+        if (framework.StreamId is { } stream && simulator.InternalStreams.Contains(stream))
         {
             // It runs inside the simulator and reconnects at once.
             simulator.Offers.DiscardAll(framework);
@@ -257,7 +257,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         simulator.Agents.CheckDrains();
         simulator.Note(
             framework, $"Removed framework {framework.Id.Value} ({framework.Info.Name})");
-        simulator.Watchers?.Publish(OperatorEvents.FrameworkRemoved(framework));
+        simulator.OperatorStreams?.Publish(OperatorEvents.FrameworkRemoved(framework));
     }
 
     public void Refuse(string streamId, FrameworkInfo info, string message)
@@ -299,7 +299,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         simulator.FrameworkTable.Add(framework);
         if (adopted is not null)
         {
-            simulator.Watchers?.Publish(OperatorEvents.FrameworkAdded(framework));
+            simulator.OperatorStreams?.Publish(OperatorEvents.FrameworkAdded(framework));
         }
 
         framework.IsRecovered = false;
@@ -307,7 +307,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
 
         Connect(framework, streamId);
         simulator.Note(framework, $"Subscribed framework {id.Value} ({framework.Info.Name})");
-        simulator.Watchers?.Publish(adopted is null
+        simulator.OperatorStreams?.Publish(adopted is null
             ? OperatorEvents.FrameworkAdded(framework)
             : OperatorEvents.FrameworkUpdated(framework));
 
@@ -344,7 +344,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         Connect(framework, streamId);
         simulator.Note(framework, $"Framework {framework.Id.Value} ({framework.Info.Name}) "
             + (wasConnected ? "failed over" : "subscribed again"));
-        simulator.Watchers?.Publish(OperatorEvents.FrameworkUpdated(framework));
+        simulator.OperatorStreams?.Publish(OperatorEvents.FrameworkUpdated(framework));
         simulator.StatusUpdateManager.ResendAll(framework);
         if (!wasConnected)
         {
@@ -355,7 +355,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     private void Connect(Framework framework, string streamId)
     {
         simulator.FrameworkTable.Bind(framework, streamId);
-        framework.IsPhantom = simulator.Phantoms.Contains(streamId);
+        framework.IsPhantom = simulator.InternalStreams.Contains(streamId);
         StopWaitingForAnswers(framework);
         StopWaitingFor(framework);
         framework.Metrics.CountCall(CallType.Subscribe);

@@ -99,7 +99,7 @@ internal sealed class Inheritance(Simulator simulator)
         simulator.FrameworkTable.Add(framework);
         RoleSubscriptions.Apply(simulator, framework, [], null);
         simulator.Note(framework, $"Recovered framework {id.Value} ({info.Name})");
-        simulator.Watchers?.Publish(OperatorEvents.FrameworkAdded(framework));
+        simulator.OperatorStreams?.Publish(OperatorEvents.FrameworkAdded(framework));
     }
 
     private void Place(TaskRecord record, Agent agent)
@@ -134,7 +134,7 @@ internal sealed class Inheritance(Simulator simulator)
                 Executor = executor,
                 LaunchedAt = simulator.Now,
                 Subject = DeterministicRandom.Subject(framework.Info.Name, record.TaskId.Value),
-                Life = 0,
+                IdUse = 0,
             },
             record.Statuses is [.., var last] ? last : null);
         if (executor is { IsDefault: true })

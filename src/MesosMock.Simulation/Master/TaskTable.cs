@@ -23,7 +23,7 @@ internal sealed class TaskTable(Simulator simulator)
         Ends.Launched++;
         task.Agent.Launches++;
         simulator.Stories.OnLaunch(task);
-        simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task), task);
+        simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }
 
     /// <summary>An agent tells the first master of a task that an earlier one launched.</summary>
@@ -34,7 +34,7 @@ internal sealed class TaskTable(Simulator simulator)
         task.Statuses = [status];
         HoldResources(task);
         Track(task);
-        simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task), task);
+        simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }
 
     /// <summary>
@@ -118,7 +118,7 @@ internal sealed class TaskTable(Simulator simulator)
         TakeAgentStatuses(task);
         task.Earlier = [.. task.Earlier.TakeLast(StatusesMax), new(status, simulator.Now)];
         Track(task);
-        simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task), task);
+        simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
         SendMasterUpdate(task, status);
     }
 
@@ -145,7 +145,7 @@ internal sealed class TaskTable(Simulator simulator)
 
         TakeAgentStatuses(task);
         Track(task);
-        simulator.Watchers?.Publish(OperatorEvents.TaskAdded(task), task);
+        simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }
 
     /// <summary>Tracks a lost task again without reporting it.</summary>
@@ -218,7 +218,7 @@ internal sealed class TaskTable(Simulator simulator)
 
         if (KeepStatus(task, status))
         {
-            simulator.Watchers?.Publish(OperatorEvents.TaskUpdated(task, status), task);
+            simulator.OperatorStreams?.Publish(OperatorEvents.TaskUpdated(task, status), task);
         }
 
         // A task that will be recovered is still running, so it keeps its resources.

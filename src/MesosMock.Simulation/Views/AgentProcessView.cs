@@ -237,8 +237,8 @@ public sealed class AgentTaskView
         Container = task.Container;
         ExecutorContainer = task.Executor is { } executor ? executor.Container : task.Container;
         NextContainerId = simulator.Containers.NextExecutorId(task);
-        CpuShare = simulator.Random.Uniform("cpu_share", task.Subject, task.Life);
-        MemoryShare = simulator.Random.Uniform("memory_share", task.Subject, task.Life);
+        CpuShare = simulator.Random.Uniform("cpu_share", task.Subject, task.IdUse);
+        MemoryShare = simulator.Random.Uniform("memory_share", task.Subject, task.IdUse);
     }
 
     /// <summary>The task as the master knows it.</summary>

@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Simulation;
 public sealed class CommandExecutorTests
 {
     // A task of a story finishes this long after its launch.
-    private const double Life = 201;
+    private const double IdUse = 201;
 
     [Theory]
     [Trait("Fact", "P-132")]
@@ -16,7 +16,7 @@ public sealed class CommandExecutorTests
     public void An_id_is_in_use_for_a_second_after_the_end_of_its_task(
         double pause, bool overHttp, TaskState first)
     {
-        var story = Start(overHttp).Advance(Life + pause);
+        var story = Start(overHttp).Advance(IdUse + pause);
 
         story.Launch().Advance(TaskStory.UntilStarting);
 
@@ -34,7 +34,7 @@ public sealed class CommandExecutorTests
     public void A_result_is_lost_if_the_executor_exits_before_its_agent_is_back(
         string down, bool overHttp, TaskState end)
     {
-        var story = Start(overHttp).Advance(Life - 1);
+        var story = Start(overHttp).Advance(IdUse - 1);
 
         story.Cluster.Act($"agents restart agent:S0 --down {down}");
         story.Advance(80);
@@ -49,7 +49,7 @@ public sealed class CommandExecutorTests
     [Trait("Fact", "P-132")]
     public void A_result_is_kept_if_a_killed_agent_is_healed_in_time()
     {
-        var story = Start(overHttp: true).Advance(Life - 1);
+        var story = Start(overHttp: true).Advance(IdUse - 1);
 
         story.Cluster.Act("agents kill agent:S0");
         story.Advance(3).Cluster.Act("agents heal agent:S0");
@@ -105,7 +105,7 @@ public sealed class CommandExecutorTests
         ];
 
         var story = new TaskStory([], options: options)
-            .Launch(task => task with { Labels = new() { Items = [.. labels] } }).Advance(Life);
+            .Launch(task => task with { Labels = new() { Items = [.. labels] } }).Advance(IdUse);
 
         Assert.Equal([TaskState.Failed], story.States);
     }

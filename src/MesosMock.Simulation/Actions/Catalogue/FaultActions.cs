@@ -305,7 +305,7 @@ internal sealed class FaultShortcut(
         if (info.Targets != TargetKind.Task
             || context.Line.Selectors.Any(selector => !selector.IsForThose)
             || context.Find(TargetKind.Task, out IReadOnlyList<ClusterTask> found) is not null
-            || found.Any(task => task.Stage == TaskStage.Ended || definition.IsInTime(task)))
+            || found.Any(task => task.Stage == TaskStage.Ended || definition.CanStillAffect(task)))
         {
             return null;
         }

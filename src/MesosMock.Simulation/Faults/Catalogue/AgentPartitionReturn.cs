@@ -57,7 +57,7 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
         return EventVerdict.Pass(message);
     }
 
-    protected override void Trouble(Agent agent, in FaultSubject subject)
+    protected override void Disrupt(Agent agent, in FaultSubject subject)
     {
         _away.Add(agent.Id);
         Simulator.AgentOutages.Partition(

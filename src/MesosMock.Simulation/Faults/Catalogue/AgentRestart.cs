@@ -23,7 +23,7 @@ internal sealed class AgentRestart : AgentFault
         Parameters = [Down, ExecutorsSurvive],
     };
 
-    protected override void Trouble(Agent agent, in FaultSubject subject)
+    protected override void Disrupt(Agent agent, in FaultSubject subject)
     {
         var down = Draw(Down, subject);
         Simulator.AgentOutages.Restart(agent, down);

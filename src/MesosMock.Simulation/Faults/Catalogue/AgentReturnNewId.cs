@@ -21,6 +21,6 @@ internal sealed class AgentReturnNewId : AgentFault
         Parameters = [ReturnAfter],
     };
 
-    protected override void Trouble(Agent agent, in FaultSubject subject) =>
+    protected override void Disrupt(Agent agent, in FaultSubject subject) =>
         Simulator.AgentOutages.LoseId(agent, Draw(ReturnAfter, subject));
 }

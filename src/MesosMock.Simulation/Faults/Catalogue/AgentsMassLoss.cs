@@ -30,7 +30,7 @@ internal sealed class AgentsMassLoss : AgentFault
 
     public override int? Wanted(int candidates) => (int)Math.Ceiling(candidates * Value(Percent));
 
-    protected override void Trouble(Agent agent, in FaultSubject subject)
+    protected override void Disrupt(Agent agent, in FaultSubject subject)
     {
         var now = Simulator.Now;
         _next = (_next > now ? _next : now) + Draw(Rate, subject);

@@ -20,8 +20,8 @@ internal sealed class AuthExpire : MasterFault
             + "call for done that got a 401.",
         Heals = "The old credentials count again.",
         Evidence = ["src/master/http.cpp", "d2iq-archive/marathon#3806"],
-        Parameters = [Lasts, Principal, Secret],
-        FindLack = options => options.HostFlags.Any(IsAuthentication)
+        Parameters = [DurationParameter, Principal, Secret],
+        FindMissingRequirement = options => options.HostFlags.Any(IsAuthentication)
             ? null
             : "it needs [master] authenticate_http_frameworks = true, or another realm",
     };

@@ -44,7 +44,7 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
         var framework = target.Framework!; // set for this target kind
         var twin = $"twin-{Rule.Number}-{_made++}";
         _twins.Add(twin);
-        Simulator.Phantoms.Open(twin, null);
+        Simulator.InternalStreams.Open(twin, null);
         Simulator.Frameworks.SubscribeUnharmed(twin, new()
         {
             Type = Protocol.V1.Scheduler.CallType.Subscribe,
@@ -72,6 +72,6 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
     {
         _twins.Remove(twin);
         Simulator.Frameworks.OnStreamClosed(twin);
-        Simulator.Phantoms.Forget(twin);
+        Simulator.InternalStreams.Forget(twin);
     }
 }

@@ -31,8 +31,8 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         Heals = "Nothing is undone: a task that was lost on its way stays lost.",
         Evidence = ["docs/reconciliation.md", "HubSpot/Singularity#2066"],
         Parameters = [KnownToMaster, Reveal],
-        TakesSuccessors = true,
-        IsInTime = _ => false,
+        AffectsReplacements = true,
+        CanStillAffect = _ => false,
     };
 
     private enum RevealKind
@@ -41,7 +41,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         Never,
     }
 
-    public bool Vanishes(ClusterTask task) => !Value(KnownToMaster) && Fires(FaultSubject.Of(task));
+    public bool DropsLaunch(ClusterTask task) => !Value(KnownToMaster) && Fires(FaultSubject.Of(task));
 
     public bool OnLaunched(ClusterTask task)
     {

@@ -20,7 +20,7 @@ internal sealed class MasterBadRedirect : MasterFault
         Must = "Follow only a few redirects in a row, then pause and try another master.",
         Heals = "Followers redirect to the leader.",
         Evidence = ["prometheus-junkyard/mesos_exporter#12", "opentable/nagios-mesos#3"],
-        Parameters = [Lasts, Location, Status],
+        Parameters = [DurationParameter, Location, Status],
     };
 
     protected override Action Begin(in FaultSubject target)

@@ -118,7 +118,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         });
     }
 
-    public CallReply? OnKnock(Call subscribe) =>
+    public CallReply? OnSubscribe(Call subscribe) =>
         Simulator.Masters.IsRecovering ? LeaderElection.Refusal : null;
 
     /// <summary>Among several masters one is elected, and the old leader comes back.</summary>

@@ -19,8 +19,8 @@ internal sealed class MasterFollowerLost : MasterFault
         Must = "Know all masters, and try another one after a 503 or a redirect to a dead one.",
         Heals = "The follower knows the leader again.",
         Evidence = ["src/master/http.cpp", "src/zookeeper/detector.cpp"],
-        Parameters = [Lasts, Number, Knows],
-        FindLack = NeedsFollowers,
+        Parameters = [DurationParameter, Number, Knows],
+        FindMissingRequirement = NeedsFollowers,
     };
 
     private enum Knowledge

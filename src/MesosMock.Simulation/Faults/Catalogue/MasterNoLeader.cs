@@ -13,7 +13,7 @@ internal sealed class MasterNoLeader : MasterFault
         Must = "Try again with backoff, at all masters. Take no call for done that got a 503.",
         Heals = "The masters know their leader again.",
         Evidence = ["src/master/http.cpp", "mesos/mesos-go#277"],
-        Parameters = [Lasts],
+        Parameters = [DurationParameter],
     };
 
     protected override Action Begin(in FaultSubject target)

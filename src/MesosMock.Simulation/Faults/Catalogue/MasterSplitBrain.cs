@@ -16,8 +16,8 @@ internal sealed class MasterSplitBrain : MasterFault
             + "Then ask the other masters, subscribe again and reconcile.",
         Heals = "The old leader ends its streams, and starts again as a follower.",
         Evidence = ["src/master/http.cpp", "src/tests/fault_tolerance_tests.cpp"],
-        Parameters = [Lasts],
-        FindLack = NeedsFollowers,
+        Parameters = [DurationParameter],
+        FindMissingRequirement = NeedsFollowers,
     };
 
     protected override bool CanBegin => !Simulator.Masters.IsRecovering && Group.Candidates.Any();

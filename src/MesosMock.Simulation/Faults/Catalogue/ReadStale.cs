@@ -25,7 +25,7 @@ internal sealed class ReadStale : ReadFault
         Parameters = [OfCluster, Renewed],
     };
 
-    protected override TypedParameter<IReadOnlyList<string>> Which => OfCluster;
+    protected override TypedParameter<IReadOnlyList<string>> EndpointsParameter => OfCluster;
 
     public override void OnArmed() => Keep();
 
@@ -38,7 +38,7 @@ internal sealed class ReadStale : ReadFault
         return CallReply.Accepted with { Content = _kept };
     }
 
-    protected override bool CanTake(string endpoint) => ReadEndpoints.ShowsCluster(endpoint);
+    protected override bool AppliesTo(string endpoint) => ReadEndpoints.ShowsCluster(endpoint);
 
     private void Keep()
     {

@@ -22,7 +22,7 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         Heals = "Running tasks keep running, and new tasks run as usual.",
         Evidence = ["d2iq-archive/marathon#1504", "d2iq-archive/dcos-commons#1666"],
         Parameters = [AfterTime, Until],
-        TakesSuccessors = true,
+        AffectsReplacements = true,
     };
 
     private Instant? _end;

@@ -19,7 +19,7 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
         Heals = "Unhealthy tasks become healthy at their next change, and then all stay healthy.",
         Evidence = ["d2iq-archive/marathon#3942", "d2iq-archive/marathon#2104"],
         Parameters = [Period],
-        TakesSuccessors = true,
+        AffectsReplacements = true,
     };
 
     public override void Heal()

@@ -29,8 +29,8 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
         Heals = "Tasks that are stuck go on at once.",
         Evidence = ["d2iq-archive/marathon#1594", "d2iq-archive/marathon#2349"],
         Parameters = [State, For, Then],
-        TakesSuccessors = true,
-        IsInTime = task => task.Stage < TaskStage.Running,
+        AffectsReplacements = true,
+        CanStillAffect = task => task.Stage < TaskStage.Running,
     };
 
     private enum StageKind
@@ -52,7 +52,7 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
     {
         foreach (var task in _stuck.Where(task => task.Stage == Stage && task.Kill is null))
         {
-            Simulator.Timers.Set(task.LifeTimer, Simulator.Now);
+            Simulator.Timers.Set(task.StageTimer, Simulator.Now);
         }
 
         _stuck.Clear();
@@ -79,7 +79,7 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
         _stuck.Add(task);
         if (DrawOrNever(For, subject) is { } span)
         {
-            Simulator.Timers.Set(task.LifeTimer, Simulator.Now + span);
+            Simulator.Timers.Set(task.StageTimer, Simulator.Now + span);
         }
 
         return true;

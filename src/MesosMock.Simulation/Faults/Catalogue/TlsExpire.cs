@@ -16,8 +16,8 @@ internal sealed class TlsExpire : MasterFault
         Must = "Refuse the connection, tell its operator why, and try again with backoff.",
         Heals = "New connections get the sound certificate.",
         Evidence = ["docs/ssl.md"],
-        Parameters = [Lasts, Flaw],
-        FindLack = options => options.HasTls ? null : "it needs [tls] enabled = true",
+        Parameters = [DurationParameter, Flaw],
+        FindMissingRequirement = options => options.HasTls ? null : "it needs [tls] enabled = true",
     };
 
     protected override Action Begin(in FaultSubject target)

@@ -3,11 +3,11 @@ namespace MesosMock.Simulation.Faults;
 /// <summary>A fault that causes outages of agents; healing ends those that are left.</summary>
 internal abstract class AgentFault : Fault, IActiveFault
 {
-    private readonly List<Agent> _troubled = [];
+    private readonly List<Agent> _affected = [];
 
     public override void Heal()
     {
-        foreach (var agent in _troubled)
+        foreach (var agent in _affected)
         {
             // Nothing to heal if the outage is over or the agent is gone permanently.
             if (agent is { IsPresent: true, Trouble: not null })
@@ -16,7 +16,7 @@ internal abstract class AgentFault : Fault, IActiveFault
             }
         }
 
-        _troubled.Clear();
+        _affected.Clear();
     }
 
     public bool CanAct(in FaultSubject target) =>
@@ -27,10 +27,10 @@ internal abstract class AgentFault : Fault, IActiveFault
     public void Act(in FaultSubject target)
     {
         var agent = target.Agent!; // CanAct checked it
-        _troubled.RemoveAll(each => each.Trouble is null);
-        _troubled.Add(agent);
-        Trouble(agent, target);
+        _affected.RemoveAll(each => each.Trouble is null);
+        _affected.Add(agent);
+        Disrupt(agent, target);
     }
 
-    protected abstract void Trouble(Agent agent, in FaultSubject subject);
+    protected abstract void Disrupt(Agent agent, in FaultSubject subject);
 }

@@ -21,7 +21,7 @@ internal abstract class CallFault : Fault, ICallFault
     }
 
     /// <summary>For those that are an <see cref="ISubscribeFault"/>, too.</summary>
-    public CallReply? OnKnock(Call subscribe)
+    public CallReply? OnSubscribe(Call subscribe)
     {
         var subject = SubjectOf(subscribe, Simulator);
         return Includes(Calls, CallType.Subscribe) && Fires(subject) ? Answer(subject) : null;

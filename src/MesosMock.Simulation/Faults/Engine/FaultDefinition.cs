@@ -40,15 +40,15 @@ public sealed record FaultDefinition
     internal string? NeedsFiniteCapacity { get; init; }
 
     /// <summary>What a cluster lacks for it to do anything; null for nothing.</summary>
-    internal Func<ClusterOptions, string?> FindLack { get; init; } = _ => null;
+    internal Func<ClusterOptions, string?> FindMissingRequirement { get; init; } = _ => null;
 
     /// <summary>
     /// Whether it intercepts starting tasks, and so the replacement tasks of its targets, too.
     /// </summary>
-    internal bool TakesSuccessors { get; init; }
+    internal bool AffectsReplacements { get; init; }
 
     /// <summary>Whether an existing task can be affected, or only its replacement.</summary>
-    internal Func<ClusterTask, bool> IsInTime { get; init; } = _ => true;
+    internal Func<ClusterTask, bool> CanStillAffect { get; init; } = _ => true;
 
     /// <summary>Creates it for a rule; set by the catalogue.</summary>
     internal Func<Fault>? Create { get; init; }

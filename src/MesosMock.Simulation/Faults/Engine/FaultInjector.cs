@@ -74,16 +74,16 @@ internal static class FaultInjector
         return null;
     }
 
-    public static bool Vanishes(ILaunchFault[]? faults, ClusterTask task) =>
-        Any(faults, task, static (fault, task) => fault.Vanishes(task));
+    public static bool DropsLaunch(ILaunchFault[]? faults, ClusterTask task) =>
+        Any(faults, task, static (fault, task) => fault.DropsLaunch(task));
 
-    public static bool Takes(ILaunchFault[]? faults, ClusterTask task) =>
+    public static bool Intercepts(ILaunchFault[]? faults, ClusterTask task) =>
         Any(faults, task, static (fault, task) => fault.OnLaunched(task));
 
-    public static bool Takes(IKillFault[]? faults, ClusterTask task, KillCall call) =>
+    public static bool Intercepts(IKillFault[]? faults, ClusterTask task, KillCall call) =>
         Any(faults, (task, call), static (fault, kill) => fault.OnKill(kill.task, kill.call));
 
-    public static bool Keeps(ITaskStageFault[]? faults, ClusterTask task) =>
+    public static bool HoldsStage(ITaskStageFault[]? faults, ClusterTask task) =>
         Any(faults, task, static (fault, task) => fault.OnLeavingStage(task));
 
     public static bool Withholds(
@@ -99,7 +99,7 @@ internal static class FaultInjector
         }
     }
 
-    public static bool Takes(IStreamFault[]? faults, string streamId, Call subscribe) =>
+    public static bool Intercepts(IStreamFault[]? faults, string streamId, Call subscribe) =>
         Any(faults, (streamId, subscribe), static (fault, stream) =>
             fault.OnSubscribe(stream.streamId, stream.subscribe));
 
@@ -114,7 +114,7 @@ internal static class FaultInjector
         }
     }
 
-    public static void Closed(IStreamFault[]? faults, string streamId)
+    public static void OnStreamClosed(IStreamFault[]? faults, string streamId)
     {
         foreach (var fault in faults ?? [])
         {
@@ -122,8 +122,8 @@ internal static class FaultInjector
         }
     }
 
-    public static CallReply Knock(ISubscribeFault[]? faults, Call subscribe) =>
-        faults?.Select(fault => fault.OnKnock(subscribe)).FirstOrDefault(reply => reply is not null)
+    public static CallReply Subscribe(ISubscribeFault[]? faults, Call subscribe) =>
+        faults?.Select(fault => fault.OnSubscribe(subscribe)).FirstOrDefault(reply => reply is not null)
             ?? CallReply.Accepted;
 
     public static CallReply Read(IReadFault[]? faults, string endpoint) =>

@@ -97,7 +97,7 @@ internal sealed class FaultRule
             After(life, () => End(FaultState.Expired));
         }
 
-        if (Definition.TakesSuccessors && Target is { Kind: TargetKind.Task })
+        if (Definition.AffectsReplacements && Target is { Kind: TargetKind.Task })
         {
             _successors.Add(Simulator.Targets.Tasks(Target));
         }
@@ -122,7 +122,7 @@ internal sealed class FaultRule
 
         if (Fault is IActiveFault active)
         {
-            return Strike(active, "by hand: ");
+            return Inject(active, "by hand: ");
         }
 
         _forced++;
@@ -149,7 +149,7 @@ internal sealed class FaultRule
     public void Heal() => End(FaultState.Healed);
 
     /// <summary>Stops it after its last firing; what it did stays.</summary>
-    public void Spend()
+    public void StopFiring()
     {
         if (State == FaultState.Armed)
         {
@@ -212,7 +212,7 @@ internal sealed class FaultRule
         Opportunities++;
         if (MayFire(Draw("fires", 0)))
         {
-            Strike(active, "");
+            Inject(active, "");
         }
 
         return true;
@@ -270,7 +270,7 @@ internal sealed class FaultRule
             || (_taken.Count < _mode.Count && _taken.Add(subject.Key));
     }
 
-    private int Strike(IActiveFault active, string trigger)
+    private int Inject(IActiveFault active, string trigger)
     {
         var targets = Choose(active, [.. Candidates(active)]);
         if (targets.Count == 0)
@@ -324,7 +324,7 @@ internal sealed class FaultRule
 
         if (Fired >= Options.Max)
         {
-            Spend();
+            StopFiring();
         }
 
         return !Options.DryRun;

@@ -39,13 +39,13 @@ internal sealed class FaultRules(Simulator simulator)
 
     public IKillFault[]? Kills { get; private set; }
 
-    public ITaskStageFault[]? Lives { get; private set; }
+    public ITaskStageFault[]? TaskStages { get; private set; }
 
     public IOfferFault[]? Offers { get; private set; }
 
     public IStreamFault[]? Streams { get; private set; }
 
-    public ISubscribeFault[]? Doors { get; private set; }
+    public ISubscribeFault[]? Subscribes { get; private set; }
 
     public IReadFault[]? Reads { get; private set; }
 
@@ -107,7 +107,7 @@ internal sealed class FaultRules(Simulator simulator)
             _rules.RemoveAt(_rules.FindIndex(each => each.IsOver));
         }
 
-        if (rule.Definition.FindLack(simulator.Options) is { } lack && options.Probability > 0)
+        if (rule.Definition.FindMissingRequirement(simulator.Options) is { } lack && options.Probability > 0)
         {
             simulator.Warn($"Fault {rule.Number}: {lack}");
         }
@@ -148,14 +148,14 @@ internal sealed class FaultRules(Simulator simulator)
         Events = Alive(Events, changed);
         Launches = Alive(Launches, changed);
         Kills = Alive(Kills, changed);
-        Lives = Alive(Lives, changed);
+        TaskStages = Alive(TaskStages, changed);
         Offers = Alive(Offers, changed);
         Streams = Alive(Streams, changed);
-        var wereDoors = Doors is not null;
-        Doors = Alive(Doors, changed);
-        if (wereDoors != Doors is not null)
+        var wereDoors = Subscribes is not null;
+        Subscribes = Alive(Subscribes, changed);
+        if (wereDoors != Subscribes is not null)
         {
-            simulator.Emit(new Effect.AskBeforeSubscribe(Doors is not null));
+            simulator.Emit(new Effect.AskBeforeSubscribe(Subscribes is not null));
         }
 
         var wereReads = Reads is not null;

@@ -30,7 +30,7 @@ internal sealed class FaultSchedule(FaultRule rule)
         }
         else if (rule.Fault is IActiveFault)
         {
-            Come();
+            OnDue();
         }
     }
 
@@ -52,7 +52,7 @@ internal sealed class FaultSchedule(FaultRule rule)
         }
     }
 
-    private void Come()
+    private void OnDue()
     {
         IsOpen = true;
         var hasTargets = rule.Fault is not IActiveFault active || rule.Tick(active);
@@ -71,7 +71,7 @@ internal sealed class FaultSchedule(FaultRule rule)
         }
         else if (rule.Fault is IActiveFault)
         {
-            rule.Spend();
+            rule.StopFiring();
         }
     }
 
@@ -84,7 +84,7 @@ internal sealed class FaultSchedule(FaultRule rule)
 
     private void Set(TimeSpan delay)
     {
-        _timer = new FaultTimer(rule, Come);
+        _timer = new FaultTimer(rule, OnDue);
         rule.Simulator.Timers.Set(_timer, rule.Simulator.Now + delay);
     }
 }

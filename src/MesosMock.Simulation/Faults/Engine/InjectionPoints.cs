@@ -33,7 +33,7 @@ internal interface ISubscribeFault
 {
     /// <summary>Called when a SUBSCRIBE arrives.</summary>
     /// <returns>Another reply; null to accept the call.</returns>
-    CallReply? OnKnock(Call subscribe);
+    CallReply? OnSubscribe(Call subscribe);
 }
 
 /// <summary>A fault that intercepts requests that only read.</summary>
@@ -70,7 +70,7 @@ internal interface ILaunchFault
 
     /// <summary>Called when a valid task is about to be launched and in no table yet.</summary>
     /// <returns>Whether it disappears before the master records it.</returns>
-    bool Vanishes(ClusterTask task) => false;
+    bool DropsLaunch(ClusterTask task) => false;
 
     /// <summary>Called when the master has the task, and the agent not yet.</summary>
     /// <returns>Whether the fault took it: it does not start as usual.</returns>

@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Faults;
 internal sealed record Interference(InterferenceKind Kind, FaultName? Rule)
 {
     /// <summary>Whether the message has not arrived when it was sent.</summary>
-    public bool KeepsBack => Kind is InterferenceKind.Lost or InterferenceKind.Swallowed
+    public bool IsWithheld => Kind is InterferenceKind.Lost or InterferenceKind.Swallowed
         or InterferenceKind.Held;
 
     /// <summary>Of a rule that has fired on a message, or has taken it.</summary>

@@ -3,7 +3,7 @@ namespace MesosMock.Simulation.Faults;
 /// <summary>A fault of the masters that lasts until its rule heals, or for a while.</summary>
 internal abstract class MasterFault : Fault, IActiveFault
 {
-    protected static readonly TypedParameter<DurationDistribution?> Lasts =
+    protected static readonly TypedParameter<DurationDistribution?> DurationParameter =
         Parameter.DurationOrNever(
             "lasts", "never", "When it ends each time that it fires; for a rule with every.");
 
@@ -22,13 +22,13 @@ internal abstract class MasterFault : Fault, IActiveFault
     public override void Heal() => End();
 
     public bool CanAct(in FaultSubject target) =>
-        _undo is null && Rule.Definition.FindLack(Simulator.Options) is null && CanBegin;
+        _undo is null && Rule.Definition.FindMissingRequirement(Simulator.Options) is null && CanBegin;
 
     public void Act(in FaultSubject target)
     {
         _undo = Begin(target);
         Simulator.Masters.Show();
-        After(DrawOrNever(Lasts, target), End);
+        After(DrawOrNever(DurationParameter, target), End);
     }
 
     protected static string? NeedsFollowers(ClusterOptions options) =>

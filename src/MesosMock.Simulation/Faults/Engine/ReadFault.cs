@@ -8,18 +8,18 @@ internal abstract class ReadFault : Fault, IReadFault
         ReadEndpoints.Parameter(ofCluster: false);
 
     /// <summary>The parameter that names the reads.</summary>
-    protected virtual TypedParameter<IReadOnlyList<string>> Which => Endpoints;
+    protected virtual TypedParameter<IReadOnlyList<string>> EndpointsParameter => Endpoints;
 
     public CallReply? OnRead(string endpoint)
     {
         var subject = FaultSubject.OfRead(endpoint);
-        return CanTake(endpoint) && Includes(Which, endpoint) && Fires(subject)
+        return AppliesTo(endpoint) && Includes(EndpointsParameter, endpoint) && Fires(subject)
             ? Answer(subject)
             : null;
     }
 
     /// <summary>Whether it can happen to an endpoint at all.</summary>
-    protected virtual bool CanTake(string endpoint) => true;
+    protected virtual bool AppliesTo(string endpoint) => true;
 
     protected abstract CallReply Answer(in FaultSubject subject);
 }

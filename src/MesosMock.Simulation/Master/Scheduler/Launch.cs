@@ -44,7 +44,7 @@ internal static class LaunchOperation
         }
 
         if (simulator.Faults.Launches is { } faults
-            && FaultInjector.Vanishes(faults, TaskLauncher.RecordOf(
+            && FaultInjector.DropsLaunch(faults, TaskLauncher.RecordOf(
                 task, null, grant, simulator.Now)))
         {
             return;
@@ -55,7 +55,7 @@ internal static class LaunchOperation
             : null;
         grant.Framework.Metrics.CountOperation(OfferOperationType.Launch);
         var launched = TaskLauncher.Launch(task, executor, grant, simulator);
-        if (!FaultInjector.Takes(simulator.Faults.Launches, launched))
+        if (!FaultInjector.Intercepts(simulator.Faults.Launches, launched))
         {
             simulator.TaskLifecycle.Begin(launched);
         }
@@ -147,7 +147,7 @@ internal static class LaunchGroupOperation
         foreach (var member in members)
         {
             member.Group = members;
-            if (!FaultInjector.Takes(simulator.Faults.Launches, member))
+            if (!FaultInjector.Intercepts(simulator.Faults.Launches, member))
             {
                 simulator.TaskLifecycle.Begin(member);
             }
@@ -215,7 +215,7 @@ internal static class TaskLauncher
         TaskInfo info, Executor? executor, OfferedResources grant, Simulator simulator)
     {
         var task = RecordOf(info, executor, grant, simulator.Now);
-        task.Life = simulator.Lives.Next(task.Subject);
+        task.IdUse = simulator.TaskIdUses.Next(task.Subject);
         grant.Use(task.Resources);
         executor?.LiveTasks.Add(task);
         simulator.TaskRules.Apply(task, simulator);
@@ -239,7 +239,7 @@ internal static class TaskLauncher
             Executor = executor,
             LaunchedAt = now,
             Subject = DeterministicRandom.Subject(grant.Framework.Info.Name, info.TaskId.Value),
-            Life = 0,
+            IdUse = 0,
         };
     }
 
@@ -346,7 +346,7 @@ internal static class EmulatedErrors
         // or every retry would get the same random draw.
         var subject = DeterministicRandom.Subject(framework.Info.Name, task.TaskId.Value);
         return simulator.Random.Uniform(
-            "error", subject, simulator.ErrorLives.Next(subject)) < ratio;
+            "error", subject, simulator.LaunchErrorCounts.Next(subject)) < ratio;
     }
 }
 

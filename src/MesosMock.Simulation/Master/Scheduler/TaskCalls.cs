@@ -33,7 +33,7 @@ internal static class TaskCalls
             return;
         }
 
-        if (FaultInjector.Takes(simulator.Faults.Kills, task, call))
+        if (FaultInjector.Intercepts(simulator.Faults.Kills, task, call))
         {
             return;
         }
