@@ -122,8 +122,8 @@ public sealed class Cluster
     /// <summary>Moves all effects since the last call to the end of a list, in order.</summary>
     public void TakeEffects(List<Effect> effects) => _simulator.TakeEffects(effects);
 
-    /// <inheritdoc cref="LeaderElection.ShownBy"/>
-    internal ReplyContent.Older ViewMaster(int number) => _simulator.Masters.ShownBy(number);
+    /// <inheritdoc cref="LeaderElection.StateOf"/>
+    internal ReplyContent.Older ViewMaster(int number) => _simulator.Masters.StateOf(number);
 
     /// <summary>What an agent knows itself; null for an unknown agent.</summary>
     internal AgentProcessView? ViewAgent(Protocol.V1.AgentId id) =>
@@ -155,7 +155,7 @@ public sealed class Cluster
                 _simulator.Inheritance.Take(state);
                 break;
             case Command.Scheduler scheduler:
-                return Pass(scheduler);
+                return HandleSchedulerCall(scheduler);
             case Command.Operator { Call: var call, Principal: var principal }:
                 return OperatorCalls.Handle(call, principal, _simulator);
             case Command.AtDeposed deposed:
@@ -203,7 +203,7 @@ public sealed class Cluster
         return CallReply.Accepted;
     }
 
-    private CallReply Pass(Command.Scheduler command)
+    private CallReply HandleSchedulerCall(Command.Scheduler command)
     {
         var (streamId, call) = command;
         _simulator.Faults.Interference = null;

@@ -201,7 +201,7 @@ internal sealed class Simulator
     public OperatorSubscribers OperatorSubscribers { get; }
 
     /// <summary>What readers of the cluster see now, to be shown later.</summary>
-    public ReplyContent.Older Shown => new(new(this), MetricsSnapshot.Of(this));
+    public ReplyContent.Older Snapshot => new(new(this), MetricsSnapshot.Of(this));
 
     /// <summary>
     /// Publishes events to operators; null while nobody reads them, so that none are created.

@@ -263,7 +263,9 @@ internal sealed partial class LastingNames
     /// <summary>An id up to a last part that only counts: <c>web-2.</c> of <c>web-2.17</c>.
     /// </summary>
     private static string StemOf(string id) =>
-        WorkCensus.StemOf(id) is [_, ..] stem ? id[..Math.Min(id.Length, stem.Length + 1)] : "";
+        WorkCensus.WithoutCounter(id) is [_, ..] stem
+            ? id[..Math.Min(id.Length, stem.Length + 1)]
+            : "";
 
     /// <summary>The form with parentheses, which a file needs no quotes for.</summary>
     private static string TextOf(Selector selector) =>

@@ -224,7 +224,7 @@ internal abstract class TargetedAction<T>(
         }
 
         var fit = found.Where(target => Refuse(target, context) is null).ToArray();
-        return fit.Length > 0 && context.Line.Mode.TakesAll(fit.Length) && AreFew(fit)
+        return fit.Length > 0 && context.Line.Mode.TakesAll(fit.Length) && CanForecast(fit)
             ? Forecast(fit, context)
             : null;
     }
@@ -233,7 +233,7 @@ internal abstract class TargetedAction<T>(
     protected virtual string SelectorNameOf(T target) => nameOf(target);
 
     /// <summary>Whether the forecast for so many does not delay the cluster.</summary>
-    protected virtual bool AreFew(IReadOnlyList<T> targets) => true;
+    protected virtual bool CanForecast(IReadOnlyList<T> targets) => true;
 
     private string ActOnEach(IReadOnlyList<T> targets, ActionContext context)
     {

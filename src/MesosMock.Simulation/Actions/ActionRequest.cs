@@ -37,14 +37,14 @@ public static class ActionRequest
     public static string ToLine(IReadOnlyList<string> words)
     {
         ArgumentNullException.ThrowIfNull(words);
-        return words.Count == 1 ? words[0] : string.Join(' ', words.Select(Protect));
+        return words.Count == 1 ? words[0] : string.Join(' ', words.Select(Requote));
     }
 
     /// <summary>
     /// A word with a space gets its quotes back, unless parentheses hold it together. In
     /// <c>--name=value</c> only the value gets them.
     /// </summary>
-    private static string Protect(string word)
+    private static string Requote(string word)
     {
         if (word.Length == 0)
         {
@@ -60,15 +60,15 @@ public static class ActionRequest
         var colon = word.IndexOf(':');
         if (colon > 0 && SelectorParser.IsMeant(word[..(colon + 1)]))
         {
-            var names = word[(colon + 1)..].Split(',').Select(ProtectName);
+            var names = word[(colon + 1)..].Split(',').Select(RequoteName);
             return $"{word[..colon]}:{string.Join(',', names)}";
         }
 
-        return ProtectName(word);
+        return RequoteName(word);
     }
 
     /// <summary>Of <c>name=value</c> only the value gets quotes.</summary>
-    private static string ProtectName(string word)
+    private static string RequoteName(string word)
     {
         var space = word.AsSpan().IndexOfAny(" \t");
         var equals = word.AsSpan(0, space < 0 ? word.Length : space).IndexOf('=');

@@ -31,7 +31,7 @@ internal sealed record ActionOutcome
     /// <summary>
     /// Whether anything is left to undo; null if a check of the undo line can tell.
     /// </summary>
-    public Func<bool>? Stands { get; init; }
+    public Func<bool>? IsInEffect { get; init; }
 
     /// <summary>Whether it can be undone; as in the catalogue unless set.</summary>
     public UndoKind Undo { get; init; }

@@ -41,7 +41,7 @@ internal sealed class ActionRunner(Simulator simulator)
         {
             History.Add(new(parsed.Action.Info, result)
             {
-                Stands = outcome.Stands,
+                IsInEffect = outcome.IsInEffect,
                 IsDone = parsed.Action is UndoAction,
             });
         }
@@ -179,8 +179,8 @@ internal sealed class ActionHistory
     private readonly Queue<PastAction> _actions = new();
 
     /// <summary>The actions that may still be undone, the newest first.</summary>
-    public IEnumerable<PastAction> Standing =>
-        _actions.Reverse().Where(past => past is { IsDone: false, IsPassed: false });
+    public IEnumerable<PastAction> Undoable =>
+        _actions.Reverse().Where(past => past is { IsDone: false, IsSkipped: false });
 
     public void Add(PastAction past)
     {
@@ -217,11 +217,11 @@ internal sealed class PastAction(ActionInfo info, ActionResult result)
     public ActionResult Result => result;
 
     /// <summary>Whether anything of it is left to undo; null if only trying can tell.</summary>
-    public Func<bool>? Stands { get; init; }
+    public Func<bool>? IsInEffect { get; init; }
 
     /// <summary>Whether it was undone, or is an undo itself.</summary>
     public bool IsDone { get; set; }
 
     /// <summary>Whether undo skips it, since it cannot be undone.</summary>
-    public bool IsPassed { get; set; }
+    public bool IsSkipped { get; set; }
 }

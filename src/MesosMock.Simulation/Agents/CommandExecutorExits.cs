@@ -10,7 +10,7 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     /// <summary>Why an agent drops a task (src/slave/slave.cpp, Slave::__run).</summary>
     public const string IdInUse = "Cannot reuse an already existing executor for a command task";
 
-    private static readonly TimeSpan Stay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ExitDelay = TimeSpan.FromSeconds(1);
 
     // With --http_command_executor it exits when its agent has the update, or else after this.
     private static readonly TimeSpan WaitOverHttp = TimeSpan.FromSeconds(60);
@@ -26,13 +26,13 @@ internal sealed class CommandExecutorExits(Simulator simulator)
         {
             simulator.Timers.Set(
                 new ExitWithResult(task, task.Agent.ReregisteredAt),
-                simulator.Now + (SpeaksHttp(task) ? WaitOverHttp : Stay));
+                simulator.Now + (SpeaksHttp(task) ? WaitOverHttp : ExitDelay));
         }
 
         RemoveExited();
         if (!SpeaksHttp(task) && _staying.Add(KeyOf(task)))
         {
-            _exits.Enqueue((KeyOf(task), simulator.Now + Stay));
+            _exits.Enqueue((KeyOf(task), simulator.Now + ExitDelay));
         }
     }
 

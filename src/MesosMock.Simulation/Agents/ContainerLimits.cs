@@ -17,7 +17,7 @@ internal static class ContainerLimits
     /// Whether a task of a group has limits of its own. Otherwise they are those of the executor
     /// with all of its tasks (include/mesos/v1/mesos.proto, LinuxInfo.share_cgroups).
     /// </summary>
-    public static bool AreOwn(ClusterTask task) =>
+    public static bool HasOwnLimits(ClusterTask task) =>
         task.Executor is { IsDefault: true }
         && task.Info.Container?.LinuxInfo?.ShareCgroups is false;
 
@@ -96,14 +96,14 @@ internal static class ContainerLimits
 
     /// <summary>What the container has: that of its executor, and of all tasks in it.</summary>
     private static IEnumerable<ResourceSet> ResourcesOf(ClusterTask task) =>
-        task.Executor is { } executor && !AreOwn(task)
+        task.Executor is { } executor && !HasOwnLimits(task)
             ? TasksIn(executor, task).Select(member => member.Resources).Prepend(executor.Resources)
             : [task.Resources];
 
     private static long MemoryOf(ClusterTask task) => task.Executor switch
     {
         null => LimitOf(task) + CommandExecutor.Mem,
-        _ when AreOwn(task) => LimitOf(task),
+        _ when HasOwnLimits(task) => LimitOf(task),
         { } executor =>
             (executor.Resources.Scalar("mem") ?? 0) + TasksIn(executor, task).Sum(LimitOf),
     };

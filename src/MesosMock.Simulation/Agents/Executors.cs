@@ -105,7 +105,7 @@ internal sealed class Executors(Simulator simulator)
     /// The agent gives a task to its executor; returns whether it could. Until the executor has
     /// registered the task waits, and one that has exited takes the task along.
     /// </summary>
-    public bool TryGive(Executor executor, ClusterTask task)
+    public bool TryAssign(Executor executor, ClusterTask task)
     {
         if (executor.IsClosed)
         {

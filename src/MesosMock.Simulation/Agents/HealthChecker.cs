@@ -25,7 +25,7 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
         && span > IntervalMin ? span : IntervalMin;
 
     /// <summary>The task fell sick or got well: the next check finds that out.</summary>
-    public void OnTurn(Simulator simulator)
+    public void OnHealthChanged(Simulator simulator)
     {
         if (!IsWaiting)
         {
@@ -36,7 +36,7 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
 
     public override void Fire(Simulator simulator)
     {
-        if (task.IsSick)
+        if (task.FailsHealthChecks)
         {
             Fail(simulator);
         }

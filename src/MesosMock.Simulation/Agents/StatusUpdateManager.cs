@@ -20,7 +20,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
             return;
         }
 
-        var status = DrainWords.Apply(task, report);
+        var status = DrainUpdates.Apply(task, report);
         task.LastReport = TaskTable.WithoutData(status);
         task.Agent.Counters?.Count(status, task);
         ReportAgain(task, status);
@@ -253,11 +253,11 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
 /// How a draining agent changes the updates of killed tasks, whatever caused the kill
 /// (src/slave/slave.cpp, Slave::statusUpdate).
 /// </summary>
-internal static class DrainWords
+internal static class DrainUpdates
 {
     public static TaskStatusInfo Apply(ClusterTask task, TaskStatusInfo status)
     {
-        if (task.Agent.DrainAtHand is not { } drain
+        if (task.Agent.DrainKnownToAgent is not { } drain
             || status.State is not (TaskState.Killing or TaskState.Killed))
         {
             return status;

@@ -18,7 +18,7 @@ internal sealed class TaskChecks(Simulator simulator)
 
         if (task.Info.HealthCheck is { } healthCheck)
         {
-            task.IsSick = task.Plan is { IsSick: true };
+            task.FailsHealthChecks = task.Plan is { FailsHealthChecks: true };
             Set(
                 task,
                 new HealthChecker(task, healthCheck, simulator.Now),
@@ -105,14 +105,14 @@ internal sealed class TaskChecks(Simulator simulator)
     /// Whether a task is sick: what its next health check finds, or what was reported last if it
     /// has none.
     /// </summary>
-    public static bool IsSick(ClusterTask task) =>
-        task.Info.HealthCheck is null ? task.Healthy is false : task.IsSick;
+    public static bool FailsHealthChecks(ClusterTask task) =>
+        task.Info.HealthCheck is null ? task.Healthy is false : task.FailsHealthChecks;
 
     /// <summary>
     /// A task falls sick or gets well. Its health check finds that out; without one it is reported
     /// at once.
     /// </summary>
-    public void TurnHealth(ClusterTask task, bool isHealthy)
+    public void SetHealth(ClusterTask task, bool isHealthy)
     {
         if (task.Info.HealthCheck is null)
         {
@@ -120,8 +120,8 @@ internal sealed class TaskChecks(Simulator simulator)
             return;
         }
 
-        task.IsSick = !isHealthy;
-        task.CheckTimers.OfType<HealthChecker>().FirstOrDefault()?.OnTurn(simulator);
+        task.FailsHealthChecks = !isHealthy;
+        task.CheckTimers.OfType<HealthChecker>().FirstOrDefault()?.OnHealthChanged(simulator);
     }
 
     private void Set(ClusterTask task, Timer timer, double seconds)

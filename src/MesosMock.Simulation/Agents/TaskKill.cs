@@ -61,7 +61,7 @@ internal static class KillGrace
         var grace = given is { } own ? AtLeastZero(own)
             : Containers.IsDockerTask(task) ? DefaultOfDocker
             : Default;
-        return isHeard && task.Agent.DrainAtHand?.MaxGracePeriod is { } cap && cap < grace
+        return isHeard && task.Agent.DrainKnownToAgent?.MaxGracePeriod is { } cap && cap < grace
             ? cap
             : grace;
     }

@@ -254,7 +254,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
     {
         if (status.Uuid is null)
         {
-            _losses.Vanish(task, status);
+            _losses.LoseAtMaster(task, status);
         }
         else if (!simulator.Containers.TryDestroy(task, status))
         {
@@ -324,7 +324,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
     private void Start(ClusterTask task)
     {
-        if (task.Executor is { } executor && !simulator.Executors.TryGive(executor, task))
+        if (task.Executor is { } executor && !simulator.Executors.TryAssign(executor, task))
         {
             return;
         }

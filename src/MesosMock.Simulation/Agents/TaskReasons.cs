@@ -13,7 +13,7 @@ internal sealed class TaskReasons(Simulator simulator)
     /// <summary>Whether the master itself reports a state for a reason.</summary>
     /// <param name="state">The state.</param>
     /// <param name="reason">The reason; null for the usual one.</param>
-    public static bool IsToldByMaster(TaskState state, TaskStatusReason? reason) => reason switch
+    public static bool IsReportedByMaster(TaskState state, TaskStatusReason? reason) => reason switch
     {
         TaskStatusReason.Reconciliation => state != TaskState.Dropped,
         TaskStatusReason.AgentDisconnected or TaskStatusReason.AgentRemoved
@@ -23,7 +23,7 @@ internal sealed class TaskReasons(Simulator simulator)
             or TaskStatusReason.MasterDisconnected or TaskStatusReason.TaskInvalid
             or TaskStatusReason.TaskGroupInvalid or TaskStatusReason.TaskUnauthorized
             or TaskStatusReason.TaskGroupUnauthorized or TaskStatusReason.TaskUnknown => true,
-        null => TaskStatusFactory.IsToldByMaster(state),
+        null => TaskStatusFactory.IsReportedByMaster(state),
         _ => false,
     };
 
@@ -42,9 +42,9 @@ internal sealed class TaskReasons(Simulator simulator)
 
     /// <summary>A state for a reason, as whoever gives this reason reports it.</summary>
     public TaskStatusInfo StatusOf(ClusterTask task, TaskState state, TaskStatusReason reason) =>
-        IsToldByMaster(state, reason) ? OfMaster(task, state, reason)
+        IsReportedByMaster(state, reason) ? OfMaster(task, state, reason)
         : IsLimit(reason) ? OfLimit(task, state, reason)
-        : WordsOfAgent(task, state, reason) is { } words
+        : MessageOfAgent(task, state, reason) is { } words
             ? Statuses.FromAgent(task, state, reason, words)
         : OfExecutor(task, state, reason);
 
@@ -123,13 +123,13 @@ internal sealed class TaskReasons(Simulator simulator)
         }
 
         var (message, resources) = ContainerLimits.Of(task, reason);
-        var status = ContainerLimits.AreOwn(task)
+        var status = ContainerLimits.HasOwnLimits(task)
             ? Statuses.Terminated(task, state, TaskStatusFactory.Killed)
             : Statuses.FromAgent(task, state, reason, message);
         return status with
         {
             Reason = reason,
-            Message = ContainerLimits.AreOwn(task) ? $"{status.Message}: {message}" : message,
+            Message = ContainerLimits.HasOwnLimits(task) ? $"{status.Message}: {message}" : message,
             Limitation = resources.IsEmpty ? null : new() { Resources = resources },
         };
     }
@@ -138,7 +138,7 @@ internal sealed class TaskReasons(Simulator simulator)
     /// The words of src/slave/slave.cpp; null for a reason that executors give. When an agent kills
     /// a Docker container, that is told, too (src/slave/containerizer/docker.cpp, ____destroy).
     /// </summary>
-    private string? WordsOfAgent(
+    private string? MessageOfAgent(
         ClusterTask task, TaskState state, TaskStatusReason reason) => reason switch
         {
             TaskStatusReason.ContainerLaunchFailed => LaunchFailed(task),

@@ -83,11 +83,11 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     }
 
     /// <summary>Removes an item.</summary>
-    /// <param name="seat">The item's slot in this list; valid for one removal.</param>
-    public void Remove(PageSlot seat)
+    /// <param name="slot">The item's slot in this list; valid for one removal.</param>
+    public void Remove(PageSlot slot)
     {
-        var page = (Page)seat.Page!; // a taken slot has a page
-        page.Remove(seat.Place);
+        var page = (Page)slot.Page!; // a taken slot has a page
+        page.Remove(slot.Place);
         Count--;
         if (page.Count == 0)
         {

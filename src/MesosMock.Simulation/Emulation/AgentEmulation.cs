@@ -40,26 +40,26 @@ internal sealed class AgentEmulation : Timer
     {
         var subject = (ulong)agent.Index;
         var rest = simulator.Random.Uniform("agent_failure", subject, _round);
-        if (Takes(ref rest, ratios.RatioAgentKilled))
+        if (IsDrawn(ref rest, ratios.RatioAgentKilled))
         {
             simulator.AgentOutages.Kill(agent, Span("agent_detected", ratios.DelayAgentDetected));
         }
-        else if (Takes(ref rest, ratios.RatioAgentPartitioned))
+        else if (IsDrawn(ref rest, ratios.RatioAgentPartitioned))
         {
             simulator.AgentOutages.Partition(
                 agent,
                 Span("agent_detected", ratios.DelayAgentDetected),
                 Span("agent_return", ratios.DelayAgentReturn));
         }
-        else if (Takes(ref rest, ratios.RatioAgentRestarted))
+        else if (IsDrawn(ref rest, ratios.RatioAgentRestarted))
         {
             simulator.AgentOutages.Restart(agent, Span("agent_return", ratios.DelayAgentReturn));
         }
-        else if (Takes(ref rest, ratios.RatioAgentNewId))
+        else if (IsDrawn(ref rest, ratios.RatioAgentNewId))
         {
             simulator.AgentOutages.LoseId(agent, Span("agent_return", ratios.DelayAgentReturn));
         }
-        else if (Takes(ref rest, ratios.RatioAgentGone))
+        else if (IsDrawn(ref rest, ratios.RatioAgentGone))
         {
             simulator.Agents.Losses.MarkGone(agent);
         }
@@ -69,7 +69,7 @@ internal sealed class AgentEmulation : Timer
     }
 
     /// <summary>One random draw decides among ratios that exclude each other.</summary>
-    private static bool Takes(ref double rest, double ratio)
+    private static bool IsDrawn(ref double rest, double ratio)
     {
         var takes = rest < ratio;
         rest -= ratio;

@@ -37,7 +37,7 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
     public void Subscribe()
     {
         simulator.InternalStreams.Open(StreamId, this);
-        simulator.Frameworks.SubscribeUnharmed(StreamId, new()
+        simulator.Frameworks.SubscribeWithoutFaults(StreamId, new()
         {
             Type = CallType.Subscribe,
             Subscribe = new() { FrameworkInfo = new() { User = "phantom", Name = name } },

@@ -12,7 +12,7 @@ internal sealed class EmulatedTaskLoss(Simulator simulator)
     /// Only the master sees the task disappear; its agent is not involved. If the master has marked
     /// the whole agent unreachable, it finds the task missing when the agent re-registers.
     /// </summary>
-    public void Vanish(ClusterTask task, TaskStatusInfo status)
+    public void LoseAtMaster(ClusterTask task, TaskStatusInfo status)
     {
         if (task.Place != TaskPlace.Tracked)
         {

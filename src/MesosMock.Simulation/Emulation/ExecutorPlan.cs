@@ -31,11 +31,11 @@ internal sealed record ExecutorPlan
 internal sealed class ExecutorRules
 {
     private readonly List<(Selector Match, ExecutorRuleOptions Rule)> _rules = [];
-    private readonly bool _areLabelsHeard;
+    private readonly bool _readsLabels;
 
     public ExecutorRules(ClusterOptions options)
     {
-        _areLabelsHeard = options.AllowTaskDirectives;
+        _readsLabels = options.AllowTaskDirectives;
         foreach (var rule in options.ExecutorRules)
         {
             Invariant.Holds(Selector.TryParse(rule.Match, out var selector, out _));
@@ -52,7 +52,7 @@ internal sealed class ExecutorRules
         var plan = _rules.Find(rule => rule.Match.Matches(first)).Rule is { } rule
             ? PlanOf(rule, executor, first)
             : new() { IdleTimeout = UsualIdleTimeout(executor, first) };
-        if (_areLabelsHeard)
+        if (_readsLabels)
         {
             plan = ExecutorDirectives.Read(executor, first, plan, simulator);
         }

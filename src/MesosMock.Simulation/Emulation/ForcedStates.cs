@@ -15,7 +15,7 @@ internal sealed class ForcedStates(Simulator simulator)
     /// <summary>Why a state cannot be forced; null if it can.</summary>
     public string? Refuse(ClusterTask task, TaskState state)
     {
-        if (task.Place != TaskPlace.Unreachable || IsToldOfTheLost(state) || IsOver(task))
+        if (task.Place != TaskPlace.Unreachable || IsReportedForLostTasks(state) || IsOver(task))
         {
             return null;
         }
@@ -45,15 +45,15 @@ internal sealed class ForcedStates(Simulator simulator)
         var status = message is null ? usual : usual with { Message = message };
         if (IsOver(task))
         {
-            TellOfTheDead(task, status);
+            ReportAfterEnd(task, status);
         }
         else if (status.Uuid is null)
         {
-            TellByMaster(task, status);
+            ReportByMaster(task, status);
         }
         else
         {
-            TellByAgent(task, status);
+            ReportByAgent(task, status);
         }
     }
 
@@ -76,11 +76,11 @@ internal sealed class ForcedStates(Simulator simulator)
     }
 
     /// <summary>Whether only the master reports a state, even of a task that it lost.</summary>
-    private static bool IsToldOfTheLost(TaskState state) => state is TaskState.Unknown
+    private static bool IsReportedForLostTasks(TaskState state) => state is TaskState.Unknown
         or TaskState.Unreachable or TaskState.Lost or TaskState.GoneByOperator;
 
     /// <summary>Nothing about the task changes, but its framework gets the status.</summary>
-    private void TellOfTheDead(ClusterTask task, TaskStatusInfo status)
+    private void ReportAfterEnd(ClusterTask task, TaskStatusInfo status)
     {
         if (status.Uuid is null)
         {
@@ -93,7 +93,7 @@ internal sealed class ForcedStates(Simulator simulator)
         }
     }
 
-    private void TellByMaster(ClusterTask task, TaskStatusInfo status)
+    private void ReportByMaster(ClusterTask task, TaskStatusInfo status)
     {
         if (status.State is TaskState.Unknown)
         {
@@ -103,7 +103,7 @@ internal sealed class ForcedStates(Simulator simulator)
 
         if (status.State is TaskState.Unreachable)
         {
-            Hide(task, status);
+            LoseAtMaster(task, status);
             return;
         }
 
@@ -131,7 +131,7 @@ internal sealed class ForcedStates(Simulator simulator)
     /// The master considers the task lost, but the agent still has it. It is recovered when the
     /// agent next re-registers.
     /// </summary>
-    private void Hide(ClusterTask task, TaskStatusInfo status)
+    private void LoseAtMaster(ClusterTask task, TaskStatusInfo status)
     {
         if (task.Place != TaskPlace.Tracked)
         {
@@ -146,7 +146,7 @@ internal sealed class ForcedStates(Simulator simulator)
         task.Agent.TasksLostByMaster.Add(task);
     }
 
-    private void TellByAgent(ClusterTask task, TaskStatusInfo status)
+    private void ReportByAgent(ClusterTask task, TaskStatusInfo status)
     {
         Revive(task);
         if (status.State.IsTerminal())

@@ -22,14 +22,14 @@ internal sealed class HealthFlap(ClusterTask task) : Timer
         var period = task.Plan?.HealthFlaps is [.., var last] ? last : null;
         if (task.Stage != TaskStage.Running
             || task.Kill is not null
-            || (period is null && !TaskChecks.IsSick(task)))
+            || (period is null && !TaskChecks.FailsHealthChecks(task)))
         {
             return;
         }
 
         // Without a health check nobody has said yet that the task is well.
         var isFirstNews = task.Info.HealthCheck is null && task.Healthy is null;
-        simulator.TaskChecks.TurnHealth(task, isFirstNews || TaskChecks.IsSick(task));
+        simulator.TaskChecks.SetHealth(task, isFirstNews || TaskChecks.FailsHealthChecks(task));
         if (period is not null)
         {
             Start(period, simulator);

@@ -43,12 +43,12 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
         }
     }
 
-    public override void Fire(Simulator machine)
+    public override void Fire(Simulator simulator)
     {
         _round++;
-        for (var index = 0; index < machine.AgentTable.Count; index++)
+        for (var index = 0; index < simulator.AgentTable.Count; index++)
         {
-            if (machine.AgentTable[index] is { IsOfferable: true } agent)
+            if (simulator.AgentTable[index] is { IsOfferable: true } agent)
             {
                 Lose(agent);
             }

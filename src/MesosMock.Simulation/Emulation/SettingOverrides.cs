@@ -17,7 +17,7 @@ internal sealed class SettingOverrides(Simulator simulator)
     public EmulationValues Lasting => _lasting;
 
     /// <summary>Settings that were permanently changed from their configured value.</summary>
-    public IEnumerable<EmulationSetting> SetForGood => EmulationSettings.All
+    public IEnumerable<EmulationSetting> PermanentlyChanged => EmulationSettings.All
         .Where(key => key.Read(_lasting) != key.Read(_configured));
 
     /// <summary>The temporary settings, and when they end.</summary>
@@ -30,7 +30,7 @@ internal sealed class SettingOverrides(Simulator simulator)
         changes.Aggregate(InForce, (ratios, change) => change.Key.Write(ratios, change.Value));
 
     /// <summary>Whether the settings stay valid once the temporary ones have ended.</summary>
-    public bool CanLast(IReadOnlyList<(EmulationSetting Key, RatioValue Value)> changes) => changes
+    public bool StaysValid(IReadOnlyList<(EmulationSetting Key, RatioValue Value)> changes) => changes
         .Aggregate(_lasting, (ratios, change) => change.Key.Write(ratios, change.Value)).IsValid;
 
     /// <summary>Changes settings; the changes must be valid.</summary>

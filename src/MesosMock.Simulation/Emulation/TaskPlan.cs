@@ -29,7 +29,7 @@ internal sealed record TaskPlan
     public TaskState KilledAs { get; init; } = TaskState.Killed;
 
     /// <summary>Whether its health checks fail from the start.</summary>
-    public bool IsSick { get; init; }
+    public bool FailsHealthChecks { get; init; }
 
     /// <summary>
     /// Periods after which its health toggles. The last one applies; those before it wait until it
@@ -66,11 +66,11 @@ internal sealed record TaskPlan
 internal sealed class TaskRules
 {
     private readonly List<(Selector Match, TaskPlan Plan)> _rules = [];
-    private readonly bool _areLabelsHeard;
+    private readonly bool _readsLabels;
 
     public TaskRules(ClusterOptions options)
     {
-        _areLabelsHeard = options.AllowTaskDirectives;
+        _readsLabels = options.AllowTaskDirectives;
         foreach (var rule in options.TaskRules)
         {
             Invariant.Holds(Selector.TryParse(rule.Match, out var selector, out _));
@@ -82,7 +82,7 @@ internal sealed class TaskRules
     public void Apply(ClusterTask task, Simulator simulator)
     {
         task.Plan = _rules.Find(rule => rule.Match.Matches(task)).Plan;
-        if (_areLabelsHeard)
+        if (_readsLabels)
         {
             task.Plan = TaskDirectives.Read(task, task.Plan, simulator);
         }
@@ -165,7 +165,7 @@ internal static class TaskDirectives
                 && Duration(value["flap:".Length..]) is { } period:
                 return plan with { HealthFlaps = [period] };
             case "health" when value == "sick":
-                return plan with { IsSick = true };
+                return plan with { FailsHealthChecks = true };
             case "end" when EnumNames<TaskState>.TryParse(value, out var state)
                 && (state.IsTerminal() || state == TaskState.Unreachable):
                 end = state;

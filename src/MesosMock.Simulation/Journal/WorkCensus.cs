@@ -28,7 +28,7 @@ internal sealed partial class WorkCensus
         foreach (var named in byName.Where(named => !TryAddPiece(named)))
         {
             var byId = named.GroupBy(task =>
-                new WorkKey(named.Key.Framework, StemOf(task.Id.Value), false));
+                new WorkKey(named.Key.Framework, WithoutCounter(task.Id.Value), false));
             foreach (var tasks in byId.Where(tasks => !TryAddPiece(tasks)))
             {
                 _nameless.AddRange(tasks);
@@ -47,13 +47,13 @@ internal sealed partial class WorkCensus
 
     /// <summary>An id without a last part that only counts: <c>web-2</c> of <c>web-2.17</c>.
     /// </summary>
-    public static string StemOf(string id) => Counter().Replace(id, "");
+    public static string WithoutCounter(string id) => Counter().Replace(id, "");
 
     /// <summary>The piece of work that a task is for; its name if that is not known.</summary>
     public static string PieceOf(ClusterTask task, KnownWork? known)
     {
         var name = new WorkKey(task.Framework.Info.Name, task.Info.Name, IsName: true);
-        var id = new WorkKey(name.Framework, StemOf(task.Id.Value), false);
+        var id = new WorkKey(name.Framework, WithoutCounter(task.Id.Value), false);
         return known?.Keys.GetValueOrDefault(id) == true ? id.Text : name.Text;
     }
 
@@ -115,7 +115,7 @@ internal sealed partial class WorkCensus
     {
         var isPiece = _keys[tasks.Key] = _known?.Keys.TryGetValue(tasks.Key, out var was) == true
             ? was
-            : !AreSideBySide(tasks);
+            : !RunConcurrently(tasks);
         if (isPiece)
         {
             _pieces.Add(new(tasks.Key, [.. tasks]));
@@ -125,7 +125,7 @@ internal sealed partial class WorkCensus
     }
 
     /// <summary>Whether one was launched although the one before it was known to be well.</summary>
-    private static bool AreSideBySide(IEnumerable<ClusterTask> tasks) =>
+    private static bool RunConcurrently(IEnumerable<ClusterTask> tasks) =>
         tasks.Zip(tasks.Skip(1)).Any(pair => pair is var (old, next)
             && !old.IsKillAsked
             && (old.OverAt is { } over ? over > next.LaunchedAt : !old.State.IsTerminal())
@@ -135,7 +135,7 @@ internal sealed partial class WorkCensus
     private static bool IsLost(IReadOnlyList<ClusterTask> tasks) =>
         !tasks.Any(IsLive) && tasks.Any(HasRun)
         && !IsSettled(tasks[^1])
-        && !tasks.Any(task => IsSettled(task) && LastHeardOf(task) >= LastHeardOf(tasks[^1]));
+        && !tasks.Any(task => IsSettled(task) && LastStatusTime(task) >= LastStatusTime(tasks[^1]));
 
     /// <summary>Whether it ended as meant. A framework that leaves takes its tasks along.</summary>
     private static bool IsSettled(ClusterTask task) =>
@@ -157,7 +157,7 @@ internal sealed partial class WorkCensus
 
     private static Instant EndOf(ClusterTask task) => task.OverAt ?? task.LaunchedAt;
 
-    private static double LastHeardOf(ClusterTask task) =>
+    private static double LastStatusTime(ClusterTask task) =>
         task.Statuses is [.., { Timestamp: { } time }] ? time : 0;
 
     // An id may also be nothing but a UUID.

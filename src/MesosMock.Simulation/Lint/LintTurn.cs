@@ -84,7 +84,7 @@ internal sealed class LintTurn(Linter linter)
         else if (command is Command.Knock { Call.Subscribe: { } subscribe }
             && reply.Content is ReplyContent.Spoilt)
         {
-            linter.OnTurnedAway(subscribe.FrameworkInfo, entry);
+            linter.OnSubscribeRefused(subscribe.FrameworkInfo, entry);
         }
 
         End();

@@ -115,7 +115,7 @@ public sealed class Linter
     }
 
     /// <summary>A SUBSCRIBE was answered with another status than 200, or not at all.</summary>
-    internal void OnTurnedAway(FrameworkInfo info, long entry) =>
+    internal void OnSubscribeRefused(FrameworkInfo info, long entry) =>
         NameOf(info)?.OnAttempt(new(info, Now, entry));
 
     /// <summary>A SUBSCRIBE arrives, and the master has not acted on it yet.</summary>
@@ -130,7 +130,7 @@ public sealed class Linter
         _streams[streamId] = new(streamId, new(info, Now, entry))
         {
             TakesOver = held is { IsConnected: true },
-            TakesOverTwin = held is { IsConnected: true, IsPhantom: true },
+            TakesOverInternalStream = held is { IsConnected: true, IsPhantom: true },
         };
     }
 
@@ -246,7 +246,7 @@ public sealed class Linter
             if (!_frameworks.TryGetValue(record.Id, out var framework))
             {
                 ForgetOldest();
-                framework = new(this, record, name) { IsForeign = attempt.Id is not null };
+                framework = new(this, record, name) { HasUnseenHistory = attempt.Id is not null };
                 _frameworks.Add(record.Id, framework);
             }
 

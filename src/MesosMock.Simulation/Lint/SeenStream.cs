@@ -14,7 +14,7 @@ internal sealed class SeenStream(string id, Attempt attempt)
     public bool TakesOver { get; init; }
 
     /// <summary>Whether that other stream was of a fault's twin.</summary>
-    public bool TakesOverTwin { get; init; }
+    public bool TakesOverInternalStream { get; init; }
 
     public TimeSpan SubscribedAt { get; set; }
 

@@ -15,7 +15,7 @@ internal sealed class WatchedFramework
     private readonly List<SeenStream> _streams = [];
 
     // Since when nothing keeps it from acting on events; may lie ahead.
-    private TimeSpan _clearSince;
+    private TimeSpan _unblockedSince;
 
     public WatchedFramework(Linter linter, Framework record, WatchedName caller)
     {
@@ -40,12 +40,12 @@ internal sealed class WatchedFramework
 
     public FindingTable Findings => _linter.Findings;
 
-    public TaskBook Tasks { get; }
+    public TaskHistory Tasks { get; }
 
-    public OfferBook Offers { get; }
+    public OfferHistory Offers { get; }
 
     /// <summary>Whether it has a past that the linter did not see.</summary>
-    public bool IsForeign { get; set; }
+    public bool HasUnseenHistory { get; set; }
 
     /// <summary>Its last streams, the newest last; never empty.</summary>
     public IReadOnlyList<SeenStream> Streams => _streams;
@@ -62,8 +62,8 @@ internal sealed class WatchedFramework
     /// How long it has had the chance to act on an event. Limits begin anew at each SUBSCRIBED, and
     /// after anything that kept events from it.
     /// </summary>
-    public TimeSpan Since(TimeSpan sent) => Stream is { IsBlocked: false } && Now > _clearSince
-        ? Now - (sent > _clearSince ? sent : _clearSince)
+    public TimeSpan Since(TimeSpan sent) => Stream is { IsBlocked: false } && Now > _unblockedSince
+        ? Now - (sent > _unblockedSince ? sent : _unblockedSince)
         : TimeSpan.Zero;
 
     /// <summary>Whether a call that arrives now was sent after an event had arrived.</summary>
@@ -71,7 +71,7 @@ internal sealed class WatchedFramework
 
     /// <param name="after">How long from now on the framework is still kept from working.</param>
     public void RestartLimits(TimeSpan after = default) =>
-        _clearSince = Now + after > _clearSince ? Now + after : _clearSince;
+        _unblockedSince = Now + after > _unblockedSince ? Now + after : _unblockedSince;
 
     public void OnSubscribed(SeenStream stream)
     {
@@ -143,7 +143,7 @@ internal sealed class WatchedFramework
         stream.RunningAtEnd = Record.TaskCounts.Tracked(TaskState.Running);
 
         // A twin of a fault acts in the framework's name.
-        IsForeign |= Record.IsPhantom;
+        HasUnseenHistory |= Record.IsPhantom;
         Array.ForEach(_rules, rule => rule.OnEnded(stream));
         Offers.VoidAll();
     }

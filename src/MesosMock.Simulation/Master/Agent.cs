@@ -159,7 +159,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// The drain that the agent's own process knows. It learns of it while it is connected; null
     /// before and once it is drained.
     /// </summary>
-    public Drain? DrainAtHand { get; set; }
+    public Drain? DrainKnownToAgent { get; set; }
 
     /// <summary>The announced maintenance of its machine; null if none.</summary>
     public Unavailability? Unavailability
@@ -270,12 +270,12 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     public string ProcessId => $"{WireNames.AgentProcess}@{Ip}:{Port}";
 
     public void Track(ClusterTask task) =>
-        task.AgentSeat = (_tracked ??= new(static one => one.View)).Add(task);
+        task.AgentSlot = (_tracked ??= new(static one => one.View)).Add(task);
 
     public void Untrack(ClusterTask task)
     {
-        _tracked!.Remove(task.AgentSeat); // it was tracked
-        task.AgentSeat = default;
+        _tracked!.Remove(task.AgentSlot); // it was tracked
+        task.AgentSlot = default;
     }
 
     /// <inheritdoc/>

@@ -184,7 +184,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         }
 
         agent.Drain = drain with { IsComplete = true };
-        agent.DrainAtHand = null;
+        agent.DrainKnownToAgent = null;
         simulator.Note(agent, "is drained");
         if (drain.MarkGone)
         {
@@ -421,7 +421,7 @@ internal sealed class AgentRegistration(Simulator simulator)
     {
         if (agent is { Drain.IsComplete: false, IsReachable: true })
         {
-            agent.DrainAtHand = agent.Drain;
+            agent.DrainKnownToAgent = agent.Drain;
             KillAll(agent);
         }
 
@@ -449,7 +449,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         if (isActive)
         {
             agent.Drain = null;
-            agent.DrainAtHand = null;
+            agent.DrainKnownToAgent = null;
             simulator.Allocator.Reconsider(agent);
         }
         else

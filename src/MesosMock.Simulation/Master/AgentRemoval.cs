@@ -135,7 +135,7 @@ internal sealed class AgentRemoval(Simulator simulator)
                 agent, OperationState.GoneByOperator, TaskStatusFactory.AgentMarkedGone);
             foreach (var task in TrackedTasks(agent))
             {
-                LoseToOperator(task, TaskPlace.Unreachable);
+                ReportLostToOperators(task, TaskPlace.Unreachable);
             }
 
             Close(agent);
@@ -146,7 +146,7 @@ internal sealed class AgentRemoval(Simulator simulator)
             foreach (var task in UnreachableTasks(agent))
             {
                 TaskTable.Forget(task);
-                LoseToOperator(task, TaskPlace.Completed);
+                ReportLostToOperators(task, TaskPlace.Completed);
             }
         }
 
@@ -196,7 +196,7 @@ internal sealed class AgentRemoval(Simulator simulator)
         simulator.Executors.OnTaskEnded(task);
     }
 
-    private void LoseToOperator(ClusterTask task, TaskPlace placeOfLost)
+    private void ReportLostToOperators(ClusterTask task, TaskPlace placeOfLost)
     {
         var isAware = task.Framework.Has(Capabilities.PartitionAware);
         var status = simulator.Statuses.MarkedGone(
@@ -255,7 +255,7 @@ internal sealed class AgentRemoval(Simulator simulator)
         agent.TasksLostByMaster.Clear();
         simulator.Operations.DropAll(agent.Operations);
         agent.Drain = null;
-        agent.DrainAtHand = null;
+        agent.DrainKnownToAgent = null;
         agent.IsDeactivated = false;
     }
 }

@@ -43,7 +43,7 @@ internal sealed class ClusterTask
     public PageSlot PageSlot { get; set; }
 
     /// <summary>Its slot in its agent's list of tracked tasks; none if it is not tracked.</summary>
-    public PageSlot AgentSeat { get; set; }
+    public PageSlot AgentSlot { get; set; }
 
     public TaskPlace Place
     {
@@ -175,7 +175,7 @@ internal sealed class ClusterTask
     public IReadOnlyList<Timer> CheckTimers { get; set; } = [];
 
     /// <summary>Whether its health checks fail.</summary>
-    public bool IsSick { get; set; }
+    public bool FailsHealthChecks { get; set; }
 
     /// <summary>The result of its last health check; null before the first.</summary>
     public bool? Healthy { get; set; }
@@ -195,7 +195,7 @@ internal sealed class ClusterTask
         {
             _view = null;
             PageSlot.Touch();
-            AgentSeat.Touch();
+            AgentSlot.Touch();
         }
 
         Agent.Changed();

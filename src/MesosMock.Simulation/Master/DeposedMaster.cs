@@ -18,7 +18,7 @@ internal sealed class DeposedMaster
     public DeposedMaster(Simulator simulator)
     {
         (_simulator, _info, _ids) = (simulator, simulator.Master.Info, simulator.Ids);
-        Shown = simulator.Shown;
+        Snapshot = simulator.Snapshot;
         foreach (var framework in simulator.FrameworkTable.Known.ToArray())
         {
             if (framework.StreamId is { } stream && !simulator.InternalStreams.Contains(stream))
@@ -31,7 +31,7 @@ internal sealed class DeposedMaster
     }
 
     /// <summary>What its readers see: the cluster when it was deposed.</summary>
-    public ReplyContent.Older Shown { get; }
+    public ReplyContent.Older Snapshot { get; }
 
     public CallReply Handle(Call call, string? streamId)
     {

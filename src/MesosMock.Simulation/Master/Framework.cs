@@ -71,13 +71,13 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
     /// <summary>
     /// Ends the time in which it gets no offers; null while it gets them as usual.
     /// </summary>
-    public Timer? Starvation
+    public Timer? OfferPause
     {
         get;
         set => Set(ref field, value);
     }
 
-    public bool IsStarved => Starvation is not null;
+    public bool IsStarved => OfferPause is not null;
 
     /// <summary>Whether it has left by its own TEARDOWN call.</summary>
     public bool HasLeft { get; set; }

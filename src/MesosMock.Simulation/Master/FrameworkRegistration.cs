@@ -14,11 +14,11 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     {
         if (!FaultInjector.Intercepts(simulator.Faults.Streams, streamId, call))
         {
-            SubscribeUnharmed(streamId, call);
+            SubscribeWithoutFaults(streamId, call);
         }
     }
 
-    public void SubscribeUnharmed(string streamId, Call call)
+    public void SubscribeWithoutFaults(string streamId, Call call)
     {
         if (simulator.Masters.IsRecovering)
         {

@@ -8,7 +8,7 @@ internal sealed class FrameworkTable(int completedMax)
 {
     private readonly LinkedDictionary<FrameworkId, Framework> _known = new();
     private readonly Dictionary<string, Framework> _byStream = [];
-    private readonly Dictionary<FrameworkId, Framework> _unheard = [];
+    private readonly Dictionary<FrameworkId, Framework> _unrecovered = [];
     private readonly Queue<Framework> _completed = new();
     private readonly HashSet<FrameworkId> _completedIds = [];
 
@@ -18,7 +18,7 @@ internal sealed class FrameworkTable(int completedMax)
     /// Frameworks of an earlier master that this one has not heard of. Agents that are away run
     /// them.
     /// </summary>
-    public IReadOnlyCollection<Framework> Unheard => _unheard.Values;
+    public IReadOnlyCollection<Framework> Unrecovered => _unrecovered.Values;
 
     /// <summary>The last removed frameworks, oldest first.</summary>
     public IReadOnlyCollection<Framework> Completed => _completed;
@@ -57,20 +57,20 @@ internal sealed class FrameworkTable(int completedMax)
     {
         Bind(framework, null);
         _known.Remove(framework.Id);
-        _unheard.Remove(framework.Id);
+        _unrecovered.Remove(framework.Id);
     }
 
     /// <summary>Forgets a framework until a new master hears of it.</summary>
     public void Await(Framework framework)
     {
         Forget(framework);
-        _unheard.Add(framework.Id, framework);
+        _unrecovered.Add(framework.Id, framework);
     }
 
     /// <summary>The master hears of a framework; returns it if it had not before.</summary>
     public Framework? Recover(FrameworkId id)
     {
-        if (_unheard.Remove(id, out var framework))
+        if (_unrecovered.Remove(id, out var framework))
         {
             _known.Add(id, framework);
         }

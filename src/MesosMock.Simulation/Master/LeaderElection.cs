@@ -111,10 +111,10 @@ internal sealed class LeaderElection(Simulator simulator)
     }
 
     /// <summary>What readers see at a master that does not lead.</summary>
-    public ReplyContent.Older ShownBy(int number)
+    public ReplyContent.Older StateOf(int number)
     {
         var master = Group.All[number - 1];
-        return master.Deposed?.Shown
+        return master.Deposed?.Snapshot
             ?? new(new(simulator), MetricsSnapshot.OfFollower(simulator, master.StartedAt));
     }
 
@@ -164,7 +164,7 @@ internal sealed class LeaderElection(Simulator simulator)
         simulator.Maintenance.ForgetFormerMachines();
         simulator.FrameworkTable.ForgetCompleted();
         foreach (var framework in simulator.FrameworkTable.Known
-            .Concat(simulator.FrameworkTable.Unheard).ToArray())
+            .Concat(simulator.FrameworkTable.Unrecovered).ToArray())
         {
             simulator.Frameworks.ForgetRecord(framework, isRun: run.Contains(framework));
         }

@@ -10,7 +10,7 @@ internal sealed class MasterGroup
 {
     private readonly Simulator _simulator;
     private readonly MasterProcess[] _all;
-    private readonly List<MasterProcess> _line;
+    private readonly List<MasterProcess> _succession;
 
     // The leader that failed, while the next one is not elected yet.
     private MasterProcess? _failed;
@@ -22,17 +22,17 @@ internal sealed class MasterGroup
         _simulator = simulator;
         int[] ports = [simulator.Options.Port, .. simulator.Options.FollowerPorts];
         _all = [.. ports.Select((port, index) => new MasterProcess(index + 1, port, simulator))];
-        _line = [.. _all];
+        _succession = [.. _all];
         _electedAt = simulator.Now;
     }
 
     public IReadOnlyList<MasterProcess> All => _all;
 
     /// <summary>The master that leads, or will when the election is over.</summary>
-    public MasterProcess Leader => _line[0];
+    public MasterProcess Leader => _succession[0];
 
     /// <summary>The followers that can be elected, the next one first.</summary>
-    public IEnumerable<MasterProcess> Candidates => _line.Skip(1).Where(one => !one.IsLost);
+    public IEnumerable<MasterProcess> Candidates => _succession.Skip(1).Where(one => !one.IsLost);
 
     /// <summary>How many faults keep all masters from knowing a leader.</summary>
     public int OutagesOfElection { get; set; }
@@ -47,11 +47,11 @@ internal sealed class MasterGroup
             ?? Candidates.FirstOrDefault()
             ?? _all.FirstOrDefault(one => one is { IsDown: true, IsLost: false })
             ?? old;
-        _line.Remove(old);
+        _succession.Remove(old);
         old.IsDown = true;
         Restart(next);
-        _line.Remove(next);
-        _line.Insert(0, next);
+        _succession.Remove(next);
+        _succession.Insert(0, next);
         (_failed, _isFailureUnnoticed) = (next == old ? null : old, isUnnoticed);
         _electedAt = _simulator.Now;
     }
@@ -81,7 +81,7 @@ internal sealed class MasterGroup
         }
 
         master.Start();
-        _line.Add(master);
+        _succession.Add(master);
         if (_all.Length > 1)
         {
             master.Note("starts again");
@@ -108,7 +108,7 @@ internal sealed class MasterGroup
         };
 
         // A dead leader keeps its place until its session with ZooKeeper has expired.
-        var line = _failed is null ? _line : [_failed, .. _line];
+        var line = _failed is null ? _succession : [_failed, .. _succession];
         var place = line.IndexOf(master);
         return new(master.Number, master.Info, state, leader?.Number, place < 0 ? null : place);
     }

@@ -19,12 +19,12 @@ internal sealed class Reconciliation(Simulator simulator)
             return;
         }
 
-        if (MayYetBeHeardOf(agentId))
+        if (MayStillReregister(agentId))
         {
             return;
         }
 
-        var (state, text, unreachableSince) = Judge(framework, taskId, agentId);
+        var (state, text, unreachableSince) = FindState(framework, taskId, agentId);
         var status = simulator.Statuses.Reconciled(
             taskId, agentId, framework.StateFor(state), text);
         simulator.SendUpdate(framework, unreachableSince is { } since
@@ -46,7 +46,7 @@ internal sealed class Reconciliation(Simulator simulator)
     /// Whether the task may be on a recovered agent that has not re-registered yet: then its state
     /// is unknown, and there is no answer.
     /// </summary>
-    private bool MayYetBeHeardOf(AgentId? agentId) => agentId is null
+    private bool MayStillReregister(AgentId? agentId) => agentId is null
         ? simulator.Masters.IsAwaitingAgents
         : simulator.AgentTable.TryFind(agentId, out var agent)
             && agent.Status == AgentStatus.Awaited;
@@ -65,7 +65,7 @@ internal sealed class Reconciliation(Simulator simulator)
         simulator.SendUpdate(framework, TaskTable.WithExecutor(task, status));
     }
 
-    private (TaskState State, string Text, Instant? UnreachableSince) Judge(
+    private (TaskState State, string Text, Instant? UnreachableSince) FindState(
         Framework framework, TaskId taskId, AgentId? agentId)
     {
         if (!simulator.AgentTable.TryFind(agentId, out var agent))

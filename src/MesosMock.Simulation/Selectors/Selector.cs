@@ -44,7 +44,7 @@ public sealed class Selector
     /// <summary>
     /// Whether it selects existing tasks, by id or state, and hardly any later ones.
     /// </summary>
-    internal bool IsForThose => Kind == TargetKind.Task
+    internal bool SelectsExistingTasks => Kind == TargetKind.Task
         && (IsExact || Fields.Any(one => one.Field is TargetField.Id or TargetField.State));
 
     internal ImmutableArray<Glob> Names { get; }

@@ -85,7 +85,7 @@ internal sealed class RecoveryCheck
 
     /// <summary>Why the framework is not steady now; null if it is.</summary>
     /// <param name="takesCensus">Whether to compare pieces of work, and not only numbers.</param>
-    public Trouble? Look(bool takesCensus)
+    public Trouble? CheckSteadiness(bool takesCensus)
     {
         if (_simulator.FrameworkTable.Known.Find(Id) is not { IsConnected: true } framework)
         {
@@ -100,7 +100,7 @@ internal sealed class RecoveryCheck
         var trouble = ExamineServices(framework, takesCensus)
             ?? (takesCensus ? ExamineJobs(framework) : null)
             ?? ExamineCalls(framework);
-        _hasWorkLeft = Level > 0 || trouble is { IsPassing: false };
+        _hasWorkLeft = Level > 0 || trouble is { IsTransient: false };
         return framework.IsStarved && trouble is not null
             ? trouble with { IsForced = true }
             : trouble;
@@ -113,7 +113,7 @@ internal sealed class RecoveryCheck
     private static Trouble Busy(ClusterTask task) =>
         new($"{ShortId.Words(task.Id.Value)} still {EnumNames<TaskState>.ShortName(task.State)}")
         {
-            IsPassing = true,
+            IsTransient = true,
         };
 
     private static Trouble Missing(int count, IReadOnlyList<string> names) =>
@@ -123,7 +123,7 @@ internal sealed class RecoveryCheck
     {
         if (_simulator.Masters.IsRecovering)
         {
-            return new("still no leading master") { IsPassing = true, IsForced = true };
+            return new("still no leading master") { IsTransient = true, IsForced = true };
         }
 
         if (!_needsNewId
@@ -242,7 +242,7 @@ internal sealed record Trouble(string Text, string Names = "")
     public bool IsFinal { get; init; }
 
     /// <summary>Whether it usually ends without the framework doing anything more.</summary>
-    public bool IsPassing { get; init; }
+    public bool IsTransient { get; init; }
 
     /// <summary>Whether several tasks run for one piece of work.</summary>
     public bool IsCopy { get; init; }

@@ -23,7 +23,7 @@ internal sealed class StoryDraft(ActionStory head)
     private Instant? _firstRecovery;
     private Instant? _recovery;
     private bool _isRecoveryFirm;
-    private bool _isLeft;
+    private bool _isLeftToLaterStories;
     private string _running = "";
     private Finding? _worst;
     private Lapse? _lapse;
@@ -40,7 +40,7 @@ internal sealed class StoryDraft(ActionStory head)
     public Func<string?> FindDelay { get; init; } = () => null;
 
     /// <summary>Says what is still planned to happen after a recovery, or returns null.</summary>
-    public Func<string?> FindSequel { get; init; } = () => null;
+    public Func<string?> FindPlannedEffect { get; init; } = () => null;
 
     /// <summary>Whether it has set a ratio or armed a fault that has not hit anything.</summary>
     public Func<bool> IsUnused { get; init; } = () => false;
@@ -70,11 +70,11 @@ internal sealed class StoryDraft(ActionStory head)
     public void Follow(Instant now)
     {
         (IsFollowed, LastEffect, LastEntry) = (true, now, long.MaxValue);
-        (_isLeft, _view) = (false, null);
+        (_isLeftToLaterStories, _view) = (false, null);
     }
 
     /// <summary>Too many actions have overlapped it to follow it to its end.</summary>
-    public void LeaveToLaterStories() => _isLeft = true;
+    public void LeaveToLaterStories() => _isLeftToLaterStories = true;
 
     public void StopFollowing(long lastEntry)
     {
@@ -108,8 +108,8 @@ internal sealed class StoryDraft(ActionStory head)
 
     /// <summary>Whether a new task may replace one that the story has named.</summary>
     public bool MayBeReplacedBy(ClusterTask task) => _states.Count > 0
-        && _states.Keys.Take(ReplacedMax).Select(WorkCensus.StemOf)
-            .Contains(WorkCensus.StemOf(task.Id.Value));
+        && _states.Keys.Take(ReplacedMax).Select(WorkCensus.WithoutCounter)
+            .Contains(WorkCensus.WithoutCounter(task.Id.Value));
 
     /// <summary>Remembers the state of a task; false if that is the one it had.</summary>
     public bool TryChange(string task, string? state)
@@ -168,7 +168,7 @@ internal sealed class StoryDraft(ActionStory head)
     /// <param name="now">The time.</param>
     public ActionStory View(string? owed, Instant now)
     {
-        var delay = _recovery is null ? FindDelay() : FindSequel();
+        var delay = _recovery is null ? FindDelay() : FindPlannedEffect();
         if (_view is { } known && (known.Owed, known.Delay) == (owed, delay) && !IsFollowed)
         {
             return known.Story;
@@ -224,7 +224,7 @@ internal sealed class StoryDraft(ActionStory head)
 
     private (StoryOutcome Outcome, string End) ConcludeFromTasks(string? delay, Instant now)
     {
-        if (_isLeft && Trouble is { IsFinal: false })
+        if (_isLeftToLaterStories && Trouble is { IsFinal: false })
         {
             return (StoryOutcome.Open, "not followed to its end; the later stories tell it");
         }
@@ -236,7 +236,7 @@ internal sealed class StoryDraft(ActionStory head)
                 : $" after {SpanText.Rough(span)}{(IsFollowed ? "" : ", at the last look")}";
             return (
                 !IsFollowed || trouble.IsFinal ? StoryOutcome.Failed
-                    : trouble.IsPassing || span < UsualDelay ? StoryOutcome.Recovering
+                    : trouble.IsTransient || span < UsualDelay ? StoryOutcome.Recovering
                     : StoryOutcome.Disturbed,
                 $"{trouble.Text}{time}{(trouble.Names.Length > 0 ? ": " : "")}{trouble.Names}");
         }

@@ -25,7 +25,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
 
     // A framework that has not recovered by then is taken as it is.
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan RecoveryTimeMax = TimeSpan.FromMinutes(10);
 
     private readonly List<StoryDraft> _stories = [];
     private readonly List<StoryDraft> _followed = [];
@@ -40,11 +40,11 @@ internal sealed class StoryRecorder(Simulator simulator)
     // The entries of the action that runs now; its story begins when it has succeeded.
     private List<JournalEntry>? _ofAction;
     private int _lastRule;
-    private bool _wereAgentsWell;
+    private bool _wereAgentsReachable;
 
     private bool _hasChanged;
     private Instant _changedAt;
-    private Instant _lookedAt;
+    private Instant _checkedAt;
     private TimeSpan _pause;
 
     /// <summary>Whether it needs the entries of the journal.</summary>
@@ -63,7 +63,7 @@ internal sealed class StoryRecorder(Simulator simulator)
             // While time stands still, no pause between two looks ever ends.
             if (_followed.Count > 0 && _hasChanged && simulator.Clock.IsPaused)
             {
-                Look();
+                CheckSteadiness();
             }
 
             var now = simulator.Now;
@@ -85,7 +85,7 @@ internal sealed class StoryRecorder(Simulator simulator)
 
         if (_followed.Count > 0)
         {
-            Look();
+            CheckSteadiness();
         }
 
         if (!_followed.Exists(story => story.Trouble is not null))
@@ -94,7 +94,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         }
 
         _ofAction = [];
-        _wereAgentsWell = simulator.AgentTable.All.All(one => one.IsReachable || !one.IsPresent);
+        _wereAgentsReachable = simulator.AgentTable.All.All(one => one.IsReachable || !one.IsPresent);
         _lastRule = simulator.Faults.Rules is [.., var last] ? last.Number : 0;
     }
 
@@ -114,7 +114,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         var earlier = _followed.Find(one => one.Trouble is not null)?.Trouble;
         story.ForbidsCopies = earlier is null && Lapses.ForbidsCopies(action.Action.Info, rules)
             && simulator.FrameworkTable.Known.All(one => one.UnreachableTasks.Count == 0)
-            && _wereAgentsWell;
+            && _wereAgentsReachable;
         Add(story);
         Array.ForEach(rules, rule => _rules[rule.Number] = story);
         Remember(result.Sequence, story);
@@ -131,7 +131,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         }
 
         entries.ForEach(entry => Observe(entry));
-        Look();
+        CheckSteadiness();
     }
 
     public void Observe(in JournalEntry entry)
@@ -156,7 +156,7 @@ internal sealed class StoryRecorder(Simulator simulator)
             Remember(entry.Sequence, cause);
         }
 
-        if ((cause is not null || MayBeNews(entry)) && StepOf(entry) is { } text)
+        if ((cause is not null || MayBeRelevant(entry)) && StepOf(entry) is { } text)
         {
             Tell(entry, text, cause);
         }
@@ -188,16 +188,16 @@ internal sealed class StoryRecorder(Simulator simulator)
             return;
         }
 
-        TellLaunches();
+        RecordLaunches();
         var wait = _hasChanged ? _pause : PauseMax;
-        if (simulator.Now - _lookedAt < wait * Speed)
+        if (simulator.Now - _checkedAt < wait * Speed)
         {
             return;
         }
 
         if (_followed.Count > 0)
         {
-            Look();
+            CheckSteadiness();
         }
         else if (_hasChanged)
         {
@@ -317,7 +317,7 @@ internal sealed class StoryRecorder(Simulator simulator)
 
     private StoryDraft? FindByRatio(Func<EmulationSetting, bool> isMeant) => _stories.FindLast(
         story => story.Ratios.Count > 0
-            && story.Ratios.Any(one => isMeant(one.Key) && StoryStart.Stands(one, simulator)));
+            && story.Ratios.Any(one => isMeant(one.Key) && StoryStart.IsInEffect(one, simulator)));
 
     /// <summary>The action that caused an entry, else the newest that was followed then.</summary>
     private StoryDraft? FindByEntry(long entry) => FindCauseOf(entry)
@@ -325,12 +325,12 @@ internal sealed class StoryRecorder(Simulator simulator)
 
     /// <summary>Rules out the usual life of tasks early, since that is most of the journal.
     /// </summary>
-    private bool MayBeNews(in JournalEntry entry)
+    private bool MayBeRelevant(in JournalEntry entry)
     {
         foreach (var story in _followed)
         {
             if (entry is not { Kind: JournalKind.Event, Task: { } task }
-                || IsNews(entry, story.Knows(task)))
+                || IsRelevant(entry, story.Knows(task)))
             {
                 return true;
             }
@@ -369,7 +369,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         {
             var isNews = task is null
                 ? text.Kind != StoryStepKind.Cluster && entry.Type != "RESCIND"
-                : IsNews(entry, story.Knows(task)) && story.TryChange(task, entry.State);
+                : IsRelevant(entry, story.Knows(task)) && story.TryChange(task, entry.State);
             if (isNews)
             {
                 story.Add(entry.Time, text, isCaused: false);
@@ -382,7 +382,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     }
 
     /// <summary>Whether an update without a known cause is more than a task's usual life.</summary>
-    private static bool IsNews(in JournalEntry update, bool isKnown) => update.State switch
+    private static bool IsRelevant(in JournalEntry update, bool isKnown) => update.State switch
     {
         "TASK_STAGING" or "TASK_STARTING" or "TASK_KILLING" => false,
         "TASK_RUNNING" or "TASK_KILLED" or "TASK_FINISHED" => isKnown,
@@ -390,7 +390,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     };
 
     /// <summary>Only now is it known how long the tasks of this turn will run.</summary>
-    private void TellLaunches()
+    private void RecordLaunches()
     {
         foreach (var task in _launches)
         {
@@ -420,7 +420,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     {
         _checks.Clear();
         AddChecks(takesCensus);
-        ScheduleNextLook(CountTasks());
+        ScheduleNextCheck(CountTasks());
     }
 
     private void AddChecks(bool takesCensus)
@@ -435,14 +435,14 @@ internal sealed class StoryRecorder(Simulator simulator)
         }
     }
 
-    private void ScheduleNextLook(int tasks)
+    private void ScheduleNextCheck(int tasks)
     {
         _pause = PausePerTask * tasks < PauseMax ? PausePerTask * tasks : PauseMax;
-        (_hasChanged, _lookedAt) = (false, simulator.Now);
+        (_hasChanged, _checkedAt) = (false, simulator.Now);
     }
 
     /// <summary>Tells the followed stories whether the frameworks are steady.</summary>
-    private void Look()
+    private void CheckSteadiness()
     {
         var tasks = CountTasks();
         var takesCensus = AllowsCensus(tasks);
@@ -453,9 +453,9 @@ internal sealed class StoryRecorder(Simulator simulator)
         }
 
         AddChecks(takesCensus: false);
-        var trouble = _checks.Values.Select(check => check.Look(takesCensus))
+        var trouble = _checks.Values.Select(check => check.CheckSteadiness(takesCensus))
             .FirstOrDefault(one => one is not null);
-        if (trouble is { IsForced: false } && IsHeldUp())
+        if (trouble is { IsForced: false } && IsRecoveryBlocked())
         {
             trouble = trouble with { IsForced = true };
         }
@@ -473,13 +473,13 @@ internal sealed class StoryRecorder(Simulator simulator)
             }
         }
 
-        var limit = trouble is { IsFinal: false } ? Patience : Steadiness.CalmTime;
+        var limit = trouble is { IsFinal: false } ? RecoveryTimeMax : Steadiness.CalmTime;
         foreach (var story in _followed.FindAll(story => now - story.CalmSince >= limit * Speed))
         {
             StopFollowing(story);
         }
 
-        ScheduleNextLook(tasks);
+        ScheduleNextCheck(tasks);
         if (_followed.Count == 0)
         {
             Learn(takesCensus: false);
@@ -487,7 +487,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     }
 
     /// <summary>Whether the cluster itself may keep every framework from recovering.</summary>
-    private bool IsHeldUp() => simulator.Masters.IsRecovering || !simulator.Faults.Shapes.IsEmpty
+    private bool IsRecoveryBlocked() => simulator.Masters.IsRecovering || !simulator.Faults.Shapes.IsEmpty
         || simulator.Faults.Rules.Any(rule => rule is { State: FaultState.Armed, Fired: > 0 })
         || !simulator.AgentTable.All.Any(
             agent => agent is { IsReachable: true, IsDeactivated: false, IsWithheld: false });

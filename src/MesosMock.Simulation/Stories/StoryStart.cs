@@ -41,7 +41,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         {
             Ratios = ratios,
             FindDelay = () => FindDelay(rules, first, ratios, cluster),
-            FindSequel = () => first is { IsPartitioned: true } && isPartition
+            FindPlannedEffect = () => first is { IsPartitioned: true } && isPartition
                 ? $"{SelectorMatcher.ShortIdOf(first)} has yet to return"
                 : null,
             IsUnused = () => rules.Count > 0 && rules.All(rule => rule.Fired == 0),
@@ -49,7 +49,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     }
 
     /// <summary>Whether a ratio still has the value that an action gave it.</summary>
-    public static bool Stands(
+    public static bool IsInEffect(
         (EmulationSetting Key, RatioValue Value) ratio, Simulator simulator) =>
         ratio.Key.Read(simulator.SettingOverrides.InForce) == ratio.Value;
 
@@ -62,7 +62,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             ? $"fault {rule.Number} has not fired yet"
         : agent is { Trouble.Detection.IsWaiting: true, IsPartitioned: true }
             ? "the master has not noticed it yet"
-        : ratios.Any(ratio => Stands(ratio, simulator)) ? "nothing was hit yet"
+        : ratios.Any(ratio => IsInEffect(ratio, simulator)) ? "nothing was hit yet"
         : null;
 
     private (EmulationSetting Key, RatioValue Value)[] FindRatios() => action.Action is SetRatios

@@ -23,7 +23,7 @@ public sealed class AgentProcessView
         LoggingLevel = simulator.LoggingLevel.Current;
         StartedAt = agent.Counters?.StartedAt ?? agent.RegisteredAt;
         IsConnected = agent.IsReachable;
-        Drain = agent.DrainAtHand;
+        Drain = agent.DrainKnownToAgent;
         Updates = agent.Counters?.Updates ?? 0;
         ExecutorsEnded = agent.Counters?.ExecutorsEnded ?? 0;
         ExecutorsPreempted = agent.Counters?.ExecutorsPreempted ?? 0;

@@ -29,7 +29,7 @@ public sealed partial class FrameworkView : HolderView
         Tasks = framework.Tasks.Views;
         LivingTasks = framework.TaskCounts.Living;
         RunningTasks = framework.TaskCounts.Tracked(TaskState.Running);
-        OfferedAgainAt = framework.Starvation is { IsWaiting: true } end ? end.Due : null;
+        OfferedAgainAt = framework.OfferPause is { IsWaiting: true } end ? end.Due : null;
         UnreachableTasks = framework.UnreachableTasks.Views;
         CompletedTasks = framework.CompletedTasks.Views;
         Executors = ViewList<ExecutorView>.Of(

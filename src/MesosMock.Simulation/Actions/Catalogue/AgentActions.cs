@@ -340,7 +340,7 @@ internal sealed class AgentAction(ActionInfo info)
         simulator.Allocator.Reconsider(agent);
     }
 
-    protected override bool AreFew(IReadOnlyList<Agent> targets) =>
+    protected override bool CanForecast(IReadOnlyList<Agent> targets) =>
         targets.Sum(agent => (long)agent.Tasks.Count) <= TaskFates.TasksMax;
 
     private static string? ForecastPartition(IReadOnlyList<Agent> agents, ActionContext context)

@@ -202,7 +202,7 @@ internal static class ClusterActions
         return ActionOutcome.Done($"the journal is recorded in {name}") with
         {
             UndoAction = "record stop",
-            Stands = () => simulator.JournalRecord == name,
+            IsInEffect = () => simulator.JournalRecord == name,
         };
     }
 
@@ -231,7 +231,7 @@ internal static class ClusterActions
         return ActionOutcome.Done($"{runs} at {Text(speed)}x; was {Text(clock.Speed)}x") with
         {
             UndoAction = $"time speed {Text(clock.Speed)}",
-            Stands = () => context.Simulator.Clock.Speed.Equals(speed),
+            IsInEffect = () => context.Simulator.Clock.Speed.Equals(speed),
         };
     }
 

@@ -303,7 +303,7 @@ internal sealed class FaultShortcut(
         aim = "";
         var definition = FaultCatalogue.Find(IdOf(context))!; // every action here has a fault
         if (info.Targets != TargetKind.Task
-            || context.Line.Selectors.Any(selector => !selector.IsForThose)
+            || context.Line.Selectors.Any(selector => !selector.SelectsExistingTasks)
             || context.Find(TargetKind.Task, out IReadOnlyList<ClusterTask> found) is not null
             || found.Any(task => task.Stage == TaskStage.Ended || definition.CanStillAffect(task)))
         {

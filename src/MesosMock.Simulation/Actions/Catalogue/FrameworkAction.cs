@@ -61,7 +61,7 @@ internal sealed class FrameworkAction(ActionInfo info)
                 : $"offered nothing new for {context.Arguments.Words(For)}",
             Act = (framework, context) =>
             {
-                var end = framework.Starvation = new StarvationEnd(framework);
+                var end = framework.OfferPause = new StarvationEnd(framework);
                 if (context.Arguments.OptionalDuration(For) is { } span)
                 {
                     context.Simulator.Timers.Set(end, context.Simulator.Now + span);
@@ -151,10 +151,10 @@ internal sealed class FrameworkAction(ActionInfo info)
     /// <summary>Makes offers to the framework again from the next round on.</summary>
     public static void Feed(Framework framework, Simulator simulator)
     {
-        if (framework.Starvation is { } end)
+        if (framework.OfferPause is { } end)
         {
             simulator.Timers.Cancel(end);
-            framework.Starvation = null;
+            framework.OfferPause = null;
         }
 
         foreach (var subscription in framework.Roles)

@@ -118,7 +118,7 @@ internal sealed class SetRatios : ClusterAction
         {
             UndoAction = "ratio set "
                 + (interrupted ?? RatioLines.Of(changes.Select(change => change.Key), former)),
-            Stands = () => changes.Exists(one => one.Key.Read(book.InForce).Equals(one.Value))
+            IsInEffect = () => changes.Exists(one => one.Key.Read(book.InForce).Equals(one.Value))
                 || then.Exists(one => one.Key.Read(book.Lasting).Equals(one.Value)
                     && !one.Key.Read(former).Equals(one.Value)),
         };
@@ -217,7 +217,7 @@ internal sealed class SetRatios : ClusterAction
         }
 
         var preview = book.Preview(changes);
-        if (preview.IsValid && (span is not null || book.CanLast(changes)))
+        if (preview.IsValid && (span is not null || book.StaysValid(changes)))
         {
             return null;
         }

@@ -44,7 +44,7 @@ internal sealed class UndoAction : ClusterAction
             return NumberMissing;
         }
 
-        return context.Simulator.Actions.History.Standing.Any(past => Refuse(past, context) is null)
+        return context.Simulator.Actions.History.Undoable.Any(past => Refuse(past, context) is null)
             ? null
             : Nothing;
     }
@@ -83,11 +83,11 @@ internal sealed class UndoAction : ClusterAction
     {
         var passed = new List<PastAction>();
         var told = "";
-        foreach (var past in context.Simulator.Actions.History.Standing.ToArray())
+        foreach (var past in context.Simulator.Actions.History.Undoable.ToArray())
         {
             if (passed.Count > 0 && Refuse(past, context) is null)
             {
-                passed.ForEach(one => one.IsPassed = true);
+                passed.ForEach(one => one.IsSkipped = true);
                 return ActionRefusal.Impossible(
                     $"{told}; undo again takes back {past.Result.Line}");
             }
@@ -132,7 +132,7 @@ internal sealed class UndoAction : ClusterAction
         past.Result.UndoAction is not { } line
             ? $"{past.Result.Line} cannot be undone"
                 + (past.Info.WhyNoUndo is { } why ? $": {why}" : "")
-        : past.Stands?.Invoke() is false ? $"{past.Result.Line} is over already"
+        : past.IsInEffect?.Invoke() is false ? $"{past.Result.Line} is over already"
         : context.Simulator.Actions.Check(line) is [{ } reason]
             ? $"{past.Result.Line} cannot be undone now: {reason}"
         : null;
@@ -182,7 +182,7 @@ internal sealed class PanicAction : ClusterAction
             done.Add("time runs at 1x");
         }
 
-        EmulationSetting[] set = [.. context.Simulator.SettingOverrides.SetForGood];
+        EmulationSetting[] set = [.. context.Simulator.SettingOverrides.PermanentlyChanged];
         if (set.Length > 0)
         {
             var ratios = RatioLines.Of(set, context.Simulator.SettingOverrides.Lasting);

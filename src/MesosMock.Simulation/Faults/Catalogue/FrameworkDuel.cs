@@ -45,7 +45,7 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
         var twin = $"twin-{Rule.Number}-{_made++}";
         _twins.Add(twin);
         Simulator.InternalStreams.Open(twin, null);
-        Simulator.Frameworks.SubscribeUnharmed(twin, new()
+        Simulator.Frameworks.SubscribeWithoutFaults(twin, new()
         {
             Type = Protocol.V1.Scheduler.CallType.Subscribe,
             FrameworkId = framework.Id,

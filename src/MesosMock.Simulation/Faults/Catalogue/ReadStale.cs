@@ -34,7 +34,7 @@ internal sealed class ReadStale : ReadFault
     protected override CallReply Answer(in FaultSubject subject)
     {
         // A rule that fires by hand was never armed.
-        _kept ??= Simulator.Shown;
+        _kept ??= Simulator.Snapshot;
         return CallReply.Accepted with { Content = _kept };
     }
 
@@ -42,7 +42,7 @@ internal sealed class ReadStale : ReadFault
 
     private void Keep()
     {
-        _kept = Simulator.Shown;
+        _kept = Simulator.Snapshot;
         After(DrawOrNever(Renewed, FaultSubject.Master), Keep);
     }
 }

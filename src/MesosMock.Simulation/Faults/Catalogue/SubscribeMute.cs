@@ -66,7 +66,7 @@ internal sealed class SubscribeMute : Fault, IStreamFault
     {
         if (_muted.Remove(stream, out var call))
         {
-            Simulator.Frameworks.SubscribeUnharmed(stream, call);
+            Simulator.Frameworks.SubscribeWithoutFaults(stream, call);
         }
     }
 }

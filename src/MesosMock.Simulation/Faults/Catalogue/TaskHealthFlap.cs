@@ -45,7 +45,7 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
     {
         if (TryTake(task))
         {
-            Simulator.TaskChecks.TurnHealth(task, isHealthy: TaskChecks.IsSick(task));
+            Simulator.TaskChecks.SetHealth(task, isHealthy: TaskChecks.FailsHealthChecks(task));
             Simulator.TaskChecks.BeginFlap(task);
         }
     }

@@ -11,7 +11,7 @@ internal sealed class FaultRule
 {
     private readonly OccurrenceCounter _occurrences = new();
     private readonly HashSet<ulong> _taken = [];
-    private readonly LivingSet<ClusterTask> _held = new(task => task.Stage == TaskStage.Ended);
+    private readonly SelfPruningSet<ClusterTask> _held = new(task => task.Stage == TaskStage.Ended);
     private readonly ReplacementTasks _successors = new();
     private readonly HashSet<FaultTimer> _timers = [];
     private readonly FaultSchedule _schedule;

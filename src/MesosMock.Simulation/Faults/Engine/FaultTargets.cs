@@ -183,7 +183,7 @@ internal sealed class ReplacementTasks
 /// ended ones, so that each addition costs the same, however many there are.
 /// </summary>
 /// <param name="hasEnded">Whether an item may be removed.</param>
-internal sealed class LivingSet<T>(Func<T, bool> hasEnded) : IEnumerable<T>
+internal sealed class SelfPruningSet<T>(Func<T, bool> hasEnded) : IEnumerable<T>
 {
     private const int CountMin = 16;
 

@@ -47,6 +47,6 @@ internal sealed class AckUnknown : FrameworkRule
         }
     }
 
-    private bool HasNeverExisted(TaskId id) => !Framework.IsForeign && !Framework.Tasks.HasForgotten
+    private bool HasNeverExisted(TaskId id) => !Framework.HasUnseenHistory && !Framework.Tasks.HasForgotten
         && Framework.Caller.Frameworks.All(former => former.Tasks.Find(id) is null);
 }

@@ -41,7 +41,7 @@ internal sealed class ReconMissing : FrameworkRule
 
         _isOwed = false;
         var message = $"{Name} did not reconcile after it reconnected";
-        if (Framework.Tasks.FindUntoldEnd() is { } ended && ended.ToldAt < stream.SubscribedAt)
+        if (Framework.Tasks.FindUnreportedEnd() is { } ended && ended.ToldAt < stream.SubscribedAt)
         {
             message += $", and does not know that {ended.Id.Value} has ended";
             Report(new("", message, ended.StateEntry, stream.SubscribedEntry)

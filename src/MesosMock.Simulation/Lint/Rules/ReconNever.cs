@@ -32,7 +32,7 @@ internal sealed class ReconNever : FrameworkRule
         }
 
         _searchedAt = Now;
-        if (Framework.Tasks.FindUntoldEnd() is { } task)
+        if (Framework.Tasks.FindUnreportedEnd() is { } task)
         {
             var id = task.Id.Value;
             Report(id, $"nobody told {Name} that {id} has ended", task.StateEntry);

@@ -21,13 +21,13 @@ internal sealed class SubFight : FrameworkRule
     public override void OnSubscribed(SeenStream stream)
     {
         // The stream that was told is the last one after a twin, and else the one before the last.
-        var told = Framework.Streams.SkipLast(stream.TakesOverTwin ? 1 : 2).LastOrDefault();
+        var told = Framework.Streams.SkipLast(stream.TakesOverInternalStream ? 1 : 2).LastOrDefault();
         if (!stream.TakesOver
             || told is not { Error: SubscriptionRules.FailedOver, WasDisturbed: false }
             || told.Attempt.Info.Hostname != stream.Attempt.Info.Hostname
             || told.Attempt.Info.WebuiUrl != stream.Attempt.Info.WebuiUrl
             || Now - told.EndedAt > Repeats.Minute
-            || (!stream.TakesOverTwin && Framework.Streams[^2].WasDisturbed))
+            || (!stream.TakesOverInternalStream && Framework.Streams[^2].WasDisturbed))
         {
             return;
         }

@@ -204,7 +204,7 @@ internal abstract class Allocator(Simulator simulator)
     }
 
     /// <summary>All filters made since the last call expire together, role by role.</summary>
-    public void SealFilters() => _newExpiries.Clear();
+    public void EndFilterBatch() => _newExpiries.Clear();
 
     /// <summary>Clears the filters of a role, as REVIVE and disconnection do.</summary>
     public void ClearFilters(RoleSubscription subscription)

@@ -30,10 +30,10 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
     }
 
     public void Charge(Framework framework, string role, ResourceQuantities quantities) =>
-        Book(framework, role, quantities, 1);
+        ChangeAllocation(framework, role, quantities, 1);
 
     public void Refund(Framework framework, string role, ResourceQuantities quantities) =>
-        Book(framework, role, quantities, -1);
+        ChangeAllocation(framework, role, quantities, -1);
 
     /// <summary>The number of roles in use, including their parents.</summary>
     public int RoleCount => Count(_root);
@@ -113,7 +113,7 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         }
     }
 
-    private void Book(Framework framework, string role, ResourceQuantities quantities, int sign)
+    private void ChangeAllocation(Framework framework, string role, ResourceQuantities quantities, int sign)
     {
         var leaf = NodeToChange(role);
         for (var node = leaf; node is not null; node = node.Parent)

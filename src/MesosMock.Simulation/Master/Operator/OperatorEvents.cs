@@ -56,7 +56,7 @@ public static class OperatorEvents
         Type = EventType.AgentAdded,
         AgentAdded = new()
         {
-            Agent = AgentMessage.News(agent.View, version) with { Active = agent.IsConnected },
+            Agent = AgentMessage.ForEvent(agent.View, version) with { Active = agent.IsConnected },
         },
     };
 
@@ -69,13 +69,13 @@ public static class OperatorEvents
     internal static Event FrameworkAdded(Framework framework) => new()
     {
         Type = EventType.FrameworkAdded,
-        FrameworkAdded = new() { Framework = FrameworkMessage.News(framework) },
+        FrameworkAdded = new() { Framework = FrameworkMessage.ForEvent(framework) },
     };
 
     internal static Event FrameworkUpdated(Framework framework) => new()
     {
         Type = EventType.FrameworkUpdated,
-        FrameworkUpdated = new() { Framework = FrameworkMessage.News(framework) },
+        FrameworkUpdated = new() { Framework = FrameworkMessage.ForEvent(framework) },
     };
 
     internal static Event FrameworkRemoved(Framework framework) => new()

@@ -130,6 +130,6 @@ internal static class ResourceCalls
             }
         }
 
-        simulator.Allocator.SealFilters();
+        simulator.Allocator.EndFilterBatch();
     }
 }

@@ -92,7 +92,7 @@ internal static class AgentMessage
 
     /// <summary>As in answers.</summary>
     public static GetAgentsResponseAgent Of(AgentView agent, string version) =>
-        News(agent, version) with { AgentInfo = InfoOf(agent) };
+        ForEvent(agent, version) with { AgentInfo = InfoOf(agent) };
 
     /// <summary>
     /// A master's answers are made from v0 messages, in which every agent reports that it keeps
@@ -101,7 +101,7 @@ internal static class AgentMessage
     public static AgentInfo InfoOf(AgentView agent) => agent.Info with { Checkpoint = true };
 
     /// <summary>As in events.</summary>
-    public static GetAgentsResponseAgent News(AgentView agent, string version) => new()
+    public static GetAgentsResponseAgent ForEvent(AgentView agent, string version) => new()
     {
         AgentInfo = agent.Info,
         Active = agent.IsActive,
@@ -154,7 +154,7 @@ internal static class FrameworkMessage
     /// As in events (src/common/protobuf_utils.cpp, createFrameworkAdded): all times, but no offers
     /// or resources.
     /// </summary>
-    public static GetFrameworksResponseFramework News(Framework framework) => new()
+    public static GetFrameworksResponseFramework ForEvent(Framework framework) => new()
     {
         FrameworkInfo = framework.Info,
         Active = framework.IsConnected,

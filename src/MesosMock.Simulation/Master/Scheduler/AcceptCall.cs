@@ -147,7 +147,7 @@ internal static class AcceptHandler
             simulator.Allocator.Recover(offer, ResourceSet.Empty);
         }
 
-        simulator.Allocator.SealFilters();
+        simulator.Allocator.EndFilterBatch();
     }
 }
 

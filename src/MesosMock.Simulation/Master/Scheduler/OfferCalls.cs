@@ -28,7 +28,7 @@ internal static class OfferCalls
             simulator.Allocator.Recover(offer, offer.Resources, RefusalPeriod.Of(call.Filters));
         }
 
-        simulator.Allocator.SealFilters();
+        simulator.Allocator.EndFilterBatch();
     }
 
     /// <summary>REVIVE: ends filters and suppression, and offers at once.</summary>

@@ -72,7 +72,7 @@ internal static class OperationCalls
             return WithoutUuid(operation.LatestStatus);
         }
 
-        var (state, text) = Judge(asked.AgentId, simulator);
+        var (state, text) = FindState(asked.AgentId, simulator);
         return new()
         {
             OperationId = asked.OperationId,
@@ -83,7 +83,7 @@ internal static class OperationCalls
         };
     }
 
-    private static (OperationState State, string Text) Judge(AgentId? agentId, Simulator simulator)
+    private static (OperationState State, string Text) FindState(AgentId? agentId, Simulator simulator)
     {
         if (agentId is null)
         {

@@ -1,13 +1,13 @@
 namespace MesosMock.Tests.Simulation.Faults;
 
 /// <summary>What a fault keeps of its tasks costs little, however many they are.</summary>
-public sealed class LivingSetTests
+public sealed class SelfPruningSetTests
 {
     [Fact]
     public void Each_of_many_is_looked_at_but_a_few_times()
     {
         var looks = 0;
-        var set = new LivingSet<int>(_ => ++looks < 0);
+        var set = new SelfPruningSet<int>(_ => ++looks < 0);
 
         for (var i = 0; i < 10_000; i++)
         {
@@ -22,7 +22,7 @@ public sealed class LivingSetTests
     public void What_has_ended_is_forgotten()
     {
         var now = 0;
-        var set = new LivingSet<int>(item => item < now - 10);
+        var set = new SelfPruningSet<int>(item => item < now - 10);
 
         for (; now < 10_000; now++)
         {

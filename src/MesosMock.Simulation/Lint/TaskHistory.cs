@@ -5,7 +5,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Lint;
 
 /// <summary>What a framework has launched, and what it was told of its tasks.</summary>
-internal sealed class TaskBook(WatchedFramework framework)
+internal sealed class TaskHistory(WatchedFramework framework)
 {
     // So many tasks that the master no longer has are remembered. More would outlive the young
     // generations of the garbage collector under load.
@@ -30,7 +30,7 @@ internal sealed class TaskBook(WatchedFramework framework)
             : null;
 
     /// <summary>A task that the framework takes for running, and the master has ended.</summary>
-    public SeenTask? FindUntoldEnd() => framework.Simulator.Masters.IsAwaitingAgents
+    public SeenTask? FindUnreportedEnd() => framework.Simulator.Masters.IsAwaitingAgents
         ? null
         : All.FirstOrDefault(task => task is { State: TaskState.Running, IsDisturbed: false }
             && !framework.Record.Tasks.Contains(task.Id)
