@@ -107,7 +107,7 @@ public sealed class MasterServer : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(time);
-        var opened = new OpenedParts();
+        var opened = new StartupResources();
         await using var closing = opened.ConfigureAwait(false);
         Socket[] sockets =
         [
@@ -174,7 +174,7 @@ public sealed class MasterServer : IAsyncDisposable
 
     /// <summary>Lets one onlooker see the cluster after each turn of the loop.</summary>
     /// <param name="afterTurn">Called within the turn: it must be quick, and only read.</param>
-    public void Watch(Action<Cluster> afterTurn) => _services.Waits.Onlooker = afterTurn;
+    public void Watch(Action<Cluster> afterTurn) => _services.Waits.Observer = afterTurn;
 
     /// <summary>Makes the loop take a turn, in which the cluster does what is due.</summary>
     public void Tick() => _services.Loop.Tick();
@@ -242,7 +242,7 @@ public sealed class MasterServer : IAsyncDisposable
         MasterServerOptions options,
         ILoggerFactory loggers,
         TimeProvider time,
-        OpenedParts opened,
+        StartupResources opened,
         CancellationToken stopping)
     {
         var start = new Instant(time.GetUtcNow().UtcTicks - DateTime.UnixEpoch.Ticks);

@@ -14,7 +14,7 @@ internal sealed class ConsoleHandler(EndpointServices services)
 
     private readonly string _run = $"{Guid.NewGuid():n}";
     private int _count;
-    private int _lines;
+    private int _connections;
 
     /// <summary>
     /// Sends the cluster and the events since the previous request on the same connection. The
@@ -22,7 +22,7 @@ internal sealed class ConsoleHandler(EndpointServices services)
     /// </summary>
     public async Task<ControlAnswer?> NextAsync(HttpContext context)
     {
-        if (FindLine(context) is not { } line)
+        if (FindConnection(context) is not { } connection)
         {
             return ControlAnswer.Refuse(
                 StatusCodes.Status503ServiceUnavailable,
@@ -33,13 +33,13 @@ internal sealed class ConsoleHandler(EndpointServices services)
         {
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, services.Stopping);
-            var part = await line.NextAsync(stop.Token);
+            var part = await connection.NextAsync(stop.Token);
             var headers = context.Response.Headers;
             headers.CacheControl = "no-store";
             headers[SnapshotHeaders.Version] = ProgramVersion.Text;
             headers[SnapshotHeaders.Format] = $"{SnapshotWriter.Format}";
             headers[SnapshotHeaders.Run] = _run;
-            headers[SnapshotHeaders.Part] = line.Part;
+            headers[SnapshotHeaders.Part] = connection.Part;
             await PlainResponse.SendAsync(
                 context, StatusCodes.Status200OK, SnapshotHeaders.MediaType, part);
         }
@@ -53,7 +53,7 @@ internal sealed class ConsoleHandler(EndpointServices services)
     }
 
     /// <summary>The state of the console that asks; null if there are too many.</summary>
-    private ConsoleLine? FindLine(HttpContext context)
+    private ConsoleConnection? FindConnection(HttpContext context)
     {
         // The state of a console lasts as long as its connection.
         var items = context.Features.GetRequiredFeature<IConnectionItemsFeature>().Items;
@@ -71,13 +71,13 @@ internal sealed class ConsoleHandler(EndpointServices services)
         }
 
         // A proxy may send requests of several consoles over one connection.
-        if (found is ConsoleLine line && line.Part == RequestQuery.Of(context)["after"])
+        if (found is ConsoleConnection connection && connection.Part == RequestQuery.Of(context)["after"])
         {
-            return line;
+            return connection;
         }
 
-        line = new(services, Interlocked.Increment(ref _lines));
-        items[Key] = line;
-        return line;
+        connection = new(services, Interlocked.Increment(ref _connections));
+        items[Key] = connection;
+        return connection;
     }
 }

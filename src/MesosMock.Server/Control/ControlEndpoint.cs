@@ -57,7 +57,7 @@ internal sealed class ControlEndpoint
     private Task<ControlAnswer?> AnswerAsync(HttpContext context)
     {
         // With a token the name does not matter: a page from elsewhere does not know the token.
-        if (!_access.IsRequired && !_hosts.IsMeant(context))
+        if (!_access.IsRequired && !_hosts.IsOwnHost(context))
         {
             return Refuse(StatusCodes.Status403Forbidden, HostCheck.Refusal(context));
         }

@@ -61,13 +61,13 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         json.WriteEndObject();
     }
 
-    private static bool IsWell(AgentView agent) => agent.IsConnected && !agent.IsPartitioned;
+    private static bool IsReachable(AgentView agent) => agent.IsConnected && !agent.IsPartitioned;
 
     private static bool IsOver(AgentView agent) =>
         agent.Status is AgentStatus.Gone or AgentStatus.Removed;
 
     /// <summary>Leaves out the routine of a healthy cluster, which would hide the rest.</summary>
-    private static bool IsNews(JournalEntry entry) => entry.Kind switch
+    private static bool IsRelevant(JournalEntry entry) => entry.Kind switch
     {
         JournalKind.Call => entry.Type is "KILL" or "TEARDOWN" or "SHUTDOWN",
         JournalKind.Event => entry.Type is "FAILURE" or "ERROR"
@@ -87,7 +87,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     {
         json.WriteStartObject("counts"u8);
         json.WriteNumber("agents"u8, view.AllAgents.Count(agent => !IsOver(agent)));
-        json.WriteNumber("agents_well"u8, view.AllAgents.Count(IsWell));
+        json.WriteNumber("agents_well"u8, view.AllAgents.Count(IsReachable));
         json.WriteNumber("connected"u8, view.Frameworks.Count(one => one.IsConnected));
         json.WriteNumber("offers"u8, view.Frameworks.Sum(one => one.Offers.Count));
         json.WriteNumber("living"u8, view.Frameworks.Sum(one => one.LivingTasks));
@@ -120,7 +120,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         var agents = view.AllAgents.Where(agent => Has(agent.Hostname) || Has(agent.Id)).ToArray();
         var shown = agents.Length <= AgentsMax
             ? agents
-            : agents.OrderBy(agent => IsOver(agent) ? 2 : IsWell(agent) ? 1 : 0).Take(AgentsMax);
+            : agents.OrderBy(agent => IsOver(agent) ? 2 : IsReachable(agent) ? 1 : 0).Take(AgentsMax);
         WriteList("agents", shown, agents.Length, Write);
     }
 
@@ -158,7 +158,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         var entries = journal.Read(after, EntriesMax, JournalQuery.All);
         json.WriteNumber("last_event"u8, entries.Count > 0 ? entries[^1].Sequence : after);
         json.WriteStartArray("events"u8);
-        foreach (var entry in entries.Where(IsNews).TakeLast(EventsMax))
+        foreach (var entry in entries.Where(IsRelevant).TakeLast(EventsMax))
         {
             json.WriteStartObject();
             json.WriteNumber("seq"u8, entry.Sequence);

@@ -77,7 +77,7 @@ internal static class CutResponse
     {
         var features = context.Features;
         var body = features.GetRequiredFeature<IHttpResponseBodyFeature>();
-        using var beginning = new Beginning(BytesMax);
+        using var beginning = new PrefixStream(BytesMax);
         var capture = new StreamResponseBodyFeature(beginning);
         features.Set<IHttpResponseBodyFeature>(capture);
         try
@@ -110,7 +110,7 @@ internal static class CutResponse
     }
 
     /// <summary>Keeps what is written first, and takes no more than that.</summary>
-    private sealed class Beginning(int bytesMax) : Stream
+    private sealed class PrefixStream(int bytesMax) : Stream
     {
         private readonly ArrayBufferWriter<byte> _written = new();
 

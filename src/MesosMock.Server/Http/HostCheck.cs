@@ -10,15 +10,15 @@ namespace MesosMock.Server.Http;
 /// <param name="names">The names and addresses that the user has allowed.</param>
 internal sealed class HostCheck(params IEnumerable<string> names)
 {
-    private readonly string[] _names = ["localhost", Dns.GetHostName(), .. names.Select(Bare)];
+    private readonly string[] _names = ["localhost", Dns.GetHostName(), .. names.Select(Normalize)];
 
     /// <summary>Why a request for this name is refused, and what allows it.</summary>
     public static string Refusal(HttpContext context) =>
         $"\"{context.Request.Host.Host}\" is no address of this listener; allow it with "
-        + $"--hostname {Bare(context.Request.Host.Host)} or [control] hosts, or start the mock "
+        + $"--hostname {Normalize(context.Request.Host.Host)} or [control] hosts, or start the mock "
         + "with a token (MESOSMOCK_TOKEN) and send that";
 
-    public bool IsMeant(HttpContext context)
+    public bool IsOwnHost(HttpContext context)
     {
         var host = context.Request.Host;
         if (!host.HasValue)
@@ -26,7 +26,7 @@ internal sealed class HostCheck(params IEnumerable<string> names)
             return true;
         }
 
-        var name = Bare(host.Host);
+        var name = Normalize(host.Host);
         if (_names.Contains(name, StringComparer.OrdinalIgnoreCase))
         {
             return true;
@@ -35,15 +35,15 @@ internal sealed class HostCheck(params IEnumerable<string> names)
         if (IPAddress.TryParse(name, out var address))
         {
             return IPAddress.IsLoopback(address) || address.Equals(IPAddress.Any)
-                || Plain(address).Equals(Plain(context.Connection.LocalIpAddress));
+                || Unmapped(address).Equals(Unmapped(context.Connection.LocalIpAddress));
         }
 
         // No other computer can have a name that ends like this (RFC 6761).
         return name.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase);
     }
 
-    private static string Bare(string name) => name.TrimEnd('.').Trim('[', ']');
+    private static string Normalize(string name) => name.TrimEnd('.').Trim('[', ']');
 
-    private static IPAddress Plain(IPAddress? address) =>
+    private static IPAddress Unmapped(IPAddress? address) =>
         address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address ?? IPAddress.None;
 }

@@ -30,7 +30,7 @@ internal sealed class PageGuard(HostCheck hosts, ControlAccess access, bool isJs
         }
 
         // A page can have its own name resolve to this machine, but it does not know the token.
-        return hosts.IsMeant(context) || access.IsGrantedTo(context)
+        return hosts.IsOwnHost(context) || access.IsGrantedTo(context)
             ? null
             : HostCheck.Refusal(context);
     }

@@ -144,7 +144,7 @@ internal static class BrokenConnection
     public static readonly TimeSpan UntilSent = TimeSpan.FromMilliseconds(100);
 
     // Time for the client to close its side before the connection is aborted.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>Resets the connection (TCP RST) after everything written was sent.</summary>
     public static async Task ResetAfterSendingAsync(HttpContext context, TimeProvider time)
@@ -164,7 +164,7 @@ internal static class BrokenConnection
         if (transport is not null)
         {
             await transport.Transport.Output.CompleteAsync();
-            await Task.WhenAny(Task.Delay(Patience, time), WhenGoneAsync(context));
+            await Task.WhenAny(Task.Delay(CloseTimeout, time), WhenGoneAsync(context));
         }
 
         context.Abort();

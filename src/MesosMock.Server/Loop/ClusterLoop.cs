@@ -60,7 +60,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         Masters = new(cluster);
         cluster.Simulator.Intercepted = (framework, message, interference) =>
             hub.ShowIntercepted(framework.StreamId, message, interference);
-        cluster.Simulator.WriteFile = effect => _fileFailure = Files?.Carry(effect);
+        cluster.Simulator.WriteFile = effect => _fileFailure = Files?.Apply(effect);
         _tick = Tick;
         _wakeUp = clock.CreateWakeUp(_tick);
     }

@@ -10,7 +10,7 @@ internal sealed class FileEffects(Action<IReadOnlyList<SavedRatio>>? save, Journ
 {
     /// <summary>Carries out an effect.</summary>
     /// <returns>Why it failed; null if it worked.</returns>
-    public string? Carry(Effect effect)
+    public string? Apply(Effect effect)
     {
         try
         {

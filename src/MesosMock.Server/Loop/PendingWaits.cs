@@ -16,7 +16,7 @@ internal sealed class PendingWaits
     public PendingWaits(JournalStore journal) => _journal = journal;
 
     /// <summary>Looks at the cluster after each turn; null for nobody.</summary>
-    public Action<Cluster>? Onlooker { get; set; }
+    public Action<Cluster>? Observer { get; set; }
 
     /// <summary>Adds a wait; null if there are too many.</summary>
     public PendingWait? Add(WaitExpression expression, long? after, bool countsAllFindings = false)
@@ -60,7 +60,7 @@ internal sealed class PendingWaits
     /// <summary>Completes the waits whose expression is true after a turn.</summary>
     public void AfterTurn(Cluster cluster)
     {
-        Onlooker?.Invoke(cluster);
+        Observer?.Invoke(cluster);
         if (_journal.Watcher is null)
         {
             return;

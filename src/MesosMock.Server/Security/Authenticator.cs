@@ -11,7 +11,7 @@ internal sealed class Authenticator
     private const string Unauthorized = "401 Unauthorized.";
 
     // src/master/http.cpp, Master::Http::scheduler and the other handlers with a principal.
-    private const string OnlyClaims =
+    private const string NoPrincipalValue =
         "The request's authenticated principal contains claims, but no value string. The master "
         + "currently requires that principals have a value";
 
@@ -68,7 +68,7 @@ internal sealed class Authenticator
 
             if (attempt.Principal is not { } principal)
             {
-                return new(CallReply.Forbidden(OnlyClaims), null, "the token has no sub or uid");
+                return new(CallReply.Forbidden(NoPrincipalValue), null, "the token has no sub or uid");
             }
 
             context.Features.Set(new Principal(principal));

@@ -121,7 +121,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
         if (Interlocked.CompareExchange(ref _end, (int)end, (int)StreamEnd.None) == 0)
         {
             _waiting.Enqueue(null);
-            PumpElsewhere();
+            PumpInPool();
             _finishing.TrySetResult();
         }
         else if (end != StreamEnd.ByMaster)
@@ -416,7 +416,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     private void Beat()
     {
         Enqueue(Heartbeat);
-        PumpElsewhere();
+        PumpInPool();
     }
 
     private void Release()
@@ -425,7 +425,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
         Pump()?.Execute();
     }
 
-    private void PumpElsewhere()
+    private void PumpInPool()
     {
         if (Pump() is { } writing)
         {

@@ -9,11 +9,11 @@ internal sealed class OperatorStream(
 {
     private const string Path = "/api/v1";
 
-    private static readonly OperatorRecord Beating =
+    private static readonly OperatorRecord HeartbeatRecord =
         new(new Event { Type = EventType.Heartbeat });
 
     // Stands in the queue for the snapshot.
-    private static readonly OperatorRecord Opening =
+    private static readonly OperatorRecord SnapshotPlaceholder =
         new(new Event { Type = EventType.Subscribed });
 
     // Written before Opening is queued; read once, when it is taken from the queue.
@@ -25,7 +25,7 @@ internal sealed class OperatorStream(
     /// <summary>What its reader may see.</summary>
     public ViewRights Rights { get; init; } = ViewRights.All;
 
-    protected override object Heartbeat => Beating;
+    protected override object Heartbeat => HeartbeatRecord;
 
     /// <summary>
     /// Begins the stream with a snapshot and a heartbeat
@@ -35,7 +35,7 @@ internal sealed class OperatorStream(
     {
         _hasBegun = true;
         _snapshot = cluster.With(Rights);
-        Enqueue(Opening);
+        Enqueue(SnapshotPlaceholder);
         Enqueue(Heartbeat);
     }
 

@@ -25,7 +25,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan patience) 
     private const int BytesBeforeOwner = 44;
 
     private readonly Socket _socket = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-    private TimeSpan _patience = patience;
+    private TimeSpan _timeout = patience;
     private bool _isAuthenticated;
     private int _xid;
 
@@ -71,7 +71,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan patience) 
         }
 
         // Leaves time to reach another server before the session expires.
-        _patience = timeout / 3;
+        _timeout = timeout / 3;
         return new(answer.Long(), answer.Bytes().ToArray(), timeout);
     }
 
@@ -228,7 +228,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan patience) 
     private async Task<PacketReader> ExchangeAsync(
         IPEndPoint? host, PacketWriter request, CancellationToken cancellation)
     {
-        using var deadline = new CancellationTokenSource(_patience, time);
+        using var deadline = new CancellationTokenSource(_timeout, time);
         using var either =
             CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellation);
         try

@@ -41,7 +41,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     // These belong to the running task.
     private ZooKeeperSession _session;
     private HashSet<string> _foreign = [];
-    private Standing _standing;
+    private LoggedState _logged;
     private int _failures;
 
     /// <summary>Begins to connect, and returns at once.</summary>
@@ -63,7 +63,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     }
 
     /// <summary>What the log said last.</summary>
-    private enum Standing
+    private enum LoggedState
     {
         Starting,
         Registered,
@@ -123,7 +123,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
                 if (++_failures >= hosts.Count)
                 {
                     _failures = 0;
-                    Complain(error);
+                    LogFailure(error);
                     await WaitAsync(RetryInterval).ConfigureAwait(false);
                 }
             }
@@ -203,16 +203,16 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     {
         // The server that has just worked gets a second try before anything is said.
         _failures = -1;
-        if (_standing == Standing.Starting)
+        if (_logged == LoggedState.Starting)
         {
             _logger.ZooKeeperRegistered(_url);
         }
-        else if (_standing != Standing.Registered)
+        else if (_logged != LoggedState.Registered)
         {
-            _logger.ZooKeeperBack(_url);
+            _logger.ZooKeeperReconnected(_url);
         }
 
-        _standing = Standing.Registered;
+        _logged = LoggedState.Registered;
         string[] foreign = [.. nodes.Foreign];
         if (!_foreign.IsSupersetOf(foreign))
         {
@@ -223,22 +223,22 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         _foreign = [.. foreign];
     }
 
-    private void Complain(Exception error)
+    private void LogFailure(Exception error)
     {
-        var standing = error is ZooKeeperRefusalException ? Standing.Refused : Standing.Away;
-        if (standing == _standing || _stopping.IsCancellationRequested)
+        var standing = error is ZooKeeperRefusalException ? LoggedState.Refused : LoggedState.Away;
+        if (standing == _logged || _stopping.IsCancellationRequested)
         {
             return;
         }
 
-        _standing = standing;
-        if (standing == Standing.Refused)
+        _logged = standing;
+        if (standing == LoggedState.Refused)
         {
             _logger.ZooKeeperRefuses(_url, error.Message);
         }
         else
         {
-            _logger.ZooKeeperAway(_url, error.Message);
+            _logger.ZooKeeperUnreachable(_url, error.Message);
         }
     }
 }

@@ -5,7 +5,7 @@ namespace MesosMock.Load.Clients;
 /// <summary>A load that runs: its frameworks, their connections and the operators.</summary>
 internal sealed class LoadSession : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Hung = TimeSpan.FromSeconds(1);
 
     private readonly LoadOptions _options;
@@ -91,7 +91,7 @@ internal sealed class LoadSession : IAsyncDisposable
             _tasks.Add(watcher.StartAsync(_server, isStalled: i == _options.OperatorSubscribers));
         }
 
-        await Task.WhenAll(_watchers.Select(watcher => watcher.Subscribed)).WaitAsync(Patience);
+        await Task.WhenAll(_watchers.Select(watcher => watcher.Subscribed)).WaitAsync(WaitMax);
     }
 
     private async Task StartSchedulersAsync()
@@ -104,7 +104,7 @@ internal sealed class LoadSession : IAsyncDisposable
         }
 
         var writers = await Task.WhenAll(_schedulers.Select(scheduler => scheduler.Subscribed))
-            .WaitAsync(Patience);
+            .WaitAsync(WaitMax);
         foreach (var (scheduler, writer) in _schedulers.Zip(writers))
         {
             for (var i = 0; i < _options.Connections; i++)

@@ -9,8 +9,8 @@ internal static class ChurnCommand
 {
     private const int Steps = 4;
 
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(10);
 
     public static async Task<int> RunAsync(IReadOnlyList<string> words, CancellationToken ending)
     {
@@ -46,11 +46,11 @@ internal static class ChurnCommand
         var (tasks, still) = (0L, TimeSpan.Zero);
         while (tasks < goal)
         {
-            await Task.Delay(Look, ending);
+            await Task.Delay(PollInterval, ending);
             megabytes.Add(server.Usage.Bytes / 1e6);
             var now = session.Tally;
-            (tasks, still) = (now.Tasks, now.Tasks == tasks ? still + Look : TimeSpan.Zero);
-            if (still > Patience)
+            (tasks, still) = (now.Tasks, now.Tasks == tasks ? still + PollInterval : TimeSpan.Zero);
+            if (still > WaitMax)
             {
                 throw new TimeoutException($"no task ends after {tasks}; {now.FirstError}");
             }

@@ -7,8 +7,8 @@ namespace MesosMock.Load.Commands;
 /// <summary>Fills a mock with tasks that run on.</summary>
 internal static class Filling
 {
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(3);
 
     /// <summary>Launches tasks and waits until all of them run.</summary>
     /// <returns>Their frameworks, which have to stay as long as the tasks shall.</returns>
@@ -46,14 +46,14 @@ internal static class Filling
         var watch = Stopwatch.StartNew();
         while (session.Tally.Tasks < tasks)
         {
-            if (watch.Elapsed > Patience)
+            if (watch.Elapsed > WaitMax)
             {
                 var got = session.Tally;
                 throw new TimeoutException(
                     $"only {got.Tasks} of {tasks} tasks run; {got.FirstError}");
             }
 
-            await Task.Delay(Look, cancellation);
+            await Task.Delay(PollInterval, cancellation);
         }
     }
 }

@@ -11,8 +11,8 @@ namespace MesosMock.Load.Targets;
 /// </summary>
 internal sealed class ConsoleProcess : ITarget
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly string _configuration;
 
@@ -87,7 +87,7 @@ internal sealed class ConsoleProcess : ITarget
     private async Task WaitUntilItListensAsync()
     {
         var watch = Stopwatch.StartNew();
-        while (watch.Elapsed < Patience)
+        while (watch.Elapsed < WaitMax)
         {
             using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
             try
@@ -97,7 +97,7 @@ internal sealed class ConsoleProcess : ITarget
             }
             catch (SocketException)
             {
-                await Task.Delay(Look);
+                await Task.Delay(PollInterval);
             }
         }
 
@@ -152,7 +152,7 @@ internal sealed class Keyboard : IDisposable
     private const int LettersOfChange = 300;
     private const string Written = "%output ";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
     private readonly Process _tmux;
@@ -183,7 +183,7 @@ internal sealed class Keyboard : IDisposable
 
         await _tmux.StandardInput.WriteLineAsync($"send-keys {key}");
         await _tmux.StandardInput.FlushAsync();
-        return await change.Task.WaitAsync(Patience);
+        return await change.Task.WaitAsync(WaitMax);
     }
 
     public void Dispose()

@@ -12,7 +12,7 @@ internal sealed class TargetProcess : ITarget
     /// <summary>How the line begins with which a server is ready.</summary>
     public const string Ready = "listening on http://127.0.0.1:";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(30);
 
     private readonly Process _process;
     private readonly string? _configuration;
@@ -116,7 +116,7 @@ internal sealed class TargetProcess : ITarget
         var process = new TargetProcess(Start(start), configuration);
         try
         {
-            await process.WaitUntilReadyAsync().WaitAsync(Patience);
+            await process.WaitUntilReadyAsync().WaitAsync(WaitMax);
             process.StartTime = watch.Elapsed;
             return process;
         }
@@ -126,7 +126,7 @@ internal sealed class TargetProcess : ITarget
             if (error is TimeoutException)
             {
                 throw new TimeoutException(
-                    $"{start.FileName} did not listen within {Patience.TotalSeconds} s", error);
+                    $"{start.FileName} did not listen within {WaitMax.TotalSeconds} s", error);
             }
 
             throw;

@@ -23,7 +23,7 @@ internal sealed class AuthorityFiles : IDisposable
     // A certificate for clients is replaced when it has less time left.
     private const int DaysLeftMin = 90;
 
-    private static readonly TimeSpan LockPatience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan LockTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LockPause = TimeSpan.FromMilliseconds(20);
 
     private readonly string _path;
@@ -165,7 +165,7 @@ internal sealed class AuthorityFiles : IDisposable
                     : Open(path, FileMode.OpenOrCreate, isSecret: true);
             }
             catch (IOException) when (
-                File.Exists(path) && Stopwatch.GetElapsedTime(start) < LockPatience)
+                File.Exists(path) && Stopwatch.GetElapsedTime(start) < LockTimeout)
             {
                 // Another mock has it.
                 Thread.Sleep(LockPause);

@@ -1,7 +1,7 @@
 namespace MesosMock.Server;
 
 /// <summary>What a server opens while it starts. A start that fails closes all of it.</summary>
-internal sealed class OpenedParts : IAsyncDisposable
+internal sealed class StartupResources : IAsyncDisposable
 {
     private readonly Stack<object?> _parts = new();
 

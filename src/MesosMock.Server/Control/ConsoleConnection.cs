@@ -8,7 +8,7 @@ namespace MesosMock.Server.Control;
 /// events it already has. Lives as long as its connection. Snapshots are only made on request, so a
 /// slow console gets fewer.
 /// </summary>
-internal sealed class ConsoleLine(EndpointServices services, int number)
+internal sealed class ConsoleConnection(EndpointServices services, int number)
 {
     // The size of a part of a large snapshot, so that not much more waits to be sent.
     private const int AnswerSize = 512 * 1024;
