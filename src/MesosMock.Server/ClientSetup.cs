@@ -51,7 +51,7 @@ public sealed class ClientSetup(MasterServerOptions options, MasterServer server
     /// there are none.
     /// </summary>
     public string? CredentialOf(string principal) => options.Authentication.Credentials
-        .GroupBy(one => one.Key)
+        .GroupBy(setting => setting.Key)
         .OrderByDescending(same => same.Key == principal)
         .Select(same => $"{same.Key}:{same.Last().Value}")
         .FirstOrDefault();
@@ -74,7 +74,7 @@ public sealed class ClientSetup(MasterServerOptions options, MasterServer server
         return $"{signed}.{Base64Url.EncodeToString(signature)}";
     }
 
-    /// <summary>What a framework's process is told.</summary>
+    /// <summary>The settings that a framework's process gets.</summary>
     /// <exception cref="IOException">A temporary file is needed and cannot be written.</exception>
     public FrameworkSettings ForFrameworks() => new(Masters, CaFile, CertFile);
 

@@ -1,6 +1,6 @@
 namespace MesosMock.Server;
 
-/// <summary>What a framework's process is told, in its command and in its environment.</summary>
+/// <summary>The settings that a framework's process gets in its command and environment.</summary>
 /// <param name="Masters">The URLs of all masters, without a slash at the end.</param>
 /// <param name="CaFile">The file of the authority to trust; null for none.</param>
 /// <param name="CertFile">The file of a client certificate; null for none.</param>
@@ -11,9 +11,9 @@ public sealed record FrameworkSettings(
 {
     /// <summary>The variables such as <c>MESOSMOCK_CA_FILE</c> that have a value.</summary>
     public IEnumerable<KeyValuePair<string, string>> Variables =>
-        from one in Values
-        where one.Value is not null
-        select KeyValuePair.Create($"MESOSMOCK_{one.Name.ToUpperInvariant()}", one.Value);
+        from setting in Values
+        where setting.Value is not null
+        select KeyValuePair.Create($"MESOSMOCK_{setting.Name.ToUpperInvariant()}", setting.Value);
 
     private (string Name, string? Value)[] Values =>
     [
@@ -28,7 +28,9 @@ public sealed record FrameworkSettings(
     /// Fills in places such as <c>{ca_file}</c>. Other braces stay, since a command may have JSON.
     /// </summary>
     public string Fill(string text) => Values.Aggregate(
-        text, (rest, one) => rest.Replace($"{{{one.Name}}}", one.Value, StringComparison.Ordinal));
+        text,
+        (rest, setting) =>
+            rest.Replace($"{{{setting.Name}}}", setting.Value, StringComparison.Ordinal));
 
     /// <summary>Fills in <c>{address}</c> and <c>{port}</c>, too.</summary>
     internal string FillWithAddress(string text)

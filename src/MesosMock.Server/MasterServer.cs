@@ -172,7 +172,7 @@ public sealed class MasterServer : IAsyncDisposable
     public async Task ReconfigureAsync(LiveOptions options) =>
         await _services.Loop.PostAsync(new Command.Reconfigure(options)).ConfigureAwait(false);
 
-    /// <summary>Lets one onlooker see the cluster after each turn of the loop.</summary>
+    /// <summary>Sets the one observer that is called after each turn of the loop.</summary>
     /// <param name="afterTurn">Called within the turn: it must be quick, and only read.</param>
     public void Watch(Action<Cluster> afterTurn) => _services.Waits.Observer = afterTurn;
 

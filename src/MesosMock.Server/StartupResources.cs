@@ -5,7 +5,7 @@ internal sealed class StartupResources : IAsyncDisposable
 {
     private readonly Stack<object?> _parts = new();
 
-    /// <summary>Notes a part; null stands for one that is switched off.</summary>
+    /// <summary>Registers a resource; null means one that is switched off.</summary>
     public T Add<T>(T part)
     {
         _parts.Push(part);

@@ -113,10 +113,10 @@ public enum AnswerEnd
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum ReplySpoil
 {
-    /// <summary>It is delivered.</summary>
+    /// <summary>The answer is delivered.</summary>
     None,
 
-    /// <summary>It is never delivered. The connection stays open and is reset in the end.</summary>
+    /// <summary>No answer comes. The connection stays open and is reset in the end.</summary>
     Hang,
 
     /// <summary>The connection is reset instead.</summary>

@@ -75,7 +75,7 @@ public sealed class Cluster
 
     internal ClusterFigures Figures => ClusterFigures.Of(_simulator);
 
-    /// <summary>Lets a linter look on from now on. Call it before the first command.</summary>
+    /// <summary>Starts a linter. Call it before the first command.</summary>
     public Linter StartLinter(LintOptions options) => _simulator.Linter = new(_simulator, options);
 
     /// <summary>Advances the time and fires all timers that are due on the way, in order.</summary>
@@ -142,7 +142,7 @@ public sealed class Cluster
         switch (command)
         {
             case Command.Observe or Command.Report:
-                // They are for the linter and the journal alone.
+                // Only the linter and the journal use these commands.
                 break;
             case Command.Subscribe subscribe:
                 _simulator.Frameworks.Subscribe(subscribe.StreamId, subscribe.Call);

@@ -174,7 +174,9 @@ internal sealed class Simulator
 
     public StoryRecorder Stories { get; }
 
-    /// <summary>Is shown the events that a fault keeps from a framework; null for nobody.</summary>
+    /// <summary>
+    /// Is called with each event that a fault keeps from a framework; may be null.
+    /// </summary>
     public Action<Framework, Event, Interference>? Intercepted { get; set; }
 
     /// <summary>Has the host carry out an effect that needs a file, and returns why that failed.

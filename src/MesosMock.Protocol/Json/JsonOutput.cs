@@ -263,7 +263,7 @@ internal ref struct JsonOutput
     {
         Ensure(6);
         span[used++] = (byte)'\\';
-        var letter = character switch
+        var escape = character switch
         {
             '"' or '\\' => (byte)character,
             '\b' => (byte)'b',
@@ -273,8 +273,8 @@ internal ref struct JsonOutput
             '\t' => (byte)'t',
             _ => (byte)'u',
         };
-        span[used++] = letter;
-        if (letter == 'u')
+        span[used++] = escape;
+        if (escape == 'u')
         {
             "00"u8.CopyTo(span[used..]);
             span[used + 2] = "0123456789ABCDEF"u8[character >> 4];

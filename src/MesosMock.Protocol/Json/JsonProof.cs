@@ -57,7 +57,7 @@ public static class JsonProof
                 return new(0, 0, $"\"{given}\" is no field of {name}")
                 {
                     Given = given,
-                    Known = [.. message.Fields.Select(one => one.Name)],
+                    Known = [.. message.Fields.Select(field => field.Name)],
                 };
             }
 

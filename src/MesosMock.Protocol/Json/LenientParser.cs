@@ -200,15 +200,15 @@ internal static class LenientString
 
     private static bool TryParseEscape(ref TextCursor cursor, List<byte> bytes)
     {
-        var letter = cursor.Next();
-        if (letter == 'u')
+        var escape = cursor.Next();
+        if (escape == 'u')
         {
             return TryParseCodePoint(ref cursor, bytes);
         }
 
-        var character = letter switch
+        var character = escape switch
         {
-            '"' or '\\' or '/' => letter,
+            '"' or '\\' or '/' => escape,
             'b' => '\b',
             'f' => '\f',
             'n' => '\n',

@@ -223,7 +223,7 @@ internal sealed class LineFile : IDisposable
         }
         catch (UnauthorizedAccessException)
         {
-            // It may be written and not read.
+            // The file may be writable and not readable.
             return true;
         }
     }

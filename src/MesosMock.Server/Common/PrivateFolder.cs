@@ -34,7 +34,7 @@ public sealed class PrivateFolder : IDisposable
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // It is gone already, or the system will clear it away.
+            // The folder is gone already, or the system will delete it.
         }
     }
 

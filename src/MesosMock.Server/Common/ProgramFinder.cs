@@ -15,9 +15,9 @@ internal static class ProgramFinder
     public static string? Find(string name, string folder, string[] path, string[] extensions)
     {
         string[] folders = Path.GetFileName(name) == name ? [folder, .. path] : [folder];
-        var files = from one in folders
+        var files = from searched in folders
                     from extension in extensions
-                    select Path.Combine(one, name + extension);
+                    select Path.Combine(searched, name + extension);
         return files.FirstOrDefault(File.Exists) is { } file ? Path.GetFullPath(file) : null;
     }
 

@@ -71,7 +71,8 @@ internal sealed class ConsoleHandler(EndpointServices services)
         }
 
         // A proxy may send requests of several consoles over one connection.
-        if (found is ConsoleConnection connection && connection.Part == RequestQuery.Of(context)["after"])
+        if (found is ConsoleConnection connection
+            && connection.Part == RequestQuery.Of(context)["after"])
         {
             return connection;
         }

@@ -50,16 +50,21 @@ internal sealed record ReportedCluster
             Address = address,
             Seed = view.Options.Seed,
             Clock = (TimeOf(view.Now), view.Clock.Speed, view.Clock.IsPaused),
-            Frameworks = view.Frameworks.Select(one => (one.Info.Name, StateWriter.StateOf(one))),
+            Frameworks = view.Frameworks
+                .Select(framework => (framework.Info.Name, StateWriter.StateOf(framework))),
             Agents = view.AllAgents.Select(
-                one => (JournalJson.NameOf(one.Status), one.IsPartitioned)),
+                agent => (JournalJson.NameOf(agent.Status), agent.IsPartitioned)),
             Tasks = [.. view.Frameworks.SelectMany(FrameworkModel.TasksOf).Select(
-                one => (one.Id.Value, EnumNames<TaskState>.Name(one.State), one.AgentId.Value))],
+                task =>
+                    (task.Id.Value, EnumNames<TaskState>.Name(task.State), task.AgentId.Value))],
             Faults = [.. view.Faults.Select(
-                one => (one.Number, one.FaultId, JournalJson.NameOf(one.State), one.Fired))],
-            Waits = view.Waits.Select(one => WaitWords.Tell(one, view.Now)),
-            Journal = journal.Select(one => new ReportedEntry(
-                one.Sequence, TimeOf(one.Time), JournalJson.NameOf(one.Kind), () => one.Text)),
+                rule => (rule.Number, rule.FaultId, JournalJson.NameOf(rule.State), rule.Fired))],
+            Waits = view.Waits.Select(wait => WaitWords.Tell(wait, view.Now)),
+            Journal = journal.Select(entry => new ReportedEntry(
+                entry.Sequence,
+                TimeOf(entry.Time),
+                JournalJson.NameOf(entry.Kind),
+                () => entry.Text)),
         };
 
     private static DateTimeOffset TimeOf(Instant time) =>
@@ -147,20 +152,21 @@ internal static partial class FailureText
 
     private static void AddState(StringBuilder text, ReportedCluster state)
     {
-        Add(text, "frameworks", List(state.Frameworks.Select(one => $"{one.Name} {one.State}")));
+        Add(text, "frameworks", List(state.Frameworks.Select(
+            framework => $"{framework.Name} {framework.State}")));
         Add(text, "agents", Counts(state.Agents.Select(
-            one => one.Partitioned ? $"{one.State} (partitioned)" : one.State)));
-        Add(text, "tasks", Counts(state.Tasks.Select(one => one.State)));
+            agent => agent.Partitioned ? $"{agent.State} (partitioned)" : agent.State)));
+        Add(text, "tasks", Counts(state.Tasks.Select(task => task.State)));
         if (state.Tasks.Length is > 0 and <= NamesMax)
         {
-            Add(text, "", List(state.Tasks.Select(one =>
-                $"{one.Id} {one.State} on {ShortId.Of(one.AgentId)}")));
+            Add(text, "", List(state.Tasks.Select(task =>
+                $"{task.Id} {task.State} on {ShortId.Of(task.AgentId)}")));
         }
 
         if (state.Faults.Length > 0)
         {
             Add(text, "faults", List(state.Faults.Select(
-                one => $"{one.Number} {one.Fault} {one.State}, fired {one.Fired}")));
+                rule => $"{rule.Number} {rule.Fault} {rule.State}, fired {rule.Fired}")));
         }
 
         foreach (var (i, wait) in state.Waits.Take(WaitsMax).Index())

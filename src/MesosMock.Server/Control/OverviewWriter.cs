@@ -23,7 +23,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     private const int FindingsMax = 5;
     private const int StoriesMax = 4;
     private const int EventsMax = 50;
-    private const int LettersMax = 300;
+    private const int CharactersMax = 300;
 
     // Entries of the journal that one request looks at. The journal is locked meanwhile.
     private const int EntriesMax = 4000;
@@ -79,25 +79,27 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     };
 
     /// <summary>Frameworks choose names of any length.</summary>
-    private static string Clip(string text) => text.Length <= LettersMax
+    private static string Clip(string text) => text.Length <= CharactersMax
         ? text
-        : $"{text[..(char.IsLowSurrogate(text[LettersMax]) ? LettersMax - 1 : LettersMax)]}…";
+        : $"{text[..(CharactersMax - (char.IsLowSurrogate(text[CharactersMax]) ? 1 : 0))]}…";
 
     private void WriteCounts()
     {
         json.WriteStartObject("counts"u8);
         json.WriteNumber("agents"u8, view.AllAgents.Count(agent => !IsOver(agent)));
         json.WriteNumber("agents_well"u8, view.AllAgents.Count(IsReachable));
-        json.WriteNumber("connected"u8, view.Frameworks.Count(one => one.IsConnected));
-        json.WriteNumber("offers"u8, view.Frameworks.Sum(one => one.Offers.Count));
-        json.WriteNumber("living"u8, view.Frameworks.Sum(one => one.LivingTasks));
+        json.WriteNumber("connected"u8, view.Frameworks.Count(framework => framework.IsConnected));
+        json.WriteNumber("offers"u8, view.Frameworks.Sum(framework => framework.Offers.Count));
+        json.WriteNumber("living"u8, view.Frameworks.Sum(framework => framework.LivingTasks));
         json.WriteNumber(
             "running"u8,
-            view.Frameworks.Sum(one => one.Tasks.Count(task => task.State == TaskState.Running)));
+            view.Frameworks.Sum(
+                framework => framework.Tasks.Count(task => task.State == TaskState.Running)));
 
         // For a framework that is not PARTITION_AWARE they are TASK_LOST, and count as ended.
         json.WriteNumber("unreachable"u8, view.Frameworks.Sum(
-            one => one.UnreachableTasks.Count(task => task.State == TaskState.Unreachable)));
+            framework =>
+                framework.UnreachableTasks.Count(task => task.State == TaskState.Unreachable)));
         json.WriteNumber("waits"u8, view.WaitCount);
         json.WriteNumber("held_messages"u8, view.HeldMessages.Count);
         json.WriteNumber("faults_fired"u8, view.Faults.Sum(fault => fault.Fired));
@@ -120,16 +122,17 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         var agents = view.AllAgents.Where(agent => Has(agent.Hostname) || Has(agent.Id)).ToArray();
         var shown = agents.Length <= AgentsMax
             ? agents
-            : agents.OrderBy(agent => IsOver(agent) ? 2 : IsReachable(agent) ? 1 : 0).Take(AgentsMax);
+            : agents.OrderBy(agent => IsOver(agent) ? 2 : IsReachable(agent) ? 1 : 0)
+                .Take(AgentsMax);
         WriteList("agents", shown, agents.Length, Write);
     }
 
     /// <summary>Lists unreachable tasks, the others, and then those that ended last.</summary>
     private void WriteTasks()
     {
-        var tasks = view.Frameworks.SelectMany(one => one.UnreachableTasks)
-            .Concat(view.Frameworks.SelectMany(one => one.Tasks))
-            .Concat(view.Frameworks.SelectMany(one => one.CompletedTasks.Reverse()))
+        var tasks = view.Frameworks.SelectMany(framework => framework.UnreachableTasks)
+            .Concat(view.Frameworks.SelectMany(framework => framework.Tasks))
+            .Concat(view.Frameworks.SelectMany(framework => framework.CompletedTasks.Reverse()))
             .Where(task => Has(task.Id.Value) || Has(task.Info.Name) || Has(task.AgentId)
                 || Has(EnumNames<TaskState>.Name(task.State)));
         var shown = new List<TaskView>(RowsMax);

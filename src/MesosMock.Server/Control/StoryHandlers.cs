@@ -59,7 +59,8 @@ internal sealed class StoryHandlers(EndpointServices services)
         }
 
         var view = await services.Loop.TakeViewAsync();
-        ActionStory[] stories = [.. view.Stories.Where(one => text is null || one.Sequence == seq)];
+        ActionStory[] stories =
+            [.. view.Stories.Where(story => text is null || story.Sequence == seq)];
         if (text is not null && stories.Length == 0)
         {
             return ControlAnswer.Refuse(

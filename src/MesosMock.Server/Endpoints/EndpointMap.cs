@@ -86,7 +86,7 @@ internal sealed class ServedEndpoint(EndpointRow row, RequestDelegate handle)
 {
     public EndpointRow Row => row;
 
-    /// <summary>Its realm at a master; null if it never asks for credentials.</summary>
+    /// <summary>The endpoint's realm at a master; null if it never asks for credentials.</summary>
     public Realm? Realm { get; } = RealmOf(row.Path);
 
     /// <summary>Answers a request: with 405 if the endpoint does not allow its method.</summary>

@@ -52,7 +52,7 @@ internal sealed record EndpointServices
     public bool IsAtDeposed(HttpContext context) => Options.Cluster.FollowerPorts.Count > 0
         && context.Features.Get<MasterStatus>()?.State == MasterState.Deposed;
 
-    /// <summary>The same for another master, which has its own port.</summary>
+    /// <summary>A copy for another master, which has its own port.</summary>
     public EndpointServices OfMaster(int number, int port) => this with
     {
         Master = number,

@@ -270,14 +270,14 @@ internal sealed class FileCalls(IFiles files)
     };
 
     /// <summary>Converts kind and permissions, as <c>ls</c> prints them, to a number.</summary>
-    private static uint ModeOf(string letters)
+    private static uint ModeOf(string permissions)
     {
         var mode = 0u;
-        foreach (var letter in letters.AsSpan(1))
+        foreach (var character in permissions.AsSpan(1))
         {
-            mode = (mode << 1) | (letter == '-' ? 0u : 1u);
+            mode = (mode << 1) | (character == '-' ? 0u : 1u);
         }
 
-        return mode | (letters[0] == 'd' ? Folder : RegularFile);
+        return mode | (permissions[0] == 'd' ? Folder : RegularFile);
     }
 }

@@ -47,7 +47,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
         else
         {
             var read = ReadEndpoints.OfCall(call.Type ?? CallType.Unknown);
-            await _reads.AnswerAsync(context, read, one => CallAsync(one, call, format));
+            await _reads.AnswerAsync(context, read, request => CallAsync(request, call, format));
         }
     }
 

@@ -55,12 +55,14 @@ internal sealed class RedirectEndpoint(EndpointServices services)
         return new(bad?.Status ?? StatusCodes.Status307TemporaryRedirect, "");
     }
 
-    /// <summary>The query as it was sent, but for letters that no header takes.</summary>
+    /// <summary>The query as it was sent, but for characters that a header cannot hold.</summary>
     private static string QueryOf(HttpContext context)
     {
         var target = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
-        return string.Concat(target.SkipWhile(letter => letter != '?').Select(
-            letter => letter is > ' ' and <= '~' ? $"{letter}" : $"%{(byte)letter:X2}"));
+        return string.Concat(target.SkipWhile(character => character != '?').Select(
+            character => character is > ' ' and <= '~'
+                ? $"{character}"
+                : $"%{(byte)character:X2}"));
     }
 
     private HostString AddressOf(MasterStatus master, HttpContext context)

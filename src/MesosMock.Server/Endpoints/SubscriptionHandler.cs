@@ -41,7 +41,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
     public async Task WatchAsync(
         HttpContext context, MasterCall call, WireFormat format, ViewRights rights)
     {
-        // Its first event is a snapshot.
+        // The stream's first event is a snapshot.
         await services.Loop.PrepareViewAsync();
         var streamId = Guid.NewGuid().ToString();
         var output = await RecordOutput.StartAsync(context, format);

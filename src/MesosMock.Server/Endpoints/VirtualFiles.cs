@@ -143,10 +143,10 @@ internal sealed class VirtualFiles : IFiles
             $"{parent}/{info.Name}",
             info is FileInfo file ? file.Length : 0,
             info.LastWriteTimeUtc,
-            (info is DirectoryInfo ? "d" : "-") + PermissionText(mode));
+            (info is DirectoryInfo ? "d" : "-") + Permissions(mode));
     }
 
-    private static string PermissionText(UnixFileMode mode) => string.Create(9, mode, (text, bits) =>
+    private static string Permissions(UnixFileMode mode) => string.Create(9, mode, (text, bits) =>
     {
         for (var i = 0; i < text.Length; i++)
         {

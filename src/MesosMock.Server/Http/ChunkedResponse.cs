@@ -160,7 +160,7 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
         EndList();
     }
 
-    /// <summary>The same for snapshots, of which there may be very many.</summary>
+    /// <summary>Writes a list of snapshots as a member, encoded on several threads.</summary>
     public Task WriteViewsAsync<T>(string name, IEnumerable<T> views, JsonWriter<T> write)
         where T : class => WritePagesAsync(
             name,

@@ -21,7 +21,8 @@ internal static class DurationWord
         ["weeks"] = 604_800,
     };
 
-    private static readonly SearchValues<char> NumberLetters = SearchValues.Create("0123456789.");
+    private static readonly SearchValues<char> NumberCharacters =
+        SearchValues.Create("0123456789.");
 
     // 64 bits of nanoseconds.
     private const double SecondsMax = long.MaxValue / 1e9;
@@ -31,7 +32,7 @@ internal static class DurationWord
     public static string? Read(string text, out TimeSpan duration)
     {
         duration = default;
-        var end = text.AsSpan().IndexOfAnyExcept(NumberLetters);
+        var end = text.AsSpan().IndexOfAnyExcept(NumberCharacters);
         if (end < 0)
         {
             return $"Invalid duration '{text}'";

@@ -10,12 +10,12 @@ namespace MesosMock.Server.Http;
 /// <param name="names">The names and addresses that the user has allowed.</param>
 internal sealed class HostCheck(params IEnumerable<string> names)
 {
-    private readonly string[] _names = ["localhost", Dns.GetHostName(), .. names.Select(Normalize)];
+    private readonly string[] _names = ["localhost", Dns.GetHostName(), .. names.Select(Trim)];
 
     /// <summary>Why a request for this name is refused, and what allows it.</summary>
     public static string Refusal(HttpContext context) =>
         $"\"{context.Request.Host.Host}\" is no address of this listener; allow it with "
-        + $"--hostname {Normalize(context.Request.Host.Host)} or [control] hosts, or start the mock "
+        + $"--hostname {Trim(context.Request.Host.Host)} or [control] hosts, or start the mock "
         + "with a token (MESOSMOCK_TOKEN) and send that";
 
     public bool IsOwnHost(HttpContext context)
@@ -26,7 +26,7 @@ internal sealed class HostCheck(params IEnumerable<string> names)
             return true;
         }
 
-        var name = Normalize(host.Host);
+        var name = Trim(host.Host);
         if (_names.Contains(name, StringComparer.OrdinalIgnoreCase))
         {
             return true;
@@ -42,7 +42,7 @@ internal sealed class HostCheck(params IEnumerable<string> names)
         return name.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase);
     }
 
-    private static string Normalize(string name) => name.TrimEnd('.').Trim('[', ']');
+    private static string Trim(string name) => name.TrimEnd('.').Trim('[', ']');
 
     private static IPAddress Unmapped(IPAddress? address) =>
         address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address ?? IPAddress.None;

@@ -6,7 +6,7 @@ namespace MesosMock.Server.Journal;
 
 internal static class JournalJson
 {
-    /// <summary>One line per entry, without escapes for letters outside ASCII.</summary>
+    /// <summary>One line per entry, without escapes for characters outside ASCII.</summary>
     public static readonly JsonWriterOptions Options = new()
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,

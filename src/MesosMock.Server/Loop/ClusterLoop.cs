@@ -189,7 +189,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     {
         if (_isBroken)
         {
-            posted?.SetException(new InvalidOperationException("The machine broke before."));
+            posted?.SetException(
+                new InvalidOperationException("The simulator has already failed."));
             return;
         }
 

@@ -15,7 +15,7 @@ internal sealed class PendingWaits
 
     public PendingWaits(JournalStore journal) => _journal = journal;
 
-    /// <summary>Looks at the cluster after each turn; null for nobody.</summary>
+    /// <summary>Is called with the cluster after each turn; null for no observer.</summary>
     public Action<Cluster>? Observer { get; set; }
 
     /// <summary>Adds a wait; null if there are too many.</summary>

@@ -107,18 +107,18 @@ internal static class ServerMetrics
             "Commands and reads that the simulator carried out.",
             loop.Commands);
         text.Metric(
-            "mesosmock_loop_ticks_total", "Wake-ups of the machine by the clock.", loop.Ticks);
+            "mesosmock_loop_ticks_total", "Wake-ups of the simulator by the clock.", loop.Ticks);
         text.Metric(
             "mesosmock_loop_mailbox_commands",
-            "Commands and wake-ups that wait for the machine, the present one included.",
+            "Commands and wake-ups that wait for the simulator, the present one included.",
             loop.Waiting);
         text.Metric(
             "mesosmock_loop_lag_seconds",
-            "How late the machine's last wake-up was, in simulated time.",
+            "How late the simulator's last wake-up was, in simulated time.",
             loop.LagSeconds);
         text.Metric(
             "mesosmock_loop_lag_seconds_total",
-            "How late all wake-ups of the machine were together, in simulated time.",
+            "How late all wake-ups of the simulator were together, in simulated time.",
             loop.LagSecondsTotal);
         text.Metric("mesosmock_streams", "Open event streams.", hub.Count);
         text.Metric(

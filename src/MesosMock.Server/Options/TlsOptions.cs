@@ -6,7 +6,7 @@ namespace MesosMock.Server.Security;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TlsOptions
 {
-    /// <summary>Whether they do. Mesos variable <c>LIBPROCESS_SSL_ENABLED</c>.</summary>
+    /// <summary>Whether TLS is on. Mesos variable <c>LIBPROCESS_SSL_ENABLED</c>.</summary>
     /// <value>Default false.</value>
     public bool IsEnabled { get; init; }
 

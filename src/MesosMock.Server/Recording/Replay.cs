@@ -130,7 +130,7 @@ public static class Replay
 public sealed record ReplayDifference(
     int Line, string Command, long EffectsRecorded, long EffectsReplayed)
 {
-    /// <summary>What happens now, as the journal tells it; the first entries.</summary>
+    /// <summary>The first journal entries of the replayed moment.</summary>
     public IReadOnlyList<string> Now { get; init; } = [];
 }
 

@@ -68,7 +68,8 @@ internal sealed class Authenticator
 
             if (attempt.Principal is not { } principal)
             {
-                return new(CallReply.Forbidden(NoPrincipalValue), null, "the token has no sub or uid");
+                return new(
+                    CallReply.Forbidden(NoPrincipalValue), null, "the token has no sub or uid");
             }
 
             context.Features.Set(new Principal(principal));
@@ -98,7 +99,7 @@ internal sealed class Authenticator
 
     /// <summary>A description repeats parts of the token, which may hold line ends.</summary>
     private static string ForHeader(string text) =>
-        new([.. text.Select(letter => letter is >= ' ' and <= '~' ? letter : '?')]);
+        new([.. text.Select(character => character is >= ' ' and <= '~' ? character : '?')]);
 
     private Attempt CheckBasic(string? header, IReadOnlyList<ExpiredCredential> expired)
     {
@@ -162,7 +163,7 @@ internal sealed class Authenticator
         /// <summary>The cause for the log; null after a success.</summary>
         public string? Why { get; init; }
 
-        /// <summary>The cause for the client; null if it is told none.</summary>
+        /// <summary>The cause as the client gets it; null if the client gets none.</summary>
         public string? Description { get; init; }
     }
 }

@@ -27,7 +27,7 @@ internal sealed record BasicCredential(string Principal, string Secret)
             : null;
     }
 
-    /// <summary>Compares in a time that tells nothing of the secret.</summary>
+    /// <summary>Compares in constant time, so that timing does not reveal the secret.</summary>
     public bool Has(string secret) => CryptographicOperations.FixedTimeEquals(
         Encoding.UTF8.GetBytes(Secret), Encoding.UTF8.GetBytes(secret));
 }

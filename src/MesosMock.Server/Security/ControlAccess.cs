@@ -48,7 +48,7 @@ internal sealed class ControlAccess(string? token, Authenticator authenticator)
             : "Basic realm=\"mesosmock\"";
     }
 
-    /// <summary>Compares in a time that tells nothing of the token.</summary>
+    /// <summary>Compares in constant time, so that timing does not reveal the token.</summary>
     private bool HasToken(HttpContext context) =>
         _token is not null
         && context.Request.Headers.Authorization.ToString() is var header

@@ -146,7 +146,7 @@ internal static class JsonWebToken
         }
         catch (InvalidOperationException)
         {
-            // It is of another type, or has half of a surrogate pair.
+            // The value is not a string, or has half of a surrogate pair.
             return null;
         }
     }

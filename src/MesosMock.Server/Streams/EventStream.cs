@@ -73,7 +73,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
         _context = context;
     }
 
-    /// <summary>Its id in the simulator and in the log.</summary>
+    /// <summary>The stream's id in the simulator and in the log.</summary>
     public string Id { get; }
 
     public WireFormat Format { get; }

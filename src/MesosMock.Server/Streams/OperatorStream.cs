@@ -22,7 +22,7 @@ internal sealed class OperatorStream(
     // Written and read in the loop's turns only.
     private bool _hasBegun;
 
-    /// <summary>What its reader may see.</summary>
+    /// <summary>What the stream's reader may see.</summary>
     public ViewRights Rights { get; init; } = ViewRights.All;
 
     protected override object Heartbeat => HeartbeatRecord;

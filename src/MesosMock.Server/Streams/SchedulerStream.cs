@@ -30,7 +30,7 @@ internal sealed class SchedulerStream(
             }
             catch (Exception error) when (error is ObjectDisposedException or SocketException)
             {
-                // The client is gone, and the simulator is about to hear of it.
+                // The client is gone, and the simulator is about to be notified.
                 return false;
             }
         }
@@ -45,7 +45,7 @@ internal sealed class SchedulerStream(
     public void Send(DamagedEvent damaged) =>
         Enqueue(damaged with { Event = Address?.Adapt(damaged.Event) ?? damaged.Event });
 
-    /// <summary>Keeps an event for consoles that is not sent, because a fault took it.</summary>
+    /// <summary>Shows consoles an event that a fault has intercepted.</summary>
     public void ShowIntercepted(Event @event, Interference interference) =>
         TakeTraffic()?.Add(RecordOf(@event) with { Interference = interference });
 

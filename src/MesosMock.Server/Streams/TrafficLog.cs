@@ -71,7 +71,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             var record = Volatile.Read(ref _records[PlaceOf(number)]);
             if (record is null || record.Sequence < number)
             {
-                // It is being written. The next read returns it and those after it.
+                // This record is being written. The next read returns it and those after it.
                 break;
             }
 
@@ -158,7 +158,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
 
         if (TryTakeRoom())
         {
-            // It was refused before it was read, or began before the first console was open.
+            // The call was refused unread, or began before the first console was open.
             context.Features.Set(
                 new PendingCall(time.GetTimestamp(), WireFormat.Json, 0, []));
             return true;
@@ -201,7 +201,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             Status = reply.Status,
             Answer = reply.Body,
             Latency = time.GetElapsedTime(draft.Start),
-            Headers = [.. context.Request.Headers.Select(one => Show(one.Key, $"{one.Value}"))],
+            Headers =
+                [.. context.Request.Headers.Select(header => Show(header.Key, $"{header.Value}"))],
             Body = draft.Head,
             Message = message,
             Interference = interference,

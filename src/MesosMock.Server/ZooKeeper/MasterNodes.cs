@@ -107,10 +107,11 @@ internal sealed partial class MasterNodes(
         }
 
         json.WriteStartObject();
-        foreach (var one in value.EnumerateObject().OrderBy(p => p.Name, StringComparer.Ordinal))
+        foreach (var property in value.EnumerateObject()
+            .OrderBy(p => p.Name, StringComparer.Ordinal))
         {
-            json.WritePropertyName(one.Name);
-            WriteSorted(json, one.Value);
+            json.WritePropertyName(property.Name);
+            WriteSorted(json, property.Value);
         }
 
         json.WriteEndObject();

@@ -71,7 +71,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         Refused,
     }
 
-    /// <summary>Tells who lives now. It never waits, and the latest list wins.</summary>
+    /// <summary>Sets the masters that run now. Never waits; the latest list wins.</summary>
     /// <param name="masters">The leader, then the others; the list must not change later.</param>
     public void Update(IReadOnlyList<MasterInfo> masters)
     {
@@ -119,7 +119,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
             catch (Exception error) when (
                 error is IOException or SocketException or ArgumentException)
             {
-                // The last is for an address such as 0.0.0.0. One server that fails is no news.
+                // The last is for an address such as 0.0.0.0. One failed server is not logged.
                 if (++_failures >= hosts.Count)
                 {
                     _failures = 0;
@@ -209,7 +209,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         }
         else if (_logged != LoggedState.Registered)
         {
-            _logger.ZooKeeperReconnected(_url);
+            _logger.ZooKeeperBack(_url);
         }
 
         _logged = LoggedState.Registered;
@@ -238,7 +238,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         }
         else
         {
-            _logger.ZooKeeperUnreachable(_url, error.Message);
+            _logger.ZooKeeperAway(_url, error.Message);
         }
     }
 }

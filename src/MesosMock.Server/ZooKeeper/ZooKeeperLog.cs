@@ -11,7 +11,7 @@ internal static partial class ZooKeeperLog
 
     [LoggerMessage(
         61, LogLevel.Warning, "ZooKeeper at {Url} is away: {Reason}; the mock goes on trying")]
-    public static partial void ZooKeeperUnreachable(this ILogger logger, ZooKeeperUrl url, string reason);
+    public static partial void ZooKeeperAway(this ILogger logger, ZooKeeperUrl url, string reason);
 
     [LoggerMessage(
         62, LogLevel.Warning, "ZooKeeper at {Url} refuses: {Reason}; the mock goes on trying")]
@@ -20,7 +20,7 @@ internal static partial class ZooKeeperLog
 
     [LoggerMessage(
         63, LogLevel.Information, "ZooKeeper at {Url} is back, and the masters are registered")]
-    public static partial void ZooKeeperReconnected(this ILogger logger, ZooKeeperUrl url);
+    public static partial void ZooKeeperBack(this ILogger logger, ZooKeeperUrl url);
 
     [LoggerMessage(
         64, LogLevel.Warning, "the session at {Url} has expired; the masters register again")]

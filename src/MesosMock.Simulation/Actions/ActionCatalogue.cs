@@ -64,25 +64,29 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// <summary>The kind of its targets; null if it needs no selector.</summary>
     public TargetKind? Targets { get; init; }
 
-    /// <summary>What may stand for its targets, as an offer for its agent; or null.</summary>
+    /// <summary>
+    /// Another kind that selects its targets, as an offer does its agent; or null.
+    /// </summary>
     public TargetKind? TargetsToo { get; init; }
 
-    /// <summary>Its parameters; positional ones first, in their order.</summary>
+    /// <summary>The action's parameters; positional ones first, in their order.</summary>
     public IReadOnlyList<ActionParameter> Parameters { get; init; } = [];
 
-    /// <summary>Whether it takes <c>key=value</c> pairs whose keys it checks itself.</summary>
+    /// <summary>
+    /// Whether the action takes <c>key=value</c> pairs whose keys it checks itself.
+    /// </summary>
     public bool TakesPairs { get; init; }
 
     /// <summary>How dangerous it is.</summary>
     public Danger Danger { get; init; } = Danger.Reversible;
 
-    /// <summary>Whether it can be undone.</summary>
+    /// <summary>Whether the action can be undone.</summary>
     public UndoKind Undo { get; init; }
 
-    /// <summary>Why it cannot be undone, in a few words; null if that is obvious.</summary>
+    /// <summary>Why the action cannot be undone; null if that is obvious.</summary>
     public string? WhyNoUndo { get; init; }
 
-    /// <summary>Whether it changes nothing, so that there is nothing to undo.</summary>
+    /// <summary>Whether the action changes nothing, so that there is nothing to undo.</summary>
     public bool IsQuestion { get; init; }
 
     /// <summary>
@@ -90,10 +94,10 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// </summary>
     public bool AsksFirst { get; init; }
 
-    /// <summary>Its key in the console's chaos menu; null for none.</summary>
+    /// <summary>The action's key in the console's chaos menu; null for none.</summary>
     public char? Key { get; init; }
 
-    /// <summary>Whether it accepts targets of a kind.</summary>
+    /// <summary>Whether the action accepts targets of a kind.</summary>
     public bool Takes(TargetKind? kind) =>
         kind is not null && (Targets == kind || TargetsToo == kind);
 }
@@ -118,7 +122,7 @@ internal abstract class ClusterAction
     /// </summary>
     public virtual string? Foretell(ActionContext context) => null;
 
-    /// <summary>A parameter that stands in its place of the line.</summary>
+    /// <summary>A required positional parameter.</summary>
     public static ActionParameter Required(string name, ParameterType type, string help) =>
         new(name, type, help) { IsPositional = true, IsRequired = true };
 }
@@ -128,7 +132,7 @@ internal sealed class PlainAction(ActionInfo info) : ClusterAction
 {
     public override ActionInfo Info => info;
 
-    /// <summary>Why it is not possible now; null if it is.</summary>
+    /// <summary>Why the action is not possible now; null if it is.</summary>
     public Func<ActionContext, string?> Refuse { get; init; } = _ => null;
 
     public required Func<ActionContext, ActionOutcome> Act { get; init; }
@@ -149,7 +153,7 @@ internal abstract class TargetedAction<T>(
 {
     public sealed override ActionInfo Info => info;
 
-    /// <summary>Why it does not apply to a target now; null if it does.</summary>
+    /// <summary>Why the action does not apply to a target now; null if it does.</summary>
     public Func<T, ActionContext, string?> Refuse { get; init; } = (_, _) => null;
 
     /// <summary>
@@ -251,16 +255,16 @@ internal abstract class TargetedAction<T>(
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum Danger
 {
-    /// <summary>It breaks nothing.</summary>
+    /// <summary>The action breaks nothing.</summary>
     None,
 
-    /// <summary>What it breaks can be healed.</summary>
+    /// <summary>The damage can be healed.</summary>
     Reversible,
 
-    /// <summary>It ends tasks permanently, as is usual: frameworks launch others.</summary>
+    /// <summary>The action ends tasks permanently; frameworks usually launch others.</summary>
     Lasting,
 
-    /// <summary>What it breaks stays broken.</summary>
+    /// <summary>The damage is permanent.</summary>
     Final,
 }
 

@@ -14,7 +14,8 @@ internal static class ActionFormatter
             line.Append(' ').Append(selector);
         }
 
-        Append(line, parsed, info.Parameters.Where(one => one.IsPositional && !one.IsRest));
+        Append(line, parsed, info.Parameters.Where(
+            parameter => parameter.IsPositional && !parameter.IsRest));
         foreach (var (key, value) in parsed.Pairs)
         {
             line.Append(' ').Append(key).Append('=').Append(ActionLexer.Quote(value));
@@ -23,8 +24,8 @@ internal static class ActionFormatter
         Append(
             line,
             parsed,
-            info.Parameters.Where(one => !one.IsPositional).Append(ActionNames.Mode));
-        Append(line, parsed, info.Parameters.Where(one => one.IsRest));
+            info.Parameters.Where(parameter => !parameter.IsPositional).Append(ActionNames.Mode));
+        Append(line, parsed, info.Parameters.Where(parameter => parameter.IsRest));
         return line.ToString();
     }
 

@@ -10,7 +10,7 @@ namespace MesosMock.Simulation.Actions;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ActionParameter(string Name, ParameterType Type, string Help)
 {
-    /// <summary>Its value if the line does not set it; null for none.</summary>
+    /// <summary>The parameter's value if the line does not set it; null for none.</summary>
     public string? Default { get; init; }
 
     /// <summary>The allowed values: words separated by bars, or bounds; null for any.</summary>
@@ -19,13 +19,15 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
     /// <summary>Whether <c>never</c> is allowed, too; it means the same as no value.</summary>
     public bool TakesNever { get; init; }
 
-    /// <summary>Whether its place in the line identifies it, without its name.</summary>
+    /// <summary>
+    /// Whether the parameter's place in the line identifies it, without its name.
+    /// </summary>
     public bool IsPositional { get; init; }
 
     /// <summary>Whether the action needs it.</summary>
     public bool IsRequired { get; init; }
 
-    /// <summary>Whether it takes all remaining words.</summary>
+    /// <summary>Whether the parameter takes all remaining words.</summary>
     public bool IsRest { get; init; }
 
     /// <summary>What a text must be; null if any will do.</summary>

@@ -8,7 +8,7 @@ internal sealed class ActionLineParser
 {
     private const string Option = "--";
 
-    private static readonly SearchValues<char> KeyLetters = SearchValues.Create(
+    private static readonly SearchValues<char> KeyCharacters = SearchValues.Create(
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-");
 
     private readonly ClusterAction _action;
@@ -173,7 +173,7 @@ internal sealed class ActionLineParser
             : ActionLexer.Unquote(raw);
         if (parameter is null)
         {
-            if (!Info.TakesPairs || written.AsSpan().IndexOfAnyExcept(KeyLetters) >= 0)
+            if (!Info.TakesPairs || written.AsSpan().IndexOfAnyExcept(KeyCharacters) >= 0)
             {
                 return UnknownParameter(written);
             }
@@ -200,7 +200,7 @@ internal sealed class ActionLineParser
                 + $"{SelectorParser.WordOf(kind)}(…) or all; usage: {ActionNames.UsageOf(Info)}");
         }
 
-        foreach (var parameter in Info.Parameters.Where(one => !_arguments.Has(one.Name)))
+        foreach (var parameter in Info.Parameters.Where(expected => !_arguments.Has(expected.Name)))
         {
             if (parameter.IsRequired)
             {
@@ -275,21 +275,21 @@ internal static class ActionLexer
         var depth = 0;
         for (var i = 0; i < line.Length; i++)
         {
-            var letter = line[i];
-            if (letter == '{' && word.Length == 0 && TakesJson(words))
+            var character = line[i];
+            if (character == '{' && word.Length == 0 && TakesJson(words))
             {
                 // JSON has quotes and spaces of its own.
                 words.Add(line[i..].TrimEnd());
                 return words;
             }
 
-            if (char.IsWhiteSpace(letter) && !isQuoted && depth == 0)
+            if (char.IsWhiteSpace(character) && !isQuoted && depth == 0)
             {
                 Finish(word, words);
                 continue;
             }
 
-            if (letter == '\'' && !isQuoted && depth == 0 && EndOfSingle(line, i) is { } end)
+            if (character == '\'' && !isQuoted && depth == 0 && EndOfSingle(line, i) is { } end)
             {
                 // If the whole line is in double quotes, single ones are easier to type.
                 word.Append(QuotedText.Of(line[(i + 1)..end]));
@@ -297,14 +297,14 @@ internal static class ActionLexer
                 continue;
             }
 
-            word.Append(letter);
-            if (letter == '"')
+            word.Append(character);
+            if (character == '"')
             {
                 isQuoted = !isQuoted;
             }
             else if (!isQuoted)
             {
-                depth += letter == '(' ? 1 : letter == ')' && depth > 0 ? -1 : 0;
+                depth += character == '(' ? 1 : character == ')' && depth > 0 ? -1 : 0;
             }
         }
 
@@ -437,7 +437,7 @@ internal static class ActionNames
         if (verbs.Length > 0)
         {
             var verb = words.Count > 1 ? words[1] : "";
-            var nearest = NearestName.FindAll(verb, verbs).Select(one => noun + one);
+            var nearest = NearestName.FindAll(verb, verbs).Select(similar => noun + similar);
             return ActionRefusal.Bad(
                 (verb.Length > 0 ? $"\"{verb}\" is no action of {words[0]}" : $"{noun}needs a verb")
                     + $"; allowed: {string.Join(", ", verbs)}" + NearestName.Suggest(verb, verbs),

@@ -58,7 +58,7 @@ internal static class Counts
     public static string Of<T>(IReadOnlyList<T> targets, Func<T, string> nameOf, string noun) =>
         targets.Count == 1 ? $"{noun} {nameOf(targets[0])}" : Of(targets.Count, noun);
 
-    /// <summary>The same without the noun for one: <c>S2</c> or <c>3 agents</c>.</summary>
+    /// <summary>Names one target or counts several: <c>S2</c> or <c>3 agents</c>.</summary>
     public static string Names<T>(
         IReadOnlyList<T> targets, Func<T, string> nameOf, string noun) =>
         targets.Count == 1 ? nameOf(targets[0]) : Of(targets.Count, noun);

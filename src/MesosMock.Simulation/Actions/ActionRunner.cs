@@ -216,7 +216,7 @@ internal sealed class PastAction(ActionInfo info, ActionResult result)
 
     public ActionResult Result => result;
 
-    /// <summary>Whether anything of it is left to undo; null if only trying can tell.</summary>
+    /// <summary>Whether the action has an effect left to undo; null if that is unknown.</summary>
     public Func<bool>? IsInEffect { get; init; }
 
     /// <summary>Whether it was undone, or is an undo itself.</summary>

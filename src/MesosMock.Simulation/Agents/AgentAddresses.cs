@@ -47,7 +47,7 @@ internal sealed class AgentAddresses
         var shownPort = ip is null
             ? shownIp is null ? first : NextPort(shownIp, first)
 
-            // What is told differs from what is listened on by the same for all agents.
+            // All agents have the same offset between advertised and listening port.
             : Math.Min(listener.Port - port + first, PortMax);
         return new(shownIp ?? listener.Ip, shownPort, listens ? listener : null);
     }

@@ -36,12 +36,13 @@ internal sealed record AgentStart
         var resources = info.Resources;
         if (Resources is { } given)
         {
-            var names = given.Select(one => one.Name).ToHashSet();
-            var order = info.Resources.Concat(given).Select(one => one.Name).Distinct().ToList();
+            var names = given.Select(resource => resource.Name).ToHashSet();
+            var order = info.Resources.Concat(given).Select(resource => resource.Name).Distinct()
+                .ToList();
             resources =
             [
-                .. info.Resources.Where(one => !names.Contains(one.Name)).Concat(given)
-                    .OrderBy(one => order.IndexOf(one.Name)),
+                .. info.Resources.Where(resource => !names.Contains(resource.Name)).Concat(given)
+                    .OrderBy(resource => order.IndexOf(resource.Name)),
             ];
         }
 
@@ -64,7 +65,7 @@ internal sealed record AgentRecovery(AgentInfo Info, ResourceSet Total)
 {
     public bool KeepsId { get; private init; }
 
-    /// <summary>Why it does not start; null if it does.</summary>
+    /// <summary>Why the agent does not start; null if it does.</summary>
     public string? Refusal { get; private init; }
 
     public static AgentRecovery Of(Agent agent, AgentStart start, Allocator allocator)
@@ -154,7 +155,7 @@ internal static class AgentCompatibility
 
     private static string? CheckAttribute(AgentAttribute old, Repeated<AgentAttribute> all)
     {
-        if (all.FirstOrDefault(one => one.Name == old.Name) is not { } match)
+        if (all.FirstOrDefault(candidate => candidate.Name == old.Name) is not { } match)
         {
             return $"{NotPermitted}Couldn't find attribute {old.Name}";
         }
@@ -166,8 +167,8 @@ internal static class AgentCompatibility
     }
 
     private static bool Covers(ValueRanges? wide, ValueRanges? narrow) =>
-        (narrow?.Range ?? []).All(one =>
-            (wide?.Range ?? []).Any(range => range.Begin <= one.Begin && range.End >= one.End));
+        (narrow?.Range ?? []).All(inner =>
+            (wide?.Range ?? []).Any(range => range.Begin <= inner.Begin && range.End >= inner.End));
 
     private static ResourceSet SetOf(AgentInfo info) => ResourceSet.FromWire(info.Resources);
 

@@ -19,7 +19,7 @@ internal static class CommandExecutor
     /// </summary>
     public const long Mem = 32 * FixedPoint.One;
 
-    // What it has beyond its task's grace period: a second to reap the process, and one to report.
+    // The executor's time beyond the task's grace period: 1 s to reap, and 1 s to report.
     private const long ShutdownBufferNanoseconds = 2_000_000_000;
 
     private const int CommandLengthMax = 15;

@@ -111,7 +111,7 @@ internal sealed class Containers(Simulator simulator)
         };
     }
 
-    /// <summary>A new container; only the Mesos containerizer tells its process.</summary>
+    /// <summary>A new container; only the Mesos containerizer reports a process id.</summary>
     private ContainerStatus Make(ClusterTask task, ContainerInfo? info) =>
         Make(task, info, TaskIdRule, "executor_pid");
 

@@ -30,7 +30,7 @@ internal static class DockerExecutor
             return false;
         }
 
-        // It starts the container, and then aborts since it knows no checks (launchCheck).
+        // The executor starts the container, then aborts: it has no checks (launchCheck).
         simulator.StatusUpdateManager.Report(
             task, simulator.Statuses.FromExecutor(task, TaskState.Running));
         simulator.TaskLifecycle.End(task, simulator.Statuses.ExecutorTerminated(task));

@@ -151,7 +151,7 @@ internal static class DockerInspect
             json.WriteEndObject();
         }
 
-        /// <summary>On the bridge the address stands twice, for old readers.</summary>
+        /// <summary>On the bridge network the address is listed twice, for old clients.</summary>
         private void WriteNetworkSettings(Utf8JsonWriter json)
         {
             json.WriteStartObject("NetworkSettings");

@@ -67,7 +67,7 @@ internal sealed class Executors(Simulator simulator)
                     : "No executor is expected to launch and there is none running"));
         }
 
-        // The master hears of that only after the call, which may have more tasks for it.
+        // The master learns this only after the call, which may have more tasks for it.
         simulator.Timers.Set(executor.End ??= new(executor, NoStatus), simulator.Now);
         return true;
     }
@@ -131,7 +131,7 @@ internal sealed class Executors(Simulator simulator)
 
         if (task.LastReport?.Source == TaskStatusSource.Executor)
         {
-            // A forced state may be the first that is heard of the executor.
+            // A forced state may be the executor's first update.
             Launch(executor, task);
             executor.HadTask = true;
         }
@@ -335,7 +335,7 @@ internal sealed class Executors(Simulator simulator)
     {
         if (executor.Plan is null)
         {
-            // Its tasks never reached their agent, and neither did the executor.
+            // Neither the executor nor its tasks ever reached the agent.
             Forget(executor);
         }
         else if (!executor.HadTask)

@@ -24,7 +24,7 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
     private TimeSpan Interval => TaskChecks.Span(check.IntervalSeconds) is var span
         && span > IntervalMin ? span : IntervalMin;
 
-    /// <summary>The task fell sick or got well: the next check finds that out.</summary>
+    /// <summary>The task became healthy or unhealthy; the next check detects that.</summary>
     public void OnHealthChanged(Simulator simulator)
     {
         if (!IsWaiting)

@@ -69,7 +69,7 @@ internal sealed class Oversubscription(Simulator simulator)
     {
         if (task is { Executor: null, Stage: TaskStage.TemporarilyLost })
         {
-            // Its framework was told that it is lost, and hears no more of it.
+            // The framework was told that the task is lost, and gets no more updates.
             simulator.TaskLifecycle.Discard(task);
         }
         else if (task.Stage != TaskStage.Ended)

@@ -63,7 +63,8 @@ internal abstract class PendingStatus(Agent agent, Framework? framework) : Timer
     private TimeSpan _delay;
 
     /// <summary>
-    /// Its slot in <see cref="PendingStatuses"/>; none while the framework cannot acknowledge it.
+    /// The status's slot in <see cref="PendingStatuses"/>; none while the framework cannot
+    /// acknowledge it.
     /// </summary>
     public PageSlot PageSlot { get; set; }
 
@@ -74,7 +75,7 @@ internal abstract class PendingStatus(Agent agent, Framework? framework) : Timer
 
     public int WrongAcknowledgements { get; set; }
 
-    /// <summary>Its snapshot; the same object until it changes.</summary>
+    /// <summary>The status's snapshot; the same object until it changes.</summary>
     public FrameworkWait View => _view ??= MakeView();
 
     public void Changed()

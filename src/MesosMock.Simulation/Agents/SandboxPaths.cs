@@ -18,7 +18,9 @@ public static class SandboxPaths
     public static string RunsOf(AgentId agent, FrameworkId framework, ExecutorId executor) =>
         $"{WorkDirectory}/{WireNames.Agents}/{agent.Value}{RunsOf(framework, executor)}";
 
-    /// <summary>The same as <c>/files</c> shows it: every agent has only its own.</summary>
+    /// <summary>
+    /// The path as <c>/files</c> shows it: every agent has only its own sandboxes.
+    /// </summary>
     public static string RunsOf(FrameworkId framework, ExecutorId executor) =>
         $"/frameworks/{framework.Value}/executors/{executor.Value}/runs";
 }

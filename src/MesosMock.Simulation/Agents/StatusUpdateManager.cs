@@ -220,7 +220,7 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
 
     /// <summary>The updates that are not acknowledged, oldest first.</summary>
     public IEnumerable<TaskStatusInfo> All =>
-        (_waiting ?? []).Select(one => one.Status).Prepend(InFlight);
+        (_waiting ?? []).Select(queued => queued.Status).Prepend(InFlight);
 
     public int WaitingCount => _waiting?.Count ?? 0;
 
@@ -233,7 +233,8 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
         InFlight = InFlight.Uuid == old.Uuid ? status : InFlight;
         _waiting = _waiting is null
             ? null
-            : new(_waiting.Select(one => one.Status.Uuid == old.Uuid ? (status, one.Cause) : one));
+            : new(_waiting.Select(
+                queued => queued.Status.Uuid == old.Uuid ? (status, queued.Cause) : queued));
     }
 
     /// <summary>Goes on to the next update; false if there is none, so that it is over.</summary>

@@ -20,10 +20,10 @@ internal enum KillTrigger
     /// <summary>A KILL, a drain, a shutdown, or the end of another task of its group.</summary>
     Request,
 
-    /// <summary>It ran for its `max_completion_time`.</summary>
+    /// <summary>The task ran for its `max_completion_time`.</summary>
     TimeLimit,
 
-    /// <summary>Its health checks failed too often in a row.</summary>
+    /// <summary>The task's health checks failed too often in a row.</summary>
     Health,
 }
 

@@ -508,7 +508,7 @@ internal enum TaskStage
     /// <summary>TASK_RUNNING was reported.</summary>
     Running,
 
-    /// <summary>It was lost by a random draw and will be recovered.</summary>
+    /// <summary>The task was lost by a random draw and will be recovered.</summary>
     TemporarilyLost,
 
     /// <summary>Nothing more happens to it.</summary>

@@ -13,7 +13,7 @@ internal sealed class TaskReasons(Simulator simulator)
     /// <summary>Whether the master itself reports a state for a reason.</summary>
     /// <param name="state">The state.</param>
     /// <param name="reason">The reason; null for the usual one.</param>
-    public static bool IsReportedByMaster(TaskState state, TaskStatusReason? reason) => reason switch
+    public static bool ComesFromMaster(TaskState state, TaskStatusReason? reason) => reason switch
     {
         TaskStatusReason.Reconciliation => state != TaskState.Dropped,
         TaskStatusReason.AgentDisconnected or TaskStatusReason.AgentRemoved
@@ -23,7 +23,7 @@ internal sealed class TaskReasons(Simulator simulator)
             or TaskStatusReason.MasterDisconnected or TaskStatusReason.TaskInvalid
             or TaskStatusReason.TaskGroupInvalid or TaskStatusReason.TaskUnauthorized
             or TaskStatusReason.TaskGroupUnauthorized or TaskStatusReason.TaskUnknown => true,
-        null => TaskStatusFactory.IsReportedByMaster(state),
+        null => TaskStatusFactory.ComesFromMaster(state),
         _ => false,
     };
 
@@ -42,7 +42,7 @@ internal sealed class TaskReasons(Simulator simulator)
 
     /// <summary>A state for a reason, as whoever gives this reason reports it.</summary>
     public TaskStatusInfo StatusOf(ClusterTask task, TaskState state, TaskStatusReason reason) =>
-        IsReportedByMaster(state, reason) ? OfMaster(task, state, reason)
+        ComesFromMaster(state, reason) ? OfMaster(task, state, reason)
         : IsLimit(reason) ? OfLimit(task, state, reason)
         : MessageOfAgent(task, state, reason) is { } words
             ? Statuses.FromAgent(task, state, reason, words)
@@ -71,7 +71,7 @@ internal sealed class TaskReasons(Simulator simulator)
         is TaskStatusReason.ContainerLimitation or TaskStatusReason.ContainerLimitationDisk
         or TaskStatusReason.ContainerLimitationMemory;
 
-    /// <summary>src/master/master.cpp, where each of these reasons stands.</summary>
+    /// <summary>Each of these reasons is from src/master/master.cpp.</summary>
     private TaskStatusInfo OfMaster(ClusterTask task, TaskState state, TaskStatusReason reason)
     {
         switch (reason)

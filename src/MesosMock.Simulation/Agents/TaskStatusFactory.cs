@@ -111,7 +111,7 @@ internal sealed class TaskStatusFactory(Simulator simulator)
     /// <summary>
     /// Whether the master itself reports a state, so that the framework gets it at once.
     /// </summary>
-    public static bool IsReportedByMaster(TaskState state) => state is TaskState.Staging
+    public static bool ComesFromMaster(TaskState state) => state is TaskState.Staging
         or TaskState.Error or TaskState.Unknown or TaskState.Lost or TaskState.Unreachable
         or TaskState.GoneByOperator;
 

@@ -68,10 +68,10 @@ public static class EnumNames<T>
             near =
             [
                 .. All.Select(name => (Name: name, Common: name.Split('_').Count(parts.Contains)))
-                    .Where(one => one.Common > 0)
-                    .OrderByDescending(one => one.Common)
+                    .Where(candidate => candidate.Common > 0)
+                    .OrderByDescending(candidate => candidate.Common)
                     .Take(NearestMax)
-                    .Select(one => one.Name),
+                    .Select(candidate => candidate.Name),
             ];
         }
 

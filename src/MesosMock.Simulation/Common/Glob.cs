@@ -62,7 +62,7 @@ public sealed record Glob(string Text)
         return pattern[at..].IndexOfAnyExcept('*') < 0;
     }
 
-    private static bool Same(char one, char two, bool ignoreCase) =>
-        one == two
-        || (ignoreCase && char.ToLowerInvariant(one) == char.ToLowerInvariant(two));
+    private static bool Same(char left, char right, bool ignoreCase) =>
+        left == right
+        || (ignoreCase && char.ToLowerInvariant(left) == char.ToLowerInvariant(right));
 }

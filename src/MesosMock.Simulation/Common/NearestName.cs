@@ -39,10 +39,10 @@ public static class NearestName
         [
             .. known.Distinct(StringComparer.Ordinal)
                 .Select(name => (Name: name, Distance: DistanceOrPrefix(given, name, tooFar)))
-                .Where(one => one.Distance < tooFar)
-                .OrderBy(one => one.Distance)
+                .Where(candidate => candidate.Distance < tooFar)
+                .OrderBy(candidate => candidate.Distance)
                 .Take(countMax)
-                .Select(one => one.Name),
+                .Select(candidate => candidate.Name),
         ];
     }
 
@@ -53,7 +53,7 @@ public static class NearestName
     public static string Suggest(string given, IEnumerable<string> known) =>
         FindAll(given, known, 1) is [var name] ? $"; did you mean \"{name}\"?" : "";
 
-    // Any single letter is one edit away from any other: that is no similarity.
+    // Any single character is one edit away from any other: that is no similarity.
     private static int TooFar(string given) =>
         given.TrimStart('-').Length < 2 ? 1 : Math.Max(1, given.Length / 3) + 1;
 
@@ -63,17 +63,17 @@ public static class NearestName
             : Distance(given, name, tooFar);
 
     /// <summary>
-    /// Edit distance: letters to insert, remove, replace, or swap with their neighbour. Ignores
+    /// Edit distance: characters to insert, remove, replace, or swap with their neighbour. Ignores
     /// case.
     /// </summary>
-    private static int Distance(string one, string two, int tooFar)
+    private static int Distance(string candidate, string two, int tooFar)
     {
-        if (Math.Abs(one.Length - two.Length) >= tooFar)
+        if (Math.Abs(candidate.Length - two.Length) >= tooFar)
         {
             return tooFar;
         }
 
-        var (first, second) = (one.ToLowerInvariant(), two.ToLowerInvariant());
+        var (first, second) = (candidate.ToLowerInvariant(), two.ToLowerInvariant());
         var rows = new int[first.Length + 1, second.Length + 1];
         for (var i = 0; i <= first.Length; i++)
         {

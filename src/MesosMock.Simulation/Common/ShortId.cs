@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Common;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static partial class ShortId
 {
-    // Letters kept at each end of a long id.
+    // Characters kept at each end of a long id.
     private const int Kept = 12;
 
     private const int UuidLength = 36;

@@ -13,16 +13,16 @@ internal abstract class Timer
 
     public Instant Due { get; internal set; }
 
-    /// <summary>Whether it is set and has not fired yet.</summary>
+    /// <summary>Whether the timer is set and has not fired yet.</summary>
     public bool IsWaiting => Position >= 0;
 
     /// <summary>The number of the journal entry that caused it; 0 for none.</summary>
     internal long Cause { get; set; }
 
-    /// <summary>Whether it is periodic; such a timer has no cause in the journal.</summary>
+    /// <summary>Whether the timer is periodic; such a timer has no cause in the journal.</summary>
     public virtual bool IsRegular => false;
 
-    /// <summary>Its name in the journal.</summary>
+    /// <summary>The timer's name in the journal.</summary>
     public virtual string Name => GetType().Name;
 
     public abstract void Fire(Simulator simulator);

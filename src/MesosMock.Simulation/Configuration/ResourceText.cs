@@ -38,9 +38,10 @@ public static class ResourceText
     /// <returns>The text with the defaults of cpus, mem, disk and ports that it lacks.</returns>
     public static string Complete(string text)
     {
-        var named = ResourceSetText.Read(text).Resources.Select(one => one.Name).ToHashSet();
+        var named = ResourceSetText.Read(text).Resources.Select(resource => resource.Name)
+            .ToHashSet();
         var missing = ResourceSetText.Read(new AgentGroupOptions().Resources).Resources
-            .Where(one => !named.Contains(one.Name)).ToArray();
+            .Where(resource => !named.Contains(resource.Name)).ToArray();
         if (missing.Length == 0)
         {
             return text;
@@ -59,54 +60,54 @@ public static class ResourceText
         return $"{list}{(list.Length > 1 ? "," : "")}{string.Join(',', added)}]";
     }
 
-    /// <summary>Writes resources; only JSON can tell of disks with a source.</summary>
+    /// <summary>Writes resources; only JSON can describe disks with a source.</summary>
     /// <param name="resources">Resources that an agent may have from its start.</param>
     public static string Write(IReadOnlyList<Resource> resources) =>
-        resources.Any(one => one.Disk is not null)
+        resources.Any(resource => resource.Disk is not null)
             ? $"[{string.Join(',', resources.Select(JsonOf))}]"
             : string.Join(';', resources.Select(Write));
 
-    private static string Write(Resource one)
+    private static string Write(Resource resource)
     {
-        var role = one.Reservations is [.., var last] ? last.Role : one.Role;
-        var value = one.Type switch
+        var role = resource.Reservations is [.., var last] ? last.Role : resource.Role;
+        var value = resource.Type switch
         {
-            ValueKind.Ranges => $"[{string.Join(',', (one.Ranges?.Range ?? [])
+            ValueKind.Ranges => $"[{string.Join(',', (resource.Ranges?.Range ?? [])
                 .Select(range => $"{range.Begin}-{range.End}"))}]",
-            ValueKind.Set => $"{{{string.Join(',', one.Set?.Item ?? [])}}}",
-            _ => (one.Scalar?.Value ?? 0).ToString("R", CultureInfo.InvariantCulture),
+            ValueKind.Set => $"{{{string.Join(',', resource.Set?.Item ?? [])}}}",
+            _ => (resource.Scalar?.Value ?? 0).ToString("R", CultureInfo.InvariantCulture),
         };
-        return $"{one.Name}{(role is null or "*" ? "" : $"({role})")}:{value}";
+        return $"{resource.Name}{(role is null or "*" ? "" : $"({role})")}:{value}";
     }
 
-    private static string JsonOf(Resource one)
+    private static string JsonOf(Resource resource)
     {
         var json = new ArrayBufferWriter<byte>();
-        WireCodec.WriteAsGiven(one, json);
+        WireCodec.WriteAsGiven(resource, json);
         return Encoding.UTF8.GetString(json.WrittenSpan);
     }
 
-    private static TextValue ItemOf(Resource one) => new(one.Name, one.Type switch
+    private static TextValue ItemOf(Resource resource) => new(resource.Name, resource.Type switch
     {
         ValueKind.Scalar => TextValueKind.Scalar,
         ValueKind.Ranges => TextValueKind.Ranges,
         _ => TextValueKind.Set,
     })
     {
-        Role = one.Role ?? "*",
-        Scalar = one.Scalar?.Value ?? 0,
-        Ranges = [.. (one.Ranges?.Range ?? []).Select(range => (range.Begin, range.End))],
-        Set = [.. one.Set?.Item ?? []],
+        Role = resource.Role ?? "*",
+        Scalar = resource.Scalar?.Value ?? 0,
+        Ranges = [.. (resource.Ranges?.Range ?? []).Select(range => (range.Begin, range.End))],
+        Set = [.. resource.Set?.Item ?? []],
     };
 
     /// <summary>Finds values that Mesos accepts but a mock cannot offer.</summary>
-    private static string Check(Resource one) => one.Name switch
+    private static string Check(Resource resource) => resource.Name switch
     {
-        "cpus" or "mem" or "disk" or "gpus" when one.Type != ValueKind.Scalar =>
-            $"{one.Name} is not a number",
-        "gpus" when one.Scalar?.Value is { } count && count != Math.Floor(count) =>
+        "cpus" or "mem" or "disk" or "gpus" when resource.Type != ValueKind.Scalar =>
+            $"{resource.Name} is not a number",
+        "gpus" when resource.Scalar?.Value is { } count && count != Math.Floor(count) =>
             "gpus is not a whole number",
-        "ports" when one.Type != ValueKind.Ranges => "ports is not [ranges]",
+        "ports" when resource.Type != ValueKind.Ranges => "ports is not [ranges]",
         _ => "",
     };
 }

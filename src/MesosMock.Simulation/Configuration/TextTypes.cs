@@ -125,12 +125,12 @@ internal static class TextTypes
                 value = found;
                 foreach (var item in text.Split(',', options | StringSplitOptions.TrimEntries))
                 {
-                    if (type.Read(item, out var one) is { } error)
+                    if (type.Read(item, out var element) is { } error)
                     {
                         return error;
                     }
 
-                    found.Add(one);
+                    found.Add(element);
                 }
 
                 return null;
@@ -224,7 +224,7 @@ internal sealed record TextType<T>(string Allowed, TextType<T>.Reader Read) : Te
 
     public override string? Check(string text) => Read(text, out _);
 
-    /// <summary>The same texts for values of another type.</summary>
+    /// <summary>Converts this type to one with the same texts and other values.</summary>
     public TextType<TOther> To<TOther>(Func<T, TOther> convert) => new(
         Allowed,
         (string text, out TOther value) =>
@@ -238,7 +238,7 @@ internal sealed record TextType<T>(string Allowed, TextType<T>.Reader Read) : Te
         Nearest = Nearest,
     };
 
-    /// <summary>The same, or a word for null.</summary>
+    /// <summary>Extends this type by a word that means null.</summary>
     public TextType<TOther?> Or<TOther>(string word, Func<T, TOther?> convert)
     {
         var type = To(convert);

@@ -86,7 +86,8 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
             if (message.Failure is { ExecutorId: null, AgentId: { } lost })
             {
                 // A new master that marks an agent unreachable does not know its tasks.
-                foreach (var (task, _) in _running.Where(one => one.Value.Agent == lost).ToArray())
+                foreach (var (task, _) in _running.Where(entry => entry.Value.Agent == lost)
+                    .ToArray())
                 {
                     Drop(task);
                 }

@@ -17,14 +17,16 @@ internal sealed record EmulationSetting(
     private const string DelayPrefix = "delay_";
     private const string TaskPrefix = "task_";
 
-    /// <summary>Its key in the configuration's tables, such as <c>ratio_task_failed</c>.</summary>
+    /// <summary>
+    /// The setting's key in the configuration's tables, such as <c>ratio_task_failed</c>.
+    /// </summary>
     public string ConfigurationName =>
         Kind == EmulationSettingKind.Share ? RatioPrefix + Name : Name;
 
     public string FullKey =>
         $"emulation.{(IsOfAgents ? "agent" : "task_state")}.{ConfigurationName}";
 
-    /// <summary>Whether it belongs to <c>[emulation.agent]</c>, not to tasks.</summary>
+    /// <summary>Whether the setting belongs to <c>[emulation.agent]</c>, not to tasks.</summary>
     public bool IsOfAgents => Name.StartsWith("agent_", StringComparison.Ordinal);
 
     /// <summary>The allowed values, for messages.</summary>

@@ -27,7 +27,7 @@ internal sealed class HealthFlap(ClusterTask task) : Timer
             return;
         }
 
-        // Without a health check nobody has said yet that the task is well.
+        // Without a health check, no update has reported the task as healthy yet.
         var isFirstNews = task.Info.HealthCheck is null && task.Healthy is null;
         simulator.TaskChecks.SetHealth(task, isFirstNews || TaskChecks.FailsHealthChecks(task));
         if (period is not null)

@@ -22,7 +22,7 @@ internal sealed class SettingOverrides(Simulator simulator)
 
     /// <summary>The temporary settings, and when they end.</summary>
     public IEnumerable<(EmulationSetting Key, Instant Until)> Temporaries =>
-        _temporary.Values.Select(one => (one.Key, one.Due));
+        _temporary.Values.Select(change => (change.Key, change.Due));
 
     /// <summary>The settings after some changes; temporary ones with the same names end.</summary>
     public EmulationValues Preview(
@@ -30,8 +30,9 @@ internal sealed class SettingOverrides(Simulator simulator)
         changes.Aggregate(InForce, (ratios, change) => change.Key.Write(ratios, change.Value));
 
     /// <summary>Whether the settings stay valid once the temporary ones have ended.</summary>
-    public bool StaysValid(IReadOnlyList<(EmulationSetting Key, RatioValue Value)> changes) => changes
-        .Aggregate(_lasting, (ratios, change) => change.Key.Write(ratios, change.Value)).IsValid;
+    public bool StaysValid(IReadOnlyList<(EmulationSetting Key, RatioValue Value)> changes) =>
+        changes.Aggregate(_lasting, (ratios, change) => change.Key.Write(ratios, change.Value))
+            .IsValid;
 
     /// <summary>Changes settings; the changes must be valid.</summary>
     /// <param name="changes">The changes.</param>
@@ -116,7 +117,7 @@ internal sealed class SettingOverrides(Simulator simulator)
     private void Apply()
     {
         var ratios = _temporary.Values.Aggregate(
-            _lasting, (ratios, one) => one.Key.Write(ratios, one.Value));
+            _lasting, (ratios, change) => change.Key.Write(ratios, change.Value));
         if (!ratios.IsValid)
         {
             EndTemporaries();

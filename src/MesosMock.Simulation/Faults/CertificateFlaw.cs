@@ -6,15 +6,15 @@ public enum CertificateFlaw
     /// <summary>Nothing.</summary>
     None,
 
-    /// <summary>It ran out yesterday.</summary>
+    /// <summary>The certificate expired yesterday.</summary>
     Expired,
 
-    /// <summary>It is valid from tomorrow.</summary>
+    /// <summary>The certificate is valid from tomorrow.</summary>
     NotYetValid,
 
-    /// <summary>It is for another host.</summary>
+    /// <summary>The certificate is for another host.</summary>
     WrongName,
 
-    /// <summary>Its authority is one that no client trusts.</summary>
+    /// <summary>No client trusts the certificate's authority.</summary>
     UnknownAuthority,
 }

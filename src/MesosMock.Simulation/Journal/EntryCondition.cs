@@ -69,7 +69,7 @@ internal sealed class EntryCondition(
 
     public override string ToString() =>
         $"{kind.ToString().ToLowerInvariant()}({type}"
-        + string.Concat(fields.Select(one => $", {one.Field}={one.Glob}")) + ")";
+        + string.Concat(fields.Select(condition => $", {condition.Field}={condition.Glob}")) + ")";
 
     private bool IsKind(in JournalEntry entry) => kind switch
     {

@@ -12,7 +12,7 @@ public readonly record struct JournalEntry
     /// <summary>The type of notes that report which master leads.</summary>
     public const string OfMaster = "master";
 
-    /// <summary>Its number, starting at 1.</summary>
+    /// <summary>The entry's number, starting at 1.</summary>
     public long Sequence { get; init; }
 
     /// <summary>The simulated time.</summary>
@@ -51,7 +51,7 @@ public readonly record struct JournalEntry
     /// <summary>The number from the random draw; 0 for other entries.</summary>
     public double Value { get; init; }
 
-    /// <summary>What it is about: the task, else the framework or the agent.</summary>
+    /// <summary>The entry's subject: the task, else the framework or the agent.</summary>
     public string Subject => Task ?? Framework ?? Agent ?? "";
 
     /// <summary>The entry as one line of text.</summary>
@@ -181,8 +181,9 @@ internal static class JournalTexts
     private static string WordsOf(string type)
     {
         var name = type.EndsWith("Timer", StringComparison.Ordinal) ? type[..^5] : type;
-        return string.Concat(name.Select((letter, place) =>
-            char.IsUpper(letter) && place > 0 ? $" {letter}" : $"{letter}")).ToLowerInvariant();
+        return string.Concat(name.Select((character, place) =>
+            char.IsUpper(character) && place > 0 ? $" {character}" : $"{character}"))
+                .ToLowerInvariant();
     }
 
     private static void AddSubjects(in JournalEntry entry, List<string> parts)

@@ -48,7 +48,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     {
         if (text.Length > LengthMax)
         {
-            return Fail($"an expression has at most {LengthMax} letters, not {text.Length}");
+            return Fail($"an expression has at most {LengthMax} characters, not {text.Length}");
         }
 
         var node = ParseOr();
@@ -176,7 +176,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
         // Work is more than its tasks in one state or place: it would seem lost when it moves.
         var isOfWork = selector!.Kind is TargetKind.Task or TargetKind.Framework
-            && selector.Fields.All(one => one.Field is TargetField.Id or TargetField.Name
+            && selector.Fields.All(term => term.Field is TargetField.Id or TargetField.Name
                 or TargetField.Framework or TargetField.Role or TargetField.Label);
         return !isOfWork
             ? Fail($"{word}(…) takes tasks by name, id, framework, role or label, "
@@ -283,7 +283,8 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         comparison = null;
         SkipSpace();
         var sign = Array.Find(
-            Comparison.Operators, one => string.CompareOrdinal(text, _at, one, 0, one.Length) == 0);
+            Comparison.Operators,
+            symbol => string.CompareOrdinal(text, _at, symbol, 0, symbol.Length) == 0);
         if (sign is null)
         {
             return true;
@@ -356,7 +357,9 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             : value.Trim('"');
 
     /// <summary>Where a value in quotes ends; see <see cref="QuotedText"/>.</summary>
-    /// <returns>The given place if none begins there: a quote within a word is a letter.</returns>
+    /// <returns>
+    /// The given place if none begins there: a quote within a word is ordinary text.
+    /// </returns>
     private static int EndOfQuote(string text, int start)
     {
         if (text[start] != '"' || text.AsSpan(0, start).TrimEnd() is [.., not ('(' or ',' or '=')])

@@ -36,7 +36,7 @@ internal sealed partial class WorkCensus
         }
     }
 
-    /// <summary>How the work was told apart, in words; null without tasks.</summary>
+    /// <summary>Describes how tasks were grouped into work; null without tasks.</summary>
     public string? Naming => _nameless.Count > 0 ? NumbersOnly
         : _pieces.Count == 0 ? null
         : _pieces.TrueForAll(piece => piece.Key.IsName) ? "task names"
@@ -79,7 +79,7 @@ internal sealed partial class WorkCensus
             .Concat(_nameless.Where(task => IsLost([task]))
                 .Select(task => (At: EndOf(task), Lost: (string?)task.Id.Value)));
 
-        // Some frameworks give each launch a new name, so new work may stand for lost work.
+        // Some frameworks give each launch a new name, so new work may replace lost work.
         var arrivals = _pieces.Where(piece => piece.Tasks.Any(Counts))
             .Select(piece => piece.Tasks[0]).Concat(_nameless.Where(Counts))
             .Select(task => (At: task.LaunchedAt, Lost: (string?)null));
@@ -101,7 +101,8 @@ internal sealed partial class WorkCensus
 
     private static IEnumerable<ClusterTask> TasksOf(Simulator simulator) =>
         simulator.FrameworkTable.Known.Concat(simulator.FrameworkTable.Completed)
-            .SelectMany(one => one.Tasks.Concat(one.UnreachableTasks).Concat(one.CompletedTasks))
+            .SelectMany(
+                owner => owner.Tasks.Concat(owner.UnreachableTasks).Concat(owner.CompletedTasks))
             .Concat(simulator.AgentTable.All.Where(agent => agent.Status == AgentStatus.Awaited)
                 .SelectMany(agent => agent.Tasks))
             .Distinct();
@@ -124,7 +125,7 @@ internal sealed partial class WorkCensus
         return isPiece;
     }
 
-    /// <summary>Whether one was launched although the one before it was known to be well.</summary>
+    /// <summary>Whether a task was launched although the one before was known to run.</summary>
     private static bool RunConcurrently(IEnumerable<ClusterTask> tasks) =>
         tasks.Zip(tasks.Skip(1)).Any(pair => pair is var (old, next)
             && !old.IsKillAsked
@@ -170,7 +171,7 @@ internal sealed partial class WorkCensus
     private sealed record Piece(WorkKey Key, IReadOnlyList<ClusterTask> Tasks);
 }
 
-/// <summary>The work of a framework at a time without trouble.</summary>
+/// <summary>The work of a framework at a time when it was steady.</summary>
 /// <param name="Keys">For each name and id that was looked at, whether it is one piece.</param>
 /// <param name="Nameless">How many running tasks belonged to no piece.</param>
 internal sealed record KnownWork(IReadOnlyDictionary<WorkKey, bool> Keys, int Nameless);

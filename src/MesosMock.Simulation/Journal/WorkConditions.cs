@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Journal;
 
-/// <summary>What an expression is held against, besides the journal.</summary>
+/// <summary>What an expression is evaluated on, besides the journal.</summary>
 /// <param name="Count">Counts the targets of a selector.</param>
 /// <param name="Simulator">The cluster; null if only counts are known.</param>
 /// <param name="Scenario">The scenario that asks; null for any other wait.</param>
@@ -20,7 +20,7 @@ internal interface IScenarioFacts
     /// <summary>The exit code of that process; null while it runs.</summary>
     int? ExitCode { get; }
 
-    /// <summary>Whether the framework is as healthy as before; null if nobody can tell.</summary>
+    /// <summary>Whether the framework is as healthy as before; null if that is unknown.</summary>
     /// <param name="whyNot">What is missing; empty if it is.</param>
     bool? IsSteady(out string whyNot);
 }
@@ -28,7 +28,7 @@ internal interface IScenarioFacts
 /// <summary>A condition on the present, which needs no entry of the journal.</summary>
 internal abstract class StateCondition : WaitNode
 {
-    /// <summary>What was missing at the last look; null for nothing.</summary>
+    /// <summary>What was missing at the last evaluation; null if nothing was.</summary>
     protected string? Unmet { get; set; }
 
     public sealed override void Observe(in JournalEntry entry)

@@ -18,7 +18,7 @@ internal abstract class AcknowledgementRule : FrameworkRule
     {
         if (Simulator.Masters.RefusesCallsOf(Framework.Record))
         {
-            // It may have tried, and now waits for the status to come again.
+            // The framework may have tried, and now waits for the status to come again.
             _owed.Clear();
         }
 

@@ -26,8 +26,8 @@ public static class Severities
 
     /// <summary>Reads a word in any case; null if it is no severity.</summary>
     public static Severity? Find(string? name) => Enum.GetValues<Severity>()
-        .Where(one => NameOf(one).Equals(name, StringComparison.OrdinalIgnoreCase))
-        .Select(one => (Severity?)one).FirstOrDefault();
+        .Where(severity => NameOf(severity).Equals(name, StringComparison.OrdinalIgnoreCase))
+        .Select(severity => (Severity?)severity).FirstOrDefault();
 
     /// <summary>The message for a word that is no severity.</summary>
     public static string Explain(string name) =>
@@ -39,7 +39,7 @@ public static class Severities
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Finding
 {
-    /// <summary>Its number in the run, from 1.</summary>
+    /// <summary>The finding's number in the run, from 1.</summary>
     public required long Number { get; init; }
 
     /// <summary>The id of its rule, such as <c>ACK-MISSING</c>.</summary>
@@ -51,7 +51,7 @@ public sealed record Finding
     /// <summary>The framework's name.</summary>
     public required string Framework { get; init; }
 
-    /// <summary>What it is about, such as a task's id; empty for the framework itself.</summary>
+    /// <summary>The finding's subject, such as a task's id; empty for the framework.</summary>
     public required string Subject { get; init; }
 
     /// <summary>What happened.</summary>
@@ -63,13 +63,13 @@ public sealed record Finding
     /// <summary>Where Mesos demands that, or where it hurt somebody.</summary>
     public required string Source { get; init; }
 
-    /// <summary>How often it happened.</summary>
+    /// <summary>How often the finding happened.</summary>
     public required long Count { get; init; }
 
-    /// <summary>When it first happened, in simulated time as in the journal.</summary>
+    /// <summary>When the finding first happened, in simulated time as in the journal.</summary>
     public required Instant First { get; init; }
 
-    /// <summary>When it last happened, in simulated time.</summary>
+    /// <summary>When the finding last happened, in simulated time.</summary>
     public required Instant Last { get; init; }
 
     /// <summary>The number of the journal's newest entry when it last happened.</summary>
@@ -103,7 +103,7 @@ public sealed record LintView(IReadOnlyList<Finding> Findings, long Dropped, boo
 
     /// <summary>Counts in words, such as <c>2 errors, 1 hint</c>; empty without findings.</summary>
     public string Summarize() => string.Join(", ", Findings
-        .CountBy(one => one.IsIgnored ? Ignored : Severities.NameOf(one.Severity))
+        .CountBy(finding => finding.IsIgnored ? Ignored : Severities.NameOf(finding.Severity))
         .Select(group => $"{group.Value} {group.Key}"
             + (group.Value == 1 || group.Key == Ignored ? "" : "s")));
 }

@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Lint;
 
-/// <summary>The findings that are kept, and those that the log has not been told yet.</summary>
+/// <summary>The findings that are kept, and those that are not logged yet.</summary>
 internal sealed class FindingTable(Simulator simulator, LintOptions options)
 {
     // Frameworks choose ids and texts of any length.
@@ -93,7 +93,8 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         LastEntry = 0,
         Evidence = [.. claim.Evidence.Where(entry => entry > 0).Distinct().Order()],
         IsIgnored = _ignored.Any(
-            one => one.Rule.Matches(rule.Id, ignoreCase: true) && one.Framework.Matches(name)),
+            pattern => pattern.Rule.Matches(rule.Id, ignoreCase: true)
+                && pattern.Framework.Matches(name)),
     };
 
     /// <summary>
@@ -121,8 +122,8 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     {
         var hasSiblings = _kinds.Count < _kept.Count;
         var (key, last) = _kept
-            .Where(one => !hasSiblings || _kinds[(one.Key.Rule, one.Key.Owner)] > 1)
-            .MinBy(one => (RankOf(one.Value), -one.Value.Number));
+            .Where(entry => !hasSiblings || _kinds[(entry.Key.Rule, entry.Key.Owner)] > 1)
+            .MinBy(entry => (RankOf(entry.Value), -entry.Value.Number));
         _mildest = RankOf(last);
         if (!isFirst && RankOf(finding) <= _mildest)
         {

@@ -13,7 +13,7 @@ public sealed record LintRuleInfo
     /// <summary>When it fires.</summary>
     public required string Fires { get; init; }
 
-    /// <summary>What looks alike and is not held against a framework.</summary>
+    /// <summary>Similar behaviour that the rule does not report.</summary>
     public required string Spares { get; init; }
 
     /// <summary>What a framework should do instead.</summary>

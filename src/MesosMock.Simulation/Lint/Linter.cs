@@ -4,9 +4,9 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation.Lint;
 
 /// <summary>
-/// Judges whether frameworks follow the protocol. It only looks on: it changes nothing in the
-/// cluster, and a replay runs without it. What a framework owes is measured in real time, which
-/// the host hands in. One caller at a time, the one that drives the cluster.
+/// Judges whether frameworks follow the protocol. It changes nothing in the cluster, and a replay
+/// runs without it. A framework's deadlines are in real time, which the host passes in.
+/// One caller at a time, the one that drives the cluster.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Linter
@@ -74,7 +74,7 @@ public sealed class Linter
     /// </summary>
     internal bool IsAnyStarved { get; private set; }
 
-    /// <summary>Finds what frameworks have owed for too long.</summary>
+    /// <summary>Finds the calls that frameworks have not made in time.</summary>
     /// <param name="isStalled">Whether the socket of a stream takes no more bytes.</param>
     public void Tick(Func<string, bool> isStalled)
     {
@@ -94,11 +94,12 @@ public sealed class Linter
         }
     }
 
-    /// <summary>Takes the findings that the log and the journal have not been told yet.</summary>
+    /// <summary>Takes the findings that are not logged and journalled yet.</summary>
     public IReadOnlyList<LintNews> TakeNews() => Findings.TakeNews();
 
     /// <summary>What frameworks still have time to do before it becomes a finding.</summary>
-    internal IEnumerable<Owed> FindOwed() => _frameworks.Values.SelectMany(one => one.FindOwed());
+    internal IEnumerable<Owed> FindOwed() =>
+        _frameworks.Values.SelectMany(framework => framework.FindOwed());
 
     internal WatchedFramework? Find(FrameworkId id) => _frameworks.GetValueOrDefault(id);
 
@@ -171,7 +172,7 @@ public sealed class Linter
             Open(stream, seen);
         }
 
-        // Without SUBSCRIBED, which a fault may have taken, it is told something all the same.
+        // A framework gets events even if a fault has dropped its SUBSCRIBED.
         var framework = stream.Framework ?? FindByRecord(streamId);
         var arrives = stream is { Framework: not null, Shape.Discards: false, IsSpoilt: false };
         framework?.OnEvent(seen with
@@ -223,7 +224,9 @@ public sealed class Linter
             || seen.Reconcile?.Tasks.Any(task => task.TaskId.Value.Length > TextLengthMax) == true;
     }
 
-    /// <summary>Its next subscription is judged again, as one with an unknown past.</summary>
+    /// <summary>
+    /// Forgets a framework. Its next subscription counts as having an unknown past.
+    /// </summary>
     private void GiveUp(WatchedFramework framework)
     {
         _streams.Remove(framework.Streams[^1].Id);
@@ -277,7 +280,7 @@ public sealed class Linter
         {
             if (_names.Count >= RememberedMax)
             {
-                _names.Remove(_names.MinBy(one => one.Value.LastAttemptAt).Key);
+                _names.Remove(_names.MinBy(entry => entry.Value.LastAttemptAt).Key);
             }
 
             _names.Add(info.Name, name = new(info.Name, Findings));

@@ -44,7 +44,7 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
     /// <summary>The tasks that the master found invalid, with its words; null for none.</summary>
     public IReadOnlyList<(TaskInfo Task, string Why)>? Invalid { get; init; }
 
-    /// <summary>Whether the master took it, and the framework was told so.</summary>
+    /// <summary>Whether the master accepted the call, and the framework got the answer.</summary>
     public bool IsTaken => Reply.IsSuccess && !IsIntercepted;
 
     /// <summary>An ACCEPT that uses its offers: one without operations declines them.</summary>

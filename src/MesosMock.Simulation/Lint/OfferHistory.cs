@@ -25,7 +25,7 @@ internal sealed class OfferHistory(WatchedFramework framework)
         return Unsafe.IsNullRef(ref offer) ? null : WithFate(offer);
     }
 
-    /// <summary>The same for an offer that the master has.</summary>
+    /// <summary>Finds the record of an offer that the master has.</summary>
     public SeenOffer? Find(Offer known)
     {
         ref var offer = ref _current.Locate(known.Number);
@@ -183,7 +183,7 @@ internal enum OfferFate
     Declined,
     Rescinded,
 
-    /// <summary>Its subscription has ended.</summary>
+    /// <summary>The framework's subscription has ended.</summary>
     Void,
 
     /// <summary>The framework cannot know what became of it.</summary>

@@ -13,7 +13,7 @@ internal sealed class SeenStream(string id, Attempt attempt)
     /// <summary>Whether another stream had the framework's id when this one asked for it.</summary>
     public bool TakesOver { get; init; }
 
-    /// <summary>Whether that other stream was of a fault's twin.</summary>
+    /// <summary>Whether that other stream belonged to a scheduler that a fault runs.</summary>
     public bool TakesOverInternalStream { get; init; }
 
     public TimeSpan SubscribedAt { get; set; }

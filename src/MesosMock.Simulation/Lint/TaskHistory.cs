@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Lint;
 
-/// <summary>What a framework has launched, and what it was told of its tasks.</summary>
+/// <summary>The tasks that a framework has launched, and the updates that it got.</summary>
 internal sealed class TaskHistory(WatchedFramework framework)
 {
     // So many tasks that the master no longer has are remembered. More would outlive the young
@@ -130,10 +130,10 @@ internal sealed partial class SeenTask(TaskId id)
     /// <summary>Whether the framework cannot know if the master got its launch.</summary>
     public bool IsLaunchIntercepted { get; init; }
 
-    /// <summary>The last state that was told; null before the first update.</summary>
+    /// <summary>The state in the last update; null before the first update.</summary>
     public TaskState? State { get; private set; }
 
-    /// <summary>When that state was first told.</summary>
+    /// <summary>When that state was first sent.</summary>
     public TimeSpan StateSince { get; private set; }
 
     public long StateEntry { get; private set; }
@@ -153,7 +153,9 @@ internal sealed partial class SeenTask(TaskId id)
 
     public bool IsLive => State is null || (!IsEnded && State != TaskState.Unreachable);
 
-    /// <summary>Whether it was told that the task has ended, or that nobody knows it.</summary>
+    /// <summary>
+    /// Whether the task was told that the task has ended, or that nobody knows it.
+    /// </summary>
     public bool IsEnded => State is { } state && (state.IsTerminal() || state == TaskState.Unknown);
 
     /// <summary>

@@ -44,13 +44,13 @@ internal sealed class WatchedFramework
 
     public OfferHistory Offers { get; }
 
-    /// <summary>Whether it has a past that the linter did not see.</summary>
+    /// <summary>Whether the framework has a past that the linter did not see.</summary>
     public bool HasUnseenHistory { get; set; }
 
-    /// <summary>Its last streams, the newest last; never empty.</summary>
+    /// <summary>The framework's last streams, the newest last; never empty.</summary>
     public IReadOnlyList<SeenStream> Streams => _streams;
 
-    /// <summary>Its subscription; null while it has none.</summary>
+    /// <summary>The framework's subscription; null while it has none.</summary>
     public SeenStream? Stream => _streams is [.., { EndedAt: null } open] ? open : null;
 
     /// <inheritdoc cref="Linter.IsAnyStarved"/>
@@ -142,7 +142,7 @@ internal sealed class WatchedFramework
         (stream.EndedAt, stream.EndEntry, stream.IsEndedByClient) = (Now, entry, isByClient);
         stream.RunningAtEnd = Record.TaskCounts.Tracked(TaskState.Running);
 
-        // A twin of a fault acts in the framework's name.
+        // A scheduler that a fault runs acts in the framework's name.
         HasUnseenHistory |= Record.IsPhantom;
         Array.ForEach(_rules, rule => rule.OnEnded(stream));
         Offers.VoidAll();
@@ -157,7 +157,7 @@ internal sealed class WatchedFramework
 
         if (Simulator.Masters.RefusesCallsOf(Record))
         {
-            // It may pause before it tries again, or subscribe anew.
+            // The framework may pause before it tries again, or subscribe anew.
             RestartLimits(SeenRequest.Unanswered.Limit);
             stream.WasDisturbed = true;
         }
@@ -184,13 +184,13 @@ internal sealed class WatchedName
 
     public FindingTable Findings { get; }
 
-    /// <summary>Its last frameworks, the newest last.</summary>
+    /// <summary>The name's last frameworks, the newest last.</summary>
     public IReadOnlyList<WatchedFramework> Frameworks => _frameworks;
 
     /// <summary>Whether two frameworks of this name were ever connected together.</summary>
     public bool IsShared { get; private set; }
 
-    /// <summary>When its last SUBSCRIBE came, in real time.</summary>
+    /// <summary>When the name's last SUBSCRIBE came, in real time.</summary>
     public TimeSpan LastAttemptAt { get; set; }
 
     public void OnAttempt(Attempt attempt)

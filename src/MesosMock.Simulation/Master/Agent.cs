@@ -19,7 +19,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>How many tasks were ever launched on it.</summary>
     public long Launches { get; set; }
 
-    /// <summary>Its slot in the list of all agents.</summary>
+    /// <summary>The agent's slot in the list of all agents.</summary>
     public PageSlot PageSlot { get; set; }
 
     public AgentId Id { get; } = id;
@@ -88,10 +88,10 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         }
     }
 
-    /// <summary>Whether it is in another region than the master.</summary>
+    /// <summary>Whether the agent is in another region than the master.</summary>
     public bool IsRemote { get; init; }
 
-    /// <summary>Its flag <c>--http_command_executor</c>.</summary>
+    /// <summary>The agent's flag <c>--http_command_executor</c>.</summary>
     public bool HasHttpCommandExecutor { get; init; }
 
     public Instant RegisteredAt
@@ -197,7 +197,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     public IEnumerable<ResourceSet> Used => UsedByRole.Select(used => used.Resources);
 
-    /// <summary>The same, with the role that the resources are allocated to.</summary>
+    /// <summary>The resources in use, each with the role that it is allocated to.</summary>
     public IEnumerable<(string Role, ResourceSet Resources)> UsedByRole =>
         Tasks.Where(task => task.HoldsResources).Select(task => (task.Role, task.Resources))
             .Concat(Executors.Where(executor => executor.IsTracked)
@@ -221,7 +221,8 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     public bool IsConnected => Status == AgentStatus.Registered;
 
     /// <summary>
-    /// Whether the network drops all messages between it and the master. The master does not notice
+    /// Whether the network drops all messages between the agent and the master. The master does not
+    /// notice
     /// until pings are not answered.
     /// </summary>
     public bool IsPartitioned
@@ -236,22 +237,23 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     public bool IsReplaced { get; set; }
 
     /// <summary>
-    /// Whether its process runs and can be reached by others than the master: not while it is down,
+    /// Whether the agent's process runs and can be reached by others than the master: not while it
+    /// is down,
     /// nor after it was told to shut down.
     /// </summary>
     public bool IsRunning => IsPresent && !IsReplaced
         && Trouble?.Kind is null or AgentOutageKind.Partitioned;
 
-    /// <summary>What its process counts; null if nobody can read it.</summary>
+    /// <summary>The counters of the agent's process; null if the agent does not listen.</summary>
     public AgentCounters? Counters { get; set; }
 
-    /// <summary>Whether messages between it and the master arrive.</summary>
+    /// <summary>Whether messages between the agent and the master arrive.</summary>
     public bool IsReachable => IsConnected && !IsPartitioned;
 
-    /// <summary>Whether it is registered or may still re-register under its id.</summary>
+    /// <summary>Whether the agent is registered or may still re-register under its id.</summary>
     public bool IsPresent => Status is not (AgentStatus.Gone or AgentStatus.Removed);
 
-    /// <summary>Whether it is excluded from offers although it is healthy.</summary>
+    /// <summary>Whether the agent is excluded from offers although it is healthy.</summary>
     public bool IsWithheld
     {
         get;
@@ -263,14 +265,14 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>The agent as Mesos prints it in error messages.</summary>
     public string Description => $"{Id.Value} at {ProcessId} ({Hostname})";
 
-    /// <summary>Its snapshot; the same object until something changes.</summary>
+    /// <summary>The agent's snapshot; the same object until something changes.</summary>
     public AgentView View => _view ??= new(this);
 
     /// <summary>The id of the agent's process, as in log lines and operation errors.</summary>
     public string ProcessId => $"{WireNames.AgentProcess}@{Ip}:{Port}";
 
     public void Track(ClusterTask task) =>
-        task.AgentSlot = (_tracked ??= new(static one => one.View)).Add(task);
+        task.AgentSlot = (_tracked ??= new(static tracked => tracked.View)).Add(task);
 
     public void Untrack(ClusterTask task)
     {

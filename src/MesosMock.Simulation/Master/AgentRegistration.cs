@@ -129,7 +129,8 @@ internal sealed class AgentRegistration(Simulator simulator)
     }
 
     private void PublishAdded(Agent agent) =>
-        simulator.OperatorStreams?.Publish(OperatorEvents.AgentAdded(agent, simulator.Options.Version));
+        simulator.OperatorStreams?.Publish(
+            OperatorEvents.AgentAdded(agent, simulator.Options.Version));
 
     public void Apply(Command command)
     {

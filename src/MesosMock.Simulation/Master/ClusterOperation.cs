@@ -40,7 +40,7 @@ internal sealed class ClusterOperation
 
     public OperationResendTimer? Resend { get; set; }
 
-    /// <summary>Its result reaches the master.</summary>
+    /// <summary>The operation's result reaches the master.</summary>
     public void OnReported()
     {
         (_isReported, _view) = (true, null);

@@ -29,7 +29,7 @@ internal sealed class ClusterTask
 
     public required Instant LaunchedAt { get; init; }
 
-    /// <summary>Its custom or default executor; null for a command task.</summary>
+    /// <summary>The task's custom or default executor; null for a command task.</summary>
     public required Executor? Executor { get; init; }
 
     /// <summary>All tasks of its task group, including itself; null for a single task.</summary>
@@ -39,10 +39,14 @@ internal sealed class ClusterTask
 
     // ---- the master's record ----
 
-    /// <summary>Its slot in one of its framework's lists; none if it is in no list.</summary>
+    /// <summary>
+    /// The task's slot in one of its framework's lists; none if it is in no list.
+    /// </summary>
     public PageSlot PageSlot { get; set; }
 
-    /// <summary>Its slot in its agent's list of tracked tasks; none if it is not tracked.</summary>
+    /// <summary>
+    /// The task's slot in its agent's list of tracked tasks; none if it is not tracked.
+    /// </summary>
     public PageSlot AgentSlot { get; set; }
 
     public TaskPlace Place
@@ -89,7 +93,7 @@ internal sealed class ClusterTask
     }
 
     /// <summary>
-    /// Its history until it last returned with its agent. The master then takes the agent's
+    /// The task's history until it last returned with its agent. The master then takes the agent's
     /// statuses, and forgets that it called the task unreachable.
     /// </summary>
     public ToldState[] Earlier
@@ -98,7 +102,7 @@ internal sealed class ClusterTask
         set => Set(ref field, value);
     } = [];
 
-    /// <summary>Whether its resources are still counted as used.</summary>
+    /// <summary>Whether the task's resources are still counted as used.</summary>
     public bool HoldsResources
     {
         get;
@@ -108,17 +112,17 @@ internal sealed class ClusterTask
     /// <summary>Whether a random draw lost it while its agent stayed.</summary>
     public bool IsLostByDraw { get; set; }
 
-    /// <summary>When it first ended or was unreachable, even if it came back; null before.
+    /// <summary>When the task first ended or was unreachable, even if it came back; null before.
     /// </summary>
     public Instant? OverAt { get; set; }
 
-    /// <summary>Whether its framework has sent a KILL for it.</summary>
+    /// <summary>Whether the task's framework has sent a KILL for it.</summary>
     public bool IsKillAsked { get; set; }
 
     /// <summary>The user that its command names; null if none.</summary>
     public string? User => Info.Command?.User ?? Executor?.Info.Command?.User;
 
-    /// <summary>Its snapshot; the same object until the record changes.</summary>
+    /// <summary>The task's snapshot; the same object until the record changes.</summary>
     public TaskView View => _view ??= new(this);
 
     // ---- the agent's side ----
@@ -131,15 +135,18 @@ internal sealed class ClusterTask
     /// <summary>The latest state that its executor, or the agent for it, reported.</summary>
     public TaskState AgentState => LastReport?.State ?? TaskState.Staging;
 
-    /// <summary>Whether its agent's process has sent no update of it since a restart, and so has
+    /// <summary>Whether the task's agent's process has sent no update of it since a restart, and so
+    /// has
     /// no <see cref="StatusUpdateState"/> (src/slave/slave.cpp, Slave::forward).</summary>
     public bool IsUpdateStateForgotten { get; set; }
 
-    /// <summary>Its container as the agent describes it; null until an executor has it.</summary>
+    /// <summary>
+    /// The task's container as the agent describes it; null until an executor has it.
+    /// </summary>
     public ContainerStatus? Container { get; set; }
 
     /// <summary>
-    /// Its updates that are not acknowledged; null for none. A task may run, or be listed as
+    /// The task's updates that are not acknowledged; null for none. A task may run, or be listed as
     /// completed, for long without news; stream, queue and timer would take 260 bytes meanwhile.
     /// </summary>
     public StatusUpdateStream? Updates { get; set; }
@@ -157,16 +164,19 @@ internal sealed class ClusterTask
 
     public TaskStage Stage { get; set; }
 
-    /// <summary>How it differs from the usual lifecycle; null if it does not.</summary>
+    /// <summary>How the task differs from the usual lifecycle; null if it does not.</summary>
     public TaskPlan? Plan { get; set; }
 
-    /// <summary>Whether it is a service although its plan does not say so: it came from a saved
+    /// <summary>Whether the task is a service although its plan does not say so: it came from a
+    /// saved
     /// state, or a fault has replaced its plan.</summary>
     public bool IsKnownAsService { get; set; }
 
     public NextTaskStage StageTimer { get; }
 
-    /// <summary>Whether its agent was unreachable at the launch and has not received it.</summary>
+    /// <summary>
+    /// Whether the task's agent was unreachable at the launch and has not received it.
+    /// </summary>
     public bool IsUndelivered => Stage == TaskStage.Launched && !StageTimer.IsWaiting;
 
     /// <summary>How long its process takes to exit after SIGTERM.</summary>
@@ -174,7 +184,7 @@ internal sealed class ClusterTask
 
     public IReadOnlyList<Timer> CheckTimers { get; set; } = [];
 
-    /// <summary>Whether its health checks fail.</summary>
+    /// <summary>Whether the task's health checks fail.</summary>
     public bool FailsHealthChecks { get; set; }
 
     /// <summary>The result of its last health check; null before the first.</summary>

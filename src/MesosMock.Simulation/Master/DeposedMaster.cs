@@ -30,7 +30,7 @@ internal sealed class DeposedMaster
         }
     }
 
-    /// <summary>What its readers see: the cluster when it was deposed.</summary>
+    /// <summary>What this master's readers see: the cluster when it was deposed.</summary>
     public ReplyContent.Older Snapshot { get; }
 
     public CallReply Handle(Call call, string? streamId)

@@ -16,18 +16,19 @@ internal sealed class Executor
 
     public required string Role { get; init; }
 
-    /// <summary>Its own resources, counted once, with its first task.</summary>
+    /// <summary>The executor's own resources, counted once, with its first task.</summary>
     public required ResourceSet Resources { get; init; }
 
     public ExecutorId Id => Info.ExecutorId;
 
-    /// <summary>Whether it runs task groups and exits with its last task.</summary>
+    /// <summary>Whether the executor runs task groups and exits with its last task.</summary>
     public bool IsDefault => Info.Type == ExecutorInfoType.Default;
 
-    /// <summary>Its tasks that have not ended, in the order of their launch.</summary>
+    /// <summary>The executor's tasks that have not ended, in the order of their launch.</summary>
     public List<ClusterTask> LiveTasks { get; } = [];
 
-    /// <summary>Its tasks that its agent has: live ones, and those with an unacknowledged end.
+    /// <summary>The executor's tasks that its agent has: live ones, and those with an
+    /// unacknowledged end.
     /// </summary>
     public HashSet<ClusterTask> TasksOfAgent { get; } = [];
 
@@ -46,13 +47,15 @@ internal sealed class Executor
 
     // ---- the agent's side ----
 
-    /// <summary>How it behaves; null until its agent launches it.</summary>
+    /// <summary>How the executor behaves; null until its agent launches it.</summary>
     public ExecutorPlan? Plan { get; set; }
 
-    /// <summary>When it registers with its agent; it is given no tasks before.</summary>
+    /// <summary>When the executor registers with its agent; it is given no tasks before.</summary>
     public Instant RegistersAt { get; set; }
 
-    /// <summary>Whether it was ever given a task (src/slave/slave.cpp, everSentTask).</summary>
+    /// <summary>
+    /// Whether the executor was ever given a task (src/slave/slave.cpp, everSentTask).
+    /// </summary>
     public bool HadTask { get; set; }
 
     /// <summary>
@@ -61,7 +64,9 @@ internal sealed class Executor
     /// </summary>
     public bool IsUnhealthy { get; set; }
 
-    /// <summary>Its container as its agent describes it; null before the first update.</summary>
+    /// <summary>
+    /// The executor's container as its agent describes it; null before the first update.
+    /// </summary>
     public ContainerStatus? Container { get; set; }
 
     /// <summary>
@@ -72,18 +77,24 @@ internal sealed class Executor
     /// <summary>Kills it after its grace period; null until it is asked to shut down.</summary>
     public ShutdownTimer? Shutdown { get; set; }
 
-    /// <summary>Its exit for want of tasks; null before the first.</summary>
+    /// <summary>
+    /// The timer of the exit without tasks; null until the executor is first idle.
+    /// </summary>
     public IdleExit? Idle { get; set; }
 
-    /// <summary>Its end by its plan, whatever it runs; null for none.</summary>
+    /// <summary>The timer of the planned exit, whatever tasks run; null for none.</summary>
     public PlannedExit? End { get; set; }
 
-    /// <summary>Whether it was asked to shut down: its agent gives it no more tasks.</summary>
+    /// <summary>
+    /// Whether the executor was asked to shut down: its agent gives it no more tasks.
+    /// </summary>
     public bool IsTerminating => Shutdown is not null;
 
-    /// <summary>Whether its process is over, which its agent has not noticed yet.</summary>
+    /// <summary>
+    /// Whether the executor's process is over, which its agent has not noticed yet.
+    /// </summary>
     public bool HasExited => Idle is { HasExited: true };
 
-    /// <summary>Whether it accepts no more tasks, kills or messages.</summary>
+    /// <summary>Whether the executor accepts no more tasks, kills or messages.</summary>
     public bool IsClosed => IsTerminating || HasExited;
 }

@@ -29,7 +29,9 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
 
     public bool IsConnected => StreamId is not null;
 
-    /// <summary>Whether its stream ends inside the simulator, without a client.</summary>
+    /// <summary>
+    /// Whether the framework's stream ends inside the simulator, without a client.
+    /// </summary>
     public bool IsPhantom
     {
         get;
@@ -79,7 +81,7 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
 
     public bool IsStarved => OfferPause is not null;
 
-    /// <summary>Whether it has left by its own TEARDOWN call.</summary>
+    /// <summary>Whether the framework has left by its own TEARDOWN call.</summary>
     public bool HasLeft { get; set; }
 
     public Instant? UnregisteredAt
@@ -89,14 +91,16 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
     }
 
     /// <summary>
-    /// Its roles in the order of its FrameworkInfo, with the allocator's data for each.
+    /// The framework's roles in the order of its FrameworkInfo, with the allocator's data for each.
     /// </summary>
     public List<RoleSubscription> Roles { get; } = [];
 
-    /// <summary>Its constraints on agents, as it sent them; null if it sent none.</summary>
+    /// <summary>
+    /// The framework's constraints on agents, as it sent them; null if it sent none.
+    /// </summary>
     public OfferConstraints? OfferConstraints { get; private set; }
 
-    /// <summary>Its constraints on agents, ready to be applied.</summary>
+    /// <summary>The framework's constraints on agents, ready to be applied.</summary>
     public OfferConstraintsFilter Constraints { get; private set; } = new(null);
 
     /// <summary>
@@ -129,7 +133,7 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
 
     public FrameworkMetrics Metrics { get; } = new();
 
-    /// <summary>Its snapshot; the same object until something changes.</summary>
+    /// <summary>The framework's snapshot; the same object until something changes.</summary>
     public FrameworkView View => _view ??= new(this);
 
     public bool Has(Capabilities capability) => (Capabilities & capability) != 0;

@@ -22,7 +22,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     {
         if (simulator.Masters.IsRecovering)
         {
-            // It was accepted before the master failed.
+            // The SUBSCRIBE was accepted before the master failed.
             simulator.EndStream(streamId);
             return;
         }
@@ -156,7 +156,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     {
         if (framework.StreamId is { } stream && simulator.InternalStreams.Contains(stream))
         {
-            // It runs inside the simulator and reconnects at once.
+            // This framework runs inside the simulator and reconnects at once.
             simulator.Offers.DiscardAll(framework);
             framework.RegisteredAt = framework.ReregisteredAt = simulator.Now;
             return;

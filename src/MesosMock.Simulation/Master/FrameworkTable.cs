@@ -52,7 +52,7 @@ internal sealed class FrameworkTable(int completedMax)
         }
     }
 
-    /// <summary>Forgets a framework that a new master will never hear of.</summary>
+    /// <summary>Forgets a framework that a new master will never recover.</summary>
     public void Forget(Framework framework)
     {
         Bind(framework, null);
@@ -60,14 +60,14 @@ internal sealed class FrameworkTable(int completedMax)
         _unrecovered.Remove(framework.Id);
     }
 
-    /// <summary>Forgets a framework until a new master hears of it.</summary>
+    /// <summary>Forgets a framework until a new master recovers it.</summary>
     public void Await(Framework framework)
     {
         Forget(framework);
         _unrecovered.Add(framework.Id, framework);
     }
 
-    /// <summary>The master hears of a framework; returns it if it had not before.</summary>
+    /// <summary>Recovers a framework; null unless it was waiting for that.</summary>
     public Framework? Recover(FrameworkId id)
     {
         if (_unrecovered.Remove(id, out var framework))

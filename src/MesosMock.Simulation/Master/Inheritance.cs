@@ -15,7 +15,7 @@ internal sealed class Inheritance(Simulator simulator)
     // Tasks of agents that have not registered yet.
     private readonly Dictionary<AgentId, List<TaskRecord>> _waiting = [];
 
-    // Their dynamic reservations and volumes.
+    // The agents' dynamic reservations and volumes.
     private readonly Dictionary<AgentId, ResourceSet> _checkpointed = [];
 
     /// <summary>Takes a part of a state. Agents and frameworks come no later than their tasks. The
@@ -57,7 +57,7 @@ internal sealed class Inheritance(Simulator simulator)
         }
     }
 
-    /// <summary>An agent registers, and tells of the tasks that it has.</summary>
+    /// <summary>An agent registers, and reports the tasks that it has.</summary>
     public void OnRegistered(Agent agent)
     {
         if (_checkpointed.Count > 0 && _checkpointed.Remove(agent.Id, out var kept))
@@ -139,7 +139,7 @@ internal sealed class Inheritance(Simulator simulator)
             record.Statuses is [.., var last] ? last : null);
         if (executor is { IsDefault: true })
         {
-            // No state tells the groups, and hardly any default executor has several.
+            // A saved state has no task groups, and few default executors run several.
             ClusterTask[] group = [.. executor.LiveTasks];
             foreach (var member in group)
             {

@@ -57,7 +57,7 @@ internal sealed class LeaderElection(Simulator simulator)
     /// <param name="isUnnoticed">Whether followers go on to redirect to the old leader.</param>
     public void FailOver(StreamCut how, int next = 0, bool isUnnoticed = false)
     {
-        // It is the winner of an election under way that fails.
+        // The master that fails is the winner of the running election.
         Group.Elect();
         Group.Leader.Note(Group.Leader.Deposed is null ? "fails" : "is deposed, and goes on");
         Term++;
@@ -101,7 +101,7 @@ internal sealed class LeaderElection(Simulator simulator)
             return deposed.Handle(command.Call, command.StreamId);
         }
 
-        // It has ended while the call travelled.
+        // The master's process ended while the call travelled.
         if (command is { Call.Type: CallType.Subscribe, StreamId: { } stream })
         {
             simulator.EndStream(stream);

@@ -32,20 +32,21 @@ internal sealed class MasterGroup
     public MasterProcess Leader => _succession[0];
 
     /// <summary>The followers that can be elected, the next one first.</summary>
-    public IEnumerable<MasterProcess> Candidates => _succession.Skip(1).Where(one => !one.IsLost);
+    public IEnumerable<MasterProcess> Candidates =>
+        _succession.Skip(1).Where(master => !master.IsLost);
 
     /// <summary>How many faults keep all masters from knowing a leader.</summary>
     public int OutagesOfElection { get; set; }
 
-    /// <summary>The leader's process ends, and the next in the line will be elected.</summary>
+    /// <summary>The leader's process ends, and the next candidate will be elected.</summary>
     /// <param name="wanted">The number of the next leader, if that is a candidate.</param>
     /// <param name="isUnnoticed">Whether followers redirect to the old leader until then.</param>
     public void Fail(int wanted, bool isUnnoticed)
     {
         var old = Leader;
-        var next = Candidates.FirstOrDefault(one => one.Number == wanted)
+        var next = Candidates.FirstOrDefault(master => master.Number == wanted)
             ?? Candidates.FirstOrDefault()
-            ?? _all.FirstOrDefault(one => one is { IsDown: true, IsLost: false })
+            ?? _all.FirstOrDefault(master => master is { IsDown: true, IsLost: false })
             ?? old;
         _succession.Remove(old);
         old.IsDown = true;
@@ -133,19 +134,21 @@ internal sealed class MasterProcess
 
     public Instant StartedAt { get; private set; }
 
-    /// <summary>How often it was started again.</summary>
+    /// <summary>How often the master was started again.</summary>
     public int Restarts { get; private set; }
 
-    /// <summary>Whether it has lost the leadership, and was not started again yet.</summary>
+    /// <summary>
+    /// Whether the master has lost the leadership, and was not started again yet.
+    /// </summary>
     public bool IsDown { get; set; }
 
-    /// <summary>What it goes on with in a split brain; null outside one.</summary>
+    /// <summary>The state that this master keeps in a split brain; null outside one.</summary>
     public DeposedMaster? Deposed { get; set; }
 
-    /// <summary>Whether it hears nothing of the election any more.</summary>
+    /// <summary>Whether the master hears nothing of the election any more.</summary>
     public bool IsLost { get; set; }
 
-    /// <summary>The last leader that a lost master has heard of; null for none.</summary>
+    /// <summary>The last leader that a lost master knew; null for none.</summary>
     public MasterProcess? OldLeader { get; set; }
 
     public void Start()

@@ -41,7 +41,7 @@ internal sealed class Offer
     public ResourceSet Resources { get; }
 
     /// <summary>
-    /// Whether its framework accepted it and uses something that exists only once.
+    /// Whether the offer's framework accepted it and uses something that exists only once.
     /// </summary>
     public bool IsClaimed { get; set; }
 

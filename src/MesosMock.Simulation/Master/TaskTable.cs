@@ -26,7 +26,7 @@ internal sealed class TaskTable(Simulator simulator)
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }
 
-    /// <summary>An agent tells the first master of a task that an earlier one launched.</summary>
+    /// <summary>An agent reports a task of an earlier master to the first one.</summary>
     public void Inherit(ClusterTask task, TaskStatusInfo status)
     {
         task.LastReport = status;
@@ -293,7 +293,7 @@ internal sealed class TaskTable(Simulator simulator)
         {
             if (statuses[^1].Timestamp != status.Timestamp)
             {
-                task.FirstTimes ??= [.. statuses.Select(one => one.Timestamp ?? 0)];
+                task.FirstTimes ??= [.. statuses.Select(kept => kept.Timestamp ?? 0)];
             }
 
             task.Statuses = [.. statuses.AsSpan()[..^1], status];
@@ -338,7 +338,7 @@ internal sealed class TaskTable(Simulator simulator)
 
         foreach (var status in task.Updates?.All ?? [])
         {
-            if (known.All(one => one.Uuid != status.Uuid))
+            if (known.All(kept => kept.Uuid != status.Uuid))
             {
                 Keep(WithoutData(status), status.Timestamp ?? 0);
             }

@@ -62,9 +62,9 @@ internal sealed class NameSet : IEquatable<NameSet>
             return (table ??= new(Items, StringComparer.Ordinal)).Contains(name);
         }
 
-        foreach (var one in Items)
+        foreach (var item in Items)
         {
-            if (one == name)
+            if (item == name)
             {
                 return true;
             }

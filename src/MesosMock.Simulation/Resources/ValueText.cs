@@ -125,7 +125,7 @@ internal static class ValueText
 /// </summary>
 internal static class ResourceSetText
 {
-    // Letters shown of an invalid text.
+    // Characters shown of an invalid text.
     private const int ShownMax = 60;
 
     /// <summary>Parses all resources as a set.</summary>
@@ -137,9 +137,9 @@ internal static class ResourceSetText
     {
         var (resources, error) = Read(text);
         return (
-            ResourceSet.FromWire([.. resources.Select(one => one.Reservations.IsEmpty
-                ? one with { Role = one.Role ?? defaultRole }
-                : one)]),
+            ResourceSet.FromWire([.. resources.Select(resource => resource.Reservations.IsEmpty
+                ? resource with { Role = resource.Role ?? defaultRole }
+                : resource)]),
             error);
     }
 
@@ -190,7 +190,8 @@ internal static class ResourceSetText
         try
         {
             using var document = JsonDocument.Parse(text);
-            elements = [.. document.RootElement.EnumerateArray().Select(one => one.Clone())];
+            elements =
+                [.. document.RootElement.EnumerateArray().Select(element => element.Clone())];
         }
         catch (JsonException error)
         {
@@ -203,7 +204,7 @@ internal static class ResourceSetText
             return [(null, "has half a surrogate pair, which is no text")];
         }
 
-        return elements.Select(one => one.GetRawText()).Select(json => WireCodec.TryRead<Resource>(
+        return elements.Select(raw => raw.GetRawText()).Select(json => WireCodec.TryRead<Resource>(
             Encoding.UTF8.GetBytes(json), WireFormat.Json, out var resource, out var why)
                 ? (resource, (string?)null)
                 : (null, $"{Short(json)} is no resource: {why.Detail}"));

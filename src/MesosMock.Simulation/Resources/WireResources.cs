@@ -94,7 +94,7 @@ internal static class WireResources
         return upgraded.ToRepeated();
     }
 
-    /// <summary>The same for an operation that an agent carries out, other than a launch.</summary>
+    /// <summary>Upgrades the resources of an operation other than a launch.</summary>
     public static OfferOperation Upgrade(OfferOperation sent, string role) => sent with
     {
         Reserve = sent.Reserve is { } reserve

@@ -38,14 +38,15 @@ public sealed class Selector
     internal bool IsExact =>
         Names.Length + Fields.Length > 0
         && !Names.Any(name => name.IsOpen)
-        && Fields.All(one => one.Field is TargetField.Id or TargetField.Name
-            && !one.Globs.Any(glob => glob.IsOpen));
+        && Fields.All(condition => condition.Field is TargetField.Id or TargetField.Name
+            && !condition.Globs.Any(glob => glob.IsOpen));
 
     /// <summary>
     /// Whether it selects existing tasks, by id or state, and hardly any later ones.
     /// </summary>
     internal bool SelectsExistingTasks => Kind == TargetKind.Task
-        && (IsExact || Fields.Any(one => one.Field is TargetField.Id or TargetField.State));
+        && (IsExact
+            || Fields.Any(condition => condition.Field is TargetField.Id or TargetField.State));
 
     internal ImmutableArray<Glob> Names { get; }
 
@@ -143,7 +144,7 @@ public sealed class Selector
             || (streamId is not null && MatchesName(streamId, null, null)))
         && Fields.All(field => SelectorMatcher.Matches(framework, field));
 
-    private bool MatchesName(string? one, string? two, string? three)
+    private bool MatchesName(string? condition, string? two, string? three)
     {
         if (Names.IsEmpty)
         {
@@ -152,13 +153,13 @@ public sealed class Selector
 
         if (_exact is not null)
         {
-            return _exact.Contains(one ?? "") || _exact.Contains(two ?? "")
+            return _exact.Contains(condition ?? "") || _exact.Contains(two ?? "")
                 || _exact.Contains(three ?? "");
         }
 
         foreach (var name in Names)
         {
-            if (name.Matches(one) || name.Matches(two) || name.Matches(three))
+            if (name.Matches(condition) || name.Matches(two) || name.Matches(three))
             {
                 return true;
             }

@@ -70,12 +70,12 @@ internal static class TargetFields
     /// <summary>The names of a kind's fields, as messages list them.</summary>
     public static IReadOnlyList<string> NamesOf(TargetKind kind) =>
     [
-        .. Named.Where(one => Has(kind, one.Field))
-            .Select(one => one.Name.EndsWith('.') ? $"{one.Name}KEY" : one.Name),
+        .. Named.Where(named => Has(kind, named.Field))
+            .Select(named => named.Name.EndsWith('.') ? $"{named.Name}KEY" : named.Name),
     ];
 
     public static string NameOf(TargetField field, string? key) =>
-        Named.First(one => one.Field == field).Name + key;
+        Named.First(named => named.Field == field).Name + key;
 }
 
 /// <summary>The words for states in selectors.</summary>

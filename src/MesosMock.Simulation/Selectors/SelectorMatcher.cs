@@ -94,7 +94,8 @@ internal static class SelectorMatcher
         FrameworkView framework, FieldCondition condition, ClusterView? view) =>
         condition.Field switch
         {
-            TargetField.Role => framework.Roles.Any(one => Any(condition, one.Role)),
+            TargetField.Role => framework.Roles
+                .Any(subscription => Any(condition, subscription.Role)),
             TargetField.Agent => framework.Tasks.Any(task => MatchesAgent(task, condition, view)),
             _ => MatchesFramework(condition, framework.Id, framework.Info, framework.StreamId),
         };
@@ -164,11 +165,11 @@ internal static class SelectorMatcher
         Any(condition, id.Value, Suffix(id.Value)) || Any(condition, hostname, null, true);
 
     private static bool Any(
-        FieldCondition condition, string? one, string? two = null, bool ignoreCase = false)
+        FieldCondition condition, string? subscription, string? two = null, bool ignoreCase = false)
     {
         foreach (var glob in condition.Globs)
         {
-            if (glob.Matches(one, ignoreCase) || glob.Matches(two, ignoreCase))
+            if (glob.Matches(subscription, ignoreCase) || glob.Matches(two, ignoreCase))
             {
                 return true;
             }
@@ -210,7 +211,7 @@ internal static class SelectorMatcher
             { Text: { } text } => [text.Value],
             { Scalar: { } scalar } => [scalar.Value.ToString(CultureInfo.InvariantCulture)],
             { Set: { } set } => set.Item,
-            { Ranges: { } ranges } => ranges.Range.Select(one => $"{one.Begin}-{one.End}"),
+            { Ranges: { } ranges } => ranges.Range.Select(range => $"{range.Begin}-{range.End}"),
             _ => [],
         };
 

@@ -120,8 +120,8 @@ internal static class SelectorParser
     private static ImmutableArray<FieldCondition> Group(
         List<(TargetField Field, string? Key, Glob Glob)> fields) =>
         [
-            .. fields.GroupBy(one => (one.Field, one.Key)).Select(group => new FieldCondition(
-                group.Key.Field, group.Key.Key, [.. group.Select(one => one.Glob)])),
+            .. fields.GroupBy(term => (term.Field, term.Key)).Select(group => new FieldCondition(
+                group.Key.Field, group.Key.Key, [.. group.Select(term => term.Glob)])),
         ];
 
     private static ActionRefusal? ReadField(
@@ -154,35 +154,35 @@ internal static class SelectorParser
         var kept = 0;
         for (var i = 0; i < list.Length; i++)
         {
-            var letter = list[i];
-            if (letter == '"' && isQuoted && i + 1 < list.Length && list[i + 1] == '"')
+            var character = list[i];
+            if (character == '"' && isQuoted && i + 1 < list.Length && list[i + 1] == '"')
             {
                 part.Append(list[i++]);
                 kept = part.Length;
             }
-            else if (letter == '"')
+            else if (character == '"')
             {
                 isQuoted = !isQuoted;
             }
-            else if (letter == ',' && !isQuoted)
+            else if (character == ',' && !isQuoted)
             {
                 matches.Add((name, part.ToString(0, kept)));
                 name = null;
                 Clear();
             }
-            else if (letter == '=' && !isQuoted && name is null)
+            else if (character == '=' && !isQuoted && name is null)
             {
                 name = part.ToString(0, kept);
                 Clear();
             }
-            else if (isQuoted || !char.IsWhiteSpace(letter))
+            else if (isQuoted || !char.IsWhiteSpace(character))
             {
-                part.Append(letter);
+                part.Append(character);
                 kept = part.Length;
             }
             else if (part.Length > 0)
             {
-                part.Append(letter);
+                part.Append(character);
             }
         }
 

@@ -66,11 +66,12 @@ public readonly record struct TargetMode(int? Count, int? Percent)
         }
 
         var drawn = targets.Index()
-            .OrderBy(one =>
-                random.Bits("target", DeterministicRandom.Subject(idOf(one.Item)), occurrence))
+            .OrderBy(candidate =>
+                random.Bits(
+                    "target", DeterministicRandom.Subject(idOf(candidate.Item)), occurrence))
             .Take(wanted)
-            .OrderBy(one => one.Index);
-        return [.. drawn.Select(one => one.Item)];
+            .OrderBy(candidate => candidate.Index);
+        return [.. drawn.Select(candidate => candidate.Item)];
     }
 
     private int Wanted(int count) => Count

@@ -22,7 +22,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>When the frameworks first recovered; null if they have not.</summary>
     public TimeSpan? RecoveredAfter { get; init; }
 
-    /// <summary>The other actions that were followed during the same trouble.</summary>
+    /// <summary>The other actions that were followed during the same disturbance.</summary>
     public IReadOnlyList<long> Overlaps { get; init; } = [];
 
     /// <summary>Another action to try, because this one hits nothing; null for none.</summary>
@@ -59,7 +59,7 @@ internal enum StoryStepKind
     /// <summary>A framework made a call.</summary>
     Did,
 
-    /// <summary>The frameworks recovered, before more trouble came.</summary>
+    /// <summary>The frameworks recovered before the next disturbance.</summary>
     Recovered,
 
     /// <summary>The linter found a mistake.</summary>
@@ -92,12 +92,12 @@ internal enum StoryOutcome
 /// <param name="Line">Its line.</param>
 internal sealed record Suggestion(string Reason, string Text, string Line);
 
-/// <summary>Trouble that a framework has not mended.</summary>
+/// <summary>A problem that a framework has not recovered from.</summary>
 /// <param name="From">Its start, as the time since the action.</param>
 /// <param name="Length">How long it was seen.</param>
 /// <param name="Text">What was wrong.</param>
 internal sealed record LastingTrouble(TimeSpan From, TimeSpan Length, string Text)
 {
-    /// <summary>Shorter trouble may only have been the framework's usual delay.</summary>
+    /// <summary>A shorter problem may only have been the framework's usual delay.</summary>
     public static readonly TimeSpan LengthMin = TimeSpan.FromSeconds(15);
 }

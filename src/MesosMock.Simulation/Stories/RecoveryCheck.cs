@@ -127,7 +127,8 @@ internal sealed class RecoveryCheck
         }
 
         if (!_needsNewId
-            && _simulator.FrameworkTable.Completed.FirstOrDefault(one => one.Id == Id) is { } gone)
+            && _simulator.FrameworkTable.Completed
+                .FirstOrDefault(other => other.Id == Id) is { } gone)
         {
             // A framework that has only run jobs may leave when they are done.
             return gone.HasLeft && !_hasWorkLeft ? null : new(gone.HasLeft
@@ -144,8 +145,8 @@ internal sealed class RecoveryCheck
     }
 
     private Framework? FindSuccessor() => _simulator.FrameworkTable.Known.FirstOrDefault(
-        one => one is { IsConnected: true, IsPhantom: false }
-            && one.Info.Name == Name && one.RegisteredAt > _learnedAt);
+        other => other is { IsConnected: true, IsPhantom: false }
+            && other.Info.Name == Name && other.RegisteredAt > _learnedAt);
 
     private Trouble? ExamineServices(Framework framework, bool takesCensus)
     {

@@ -83,7 +83,7 @@ internal sealed class StoryDraft(ActionStory head)
         _unmended = (Unmended, _unmended.IsFixed || Trouble is not null);
     }
 
-    /// <summary>Another action begins; it may mend what is wrong now.</summary>
+    /// <summary>Another action begins; it may repair what is wrong now.</summary>
     public void OnNextAction() => (_unmended, _suggestion, _view) = ((Unmended, true), null, null);
 
     public void Add(Instant time, StepText text, bool isCaused)

@@ -17,7 +17,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     private const int CensusTasksMax = 5_000;
     private const int CensusFrameworksMax = 8;
 
-    // More stories are not followed at a time; the later ones tell how the oldest ends.
+    // At most so many stories are followed; later ones show how the oldest ends.
     private const int FollowedMax = 8;
 
     // A look costs about a microsecond for each task, so that this pause limits it to 1 %.
@@ -60,7 +60,7 @@ internal sealed class StoryRecorder(Simulator simulator)
                 return [];
             }
 
-            // While time stands still, no pause between two looks ever ends.
+            // While the clock is paused, the interval between two checks never ends.
             if (_followed.Count > 0 && _hasChanged && simulator.Clock.IsPaused)
             {
                 CheckSteadiness();
@@ -68,7 +68,7 @@ internal sealed class StoryRecorder(Simulator simulator)
 
             var now = simulator.Now;
             var owed = (simulator.Linter?.FindOwed() ?? [])
-                .ToLookup(one => FindByEntry(one.Entry), one => one.Text);
+                .ToLookup(owed => FindByEntry(owed.Entry), owed => owed.Text);
             return _stories.ConvertAll(story => story.View(owed[story].FirstOrDefault(), now));
         }
     }
@@ -94,7 +94,8 @@ internal sealed class StoryRecorder(Simulator simulator)
         }
 
         _ofAction = [];
-        _wereAgentsReachable = simulator.AgentTable.All.All(one => one.IsReachable || !one.IsPresent);
+        _wereAgentsReachable = simulator.AgentTable.All
+            .All(agent => agent.IsReachable || !agent.IsPresent);
         _lastRule = simulator.Faults.Rules is [.., var last] ? last.Number : 0;
     }
 
@@ -111,9 +112,10 @@ internal sealed class StoryRecorder(Simulator simulator)
 
         FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastRule)];
         var story = new StoryStart(action, result, simulator).Begin(rules);
-        var earlier = _followed.Find(one => one.Trouble is not null)?.Trouble;
+        var earlier = _followed.Find(followed => followed.Trouble is not null)?.Trouble;
         story.ForbidsCopies = earlier is null && Lapses.ForbidsCopies(action.Action.Info, rules)
-            && simulator.FrameworkTable.Known.All(one => one.UnreachableTasks.Count == 0)
+            && simulator.FrameworkTable.Known
+                .All(framework => framework.UnreachableTasks.Count == 0)
             && _wereAgentsReachable;
         Add(story);
         Array.ForEach(rules, rule => _rules[rule.Number] = story);
@@ -121,8 +123,8 @@ internal sealed class StoryRecorder(Simulator simulator)
         Follow(story);
         if (earlier is not null)
         {
-            // If this action ends earlier trouble at once, its story also shows a recovery.
-            _followed.ForEach(one => one.See(earlier, simulator.Now, _followed));
+            // If this action ends an earlier problem at once, its story also shows a recovery.
+            _followed.ForEach(followed => followed.See(earlier, simulator.Now, _followed));
         }
 
         foreach (var check in _checks.Values.Where(_ => StoryStart.Removes(action.Action.Info)))
@@ -280,7 +282,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         }
         else if (entry is { Kind: JournalKind.Stream, Type: "closed by client" }
             && entry.Framework is { } name
-            && simulator.FrameworkTable.Known.FirstOrDefault(one => one.Info.Name == name)
+            && simulator.FrameworkTable.Known.FirstOrDefault(known => known.Info.Name == name)
                 is { } framework)
         {
             var now = simulator.Now;
@@ -317,7 +319,8 @@ internal sealed class StoryRecorder(Simulator simulator)
 
     private StoryDraft? FindByRatio(Func<EmulationSetting, bool> isMeant) => _stories.FindLast(
         story => story.Ratios.Count > 0
-            && story.Ratios.Any(one => isMeant(one.Key) && StoryStart.IsInEffect(one, simulator)));
+            && story.Ratios
+                .Any(ratio => isMeant(ratio.Key) && StoryStart.IsInEffect(ratio, simulator)));
 
     /// <summary>The action that caused an entry, else the newest that was followed then.</summary>
     private StoryDraft? FindByEntry(long entry) => FindCauseOf(entry)
@@ -344,7 +347,8 @@ internal sealed class StoryRecorder(Simulator simulator)
         var name = entry.Framework;
         var isSilent = entry.Kind == JournalKind.Event && !simulator.Faults.Shapes.IsEmpty
             && simulator.FrameworkTable.Known.Any(
-                one => one.Info.Name == name && simulator.Faults.Shapes.IsSilent(one.StreamId));
+                known => known.Info.Name == name
+                    && simulator.Faults.Shapes.IsSilent(known.StreamId));
         return StepText.Of(entry, arrives: !isSilent);
     }
 
@@ -362,9 +366,9 @@ internal sealed class StoryRecorder(Simulator simulator)
             return;
         }
 
-        // An update that is repeated belongs to the story that has told it.
+        // A repeated update belongs to the story that has the first copy.
         var isOfOne = task is not null
-            && _stories.TakeLast(FollowedMax).Any(one => one.Knows(task));
+            && _stories.TakeLast(FollowedMax).Any(recent => recent.Knows(task));
         foreach (var story in _followed.Where(story => !isOfOne || story.Knows(task ?? "")))
         {
             var isNews = task is null
@@ -411,7 +415,8 @@ internal sealed class StoryRecorder(Simulator simulator)
     }
 
     private int CountTasks() => simulator.FrameworkTable.Known.Sum(
-        one => one.Tasks.Count + one.UnreachableTasks.Count + one.CompletedTasks.Count + 1);
+        framework => framework.Tasks.Count + framework.UnreachableTasks.Count
+            + framework.CompletedTasks.Count + 1);
 
     private bool AllowsCensus(int tasks) =>
         tasks <= CensusTasksMax && simulator.FrameworkTable.Known.Count <= CensusFrameworksMax;
@@ -446,7 +451,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     {
         var tasks = CountTasks();
         var takesCensus = AllowsCensus(tasks);
-        foreach (var (id, check) in _checks.Where(one => one.Value.TryTakeNewId()).ToArray())
+        foreach (var (id, check) in _checks.Where(entry => entry.Value.TryTakeNewId()).ToArray())
         {
             _checks.Remove(id);
             _checks[check.Id.Value] = check;
@@ -454,7 +459,7 @@ internal sealed class StoryRecorder(Simulator simulator)
 
         AddChecks(takesCensus: false);
         var trouble = _checks.Values.Select(check => check.CheckSteadiness(takesCensus))
-            .FirstOrDefault(one => one is not null);
+            .FirstOrDefault(found => found is not null);
         if (trouble is { IsForced: false } && IsRecoveryBlocked())
         {
             trouble = trouble with { IsForced = true };
@@ -487,7 +492,9 @@ internal sealed class StoryRecorder(Simulator simulator)
     }
 
     /// <summary>Whether the cluster itself may keep every framework from recovering.</summary>
-    private bool IsRecoveryBlocked() => simulator.Masters.IsRecovering || !simulator.Faults.Shapes.IsEmpty
+    private bool IsRecoveryBlocked() =>
+        simulator.Masters.IsRecovering
+        || !simulator.Faults.Shapes.IsEmpty
         || simulator.Faults.Rules.Any(rule => rule is { State: FaultState.Armed, Fired: > 0 })
         || !simulator.AgentTable.All.Any(
             agent => agent is { IsReachable: true, IsDeactivated: false, IsWithheld: false });

@@ -8,7 +8,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
 {
     private const string NextLaunch = "for the next launch of ";
 
-    // They need tasks on the agent to have an effect on a framework.
+    // These actions affect a framework only if the agent has tasks.
     private static readonly string[] AgentFailures =
         ["agents kill", "agents partition", "agents restart", "agents gone", "agents drain"];
 
@@ -78,7 +78,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     private List<Agent> FindAgents()
     {
         List<Agent> agents = [];
-        foreach (var target in result.Touched.Where(one => one.Kind == TargetKind.Agent))
+        foreach (var target in result.Touched.Where(touched => touched.Kind == TargetKind.Agent))
         {
             if (simulator.AgentTable.TryFind(new(target.Id), out var agent))
             {
@@ -116,8 +116,9 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         var name = action.Action.Info.Name;
         if (!AgentFailures.Contains(name) || agents is not [var agent]
             || !result.Effect.Contains("; 0 tasks", StringComparison.Ordinal)
-            || simulator.AgentTable.All.Where(one => one.IsReachable)
-                .MaxBy(one => one.Tasks.Count) is not { Tasks.Count: > 0 and var count } busiest)
+            || simulator.AgentTable.All.Where(agent => agent.IsReachable)
+                .MaxBy(agent => agent.Tasks.Count)
+                    is not { Tasks.Count: > 0 and var count } busiest)
         {
             return null;
         }

@@ -11,7 +11,7 @@ internal sealed class StorySteps(Instant start)
     private const int FirstLinesKept = 8;
 
     private const int NamesMax = 3;
-    private const int LettersMax = 200;
+    private const int CharactersMax = 200;
 
     private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(3);
 
@@ -26,21 +26,21 @@ internal sealed class StorySteps(Instant start)
     /// <summary>Makes a text of a user or a framework short enough for a line.</summary>
     public static string Clip(string text)
     {
-        var cut = text.Length <= 8 * LettersMax ? text : text[..(8 * LettersMax)];
+        var cut = text.Length <= 8 * CharactersMax ? text : text[..(8 * CharactersMax)];
         var words = ShortId.Words(cut);
-        return words.Length <= LettersMax && cut.Length == text.Length
+        return words.Length <= CharactersMax && cut.Length == text.Length
             ? words
-            : $"{string.Concat(words.EnumerateRunes().Take(LettersMax - 1))}…";
+            : $"{string.Concat(words.EnumerateRunes().Take(CharactersMax - 1))}…";
     }
 
     public void Add(Instant time, StepText text, bool isCaused)
     {
-        var line = _lines.FindLast(one => one.Text with { Name = text.Name } == text
-            && one.IsCaused == isCaused && time - one.Last <= FoldTime);
+        var line = _lines.FindLast(kept => kept.Text with { Name = text.Name } == text
+            && kept.IsCaused == isCaused && time - kept.Last <= FoldTime);
         if (line is null)
         {
             _lines.Insert(
-                _lines.FindLastIndex(one => one.First <= time) + 1,
+                _lines.FindLastIndex(kept => kept.First <= time) + 1,
                 line = new(time, text, isCaused));
         }
 

@@ -12,7 +12,7 @@ internal enum AgentCondition
     Drained,
     Draining,
 
-    /// <summary>It has not registered with a new master yet.</summary>
+    /// <summary>The agent has not registered with a new master yet.</summary>
     Awaited,
 
     Restarting,

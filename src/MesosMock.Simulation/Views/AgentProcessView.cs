@@ -56,10 +56,10 @@ public sealed class AgentProcessView
     /// <summary>How verbose its log is.</summary>
     public uint LoggingLevel { get; }
 
-    /// <summary>When its process started.</summary>
+    /// <summary>When the agent's process started.</summary>
     public Instant StartedAt { get; }
 
-    /// <summary>Whether it is registered and reaches the master.</summary>
+    /// <summary>Whether the agent is registered and reaches the master.</summary>
     public bool IsConnected { get; }
 
     /// <summary>The drain that it carries out; null without one.</summary>
@@ -80,7 +80,7 @@ public sealed class AgentProcessView
     /// <summary>The frameworks that have executors here, or had some.</summary>
     public IReadOnlyList<AgentFrameworkView> Frameworks => field ??= Group();
 
-    /// <summary>For how many containers its fetcher ran well.</summary>
+    /// <summary>For how many containers the agent's fetcher succeeded.</summary>
     internal long Fetches { get; }
 
     /// <summary>For how many it failed.</summary>
@@ -130,7 +130,7 @@ public sealed class AgentProcessView
 public sealed record AgentFrameworkView(
     FrameworkId Id, IReadOnlyList<AgentExecutorView> Executors)
 {
-    /// <summary>What it subscribed with.</summary>
+    /// <summary>What the framework subscribed with.</summary>
     public FrameworkInfo Info => Executors[0].Framework; // a framework has at least one
 
     /// <summary>Whether none of its executors is left.</summary>
@@ -174,16 +174,16 @@ public sealed class AgentExecutorView
         _isAlive = true;
     }
 
-    /// <summary>Its id; that of the task for a command task.</summary>
+    /// <summary>The executor's id; that of the task for a command task.</summary>
     public ExecutorId Id => Info.ExecutorId;
 
-    /// <summary>What it was launched with.</summary>
+    /// <summary>What the executor was launched with.</summary>
     public ExecutorInfo Info { get; }
 
     /// <summary>What its framework subscribed with.</summary>
     public FrameworkInfo Framework { get; }
 
-    /// <summary>Its framework.</summary>
+    /// <summary>The executor's framework.</summary>
     public FrameworkId FrameworkId { get; }
 
     /// <summary>The agent that it runs on.</summary>
@@ -195,23 +195,23 @@ public sealed class AgentExecutorView
     /// <summary>The id of its container.</summary>
     public string ContainerId { get; }
 
-    /// <summary>Its container; null until it has its first task.</summary>
+    /// <summary>The executor's container; null until it has its first task.</summary>
     public ContainerStatus? Container { get; }
 
     /// <summary>Whether the agent made it for a command task.</summary>
     public bool IsCommand { get; }
 
-    /// <summary>Its tasks, those that ended included, oldest first.</summary>
+    /// <summary>The executor's tasks, those that ended included, oldest first.</summary>
     public IReadOnlyList<AgentTaskView> Tasks { get; }
 
-    /// <summary>Whether its process runs.</summary>
+    /// <summary>Whether the executor's process runs.</summary>
     public bool IsRunning =>
         _isAlive || Tasks.Any(task => task.IsLive);
 
     /// <summary>Whether the agent keeps it for its history only.</summary>
     public bool IsCompleted => !_isAlive && !Tasks.Any(task => task.IsKept);
 
-    /// <summary>Its description as the master passed it on.</summary>
+    /// <summary>The executor's description as the master passed it on.</summary>
     internal ExecutorInfo Record => Info with
     {
         FrameworkId = FrameworkId,
@@ -247,16 +247,16 @@ public sealed class AgentTaskView
     /// <summary>What its framework subscribed with.</summary>
     public FrameworkInfo Framework { get; }
 
-    /// <summary>Its custom or default executor; null for a command task.</summary>
+    /// <summary>The task's custom or default executor; null for a command task.</summary>
     public ExecutorView? Executor { get; }
 
     /// <summary>The id of its executor, which a command task has, too.</summary>
     public ExecutorId ExecutorId { get; }
 
-    /// <summary>Whether it runs, or its last update is not acknowledged yet.</summary>
+    /// <summary>Whether the task runs, or its last update is not acknowledged yet.</summary>
     public bool IsKept { get; }
 
-    /// <summary>Whether its executor does not have it yet.</summary>
+    /// <summary>Whether the task's executor does not have it yet.</summary>
     public bool IsQueued { get; }
 
     /// <summary>Which part of its processors it keeps busy: 0 to 1, drawn from the seed.</summary>
@@ -265,7 +265,7 @@ public sealed class AgentTaskView
     /// <summary>Which part of its memory it needs: 0 to 1, drawn from the seed.</summary>
     public double MemoryShare { get; }
 
-    /// <summary>Its newest state.</summary>
+    /// <summary>The task's newest state.</summary>
     public TaskState State => _last?.State ?? (IsKept ? TaskState.Staging : Task.State);
 
     /// <summary>Whether that state is terminal.</summary>
@@ -274,10 +274,10 @@ public sealed class AgentTaskView
     /// <summary>The updates of its executor, one per state, oldest first.</summary>
     public Repeated<TaskStatusInfo> Statuses => field.IsEmpty ? field = ReadStatuses() : field;
 
-    /// <summary>Its container; null until its executor has it.</summary>
+    /// <summary>The task's container; null until its executor has it.</summary>
     public ContainerStatus? Container { get; }
 
-    /// <summary>Its executor's container; null until the executor has a task.</summary>
+    /// <summary>The task's executor's container; null until the executor has a task.</summary>
     public ContainerStatus? ExecutorContainer { get; }
 
     /// <summary>The id that its executor's container gets if this is the first task.</summary>
@@ -286,11 +286,12 @@ public sealed class AgentTaskView
     /// <summary>The task as a v1 message (src/common/protobuf_utils.cpp, createTask).</summary>
     public TaskRecord Record => Task.Record with { State = State, Statuses = Statuses };
 
-    /// <summary>Whether it is queued or launched, and so holds resources.</summary>
+    /// <summary>Whether the task is queued or launched, and so holds resources.</summary>
     internal bool IsLive => IsKept && !HasEnded;
 
     /// <summary>
-    /// Whether it is over and nobody has acknowledged that. The agent takes no more updates of a
+    /// Whether the task is over and nobody has acknowledged that. The agent takes no more updates
+    /// of a
     /// framework that is removed, so its tasks stay like this, in their last state
     /// (src/slave/slave.cpp, Slave::statusUpdate and Slave::executorTerminated).
     /// </summary>
@@ -298,7 +299,7 @@ public sealed class AgentTaskView
         ? HasEnded
         : !HasEnded || Task.Statuses is [.., { Reason: TaskStatusReason.FrameworkRemoved }];
 
-    /// <summary>When it reached a state first; null if it did not.</summary>
+    /// <summary>When the task reached a state first; null if it did not.</summary>
     public Instant? ReachedAt(TaskState state)
     {
         for (var i = 0; i < Task.Statuses.Count; i++)
@@ -309,7 +310,7 @@ public sealed class AgentTaskView
             }
         }
 
-        return Statuses.FirstOrDefault(one => one.State == state)?.Timestamp is { } seconds
+        return Statuses.FirstOrDefault(status => status.State == state)?.Timestamp is { } seconds
             ? Instant.Epoch + TimeSpan.FromSeconds(seconds)
             : null;
     }
@@ -317,9 +318,9 @@ public sealed class AgentTaskView
     /// <summary>The master's own statuses, which have no uuid, never reach an agent.</summary>
     private Repeated<TaskStatusInfo> ReadStatuses()
     {
-        var known = Task.Statuses.Where(one => one.Uuid is not null).ToArray();
+        var known = Task.Statuses.Where(status => status.Uuid is not null).ToArray();
         return _last is { } last && (known is [] || known[^1].Uuid != last.Uuid)
-            ? [.. known.Where(one => one.State != last.State), last]
+            ? [.. known.Where(status => status.State != last.State), last]
             : [.. known];
     }
 }

@@ -41,28 +41,28 @@ public sealed partial class AgentView : HolderView
             agent.InverseOffers, agent.InverseOffers.Count, static offer => offer.View);
     }
 
-    /// <summary>What it registered with: hostname, port, resources, attributes, domain.</summary>
+    /// <summary>What the agent registered with: hostname, port, resources, and so on.</summary>
     public AgentInfo Info { get; }
 
-    /// <summary>Its id.</summary>
+    /// <summary>The agent's id.</summary>
     public AgentId Id { get; }
 
-    /// <summary>Its host name.</summary>
+    /// <summary>The agent's host name.</summary>
     public string Hostname => Info.Hostname;
 
-    /// <summary>Its own address.</summary>
+    /// <summary>The agent's own address.</summary>
     public string Ip { get; }
 
     /// <summary>The port of its process.</summary>
     public int Port => Info.Port;
 
-    /// <summary>Its process as <c>pid</c> in a master's answers.</summary>
+    /// <summary>The agent's process as <c>pid</c> in a master's answers.</summary>
     public string ProcessId { get; }
 
-    /// <summary>When its outage ends by itself; null without one, or for never.</summary>
+    /// <summary>When the agent's outage ends by itself; null without one, or for never.</summary>
     public Instant? ReturnsAt { get; }
 
-    /// <summary>Its status in the master.</summary>
+    /// <summary>The agent's status in the master.</summary>
     public AgentStatus Status { get; }
 
     internal AgentCondition Condition => AgentConditions.Of(this, _outage);
@@ -70,10 +70,12 @@ public sealed partial class AgentView : HolderView
     /// <summary>Whether the master lists it, connected or not.</summary>
     public bool IsRegistered => Status is AgentStatus.Registered or AgentStatus.Disconnected;
 
-    /// <summary>Whether it is registered and connected.</summary>
+    /// <summary>Whether the agent is registered and connected.</summary>
     public bool IsConnected => Status == AgentStatus.Registered;
 
-    /// <summary>Whether its resources may be offered: <c>active</c> in the answers.</summary>
+    /// <summary>
+    /// Whether the agent's resources may be offered: <c>active</c> in the answers.
+    /// </summary>
     public bool IsActive => IsConnected && !IsDeactivated;
 
     /// <summary>Whether an operator deactivated it, also by a drain.</summary>
@@ -91,7 +93,9 @@ public sealed partial class AgentView : HolderView
     /// <summary>Whether a user withholds it from offers; Mesos has no such state.</summary>
     public bool IsWithheld { get; }
 
-    /// <summary>Its drain, from DRAIN_AGENT until it is reactivated; null without one.</summary>
+    /// <summary>
+    /// The agent's drain, from DRAIN_AGENT until it is reactivated; null without one.
+    /// </summary>
     public Drain? Drain { get; }
 
     /// <summary>
@@ -102,13 +106,13 @@ public sealed partial class AgentView : HolderView
     internal Instant? DrainToldAt =>
         Drain is { StartedAt: var start } && start >= RegisteredAt ? start : null;
 
-    /// <summary>When it registered, or re-registered after it was unreachable.</summary>
+    /// <summary>When the agent registered, or re-registered after it was unreachable.</summary>
     public Instant RegisteredAt { get; }
 
-    /// <summary>When it re-registered; null if it never did.</summary>
+    /// <summary>When the agent re-registered; null if it never did.</summary>
     public Instant? ReregisteredAt { get; }
 
-    /// <summary>When it became unreachable; null unless it is unreachable.</summary>
+    /// <summary>When the agent became unreachable; null unless it is unreachable.</summary>
     public Instant? UnreachableAt { get; }
 
     /// <summary>The scheduled maintenance of its machine; null without one.</summary>

@@ -38,8 +38,8 @@ public sealed partial class ClusterView
         RatioValues = [.. EmulationSettings.All.Select(key => new KeyValuePair<string, RatioValue>(
             key.Name, key.Read(simulator.SettingOverrides.InForce)))];
         TemporaryRatios =
-            [.. simulator.SettingOverrides.Temporaries.Select(one => new TemporaryRatio(
-            one.Key.Name, one.Key.Read(simulator.SettingOverrides.Lasting), one.Until))];
+            [.. simulator.SettingOverrides.Temporaries.Select(change => new TemporaryRatio(
+            change.Key.Name, change.Key.Read(simulator.SettingOverrides.Lasting), change.Until))];
         TaskEnds = [.. simulator.Tasks.Ends.Ends];
         DrawnEnds = [.. simulator.Tasks.Ends.Draws];
         Faults = [.. simulator.Faults.Rules.Select(rule => new FaultView(rule))];
@@ -54,7 +54,9 @@ public sealed partial class ClusterView
     /// <summary>What followed the last actions, the oldest first.</summary>
     internal IReadOnlyList<ActionStory> Stories { get; }
 
-    /// <summary>All that keeps the cluster from being well. Collected on first use.</summary>
+    /// <summary>
+    /// The outages, faults and settings that are in force. Collected on first use.
+    /// </summary>
     internal IReadOnlyList<InForce> InForce => field ??= Views.InForce.FindAll(this);
 
     /// <summary>When the run began; a failover does not change it.</summary>

@@ -24,38 +24,38 @@ public sealed partial class FaultView
         Parameters = rule.Options.Parameters;
     }
 
-    /// <summary>Whether it applies to a task, as its target or a replacement task.</summary>
+    /// <summary>Whether the rule applies to a task, as its target or a replacement task.</summary>
     /// <param name="task">The task.</param>
     /// <param name="view">The snapshot that contains the task.</param>
     public bool IsFor(TaskView task, ClusterView view) =>
         Selector?.IsFor(task, view) == true
         || (!_successors.IsEmpty && _successors.Contains((task.FrameworkId, task.Info.Name)));
 
-    /// <summary>Its number.</summary>
+    /// <summary>The rule's number.</summary>
     public int Number { get; }
 
     /// <summary>The id of its fault in the catalogue.</summary>
     public string FaultId { get; }
 
-    /// <summary>Its target; null for everything that its fault applies to.</summary>
+    /// <summary>The rule's target; null for everything that its fault applies to.</summary>
     public Selector? Selector { get; }
 
     /// <summary>The target as text.</summary>
     public string? Target { get; }
 
-    /// <summary>Whether it is armed, spent, healed and so on.</summary>
+    /// <summary>Whether the rule is armed, spent, healed and so on.</summary>
     public FaultState State { get; }
 
     /// <summary>Probability that an opportunity fires.</summary>
     public double Probability { get; }
 
-    /// <summary>Its opportunities to fire since it was armed.</summary>
+    /// <summary>How often the rule could have fired since it was armed.</summary>
     public long Opportunities { get; }
 
-    /// <summary>How often it fired since it was armed, including dry runs.</summary>
+    /// <summary>How often the rule fired since it was armed, including dry runs.</summary>
     public long Fired { get; }
 
-    /// <summary>When it heals by itself; null for never.</summary>
+    /// <summary>When the rule heals by itself; null for never.</summary>
     public Time.Instant? HealsAt { get; }
 
     /// <summary>The fault's own parameters as text.</summary>

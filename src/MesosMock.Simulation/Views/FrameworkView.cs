@@ -41,19 +41,21 @@ public sealed partial class FrameworkView : HolderView
             framework.InverseOffers, framework.InverseOffers.Count, static offer => offer.View);
     }
 
-    /// <summary>Its id.</summary>
+    /// <summary>The framework's id.</summary>
     public FrameworkId Id { get; }
 
-    /// <summary>What it subscribed with: name, user, roles, capabilities and so on.</summary>
+    /// <summary>What the framework subscribed with: name, user, roles, and so on.</summary>
     public FrameworkInfo Info { get; }
 
     /// <summary>The <c>Mesos-Stream-Id</c> of its stream; null while it has none.</summary>
     public string? StreamId { get; }
 
-    /// <summary>Whether its scheduler is connected.</summary>
+    /// <summary>Whether the framework's scheduler is connected.</summary>
     public bool IsConnected => StreamId is not null;
 
-    /// <summary>Whether it gets offers: without v0 schedulers the same as connected.</summary>
+    /// <summary>
+    /// Whether the framework gets offers: without v0 schedulers the same as connected.
+    /// </summary>
     public bool IsActive => IsConnected;
 
     /// <summary>Whether offers to it were stopped on purpose.</summary>
@@ -68,22 +70,25 @@ public sealed partial class FrameworkView : HolderView
     /// <summary>The newest subscription; the first one if there was no other.</summary>
     public Instant ReregisteredAt { get; }
 
-    /// <summary>When it was removed; null while it is known.</summary>
+    /// <summary>When the framework was removed; null while it is known.</summary>
     public Instant? UnregisteredAt { get; }
 
-    /// <summary>When its scheduler disconnected; null while it is connected.</summary>
+    /// <summary>When the framework's scheduler disconnected; null while it is connected.</summary>
     public Instant? DisconnectedAt { get; }
 
     /// <summary>
-    /// When it is removed unless it subscribes again: its failover timeout. Null while it is
+    /// When the framework is removed unless it subscribes again: its failover timeout. Null while
+    /// it is
     /// connected, and after a master failover, since the new master has no such limit.
     /// </summary>
     public Instant? ExpiresAt { get; }
 
-    /// <summary>Whether it is a background framework of the mock.</summary>
+    /// <summary>Whether the framework is a background framework of the mock.</summary>
     public bool IsPhantom { get; }
 
-    /// <summary>Its constraints on agents in offers; null if it never set any.</summary>
+    /// <summary>
+    /// The framework's constraints on agents in offers; null if it never set any.
+    /// </summary>
     public OfferConstraints? OfferConstraints { get; }
 
     /// <summary>The roles that it is subscribed to, in its own order.</summary>

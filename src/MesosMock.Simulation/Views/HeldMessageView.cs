@@ -22,10 +22,10 @@ public sealed record HeldMessageView(
     /// <summary>The most messages that are held; further ones pass.</summary>
     public const int CountMax = 1000;
 
-    /// <summary>Whether it is a call; else it is an event.</summary>
+    /// <summary>Whether the message is a call; else it is an event.</summary>
     public bool IsCall => Message is TrafficMessage.OfScheduler;
 
-    /// <summary>What it is in a few words, such as <c>UPDATE web-1 TASK_RUNNING</c>.</summary>
+    /// <summary>The message in short, such as <c>UPDATE web-1 TASK_RUNNING</c>.</summary>
     public string Text
     {
         get
@@ -35,7 +35,7 @@ public sealed record HeldMessageView(
         }
     }
 
-    /// <summary>Its direction in words: <c>to demo</c> or <c>of demo</c>.</summary>
+    /// <summary>The message's direction in words: <c>to demo</c> or <c>of demo</c>.</summary>
     public string Way => $"{(IsCall ? "of" : "to")} {FrameworkName}";
 
     /// <summary>The message as JSON on one line.</summary>

@@ -26,15 +26,15 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
     public static IReadOnlyList<InForce> FindAll(ClusterView view) =>
     [
         .. OfAgents(view),
-        .. view.Frameworks.Where(one => one.IsStarved).Select(one => new InForce(
+        .. view.Frameworks.Where(framework => framework.IsStarved).Select(framework => new InForce(
             InForceKind.Framework,
-            $"no offers to {one.Info.Name}",
-            $"frameworks heal {SelectorWriter.Write(TargetKind.Framework, [one.Id.Value])}")
+            $"no offers to {framework.Info.Name}",
+            $"frameworks heal {SelectorWriter.Write(TargetKind.Framework, [framework.Id.Value])}")
         {
-            Until = one.OfferedAgainAt,
+            Until = framework.OfferedAgainAt,
         }),
-        .. view.Faults.Where(one => one.State is FaultState.Armed or FaultState.Spent
-            || one is { State: FaultState.Disarmed, Fired: > 0 }).Select(Of),
+        .. view.Faults.Where(fault => fault.State is FaultState.Armed or FaultState.Spent
+            || fault is { State: FaultState.Disarmed, Fired: > 0 }).Select(Of),
         .. OfHeldMessages(view),
         .. OfRatios(view),
         .. OfClock(view.Clock),
@@ -106,8 +106,8 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
             var line = ActionRequest.ToLine("ratio set", null, [new(name, $"{usual}")]);
             yield return new(InForceKind.Ratio, text, line)
             {
-                Until = view.TemporaryRatios.Where(one => one.Name == name)
-                    .Max(one => (Instant?)one.Until),
+                Until = view.TemporaryRatios.Where(ratio => ratio.Name == name)
+                    .Max(ratio => (Instant?)ratio.Until),
             };
         }
     }

@@ -28,18 +28,18 @@ public sealed record MasterStatus(
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum MasterState
 {
-    /// <summary>It leads.</summary>
+    /// <summary>The master leads.</summary>
     Leading,
 
-    /// <summary>It is elected, and still reads the registry.</summary>
+    /// <summary>The master is elected, and still reads the registry.</summary>
     Recovering,
 
-    /// <summary>It redirects to the leader, if it knows one.</summary>
+    /// <summary>The master redirects to the leader, if it knows one.</summary>
     Following,
 
-    /// <summary>Its process has ended.</summary>
+    /// <summary>The master's process has ended.</summary>
     Down,
 
-    /// <summary>It has not noticed that another one leads now.</summary>
+    /// <summary>The master has not noticed that another one leads now.</summary>
     Deposed,
 }

@@ -24,10 +24,10 @@ public sealed partial class OfferView
         Unavailability = offer.Unavailability;
     }
 
-    /// <summary>Its id.</summary>
+    /// <summary>The offer's id.</summary>
     public OfferId Id { get; }
 
-    /// <summary>When it was made.</summary>
+    /// <summary>When the offer was made.</summary>
     public Instant MadeAt { get; }
 
     /// <summary>The framework that it was made to.</summary>
@@ -85,10 +85,10 @@ public sealed partial class InverseOfferView
         };
     }
 
-    /// <summary>Its id.</summary>
+    /// <summary>The inverse offer's id.</summary>
     public OfferId Id => Record.Id;
 
-    /// <summary>When it was made.</summary>
+    /// <summary>When the inverse offer was made.</summary>
     public Instant MadeAt { get; }
 
     /// <summary>The framework that received it; a master always sets it.</summary>

@@ -28,7 +28,7 @@ public sealed partial class OperationView
     /// <summary>The operation itself, with the id that the framework gave it.</summary>
     public OfferOperation Info { get; }
 
-    /// <summary>Its latest status.</summary>
+    /// <summary>The operation's latest status.</summary>
     public OperationStatus LatestStatus { get; }
 
     /// <summary>The key in the form of v1 messages.</summary>

@@ -8,20 +8,20 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RoleView
 {
-    /// <summary>Its name; <c>a/b</c> is below <c>a</c>.</summary>
+    /// <summary>The role's name; <c>a/b</c> is below <c>a</c>.</summary>
     public required string Name { get; init; }
 
     /// <summary>The frameworks that are subscribed to it or still use it, oldest first.</summary>
     public required IReadOnlyList<FrameworkId> FrameworkIds { get; init; }
 
-    /// <summary>Those of them that suppress offers for it.</summary>
+    /// <summary>The role's frameworks that suppress offers for it.</summary>
     public required IReadOnlyList<FrameworkId> SuppressedIds { get; init; }
 
-    /// <summary>Its weight in fair sharing.</summary>
+    /// <summary>The role's weight in fair sharing.</summary>
     /// <value>Above 0. Default 1.</value>
     public required double Weight { get; init; }
 
-    /// <summary>Its quota: guarantees and limits.</summary>
+    /// <summary>The role's quota: guarantees and limits.</summary>
     public required QuotaConfig Quota { get; init; }
 
     /// <summary>Resources used in it and in the roles below it.</summary>

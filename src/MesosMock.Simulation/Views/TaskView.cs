@@ -44,16 +44,18 @@ public sealed partial class TaskView
     /// <summary>The agent that it was launched on.</summary>
     public AgentId AgentId { get; }
 
-    /// <summary>Its custom or default executor; null for a command task.</summary>
+    /// <summary>The task's custom or default executor; null for a command task.</summary>
     public ExecutorId? ExecutorId { get; }
 
-    /// <summary>When its framework launched it.</summary>
+    /// <summary>When the task's framework launched it.</summary>
     public Instant LaunchedAt { get; }
 
     /// <summary>The role that its resources are allocated to.</summary>
     public string Role { get; }
 
-    /// <summary>Its resources; <see cref="HoldsResources"/> tells if they are in use.</summary>
+    /// <summary>
+    /// The task's resources; <see cref="HoldsResources"/> tells if they are in use.
+    /// </summary>
     public ResourcesView Resources { get; }
 
     /// <summary>The user in its command; null if there is none.</summary>
@@ -71,17 +73,19 @@ public sealed partial class TaskView
     /// <summary>The uuid of the last update with one that was forwarded; null before.</summary>
     public Bytes? StatusUpdateUuid { get; }
 
-    /// <summary>Whether its resources count as used.</summary>
+    /// <summary>Whether the task's resources count as used.</summary>
     public bool HoldsResources { get; }
 
-    /// <summary>Its states, oldest first, with those that the master has forgotten.</summary>
+    /// <summary>
+    /// The task's states, oldest first, with those that the master has forgotten.
+    /// </summary>
     internal IReadOnlyList<ToldState> History =>
     [
         .. _earlier,
         .. Statuses.Select((status, place) => new ToldState(status, ReachedAt(place)))
-            .Where(one => _earlier is not [.., var last]
-                || (one.Time + ToldState.Rounding > last.Time
-                    && one.Status.State != last.Status.State)),
+            .Where(told => _earlier is not [.., var last]
+                || (told.Time + ToldState.Rounding > last.Time
+                    && told.Status.State != last.Status.State)),
     ];
 
     /// <summary>
@@ -119,13 +123,13 @@ public sealed partial class ExecutorView
         Resources = new(executor.Resources);
     }
 
-    /// <summary>What its scheduler launched it with.</summary>
+    /// <summary>What the scheduler launched the executor with.</summary>
     public ExecutorInfo Info { get; }
 
-    /// <summary>Its id.</summary>
+    /// <summary>The executor's id.</summary>
     public ExecutorId Id => Info.ExecutorId;
 
-    /// <summary>Its framework.</summary>
+    /// <summary>The executor's framework.</summary>
     public FrameworkId FrameworkId { get; }
 
     /// <summary>The agent that it runs on.</summary>
@@ -134,6 +138,6 @@ public sealed partial class ExecutorView
     /// <summary>The role that its resources are allocated to.</summary>
     public string Role { get; }
 
-    /// <summary>Its resources, without those of its tasks.</summary>
+    /// <summary>The executor's resources, without those of its tasks.</summary>
     public ResourcesView Resources { get; }
 }

@@ -39,7 +39,7 @@ public sealed record TrafficRecord
     /// <summary>The name of the stream's framework; null if it is not known.</summary>
     public string? Framework { get; init; }
 
-    /// <summary>Its encoding.</summary>
+    /// <summary>The message's encoding.</summary>
     public WireFormat Format { get; init; }
 
     /// <summary>Bytes on the wire; those of a call after decompression.</summary>
@@ -66,7 +66,7 @@ public sealed record TrafficRecord
     /// <summary>The message; null for a call that could not be read.</summary>
     public TrafficMessage? Message { get; init; }
 
-    /// <summary>What a fault did to it; null for nothing.</summary>
+    /// <summary>What a fault did to the message; null for nothing.</summary>
     internal Interference? Interference { get; init; }
 }
 

@@ -24,13 +24,13 @@ public sealed partial class ClusterView
         TemporaryRatios = codec.List(source?.TemporaryRatios, RecordCopies.Of);
         TaskEnds = codec.List(source?.TaskEnds, RecordCopies.Of);
         DrawnEnds = codec.List(source?.DrawnEnds, RecordCopies.Of);
-        Faults = codec.List(source?.Faults, (part, one) => new(part, one));
+        Faults = codec.List(source?.Faults, (part, fault) => new(part, fault));
         Settings = codec.Shared(Shapes.Settings, source?.Settings);
         Unacknowledged = codec.Views(Shapes.Waits, source?.Unacknowledged);
         HeldMessages = codec.Views(Shapes.HeldMessages, source?.HeldMessages);
         Lint = codec.Shared(Shapes.Lint, source?.Lint);
         Stories = codec.List(
-            source?.Stories, (part, one) => part.Shared(Shapes.Story, one, "story"));
+            source?.Stories, (part, story) => part.Shared(Shapes.Story, story, "story"));
         StartedAt = codec.Number(source?.StartedAt);
     }
 }

@@ -47,7 +47,9 @@ public sealed class ViewRights
 
     /// <summary>The frameworks that are shown; their user counts, not their principal.</summary>
     public IEnumerable<FrameworkView> Filter(IEnumerable<FrameworkView> frameworks) =>
-        Restricts(AclAction.ViewFrameworks) ? frameworks.Where(one => Sees(one.Info)) : frameworks;
+        Restricts(AclAction.ViewFrameworks)
+            ? frameworks.Where(framework => Sees(framework.Info))
+            : frameworks;
 
     /// <summary>The tasks of a framework that are shown.</summary>
     public IEnumerable<TaskView> Filter(IEnumerable<TaskView> tasks, FrameworkView framework) =>

@@ -15,12 +15,12 @@ public class TableWork
         new("ID", 20, (task, line) => line.Add(task.Id.Value)) { IsId = true },
         new("STATE", 18, (task, line) => line.Add(NameOf(task.State)))
         {
-            Compare = (one, two) => (int)one.State - (int)two.State,
+            Compare = (left, right) => (int)left.State - (int)right.State,
         },
         new("AGENT", 6, (task, line) => line.Add(task.AgentId.Value)),
         new("CPU", 6, (task, line) => line.Add(task.Resources.Cpus, "0.0#"))
         {
-            Compare = (one, two) => one.Resources.Cpus.CompareTo(two.Resources.Cpus),
+            Compare = (left, right) => left.Resources.Cpus.CompareTo(right.Resources.Cpus),
         },
     ];
 

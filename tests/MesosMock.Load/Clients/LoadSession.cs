@@ -31,9 +31,9 @@ internal sealed class LoadSession : IAsyncDisposable
         get
         {
             var sum = new Tally();
-            foreach (var tally in _schedulers.Select(one => one.Tally)
-                .Concat(_watchers.Select(one => one.Tally))
-                .Concat(_callers.Select(one => one.Tally)))
+            foreach (var tally in _schedulers.Select(client => client.Tally)
+                .Concat(_watchers.Select(client => client.Tally))
+                .Concat(_callers.Select(client => client.Tally)))
             {
                 sum.Add(tally);
             }

@@ -12,12 +12,12 @@ internal sealed class ErrorList
 
     public void Add(string run, IEnumerable<LoadFigures> figures)
     {
-        foreach (var one in figures)
+        foreach (var measured in figures)
         {
-            Add(run, one.Tally);
-            if (one.HungCalls > 0)
+            Add(run, measured.Tally);
+            if (measured.HungCalls > 0)
             {
-                _lines.Add($"{run}: {one.HungCalls} calls without an answer for a second");
+                _lines.Add($"{run}: {measured.HungCalls} calls without an answer for a second");
             }
         }
     }

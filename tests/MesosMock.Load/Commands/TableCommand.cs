@@ -74,7 +74,7 @@ internal static class TableCommand
     {
         var unit = runs.Row.Unit;
         List<LoadFigures>[] all = [runs.Mock, runs.Equal, runs.Plain];
-        var rates = all.Select(one => Spread.Of(one, run => run.PerSecond(unit))).ToArray();
+        var rates = all.Select(runs => Spread.Of(runs, run => run.PerSecond(unit))).ToArray();
         return
         [
             runs.Row.Name,
@@ -84,7 +84,7 @@ internal static class TableCommand
             $"{rates[0].Median / rates[1].Median:0.00}",
             $"{rates[0].Median / rates[2].Median:0.00}",
             string.Join(
-                ", ", all.Select(one => Median(one, run => run.CpuMicroseconds(unit), "0.0"))),
+                ", ", all.Select(runs => Median(runs, run => run.CpuMicroseconds(unit), "0.0"))),
         ];
     }
 

@@ -149,7 +149,7 @@ internal sealed class ConsoleProcess : ITarget
 internal sealed class Keyboard : IDisposable
 {
     // Clocks and graphs that go on by themselves write less, and rows of a list more.
-    private const int LettersOfChange = 300;
+    private const int CharactersOfChange = 300;
     private const string Written = "%output ";
 
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(10);
@@ -158,7 +158,7 @@ internal sealed class Keyboard : IDisposable
     private readonly Process _tmux;
     private TaskCompletionSource<TimeSpan>? _change;
     private long _pressed;
-    private int _letters;
+    private int _characters;
 
     /// <param name="start">Starts tmux in its control mode.</param>
     public Keyboard(ProcessStartInfo start)
@@ -178,7 +178,7 @@ internal sealed class Keyboard : IDisposable
             TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_lock)
         {
-            (_change, _letters, _pressed) = (change, 0, Stopwatch.GetTimestamp());
+            (_change, _characters, _pressed) = (change, 0, Stopwatch.GetTimestamp());
         }
 
         await _tmux.StandardInput.WriteLineAsync($"send-keys {key}");
@@ -202,8 +202,8 @@ internal sealed class Keyboard : IDisposable
 
         lock (_lock)
         {
-            _letters += line.Length - Written.Length;
-            if (_letters >= LettersOfChange)
+            _characters += line.Length - Written.Length;
+            if (_characters >= CharactersOfChange)
             {
                 _ = _change?.TrySetResult(Stopwatch.GetElapsedTime(_pressed));
             }

@@ -20,14 +20,17 @@ internal static class AgentMessages
 
     public static GetExecutorsResponse Executors(AgentProcessView agent) => new()
     {
-        Executors = [.. Executors(agent, one => !one.IsCompleted).Select(Describe)],
-        CompletedExecutors = [.. Executors(agent, one => one.IsCompleted).Select(Describe)],
+        Executors = [.. Executors(agent, executor => !executor.IsCompleted).Select(Describe)],
+        CompletedExecutors =
+            [.. Executors(agent, executor => executor.IsCompleted).Select(Describe)],
     };
 
     public static GetFrameworksResponse Frameworks(AgentProcessView agent) => new()
     {
-        Frameworks = [.. agent.Frameworks.Where(one => !one.IsCompleted).Select(Describe)],
-        CompletedFrameworks = [.. agent.Frameworks.Where(one => one.IsCompleted).Select(Describe)],
+        Frameworks =
+            [.. agent.Frameworks.Where(framework => !framework.IsCompleted).Select(Describe)],
+        CompletedFrameworks =
+            [.. agent.Frameworks.Where(framework => framework.IsCompleted).Select(Describe)],
     };
 
     public static GetAgentResponse Agent(AgentProcessView agent) => new()

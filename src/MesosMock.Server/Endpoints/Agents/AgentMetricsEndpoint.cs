@@ -70,17 +70,20 @@ internal static class AgentMetrics
             ("frameworks_active", agent.Frameworks.Count(framework => !framework.IsCompleted)),
             ("valid_status_updates", agent.Updates),
             ("executors_registering", executors.Count(IsRegistering)),
-            ("executors_running", executors.Count(one => one.IsRunning && !IsRegistering(one))),
+            ("executors_running",
+                executors.Count(executor => executor.IsRunning && !IsRegistering(executor))),
             ("executors_terminated", agent.ExecutorsEnded),
             ("executors_preempted", agent.ExecutorsPreempted),
             ("executor_directory_max_allowed_age_secs", TimeSpan.FromDays(7).TotalSeconds),
-            .. LivingStates.Select(one => (one.Name, (double)states[one.State].Count())),
-            .. EndStates.Select(one => (one.Name, (double)agent.Ends.GetValueOrDefault(one.State))),
+            .. LivingStates.Select(metric => (metric.Name, (double)states[metric.State].Count())),
+            .. EndStates.Select(
+                metric => (metric.Name, (double)agent.Ends.GetValueOrDefault(metric.State))),
             .. Zeros.Select(name => (name, 0.0)),
             .. ResourceMetrics(agent.Agent.Total, agent.Used),
         ];
-        return values.Select(one => MetricGroup.Of(WireNames.AgentMetrics + one.Name, one.Value))
-            .Concat(OfParts(agent).Select(one => MetricGroup.Of(one.Name, one.Value)))
+        return values
+            .Select(metric => MetricGroup.Of(WireNames.AgentMetrics + metric.Name, metric.Value))
+            .Concat(OfParts(agent).Select(metric => MetricGroup.Of(metric.Name, metric.Value)))
             .Concat(HostMetrics.Take());
     }
 

@@ -19,10 +19,12 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
                 WriteFlags(agent, ref json);
             });
             await stream.WriteListAsync(
-                "frameworks", agent.Frameworks.Where(one => !one.IsCompleted), AgentSideModel.Write);
+                "frameworks",
+                agent.Frameworks.Where(framework => !framework.IsCompleted),
+                AgentSideModel.Write);
             await stream.WriteListAsync(
                 "completed_frameworks",
-                agent.Frameworks.Where(one => one.IsCompleted),
+                agent.Frameworks.Where(framework => framework.IsCompleted),
                 AgentSideModel.Write);
             stream.Write(static (ref json) => json.EndObject());
         });

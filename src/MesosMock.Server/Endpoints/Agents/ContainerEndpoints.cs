@@ -22,23 +22,23 @@ internal sealed class ContainersEndpoint(EndpointServices services)
         }
 
         var agent = await AgentReader.ReadAsync(services, context);
-        var wanted = ExecutorUsage.Running(agent).Where(one =>
-            (container is null || one.ContainerId == container)
-            && (framework is null || one.FrameworkId.Value == framework)
-            && (executor is null || one.Id.Value == executor));
+        var wanted = ExecutorUsage.Running(agent).Where(usage =>
+            (container is null || usage.ContainerId == container)
+            && (framework is null || usage.FrameworkId.Value == framework)
+            && (executor is null || usage.Id.Value == executor));
         await JsonResponse.SendAsync(context, query, (ref json) =>
         {
             json.StartArray();
-            foreach (var one in wanted)
+            foreach (var usage in wanted)
             {
                 json.Item();
                 json.StartObject();
-                Json.Member("container_id"u8, one.ContainerId, ref json);
-                ExecutorUsage.WriteNames(one, ref json);
+                Json.Member("container_id"u8, usage.ContainerId, ref json);
+                ExecutorUsage.WriteNames(usage, ref json);
                 json.Name("statistics"u8);
-                SortedJson.Write(ExecutorUsage.Of(one, agent.Now), ref json);
+                SortedJson.Write(ExecutorUsage.Of(usage, agent.Now), ref json);
                 json.Name("status"u8);
-                SortedJson.Write(ExecutorUsage.StatusOf(one), ref json);
+                SortedJson.Write(ExecutorUsage.StatusOf(usage), ref json);
                 json.EndObject();
             }
 

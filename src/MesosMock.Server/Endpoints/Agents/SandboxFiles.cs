@@ -119,10 +119,10 @@ internal sealed class Sandbox
         }
     }
 
-    /// <summary>Its path on the agent.</summary>
+    /// <summary>The sandbox's path on the agent.</summary>
     public string Directory { get; }
 
-    /// <summary>Its files by path, and what writes them.</summary>
+    /// <summary>The sandbox's files by path, each with the function that makes its text.</summary>
     public SortedDictionary<string, Func<string>> Entries { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The paths that lead to it.</summary>

@@ -141,7 +141,7 @@ internal sealed class AuthorityFiles : IDisposable
         {
             X509Certificate2Collection all = [];
             all.ImportFromPem(text);
-            return all is [var one] && CertificateAuthority.IsOfMock(one);
+            return all is [var only] && CertificateAuthority.IsOfMock(only);
         }
         catch (CryptographicException)
         {

@@ -127,7 +127,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
         }
         catch (ArgumentException)
         {
-            // It is no valid name of the DNS, so no client asks for it.
+            // This is no valid DNS name, so no client asks for it.
         }
     }
 }

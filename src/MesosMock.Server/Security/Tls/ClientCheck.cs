@@ -36,7 +36,7 @@ internal sealed class ClientCheck(TlsOptions options, X509Certificate2Collection
         }
 
         var status = chain?.ChainStatus.Aggregate(
-            X509ChainStatusFlags.NoError, (all, one) => all | one.Status);
+            X509ChainStatusFlags.NoError, (all, flaw) => all | flaw.Status);
         var cause = status switch
         {
             X509ChainStatusFlags.NotTimeValid => "has expired or is not valid yet",
@@ -48,7 +48,7 @@ internal sealed class ClientCheck(TlsOptions options, X509Certificate2Collection
 
     /// <summary>
     /// Checks that a certificate names the client's host (3rdparty/libprocess/src/openssl.cpp,
-    /// verify). Names are compared letter by letter, and wildcards mean nothing.
+    /// verify). Names are compared character by character, and wildcards mean nothing.
     /// </summary>
     /// <returns>Why it is refused; null if it is not.</returns>
     public async Task<Refusal?> CheckNameAsync(

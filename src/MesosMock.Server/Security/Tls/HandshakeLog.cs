@@ -65,7 +65,7 @@ internal sealed partial class HandshakeLog(
             : new("the handshake went wrong", text.ReplaceLineEndings(" "));
     }
 
-    /// <summary>Tells of a failed connection, unless its cause was told a moment ago.</summary>
+    /// <summary>Logs a failed connection, unless its cause was logged a moment ago.</summary>
     public void Tell(IPAddress peer, Refusal refusal)
     {
         lock (_toldAt)

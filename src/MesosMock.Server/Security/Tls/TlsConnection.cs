@@ -75,7 +75,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
             _isEnded = true;
         }
 
-        // Outside the lock, since the web server may hear of it on this thread and take its own.
+        // Outside the lock: Kestrel may be called back on this thread and take its own lock.
         _socket.Output.Complete();
     }
 
@@ -93,7 +93,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
     {
         try
         {
-            // It is complete at once, since SocketStream never waits.
+            // The task completes at once, since SocketStream never waits.
             Ssl.ShutdownAsync().GetAwaiter().GetResult();
         }
         catch (Exception error) when (IsBroken(error))

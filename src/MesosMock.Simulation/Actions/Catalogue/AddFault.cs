@@ -46,7 +46,9 @@ internal sealed class AddFault : ClusterAction
             && rule!.Definition.NeedsFiniteCapacity is { } part
                 ? $"; {part} {FiniteCapacity.Hint}"
                 : "";
-        hint += rule!.Definition.FindMissingRequirement(simulator.Options) is { } lack ? $"; {lack}" : "";
+        hint += rule!.Definition.FindMissingRequirement(simulator.Options) is { } lack
+            ? $"; {lack}"
+            : "";
         return ActionOutcome.Done(
             $"fault {rule.Number} added: {rule.Definition.Title}{hint}") with
         {

@@ -103,7 +103,7 @@ internal sealed class TaskAction(ActionInfo info)
     private static string? ForecastForce(IReadOnlyList<ClusterTask> tasks, ActionContext context)
     {
         var state = context.Arguments.State(State);
-        var isToldByAgent = !TaskReasons.IsReportedByMaster(
+        var isToldByAgent = !TaskReasons.ComesFromMaster(
             state, context.Arguments.Reason(Reason));
         return context.Arguments.Has(Rate)
             || (isToldByAgent && tasks.Any(task => !task.Agent.IsReachable))

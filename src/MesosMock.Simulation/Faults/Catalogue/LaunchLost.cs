@@ -41,7 +41,8 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         Never,
     }
 
-    public bool DropsLaunch(ClusterTask task) => !Value(KnownToMaster) && Fires(FaultSubject.Of(task));
+    public bool DropsLaunch(ClusterTask task) =>
+        !Value(KnownToMaster) && Fires(FaultSubject.Of(task));
 
     public bool OnLaunched(ClusterTask task)
     {

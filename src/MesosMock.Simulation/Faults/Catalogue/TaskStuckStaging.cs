@@ -13,7 +13,8 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
     private static readonly TypedParameter<ThenKind> Then = Parameter.Choice(
         "then", ThenKind.Running, "What comes then: it goes on, or fails.");
 
-    private readonly SelfPruningSet<ClusterTask> _stuck = new(task => task.Stage == TaskStage.Ended);
+    private readonly SelfPruningSet<ClusterTask> _stuck =
+        new(task => task.Stage == TaskStage.Ended);
 
     public override FaultDefinition Definition => new()
     {

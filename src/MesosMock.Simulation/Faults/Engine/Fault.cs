@@ -62,7 +62,7 @@ internal abstract class Fault
         TypedParameter<DurationDistribution> parameter, in FaultSubject subject) =>
         DrawOrNever(parameter!, subject)!.Value; // the parameter does not allow never
 
-    /// <summary>The same; null for never.</summary>
+    /// <summary>Draws a duration from an optional parameter; null for never.</summary>
     protected TimeSpan? DrawOrNever(
         TypedParameter<DurationDistribution?> parameter, in FaultSubject subject) =>
         Value(parameter) is { } duration

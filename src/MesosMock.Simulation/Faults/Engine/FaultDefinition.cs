@@ -4,10 +4,10 @@ namespace MesosMock.Simulation.Faults;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FaultDefinition
 {
-    /// <summary>Its name in files and commands, such as <c>update.duplicate</c>.</summary>
+    /// <summary>The fault's name in files and commands, such as <c>update.duplicate</c>.</summary>
     public required string Id { get; init; }
 
-    /// <summary>Its rank by importance; 1 is first.</summary>
+    /// <summary>The fault's rank by importance; 1 is first.</summary>
     public required int Rank { get; init; }
 
     /// <summary>A short title.</summary>
@@ -28,22 +28,23 @@ public sealed record FaultDefinition
     /// <summary>Where it occurred, as owner/repository#number or a file of Mesos.</summary>
     public required IReadOnlyList<string> Evidence { get; init; }
 
-    /// <summary>Its parameters.</summary>
+    /// <summary>The fault's parameters.</summary>
     public IReadOnlyList<FaultParameter> Parameters { get; init; } = [];
 
     /// <summary>
-    /// Whether it acts by itself at its times, or waits for something to intercept.
+    /// Whether the fault acts by itself at its times, or waits for something to intercept.
     /// </summary>
     public bool ActsByItself { get; internal init; }
 
-    /// <summary>What of it needs finite capacity; null for nothing.</summary>
+    /// <summary>The part of the fault that needs finite capacity; null for none.</summary>
     internal string? NeedsFiniteCapacity { get; init; }
 
-    /// <summary>What a cluster lacks for it to do anything; null for nothing.</summary>
+    /// <summary>What a cluster lacks for the fault to work; null if it lacks nothing.</summary>
     internal Func<ClusterOptions, string?> FindMissingRequirement { get; init; } = _ => null;
 
     /// <summary>
-    /// Whether it intercepts starting tasks, and so the replacement tasks of its targets, too.
+    /// Whether the fault intercepts starting tasks, and so the replacement tasks of its targets,
+    /// too.
     /// </summary>
     internal bool AffectsReplacements { get; init; }
 

@@ -123,7 +123,8 @@ internal static class FaultInjector
     }
 
     public static CallReply Subscribe(ISubscribeFault[]? faults, Call subscribe) =>
-        faults?.Select(fault => fault.OnSubscribe(subscribe)).FirstOrDefault(reply => reply is not null)
+        faults?.Select(fault => fault.OnSubscribe(subscribe))
+            .FirstOrDefault(reply => reply is not null)
             ?? CallReply.Accepted;
 
     public static CallReply Read(IReadFault[]? faults, string endpoint) =>

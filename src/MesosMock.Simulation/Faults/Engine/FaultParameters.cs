@@ -132,7 +132,7 @@ public static class FaultText
             {
                 parameters.Add(new(name[OfFault.Length..], value));
             }
-            else if (FaultSettings.InFiles.FirstOrDefault(one => one.Key == name)
+            else if (FaultSettings.InFiles.FirstOrDefault(known => known.Key == name)
                 is not { } setting)
             {
                 parameters.Add(new(name, value));

@@ -49,7 +49,7 @@ internal sealed class FaultRule
 
     public Simulator Simulator { get; }
 
-    /// <summary>Its target; null for everything that its fault applies to.</summary>
+    /// <summary>The rule's target; null for everything that its fault applies to.</summary>
     public Selector? Target { get; }
 
     public Instant AddedAt { get; }
@@ -59,18 +59,18 @@ internal sealed class FaultRule
     /// <summary>Whether what it did is undone, and it does nothing more.</summary>
     public bool IsOver => State is FaultState.Healed or FaultState.Expired;
 
-    /// <summary>When it heals by itself; null for never.</summary>
+    /// <summary>When the rule heals by itself; null for never.</summary>
     public Instant? HealsAt { get; private set; }
 
-    /// <summary>Its opportunities to fire since it was armed.</summary>
+    /// <summary>How often the rule could have fired since it was armed.</summary>
     public long Opportunities { get; private set; }
 
-    /// <summary>How often it fired since it was armed, including dry runs.</summary>
+    /// <summary>How often the rule fired since it was armed, including dry runs.</summary>
     public long Fired { get; private set; }
 
     public Instant? LastFiredAt { get; private set; }
 
-    /// <summary>The tasks that it already affects; it does not take them again.</summary>
+    /// <summary>The tasks that the rule already affects; it does not select them again.</summary>
     public IEnumerable<ClusterTask> Held => _held;
 
     /// <summary>Whether the injection points of its fault must ask it.</summary>
@@ -371,19 +371,19 @@ internal sealed class FaultRule
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum FaultState
 {
-    /// <summary>It does nothing until it is armed or fired.</summary>
+    /// <summary>The rule does nothing until it is armed or fired.</summary>
     Disarmed,
 
-    /// <summary>It fires when its time or its opportunity comes.</summary>
+    /// <summary>The rule fires at its time, or on a matching call or event.</summary>
     Armed,
 
-    /// <summary>It fired for the last time; what it did stays.</summary>
+    /// <summary>The rule fired for the last time; its effects stay.</summary>
     Spent,
 
-    /// <summary>What it did is undone, and it does nothing more.</summary>
+    /// <summary>The rule's effects are undone, and it does nothing more.</summary>
     Healed,
 
-    /// <summary>Its duration is over: it healed by itself.</summary>
+    /// <summary>The rule's duration is over, and it healed by itself.</summary>
     Expired,
 }
 
@@ -391,22 +391,22 @@ public enum FaultState
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum FaultMoment
 {
-    /// <summary>It waits for its time or its opportunity.</summary>
+    /// <summary>The rule waits for its time, or for a matching call or event.</summary>
     Armed,
 
-    /// <summary>It fired.</summary>
+    /// <summary>The rule fired.</summary>
     Fired,
 
-    /// <summary>It would have fired, but is a dry run.</summary>
+    /// <summary>The rule would have fired, but is a dry run.</summary>
     WouldFire,
 
-    /// <summary>It does nothing more until it is armed again.</summary>
+    /// <summary>The rule does nothing more until it is armed again.</summary>
     Disarmed,
 
-    /// <summary>What it did is undone.</summary>
+    /// <summary>The rule's effects are undone.</summary>
     Healed,
 
-    /// <summary>Its duration is over, and what it did is undone.</summary>
+    /// <summary>The rule's duration is over, and its effects are undone.</summary>
     Expired,
 }
 

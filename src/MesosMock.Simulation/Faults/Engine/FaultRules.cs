@@ -107,7 +107,8 @@ internal sealed class FaultRules(Simulator simulator)
             _rules.RemoveAt(_rules.FindIndex(each => each.IsOver));
         }
 
-        if (rule.Definition.FindMissingRequirement(simulator.Options) is { } lack && options.Probability > 0)
+        if (rule.Definition.FindMissingRequirement(simulator.Options) is { } lack
+            && options.Probability > 0)
         {
             simulator.Warn($"Fault {rule.Number}: {lack}");
         }
@@ -195,9 +196,9 @@ internal sealed class FaultRules(Simulator simulator)
         }
     }
 
-    private static bool IsSame(FaultOptions one, FaultOptions other) =>
-        one with { Parameters = other.Parameters } == other
-        && one.Parameters.SequenceEqual(other.Parameters);
+    private static bool IsSame(FaultOptions left, FaultOptions other) =>
+        left with { Parameters = other.Parameters } == other
+        && left.Parameters.SequenceEqual(other.Parameters);
 
     private T[]? Alive<T>(T[]? before, FaultRule changed)
         where T : class

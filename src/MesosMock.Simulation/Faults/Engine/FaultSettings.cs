@@ -89,7 +89,7 @@ internal static class FaultSettings
 /// <param name="Parameter">Its parameter in lines.</param>
 internal abstract record FaultSetting(ActionParameter Parameter)
 {
-    /// <summary>Its key in files, such as <c>dry_run</c>.</summary>
+    /// <summary>The setting's key in files, such as <c>dry_run</c>.</summary>
     public string Key { get; } = Parameter.Name.Replace('-', '_');
 
     /// <summary>Reads its value in the form of lines.</summary>

@@ -12,7 +12,7 @@ namespace MesosMock.Simulation.Faults;
 /// </summary>
 internal sealed class HeldMessages(Simulator simulator)
 {
-    private readonly PagedList<HeldMessage, HeldMessageView> _held = new(static one => one.View);
+    private readonly PagedList<HeldMessage, HeldMessageView> _held = new(static held => held.View);
     private int _last;
     private bool _wasFull;
 
@@ -24,7 +24,8 @@ internal sealed class HeldMessages(Simulator simulator)
     public int NextNumber => _last + 1;
 
     /// <summary>Finds a message by its number; null if it is not held.</summary>
-    public HeldMessage? Find(int number) => _held.FirstOrDefault(one => one.View.Number == number);
+    public HeldMessage? Find(int number) =>
+        _held.FirstOrDefault(candidate => candidate.View.Number == number);
 
     /// <summary>Whether one more can be held; logs a warning once if not.</summary>
     public bool HasRoom()
@@ -57,8 +58,8 @@ internal sealed class HeldMessages(Simulator simulator)
 
     /// <summary>Whether an update with that uuid is held already: its agent repeats it.</summary>
     public bool Has(Framework framework, Bytes uuid) => _held.Any(
-        one => one.Framework == framework && !one.View.IsCall
-            && (one.View.Message as TrafficMessage.ToScheduler)?.ResentUuid == uuid);
+        candidate => candidate.Framework == framework && !candidate.View.IsCall
+            && (candidate.View.Message as TrafficMessage.ToScheduler)?.ResentUuid == uuid);
 
     /// <summary>Sends a message on.</summary>
     /// <param name="held">The message; it is not held any more.</param>
@@ -119,7 +120,7 @@ internal sealed class HeldMessages(Simulator simulator)
             return;
         }
 
-        var lost = _held.Where(one => one.Framework == framework).ToArray();
+        var lost = _held.Where(candidate => candidate.Framework == framework).ToArray();
         foreach (var held in lost)
         {
             Remove(held);

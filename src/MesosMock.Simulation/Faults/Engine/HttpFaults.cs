@@ -38,19 +38,19 @@ public enum BadLocation
     /// <summary>Nothing: it is as a master writes it.</summary>
     Usual,
 
-    /// <summary>It is host and port alone, as in the example of Mesos's documentation.</summary>
+    /// <summary>Host and port alone, as in the example of Mesos's documentation.</summary>
     NoScheme,
 
-    /// <summary>It is a whole URL with the other scheme: https without TLS, http with it.</summary>
+    /// <summary>A whole URL with the other scheme: https without TLS, http with it.</summary>
     WrongScheme,
 
-    /// <summary>It has a port that nobody can listen on.</summary>
+    /// <summary>The location has a port that no process can listen on.</summary>
     WrongPort,
 
-    /// <summary>It has a name that never resolves.</summary>
+    /// <summary>The location has a host name that never resolves.</summary>
     UnknownHost,
 
-    /// <summary>It is empty.</summary>
+    /// <summary>The location is empty.</summary>
     Empty,
 }
 
@@ -62,5 +62,5 @@ public sealed record ExpiredCredential(string Principals, string? NewSecret)
 {
     /// <summary>The newest of a list that concerns a principal; null if none does.</summary>
     public static ExpiredCredential? Find(IReadOnlyList<ExpiredCredential> all, string principal) =>
-        all.LastOrDefault(one => new Glob(one.Principals).Matches(principal));
+        all.LastOrDefault(fault => new Glob(fault.Principals).Matches(principal));
 }

@@ -22,7 +22,8 @@ internal abstract class MasterFault : Fault, IActiveFault
     public override void Heal() => End();
 
     public bool CanAct(in FaultSubject target) =>
-        _undo is null && Rule.Definition.FindMissingRequirement(Simulator.Options) is null && CanBegin;
+        _undo is null && Rule.Definition.FindMissingRequirement(Simulator.Options) is null
+            && CanBegin;
 
     public void Act(in FaultSubject target)
     {

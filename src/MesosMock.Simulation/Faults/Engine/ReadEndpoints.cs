@@ -53,7 +53,7 @@ public static class ReadEndpoints
     /// <summary>Whether an endpoint is written from a snapshot of the cluster.</summary>
     internal static bool ShowsCluster(string endpoint) => Shown.Contains(endpoint);
 
-    /// <summary>A parameter that names some of them; none stands for all.</summary>
+    /// <summary>A parameter that names some endpoints; an empty list means all.</summary>
     internal static TypedParameter<IReadOnlyList<string>> Parameter(bool ofCluster)
     {
         IReadOnlyList<string> known = ofCluster ? Shown : All;
@@ -83,8 +83,9 @@ public static class ReadEndpoints
     {
         var name = text.TrimStart('/');
         name = name.StartsWith(Master, StringComparison.Ordinal) ? name[Master.Length..] : name;
-        return known.FirstOrDefault(one => one.Equals(name, StringComparison.OrdinalIgnoreCase))
-            ?? known.FirstOrDefault(one => $"{one}.json" == name);
+        return known
+            .FirstOrDefault(candidate => candidate.Equals(name, StringComparison.OrdinalIgnoreCase))
+            ?? known.FirstOrDefault(candidate => $"{candidate}.json" == name);
     }
 
     private static IEnumerable<string> NamesOf(params CallType[] calls) =>

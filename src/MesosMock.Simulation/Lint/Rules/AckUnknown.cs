@@ -47,6 +47,7 @@ internal sealed class AckUnknown : FrameworkRule
         }
     }
 
-    private bool HasNeverExisted(TaskId id) => !Framework.HasUnseenHistory && !Framework.Tasks.HasForgotten
+    private bool HasNeverExisted(TaskId id) =>
+        !Framework.HasUnseenHistory && !Framework.Tasks.HasForgotten
         && Framework.Caller.Frameworks.All(former => former.Tasks.Find(id) is null);
 }

@@ -21,7 +21,8 @@ internal sealed class SubFight : FrameworkRule
     public override void OnSubscribed(SeenStream stream)
     {
         // The stream that was told is the last one after a twin, and else the one before the last.
-        var told = Framework.Streams.SkipLast(stream.TakesOverInternalStream ? 1 : 2).LastOrDefault();
+        var told =
+            Framework.Streams.SkipLast(stream.TakesOverInternalStream ? 1 : 2).LastOrDefault();
         if (!stream.TakesOver
             || told is not { Error: SubscriptionRules.FailedOver, WasDisturbed: false }
             || told.Attempt.Info.Hostname != stream.Attempt.Info.Hostname

@@ -95,7 +95,7 @@ internal abstract class Allocator(Simulator simulator)
     public bool IsFree(Agent agent, ResourceSet resources) =>
         agent.Unallocated.Contains(Counted(resources));
 
-    /// <summary>Whether they would be free if all offers of the agent were rescinded.</summary>
+    /// <summary>Whether resources would be free if the agent's offers were rescinded.</summary>
     public bool IsObtainable(Agent agent, ResourceSet resources)
     {
         var obtainable = agent.Unallocated;

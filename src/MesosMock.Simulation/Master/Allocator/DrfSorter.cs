@@ -62,7 +62,7 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         _capacity.Add(Counted(quantities), sign);
     }
 
-    /// <summary>Nobody has a share of what is missing from the capacity.</summary>
+    /// <summary>A resource that is missing from the capacity counts towards no share.</summary>
     private ResourceQuantities Counted(ResourceQuantities quantities) => excluded.Count == 0
         ? quantities
         : ResourceQuantities.Of(quantities.Items.Where(item => !excluded.Contains(item.Name)));
@@ -97,7 +97,7 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         {
             if (moves > 2 * entries.Count)
             {
-                entries.Sort((one, other) => one == other ? 0 : one.Precedes(other) ? -1 : 1);
+                entries.Sort((left, other) => left == other ? 0 : left.Precedes(other) ? -1 : 1);
                 return;
             }
 
@@ -113,7 +113,8 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         }
     }
 
-    private void ChangeAllocation(Framework framework, string role, ResourceQuantities quantities, int sign)
+    private void ChangeAllocation(
+        Framework framework, string role, ResourceQuantities quantities, int sign)
     {
         var leaf = NodeToChange(role);
         for (var node = leaf; node is not null; node = node.Parent)

@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Master;
 
-/// <summary>What users are told who ask for something that shares resources out.</summary>
+/// <summary>The message for users of a feature that needs finite capacity.</summary>
 internal static class FiniteCapacity
 {
     public const string Hint =

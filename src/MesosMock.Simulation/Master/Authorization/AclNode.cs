@@ -110,7 +110,8 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
         const int ShownMax = 20;
         var bytes = Encoding.UTF8.GetBytes(text.Split('\n').ElementAtOrDefault(line) ?? "");
         var rest = Encoding.UTF8.GetString(bytes.AsSpan(Math.Min(offset, bytes.Length))).Trim();
-        var shown = string.Concat(rest.Where(letter => !char.IsControl(letter)).Take(ShownMax));
+        var shown = string.Concat(
+            rest.Where(character => !char.IsControl(character)).Take(ShownMax));
         return shown switch
         {
             "" => ": the text ends too early",

@@ -188,7 +188,8 @@ internal sealed class AclReader
             Refuse(item, path, $"has {item.KindName}; allowed: strings");
         }
 
-        return [.. items.Where(one => one.Kind == JsonTokenType.String).Select(one => one.Text)];
+        return [.. items.Where(item => item.Kind == JsonTokenType.String)
+            .Select(item => item.Text)];
     }
 
     private void CheckValues(AclNode node, string path, string[] values, AclKey key)

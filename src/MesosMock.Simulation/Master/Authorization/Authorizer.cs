@@ -40,7 +40,8 @@ public sealed class Authorizer
         var read = new AclReader(text);
         return read.Authorizer ?? throw new ArgumentException(
             $"{nameof(options.Acls)} must be JSON text that a master takes for --acls: "
-                + string.Join("; ", read.Problems.Select(one => $"line {one.Line}: {one.Text}")),
+                + string.Join(
+                    "; ", read.Problems.Select(problem => $"line {problem.Line}: {problem.Text}")),
             nameof(options));
     }
 

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>Somebody who asks the master for something, and the ACLs that apply.</summary>
+/// <summary>The principal of a request to the master, and the ACLs that apply.</summary>
 /// <param name="simulator">Gets a warning for each refusal, since callers are not told why.</param>
 /// <param name="authorizer">Null if everything is allowed.</param>
 /// <param name="principal">Null for somebody without a name.</param>
@@ -50,7 +50,7 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
         return true;
     }
 
-    // The methods below answer in the words of src/master/authorization.cpp, or with null.
+    // The methods below return the messages of src/master/authorization.cpp, or null.
 
     /// <summary>Decides SUBSCRIBE and UPDATE_FRAMEWORK.</summary>
     public string? RefuseRegistration(FrameworkInfo info)

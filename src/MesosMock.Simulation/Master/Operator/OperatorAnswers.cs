@@ -124,7 +124,7 @@ public static class OperatorAnswers
         };
     }
 
-    /// <summary>The operations on one agent, as it tells them itself.</summary>
+    /// <summary>The operations on one agent, as the agent reports them.</summary>
     public static Repeated<Operation> OperationsOf(AgentView agent)
     {
         ArgumentNullException.ThrowIfNull(agent);

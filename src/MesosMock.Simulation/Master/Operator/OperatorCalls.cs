@@ -54,7 +54,7 @@ internal static class OperatorCalls
             CallType.SetLoggingLevel =>
                 InformationCalls.SetLoggingLevel(call.SetLoggingLevel!, simulator),
 
-            // They are ready at once, so the call's timeout never expires.
+            // Metrics are ready at once, so the call's timeout never expires.
             CallType.GetMetrics => With(new ReplyContent.Metrics(MetricsSnapshot.Of(simulator))),
 
             // The answer is written from the snapshot, outside the simulator (OperatorAnswers).

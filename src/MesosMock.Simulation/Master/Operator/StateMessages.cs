@@ -194,7 +194,8 @@ internal static class TaskMessage
         User = task.User,
         Limits = task.Info.Limits.IsEmpty
             ? []
-            : [.. task.Info.Limits.Select(one => new TaskRecordLimitsEntry(one.Key, one.Value))],
+            : [.. task.Info.Limits
+                .Select(limit => new TaskRecordLimitsEntry(limit.Key, limit.Value))],
     };
 }
 

@@ -83,7 +83,8 @@ internal static class OperationCalls
         };
     }
 
-    private static (OperationState State, string Text) FindState(AgentId? agentId, Simulator simulator)
+    private static (OperationState State, string Text) FindState(
+        AgentId? agentId, Simulator simulator)
     {
         if (agentId is null)
         {

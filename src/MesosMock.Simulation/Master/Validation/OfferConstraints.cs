@@ -39,7 +39,8 @@ internal sealed class OfferConstraintsFilter
 
     public bool IsExcluded(string role, AgentInfo agent) =>
         groupsByRole.TryGetValue(role, out var groups)
-        && !Array.Exists(groups, group => Array.TrueForAll(group, one => one.Matches(agent)));
+        && !Array.Exists(
+            groups, group => Array.TrueForAll(group, constraint => constraint.Matches(agent)));
 
     private static string? Validate(
         string role, OfferConstraintsRoleConstraints constraints, int regexSizeMax) =>
@@ -61,7 +62,7 @@ internal sealed class OfferConstraintsFilter
         }
 
         var error = Errors.First(
-            group, one => AttributeConstraintMatcher.Validate(one, regexSizeMax));
+            group, constraint => AttributeConstraintMatcher.Validate(constraint, regexSizeMax));
         return error is null
             ? null
             : $"A role {role} has an invalid 'AttributeConstraint': {error}";

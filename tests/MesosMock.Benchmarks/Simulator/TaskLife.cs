@@ -1,9 +1,9 @@
 using BenchmarkDotNet.Attributes;
 
-namespace MesosMock.Benchmarks.Machine;
+namespace MesosMock.Benchmarks.Simulator;
 
 /// <summary>
-/// A task's whole life in the machine alone: launch, three updates, three acknowledgements.
+/// A task's whole life in the simulator alone: launch, three updates, three acknowledgements.
 /// </summary>
 [MemoryDiagnoser]
 public class TaskLife

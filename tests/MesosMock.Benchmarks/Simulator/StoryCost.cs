@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace MesosMock.Benchmarks.Machine;
+namespace MesosMock.Benchmarks.Simulator;
 
 /// <summary>
 /// What a story adds to the life of a task. Two clusters take short turns in one process, since
@@ -35,7 +35,7 @@ internal static class StoryCost
 
         var added = times.ConvertAll(turn => turn.Told - turn.Plain);
         var mean = added.Average();
-        var error = Math.Sqrt(added.Sum(one => Math.Pow(one - mean, 2)) / (Turns - 1) / Turns);
+        var error = Math.Sqrt(added.Sum(cost => Math.Pow(cost - mean, 2)) / (Turns - 1) / Turns);
         output.WriteLine($"us per task without a story: {times.Average(turn => turn.Plain):0.00}");
         output.WriteLine($"us that a story adds: {mean:0.00} ± {error:0.00}");
     }

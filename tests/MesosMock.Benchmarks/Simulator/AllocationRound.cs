@@ -1,6 +1,6 @@
 using BenchmarkDotNet.Attributes;
 
-namespace MesosMock.Benchmarks.Machine;
+namespace MesosMock.Benchmarks.Simulator;
 
 /// <summary>
 /// One allocation round that offers every agent, and the DECLINE of each offer. The figure is for

@@ -1,7 +1,7 @@
 using System.Buffers;
 using BenchmarkDotNet.Attributes;
 
-namespace MesosMock.Benchmarks.Machine;
+namespace MesosMock.Benchmarks.Simulator;
 
 /// <summary>
 /// What a console in another process costs: the first view that it gets, the next one after a

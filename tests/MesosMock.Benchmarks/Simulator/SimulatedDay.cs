@@ -1,8 +1,8 @@
 using System.Diagnostics;
 
-namespace MesosMock.Benchmarks.Machine;
+namespace MesosMock.Benchmarks.Simulator;
 
-/// <summary>A day of tasks in the machine alone: does it grow with age?</summary>
+/// <summary>A day of tasks in the simulator alone: does it grow with age?</summary>
 internal static class SimulatedDay
 {
     private const int Agents = 1000;

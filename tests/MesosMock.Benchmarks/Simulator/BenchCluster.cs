@@ -2,9 +2,9 @@ using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 using WireOffer = MesosMock.Protocol.V1.Offer;
 
-namespace MesosMock.Benchmarks.Machine;
+namespace MesosMock.Benchmarks.Simulator;
 
-/// <summary>A machine with one framework, which keeps its offers and acknowledges all.</summary>
+/// <summary>A cluster with one framework, which keeps its offers and acknowledges all.</summary>
 internal sealed class BenchCluster
 {
     private const string Stream = "stream";

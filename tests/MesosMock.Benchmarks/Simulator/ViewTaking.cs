@@ -1,10 +1,10 @@
 using System.Buffers;
 using BenchmarkDotNet.Attributes;
 
-namespace MesosMock.Benchmarks.Machine;
+namespace MesosMock.Benchmarks.Simulator;
 
 /// <summary>
-/// What a reader costs the machine: its turn is over once the view is taken, and the answer is
+/// What a reader costs the simulator: its turn is over once the view is taken, and the answer is
 /// written from the view outside. Launches wait for the first figures only, never for the last.
 /// </summary>
 [MemoryDiagnoser]
@@ -32,7 +32,7 @@ public class ViewTaking
         return _cluster.TakeView();
     }
 
-    [Benchmark(Description = "all tasks written as JSON, outside the machine")]
+    [Benchmark(Description = "all tasks written as JSON, outside the simulator")]
     public int Written()
     {
         var view = _cluster.TakeView();
