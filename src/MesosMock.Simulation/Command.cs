@@ -13,7 +13,8 @@ public abstract record Command
     {
     }
 
-    /// <summary>Whether it has no influence on a run, and so is in no journal and no record.
+    /// <summary>
+    /// Whether the command has no influence on a run, and so is in no journal and no record.
     /// </summary>
     public bool OnlyReads() =>
         this is Read or View or PrepareView or ViewAgent or ViewMaster or Check or Foretell

@@ -26,7 +26,7 @@ internal sealed class ConsoleHandler(EndpointServices services)
         {
             return ControlAnswer.Refuse(
                 StatusCodes.Status503ServiceUnavailable,
-                $"{ConsolesMax} consoles look on already");
+                $"{ConsolesMax} consoles are attached already");
         }
 
         try

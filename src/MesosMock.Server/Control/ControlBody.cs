@@ -53,7 +53,7 @@ internal static class ControlBody
         }
         catch (InvalidDataException)
         {
-            return Refuse("the body is not gzip as it says");
+            return Refuse("the body is not gzip, although Content-Encoding says so");
         }
     }
 

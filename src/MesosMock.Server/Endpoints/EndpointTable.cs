@@ -140,7 +140,7 @@ internal sealed record EndpointRow(
     /// <summary>Whether <c>post</c> is allowed as well as <c>POST</c>.</summary>
     public bool TakesAnyCase { get; init; }
 
-    /// <summary>Whether it may answer on the thread that received the request.</summary>
+    /// <summary>Whether the endpoint may answer on the thread that received the request.</summary>
     public bool IsBrief { get; init; }
 
     /// <summary>Whether a GET may change something, too.</summary>

@@ -1,7 +1,8 @@
 namespace MesosMock.Server.Loop;
 
 /// <summary>
-/// Who leads and what is broken, for requests on any thread: most are answered without the loop.
+/// The masters' states and the HTTP faults, for requests on any thread: most are answered without
+/// the loop.
 /// </summary>
 internal sealed class MasterWatch(Cluster cluster)
 {

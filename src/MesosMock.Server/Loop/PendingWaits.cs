@@ -105,7 +105,7 @@ internal sealed class PendingWait(WaitExpression expression, long after)
     /// <summary>The number of the last entry that it observed.</summary>
     public long Seen { get; private set; } = after;
 
-    /// <summary>Whether it has yet to count the findings from before its start.</summary>
+    /// <summary>Whether the wait has yet to count the findings from before its start.</summary>
     public bool NeedsFindings { get; set; }
 
     /// <summary>Observes an entry, unless it has already observed it.</summary>

@@ -157,7 +157,9 @@ internal sealed class Authenticator
     {
         public const string NoHeader = "the header Authorization is missing";
 
-        /// <summary>Who it is; null after a failure, and for a token that names nobody.</summary>
+        /// <summary>
+        /// The client's principal; null after a failure, and for a token that names nobody.
+        /// </summary>
         public string? Principal { get; init; }
 
         /// <summary>The cause for the log; null after a success.</summary>

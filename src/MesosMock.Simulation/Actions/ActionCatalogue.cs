@@ -111,14 +111,14 @@ internal abstract class ClusterAction
     public abstract ActionOutcome Run(ActionContext context);
 
     /// <summary>
-    /// Why it would be refused now; null if it would not, or if only running it can tell. Changes
-    /// nothing.
+    /// Why the action would be refused now; null if it would not, or if only running it can tell.
+    /// Changes nothing.
     /// </summary>
     public virtual string? WhyNot(ActionContext context) => null;
 
     /// <summary>
-    /// What it would do now, in a few words such as <c>restarts S2: 4 tasks run on</c>; null if
-    /// that is uncertain, or it would be refused. Changes nothing and makes no random draw.
+    /// What the action would do now, in a few words such as <c>restarts S2: 4 tasks run on</c>;
+    /// null if that is uncertain, or it would be refused. Changes nothing and makes no random draw.
     /// </summary>
     public virtual string? Foretell(ActionContext context) => null;
 
@@ -157,14 +157,14 @@ internal abstract class TargetedAction<T>(
     public Func<T, ActionContext, string?> Refuse { get; init; } = (_, _) => null;
 
     /// <summary>
-    /// What it would do to targets to which it applies, such as <c>restarts S2: 4 tasks run on</c>;
-    /// null if that is uncertain.
+    /// What the action would do to its targets, such as <c>restarts S2: 4 tasks run on</c>; null if
+    /// that is uncertain.
     /// </summary>
     public Func<IReadOnlyList<T>, ActionContext, string?> Forecast { get; init; } = (_, _) => null;
 
     /// <summary>
-    /// What it does, in words that follow the targets, such as <c>killed; 2 tasks affected</c>.
-    /// Called before it acts.
+    /// What the action does, in words that follow the targets, such as <c>killed; 2 tasks
+    /// affected</c>. Called before it acts.
     /// </summary>
     public Func<IReadOnlyList<T>, ActionContext, string> Describe { get; init; } = (_, _) => "";
 

@@ -33,7 +33,7 @@ internal sealed record ActionOutcome
     /// </summary>
     public Func<bool>? IsInEffect { get; init; }
 
-    /// <summary>Whether it can be undone; as in the catalogue unless set.</summary>
+    /// <summary>Whether the action can be undone; as in the catalogue unless set.</summary>
     public UndoKind Undo { get; init; }
 
     public static ActionOutcome Done(string effect) => new() { Effect = effect };

@@ -219,7 +219,7 @@ internal sealed class PastAction(ActionInfo info, ActionResult result)
     /// <summary>Whether the action has an effect left to undo; null if that is unknown.</summary>
     public Func<bool>? IsInEffect { get; init; }
 
-    /// <summary>Whether it was undone, or is an undo itself.</summary>
+    /// <summary>Whether the action was undone, or is an undo itself.</summary>
     public bool IsDone { get; set; }
 
     /// <summary>Whether undo skips it, since it cannot be undone.</summary>

@@ -9,7 +9,7 @@ namespace MesosMock.Simulation.Agents;
 internal static class CommandExecutor
 {
     /// <summary>
-    /// What it gets on top of the task's processors, in thousandths (src/slave/constants.hpp,
+    /// The executor's CPUs on top of the task's, in thousandths (src/slave/constants.hpp,
     /// DEFAULT_EXECUTOR_CPUS).
     /// </summary>
     public const long Cpus = FixedPoint.One / 10;

@@ -1,9 +1,9 @@
 namespace MesosMock.Simulation.Agents;
 
 /// <summary>
-/// What follows from the way in which the executor of a command task exits: a second after its
-/// task, whether or not its agent has heard of the end (src/launcher/executor.cpp,
-/// CommandExecutor::reaped; src/docker/executor.cpp, _stop).
+/// The executor of a command task exits a second after its task, whether or not its agent has
+/// received the terminal update (src/launcher/executor.cpp, CommandExecutor::reaped;
+/// src/docker/executor.cpp, _stop).
 /// </summary>
 internal sealed class CommandExecutorExits(Simulator simulator)
 {

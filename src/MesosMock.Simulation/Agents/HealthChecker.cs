@@ -4,8 +4,8 @@ namespace MesosMock.Simulation.Agents;
 
 /// <summary>
 /// The health checks of one task. Every failure is reported, and each first success
-/// (src/checks/health_checker.cpp). No time passes in a check, and none is made whose result nobody
-/// hears of: those of a task that stays well.
+/// (src/checks/health_checker.cpp). No time passes in a check, and checks of a task that stays
+/// healthy are skipped, since they report nothing.
 /// </summary>
 /// <param name="task">The task; whether it is sick is what a check finds out.</param>
 /// <param name="check">Its health check.</param>

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Agents;
 /// <summary>
 /// What an executor watches while a task runs: its check, its health check and its time limit
 /// (src/launcher/executor.cpp, src/checks). Every emulated check succeeds and reports that once;
-/// health checks fail while the task is sick.
+/// health checks fail while the task is set to be unhealthy.
 /// </summary>
 internal sealed class TaskChecks(Simulator simulator)
 {
@@ -102,15 +102,15 @@ internal sealed class TaskChecks(Simulator simulator)
         TimeSpan.FromSeconds(Math.Clamp(seconds, 0, TimeSpan.MaxValue.TotalSeconds / 2));
 
     /// <summary>
-    /// Whether a task is sick: what its next health check finds, or what was reported last if it
-    /// has none.
+    /// Whether a task is unhealthy: what its next health check finds, or what was reported last if
+    /// it has none.
     /// </summary>
     public static bool FailsHealthChecks(ClusterTask task) =>
         task.Info.HealthCheck is null ? task.Healthy is false : task.FailsHealthChecks;
 
     /// <summary>
-    /// A task falls sick or gets well. Its health check finds that out; without one it is reported
-    /// at once.
+    /// Makes a task healthy or unhealthy. Its health check detects that; without a check, the
+    /// change is reported at once.
     /// </summary>
     public void SetHealth(ClusterTask task, bool isHealthy)
     {

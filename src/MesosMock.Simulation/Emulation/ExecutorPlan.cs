@@ -20,7 +20,7 @@ internal sealed record ExecutorPlan
     /// <summary>Time from its launch until it exits with status 1, whatever it runs.</summary>
     public DurationDistribution? CrashAfter { get; init; }
 
-    /// <summary>Whether it sends each message of its framework back.</summary>
+    /// <summary>Whether the executor sends each message of its framework back.</summary>
     public bool Echo { get; init; }
 }
 

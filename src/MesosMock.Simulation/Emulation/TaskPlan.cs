@@ -23,7 +23,7 @@ internal sealed record TaskPlan
     /// <summary>How long its process takes to exit after SIGTERM.</summary>
     public TimeSpan? ExitAfterKill { get; init; }
 
-    /// <summary>Whether it gets no SIGKILL after its grace period.</summary>
+    /// <summary>Whether the task gets no SIGKILL after its grace period.</summary>
     public bool IgnoresGrace { get; init; }
 
     public TaskState KilledAs { get; init; } = TaskState.Killed;

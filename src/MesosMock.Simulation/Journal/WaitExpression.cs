@@ -15,7 +15,7 @@ public sealed class WaitExpression
     /// <summary>The words that it uses, such as <c>count</c> and <c>steady</c>.</summary>
     internal IReadOnlySet<string> Words { get; }
 
-    /// <summary>Whether it asks for findings, so that it says nothing without a linter.</summary>
+    /// <summary>Whether the expression asks for findings, and so needs a linter.</summary>
     public bool NeedsLinter => Words.Contains("lint");
 
     /// <summary>Parses an expression.</summary>
@@ -46,11 +46,11 @@ public sealed class WaitExpression
     /// </summary>
     public void Miss() => _root.Miss();
 
-    /// <summary>Whether it holds now.</summary>
+    /// <summary>Whether the expression holds now.</summary>
     /// <param name="count">Counts the targets of a selector.</param>
     public bool IsMet(Func<Selector, int> count) => IsMet(new WaitFacts(count));
 
-    /// <summary>Whether it holds now in a cluster.</summary>
+    /// <summary>Whether the expression holds now in a cluster.</summary>
     public bool IsMet(Cluster cluster)
     {
         ArgumentNullException.ThrowIfNull(cluster);
@@ -85,7 +85,7 @@ internal abstract class WaitNode
     /// <summary>Some entries are no longer in the journal.</summary>
     public abstract void Miss();
 
-    /// <summary>Whether it holds now.</summary>
+    /// <summary>Whether the expression holds now.</summary>
     /// <returns>Null if that depends on entries that are no longer in the journal.</returns>
     public abstract bool? IsMet(in WaitFacts facts);
 

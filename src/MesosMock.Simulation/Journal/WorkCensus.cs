@@ -45,8 +45,7 @@ internal sealed partial class WorkCensus
     /// <summary>Whether some tasks belong to no piece, so that only their number counts.</summary>
     public bool HasNameless => _nameless.Count > 0;
 
-    /// <summary>An id without a last part that only counts: <c>web-2</c> of <c>web-2.17</c>.
-    /// </summary>
+    /// <summary>An id without its trailing counter: <c>web-2</c> of <c>web-2.17</c>.</summary>
     public static string WithoutCounter(string id) => Counter().Replace(id, "");
 
     /// <summary>The piece of work that a task is for; its name if that is not known.</summary>
@@ -138,7 +137,10 @@ internal sealed partial class WorkCensus
         && !IsSettled(tasks[^1])
         && !tasks.Any(task => IsSettled(task) && LastStatusTime(task) >= LastStatusTime(tasks[^1]));
 
-    /// <summary>Whether it ended as meant. A framework that leaves takes its tasks along.</summary>
+    /// <summary>
+    /// Whether a task ended as its framework meant it to. A framework that leaves takes its tasks
+    /// along.
+    /// </summary>
     private static bool IsSettled(ClusterTask task) =>
         task.State == TaskState.Finished || task.IsKillAsked
         || (task.State == TaskState.Killed && task.Framework.HasLeft);

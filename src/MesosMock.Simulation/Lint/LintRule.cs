@@ -45,7 +45,7 @@ internal abstract class LintRule
 
 /// <summary>
 /// A rule about one framework id; each has an instance of its own. It sees a call or an event after
-/// the master has acted on it, and before the framework's books have it.
+/// the master has acted on it, and before the linter records it.
 /// </summary>
 internal abstract class FrameworkRule : LintRule
 {
@@ -86,7 +86,8 @@ internal abstract class FrameworkRule : LintRule
     {
     }
 
-    /// <summary>What it waits for now, and reports if that does not come; null for nothing.
+    /// <summary>
+    /// The call that the rule waits for, and reports if it is late; null for none.
     /// </summary>
     public virtual Owed? FindOwed(SeenStream stream) => null;
 

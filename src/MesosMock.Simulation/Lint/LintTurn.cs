@@ -104,7 +104,7 @@ internal sealed class LintTurn(Linter linter)
 
     /// <summary>
     /// Faults make updates up in their own timers and when they fire. What they do to agents there
-    /// has true effects, which the master's books confirm.
+    /// has true effects, which the master's records confirm.
     /// </summary>
     private bool IsGenuine(Event message)
     {

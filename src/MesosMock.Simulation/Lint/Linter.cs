@@ -291,8 +291,8 @@ public sealed class Linter
     }
 
     /// <summary>
-    /// Forgets frameworks that are gone for good, since their books are large, and beyond a limit
-    /// those that are only away.
+    /// Forgets frameworks that were removed, since their histories are large, and beyond a limit
+    /// those that are only disconnected.
     /// </summary>
     private void ForgetOldest()
     {

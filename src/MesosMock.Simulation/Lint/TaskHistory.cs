@@ -159,8 +159,8 @@ internal sealed partial class SeenTask(TaskId id)
     public bool IsEnded => State is { } state && (state.IsTerminal() || state == TaskState.Unknown);
 
     /// <summary>
-    /// What it is for, whatever the launch: its name, and its id without a last part that only
-    /// counts. Null if its launch was not seen.
+    /// The work that the task does: its name, and its id without a trailing counter. Null if its
+    /// launch was not seen.
     /// </summary>
     public string? Work => Name is null ? null : $"{Name}\n{Counter().Replace(id.Value, "")}";
 

@@ -222,8 +222,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     /// <summary>
     /// Whether the network drops all messages between the agent and the master. The master does not
-    /// notice
-    /// until pings are not answered.
+    /// notice until pings are not answered.
     /// </summary>
     public bool IsPartitioned
     {

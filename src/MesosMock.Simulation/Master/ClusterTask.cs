@@ -147,7 +147,7 @@ internal sealed class ClusterTask
 
     /// <summary>
     /// The task's updates that are not acknowledged; null for none. A task may run, or be listed as
-    /// completed, for long without news; stream, queue and timer would take 260 bytes meanwhile.
+    /// completed, for long without updates; stream, queue and timer would take 260 bytes meanwhile.
     /// </summary>
     public StatusUpdateStream? Updates { get; set; }
 
@@ -300,7 +300,7 @@ internal sealed class TaskCounts
     public int Unreachable { get; private set; }
 
     /// <summary>
-    /// Those of them in TASK_UNREACHABLE; without PARTITION_AWARE they are in TASK_LOST
+    /// The unreachable tasks in TASK_UNREACHABLE; without PARTITION_AWARE they are in TASK_LOST
     /// (src/master/master.cpp, Master::_tasks_unreachable).
     /// </summary>
     public int InUnreachableState { get; private set; }

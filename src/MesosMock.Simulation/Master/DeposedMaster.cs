@@ -4,8 +4,8 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>
-/// A master that goes on after another one was elected, because ZooKeeper's news has not reached
-/// it. Its agents have left, so nothing that it is asked for happens.
+/// A master that goes on after another one was elected, because ZooKeeper has not notified it. Its
+/// agents have left, so nothing that it is asked for happens.
 /// </summary>
 internal sealed class DeposedMaster
 {
@@ -48,7 +48,9 @@ internal sealed class DeposedMaster
 
     public void OnStreamClosed(string streamId) => _streams.Remove(streamId);
 
-    /// <summary>It notices, and ends its process (src/master/master.cpp, Master::lostCandidacy).
+    /// <summary>
+    /// The master notices that it is deposed, and ends its process (src/master/master.cpp,
+    /// Master::lostCandidacy).
     /// </summary>
     public void End()
     {

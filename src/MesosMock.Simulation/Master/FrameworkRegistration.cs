@@ -109,7 +109,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     }
 
     /// <summary>
-    /// A master hears of a framework that ran before it led: from an agent, or from the framework
+    /// A master recovers a framework that ran before it led: from an agent, or from the framework
     /// itself (src/master/master.cpp, Master::recoverFramework).
     /// </summary>
     /// <returns>The framework; null if the master knew it, or if there is none.</returns>
@@ -169,7 +169,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     }
 
     /// <summary>
-    /// A new master knows neither ended tasks nor frameworks. It hears of those that an agent runs.
+    /// A new master knows neither ended tasks nor frameworks. It recovers those that an agent runs.
     /// </summary>
     public void ForgetRecord(Framework framework, bool isRun)
     {

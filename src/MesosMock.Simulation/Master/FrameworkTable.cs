@@ -15,8 +15,8 @@ internal sealed class FrameworkTable(int completedMax)
     public LinkedDictionary<FrameworkId, Framework> Known => _known;
 
     /// <summary>
-    /// Frameworks of an earlier master that this one has not heard of. Agents that are away run
-    /// them.
+    /// Frameworks of an earlier master that this one has not recovered. Their agents have not
+    /// re-registered.
     /// </summary>
     public IReadOnlyCollection<Framework> Unrecovered => _unrecovered.Values;
 

@@ -23,7 +23,7 @@ internal sealed class LeaderElection(Simulator simulator)
     public static CallReply Refusal { get; } = new(
         503, "Master has not finished recovery", new ReplyContent.Spoilt(ReplySpoil.None));
 
-    /// <summary>Who is who; call <see cref="Show"/> after a change.</summary>
+    /// <summary>The masters and their roles; call <see cref="Show"/> after a change.</summary>
     public MasterGroup Group { get; } = new(simulator);
 
     /// <summary>What faults do to the HTTP of all masters.</summary>

@@ -16,7 +16,7 @@ public static class MasterBuild
     /// <value>Seconds since 1970.</value>
     public const double Time = 1709287200.0;
 
-    /// <summary>Who built it.</summary>
+    /// <summary>The user who built the master.</summary>
     public const string User = "mesosmock";
 
     /// <summary>The whole build information for a Mesos version.</summary>

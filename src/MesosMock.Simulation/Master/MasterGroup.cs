@@ -145,7 +145,7 @@ internal sealed class MasterProcess
     /// <summary>The state that this master keeps in a split brain; null outside one.</summary>
     public DeposedMaster? Deposed { get; set; }
 
-    /// <summary>Whether the master hears nothing of the election any more.</summary>
+    /// <summary>Whether the master no longer learns the results of elections.</summary>
     public bool IsLost { get; set; }
 
     /// <summary>The last leader that a lost master knew; null for none.</summary>

@@ -34,7 +34,9 @@ public sealed class Selector
     /// <summary>The kind of target; null for <c>all</c>.</summary>
     public TargetKind? Kind { get; }
 
-    /// <summary>Whether it has full names only; then it also finds targets that are gone.</summary>
+    /// <summary>
+    /// Whether the selector has full names only; then it also finds targets that are gone.
+    /// </summary>
     internal bool IsExact =>
         Names.Length + Fields.Length > 0
         && !Names.Any(name => name.IsOpen)
@@ -42,7 +44,7 @@ public sealed class Selector
             && !condition.Globs.Any(glob => glob.IsOpen));
 
     /// <summary>
-    /// Whether it selects existing tasks, by id or state, and hardly any later ones.
+    /// Whether the selector is for existing tasks, by id or state, and hardly any later ones.
     /// </summary>
     internal bool SelectsExistingTasks => Kind == TargetKind.Task
         && (IsExact
@@ -64,25 +66,27 @@ public sealed class Selector
         return problem is null;
     }
 
-    /// <summary>Whether it selects agents, and this one.</summary>
+    /// <summary>Whether the selector is for agents and matches this one.</summary>
     /// <param name="agent">The agent.</param>
     /// <param name="view">The snapshot that contains it.</param>
     public bool IsFor(AgentView agent, ClusterView view) => Kind == TargetKind.Agent
         && MatchesName(agent.Hostname, SelectorMatcher.Suffix(agent.Id.Value), agent.Id.Value)
         && Fields.All(field => SelectorMatcher.Matches(agent, field, view));
 
-    /// <summary>Whether it selects tasks, and this one.</summary>
+    /// <summary>Whether the selector is for tasks and matches this one.</summary>
     /// <param name="task">The task.</param>
     /// <param name="view">The snapshot that contains it.</param>
     public bool IsFor(TaskView task, ClusterView view) => Kind == TargetKind.Task
         && MatchesName(task.Info.Name, task.Id.Value, null)
         && Fields.All(field => SelectorMatcher.Matches(task, field, view));
 
-    /// <summary>Whether it selects frameworks, and this one; agents match only by id.</summary>
+    /// <summary>
+    /// Whether the selector is for frameworks and matches this one; agents match only by id.
+    /// </summary>
     /// <param name="framework">The framework.</param>
     public bool IsFor(FrameworkView framework) => IsFor(framework, null);
 
-    /// <summary>Whether it selects frameworks, and this one.</summary>
+    /// <summary>Whether the selector is for frameworks and matches this one.</summary>
     /// <param name="framework">The framework.</param>
     /// <param name="view">
     /// The snapshot that contains it; null to ignore hostnames of agents.
@@ -95,7 +99,9 @@ public sealed class Selector
     /// <summary>The form with a colon, which needs no quotes in a shell.</summary>
     public override string ToString() => SelectorWriter.Write(this);
 
-    /// <summary>Whether it names exactly one target of a kind, without wildcards.</summary>
+    /// <summary>
+    /// Whether the selector names exactly one target of a kind, without wildcards.
+    /// </summary>
     internal bool NamesOne(TargetKind kind) => Kind == kind
         && (Names is [{ IsOpen: false }]
             || (Names.IsEmpty && Fields.Any(field =>

@@ -28,8 +28,10 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>Another action to try, because this one hits nothing; null for none.</summary>
     public Suggestion? Suggestion { get; init; }
 
-    /// <summary>Trouble that lasted until the next action, or until now, although nothing kept the
-    /// framework from mending it; null for none.</summary>
+    /// <summary>
+    /// A problem that lasted until the next action, or until now, although nothing kept the
+    /// framework from recovering; null for none.
+    /// </summary>
     public LastingTrouble? Unmended { get; init; }
 
     /// <summary>A mistake that counts even after a recovery; null for none.</summary>
@@ -44,7 +46,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
 /// after the action.</param>
 internal sealed record StoryStep(TimeSpan After, StoryStepKind Kind, string Text, bool IsCaused)
 {
-    /// <summary>Whether it is the first to go where there is little room.</summary>
+    /// <summary>Whether the step is left out first where there is little room.</summary>
     public bool IsMinor { get; init; }
 }
 

@@ -58,7 +58,7 @@ internal sealed class RecoveryCheck
     /// <summary>How many services it keeps running.</summary>
     public int Level { get; private set; }
 
-    /// <summary>Whether it also had jobs at the last look.</summary>
+    /// <summary>Whether the framework also had jobs at the last check.</summary>
     public bool HasJobs { get; private set; }
 
     /// <summary>Whether the mock lets a task run until somebody ends it.</summary>
@@ -242,7 +242,9 @@ internal sealed record Trouble(string Text, string Names = "")
     /// <summary>Whether the framework can no longer recover.</summary>
     public bool IsFinal { get; init; }
 
-    /// <summary>Whether it usually ends without the framework doing anything more.</summary>
+    /// <summary>
+    /// Whether the problem usually ends without the framework doing anything more.
+    /// </summary>
     public bool IsTransient { get; init; }
 
     /// <summary>Whether several tasks run for one piece of work.</summary>

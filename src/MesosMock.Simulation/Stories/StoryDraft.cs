@@ -42,7 +42,9 @@ internal sealed class StoryDraft(ActionStory head)
     /// <summary>Says what is still planned to happen after a recovery, or returns null.</summary>
     public Func<string?> FindPlannedEffect { get; init; } = () => null;
 
-    /// <summary>Whether it has set a ratio or armed a fault that has not hit anything.</summary>
+    /// <summary>
+    /// Whether the action has set a ratio or armed a fault that has not hit anything.
+    /// </summary>
     public Func<bool> IsUnused { get; init; } = () => false;
 
     /// <summary>Whether no framework has a reason to launch a running task again.</summary>

@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>
 /// Works out the story of each action from the journal's entries and the frameworks' tasks. Like
-/// the linter it only looks on: it sets no timer and writes no entry, so a run is the same without
+/// the linter it only observes: it sets no timer and writes no entry, so a run is the same without
 /// it. It does nothing before the first action.
 /// </summary>
 internal sealed class StoryRecorder(Simulator simulator)
@@ -47,7 +47,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     private Instant _checkedAt;
     private TimeSpan _pause;
 
-    /// <summary>Whether it needs the entries of the journal.</summary>
+    /// <summary>Whether the recorder needs the entries of the journal.</summary>
     public bool IsOn => _stories.Count > 0 || _ofAction is not null;
 
     /// <summary>The stories, the oldest first.</summary>

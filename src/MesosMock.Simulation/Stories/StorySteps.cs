@@ -120,7 +120,8 @@ internal sealed partial record StepText(
     // The notes of the masters say more than this fault's own entries.
     private const string Failover = "master.failover";
 
-    /// <summary>Whether it says less than the states of tasks and the calls of frameworks.
+    /// <summary>
+    /// Whether the step says less than the states of tasks and the calls of frameworks.
     /// </summary>
     public bool IsMinor => Kind == StoryStepKind.Cluster
         || (Kind == StoryStepKind.Told && After.Length == 0)

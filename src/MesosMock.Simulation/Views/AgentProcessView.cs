@@ -87,8 +87,8 @@ public sealed class AgentProcessView
     internal long FetchesFailed { get; }
 
     /// <summary>
-    /// What its executors and tasks hold. Unlike the master, it counts what it gives to command
-    /// executors (src/slave/slave.cpp, Slave::_resources_used).
+    /// What the agent's executors and tasks hold. Unlike the master, the agent counts what it gives
+    /// to command executors (src/slave/slave.cpp, Slave::_resources_used).
     /// </summary>
     internal ResourcesView Used => new(ResourceSet.Sum(
         Frameworks.SelectMany(framework => framework.Executors)

@@ -104,7 +104,7 @@ internal static class AgentMetrics
 
     /// <summary>
     /// The folders of each run that is over, of its executor and of its framework; with
-    /// checkpoints, each has a twin (src/slave/slave.cpp, Slave::removeExecutor and
+    /// checkpoints, each has a second folder (src/slave/slave.cpp, Slave::removeExecutor and
     /// Slave::removeFramework).
     /// </summary>
     private static int PathsToRemove(AgentFrameworkView framework)

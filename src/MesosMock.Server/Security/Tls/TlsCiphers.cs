@@ -7,7 +7,7 @@ namespace MesosMock.Server.Security;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class TlsCiphers
 {
-    /// <summary>Their names in OpenSSL, which Mesos uses.</summary>
+    /// <summary>The ciphers' names in OpenSSL, which Mesos uses.</summary>
     public static IReadOnlyList<(string Name, TlsCipherSuite Suite)> All { get; } =
     [
         ("ECDHE-ECDSA-AES128-GCM-SHA256", TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256),

@@ -41,7 +41,9 @@ internal abstract class CallFault : Fault, ICallFault
 
     protected abstract CallReply Answer(in FaultSubject subject);
 
-    /// <summary>Who names an endpoint that is read learns which faults are about those.</summary>
+    /// <summary>
+    /// For the name of a read endpoint, the error message names the faults for reads.
+    /// </summary>
     private static TypedParameter<IReadOnlyList<CallType>> NamedCalls()
     {
         var calls = Parameter.Choices<CallType>("call", "", "Which calls it happens to.");

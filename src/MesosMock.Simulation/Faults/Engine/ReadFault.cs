@@ -18,7 +18,7 @@ internal abstract class ReadFault : Fault, IReadFault
             : null;
     }
 
-    /// <summary>Whether it can happen to an endpoint at all.</summary>
+    /// <summary>Whether the fault applies to an endpoint at all.</summary>
     protected virtual bool AppliesTo(string endpoint) => true;
 
     protected abstract CallReply Answer(in FaultSubject subject);

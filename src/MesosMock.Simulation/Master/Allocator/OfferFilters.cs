@@ -159,7 +159,7 @@ internal sealed record OfferFilter(ResourceSet Refused, FilterExpiry Expiry)
 {
     public OfferFilter? Next { get; init; }
 
-    /// <summary>Whether it or an older one blocks an offer.</summary>
+    /// <summary>Whether this filter or an older one blocks an offer.</summary>
     public bool Blocks(ResourceSet offered)
     {
         for (var filter = this; filter is not null; filter = filter.Next)

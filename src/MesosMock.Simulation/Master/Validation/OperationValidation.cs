@@ -199,8 +199,8 @@ internal sealed record RequestedResource(ResourceItem Item, string? Role)
     public ResourceKey Key => Item.Key;
 
     /// <summary>
-    /// Whether it came with an <c>allocation_info</c> without a role, which a master does not fill
-    /// in (src/common/protobuf_utils.cpp, injectAllocationInfo).
+    /// Whether the resource came with an <c>allocation_info</c> without a role, which a master does
+    /// not fill in (src/common/protobuf_utils.cpp, injectAllocationInfo).
     /// </summary>
     public bool HasEmptyAllocation { get; private init; }
 
