@@ -40,9 +40,9 @@ internal sealed class WatchedFramework
 
     public FindingTable Findings => _linter.Findings;
 
-    public TaskHistory Tasks { get; }
+    public SeenTasks Tasks { get; }
 
-    public OfferHistory Offers { get; }
+    public SeenOffers Offers { get; }
 
     /// <summary>Whether the framework has a past that the linter did not see.</summary>
     public bool HasUnseenHistory { get; set; }

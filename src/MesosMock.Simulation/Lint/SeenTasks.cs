@@ -5,7 +5,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Lint;
 
 /// <summary>The tasks that a framework has launched, and the updates that it got.</summary>
-internal sealed class TaskHistory(WatchedFramework framework)
+internal sealed class SeenTasks(WatchedFramework framework)
 {
     // So many tasks that the master no longer has are remembered. More would outlive the young
     // generations of the garbage collector under load.

@@ -10,7 +10,7 @@ namespace MesosMock.Simulation.Lint;
 /// The offers that a framework holds, and what became of its last ones. They are values, found by
 /// the number in their id: with an object and a text for each, an offer cost half as much again.
 /// </summary>
-internal sealed class OfferHistory(WatchedFramework framework)
+internal sealed class SeenOffers(WatchedFramework framework)
 {
     // Each master numbers its offers from 0. An offer of the last one may still be used by mistake.
     private MasterOffers _current = new(framework.Simulator.Ids);
