@@ -8,12 +8,12 @@ internal sealed class AgentBlackHole : Fault, IActiveFault, ILaunchFault
         "after", "0s", "Time from a launch to its failure.");
 
     private static readonly TypedParameter<StateKind> State = Parameter.Choice(
-        "state", StateKind.Failed, "How tasks end there.");
+        "state", StateKind.Failed, "The terminal state of the tasks.");
 
     private static readonly TypedParameter<DurationDistribution?> For = Parameter.DurationOrNever(
-        "for", "5m", "How long the agent is bad.");
+        "for", "5m", "How long launches on the agent fail.");
 
-    private readonly HashSet<Agent> _holes = [];
+    private readonly HashSet<Agent> _failing = [];
 
     public override FaultDefinition Definition => new()
     {
@@ -21,10 +21,10 @@ internal sealed class AgentBlackHole : Fault, IActiveFault, ILaunchFault
         Rank = 32,
         Title = "An agent fails every task at once",
         Target = FaultTargetKind.Agent,
-        Does = "Every launch on the agent ends at once with REASON_CONTAINER_LAUNCH_FAILED, so "
-            + "that it is always free and offered again.",
-        Must = "Avoid such an agent for a while, but not for ever.",
-        Heals = "Launches there work again.",
+        Does = "Every task on the agent ends at launch with REASON_CONTAINER_LAUNCH_FAILED, so the "
+            + "agent is always free and offered again.",
+        Must = "Avoid the agent for a limited time.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["apache/spark#17619", "docs/task-state-reasons.md"],
         Parameters = [AfterTime, State, For],
     };
@@ -35,21 +35,21 @@ internal sealed class AgentBlackHole : Fault, IActiveFault, ILaunchFault
         Gone,
     }
 
-    public override void Heal() => _holes.Clear();
+    public override void Heal() => _failing.Clear();
 
     public bool CanAct(in FaultSubject target) =>
-        target.Agent is { IsRegistered: true } agent && !_holes.Contains(agent);
+        target.Agent is { IsRegistered: true } agent && !_failing.Contains(agent);
 
     public void Act(in FaultSubject target)
     {
         var agent = target.Agent!; // CanAct checked it
-        _holes.Add(agent);
-        After(DrawOrNever(For, target), () => _holes.Remove(agent));
+        _failing.Add(agent);
+        After(DrawOrNever(For, target), () => _failing.Remove(agent));
     }
 
     public bool OnLaunched(ClusterTask task)
     {
-        if (!_holes.Contains(task.Agent))
+        if (!_failing.Contains(task.Agent))
         {
             return false;
         }

@@ -8,10 +8,10 @@ internal sealed class AgentGoneByOperator : Fault, IActiveFault
         Rank = 27,
         Title = "An operator marks an agent as gone",
         Target = FaultTargetKind.Agent,
-        Does = "Its tasks are TASK_GONE_BY_OPERATOR (TASK_LOST without PARTITION_AWARE), its "
-            + "offers are rescinded, FAILURE follows, and the agent can never come back.",
-        Must = "Replace the tasks at once, and forget reservations and volumes there.",
-        Heals = "Nothing is undone: gone is for ever.",
+        Does = "An operator marks the agent gone. Its tasks become TASK_GONE_BY_OPERATOR "
+            + "(TASK_LOST), its offers are rescinded, and FAILURE follows.",
+        Must = "Replace the tasks at once, and forget the agent's reservations and volumes.",
+        Heals = "The agent can never return.",
         Evidence = ["d2iq-archive/dcos-commons#2884", "docs/operator-http-api.md"],
     };
 

@@ -6,19 +6,18 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class AgentPartitionReturn : AgentFault, IEventFault
 {
     private static readonly TypedParameter<DurationDistribution> Detect = Parameter.Duration(
-        "detect", "75s", "Time until the master gives the agent up.");
+        "detect", "75s", "Time until the master marks the agent unreachable.");
 
     private static readonly TypedParameter<DurationDistribution?> ReturnAfter =
-        Parameter.DurationOrNever("return_after", "120s", "Time until the agent is back.");
+        Parameter.DurationOrNever("return_after", "120s", "Time until the partition ends.");
 
     private static readonly TypedParameter<bool> KillNonAware = Parameter.Flag(
         "kill_non_pa",
         false,
-        "Whether tasks of frameworks without PARTITION_AWARE are killed when their agent is back, "
-            + "as by masters before 1.5.");
+        "Whether returning tasks are killed without PARTITION_AWARE, as before Mesos 1.5.");
 
     private static readonly TypedParameter<bool> FailureEvent = Parameter.Flag(
-        "failure_event", true, "Whether the FAILURE of the agent comes.");
+        "failure_event", true, "Whether the FAILURE event is sent.");
 
     private readonly HashSet<AgentId> _away = [];
 
@@ -28,13 +27,12 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
         Rank = 1,
         Title = "An agent is unreachable and comes back with its tasks alive",
         Target = FaultTargetKind.Agent,
-        Does = "The agent's packets are lost. When the master notices, it rescinds the agent's "
-            + "offers, sends TASK_UNREACHABLE for its tasks (TASK_LOST without PARTITION_AWARE), "
-            + "then FAILURE. When the agent returns, each task's current state is sent with "
-            + "REASON_AGENT_REREGISTERED.",
-        Must = "Keep the tasks as unreachable and replace them by its policy. When they return, "
+        Does = "The agent is partitioned. When the master notices, it rescinds the agent's offers "
+            + "and sends TASK_UNREACHABLE (TASK_LOST) for its tasks, then FAILURE. When the agent "
+            + "returns, each task's current state is sent with REASON_AGENT_REREGISTERED.",
+        Must = "Track the tasks as unreachable, and replace them by your policy. When they return, "
             + "keep one copy and kill the other.",
-        Heals = "Agents that are still cut off are back at once.",
+        Heals = "Partitioned agents return at once.",
         Evidence = ["d2iq-archive/marathon#5506", "DataBiosphere/toil#1553"],
         Parameters = [Detect, ReturnAfter, KillNonAware, FailureEvent],
     };

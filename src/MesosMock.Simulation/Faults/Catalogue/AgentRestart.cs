@@ -6,7 +6,7 @@ internal sealed class AgentRestart : AgentFault
         "down", "5s", "Time until the agent is back.");
 
     private static readonly TypedParameter<bool> ExecutorsSurvive = Parameter.Flag(
-        "executors_survive", true, "Whether its executors and their tasks live on.");
+        "executors_survive", true, "Whether the executors and their tasks survive.");
 
     public override FaultDefinition Definition => new()
     {
@@ -14,11 +14,10 @@ internal sealed class AgentRestart : AgentFault
         Rank = 35,
         Title = "An agent restarts",
         Target = FaultTargetKind.Agent,
-        Does = "The agent's connection breaks and its offers are rescinded. Frameworks without "
-            + "checkpointing get TASK_LOST at once. Others get no update, unless the executors "
-            + "die, too.",
-        Must = "Not conclude from a rescinded offer that the agent is lost, and set checkpoint.",
-        Heals = "Agents that are still away are back at once.",
+        Does = "The agent restarts, and its offers are rescinded. Frameworks without checkpointing "
+            + "get TASK_LOST at once. The others get no update, unless the executors die too.",
+        Must = "Set checkpoint. Do not conclude from a RESCIND that the agent is lost.",
+        Heals = "Agents that are still down return at once.",
         Evidence = ["mesos/storm#106", "docs/agent-recovery.md"],
         Parameters = [Down, ExecutorsSurvive],
     };

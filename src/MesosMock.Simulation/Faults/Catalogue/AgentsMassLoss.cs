@@ -3,13 +3,13 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class AgentsMassLoss : AgentFault
 {
     private static readonly TypedParameter<double> Percent = Parameter.Ratio(
-        "percent", 0.3, "Which part of the agents is lost.");
+        "percent", 0.3, "Share of the agents that is lost.");
 
     private static readonly TypedParameter<DurationDistribution> Rate = Parameter.Duration(
-        "rate", "20s", "Time from one loss to the next, as agent_removal_rate_limit gives it.");
+        "rate", "20s", "Time between two losses, as with agent_removal_rate_limit.");
 
     private static readonly TypedParameter<DurationDistribution?> Return =
-        Parameter.DurationOrNever("return", "60s", "Time after which each agent is back.");
+        Parameter.DurationOrNever("return", "60s", "How long each agent stays unreachable.");
 
     private Instant _next;
 
@@ -19,11 +19,11 @@ internal sealed class AgentsMassLoss : AgentFault
         Rank = 36,
         Title = "A large part of the agents is lost",
         Target = FaultTargetKind.Agent,
-        Does = "A share of the agents is partitioned and marked unreachable, one after the other. "
-            + "Each returns after a while.",
-        Must = "Launch replacements at a bounded rate and within the constraints, and deal with "
-            + "the tasks that come back.",
-        Heals = "All agents are back at once.",
+        Does = "Many agents are partitioned and marked unreachable, one after the other. Each "
+            + "returns later.",
+        Must = "Limit the rate of replacements, keep your placement constraints, and handle the "
+            + "tasks that return.",
+        Heals = "All agents return at once.",
         Evidence = ["src/tests/partition_tests.cpp", "d2iq-archive/marathon#3080"],
         Parameters = [Percent, Rate, Return],
     };

@@ -3,10 +3,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class AuthExpire : MasterFault
 {
     private static readonly TypedParameter<string> Principal = Parameter.Text(
-        "principal", "*", "Whose credentials expire: a name with * and ?.");
+        "principal", "*", "The principals whose credentials expire; * and ? are wildcards.");
 
     private static readonly TypedParameter<string> Secret = Parameter.Text(
-        "secret", "", "The secret that counts instead; none if empty. The journal shows it.");
+        "secret", "", "The new valid secret; none if empty. The journal shows it.");
 
     public override FaultDefinition Definition => new()
     {
@@ -14,11 +14,12 @@ internal sealed class AuthExpire : MasterFault
         Rank = 46,
         Title = "Credentials expire",
         Target = FaultTargetKind.Master,
-        Does = "The masters answer 401 to secrets and tokens that were good before. Open streams "
-            + "stay, so updates come and cannot be acknowledged. The control API still takes them.",
-        Must = "Tell its operator, read its credentials again, and try again with backoff. Take no "
-            + "call for done that got a 401.",
-        Heals = "The old credentials count again.",
+        Does = "The masters answer 401 to secrets and tokens that were valid. Open streams stay "
+            + "open, so updates arrive but cannot be acknowledged. The control API still accepts "
+            + "the old credentials.",
+        Must = "Alert your operator, reload the credentials, and retry with backoff. A call that "
+            + "got a 401 was not carried out.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["src/master/http.cpp", "d2iq-archive/marathon#3806"],
         Parameters = [DurationParameter, Principal, Secret],
         FindMissingRequirement = options => options.HostFlags.Any(IsAuthentication)

@@ -6,7 +6,7 @@ internal sealed class CallAmbiguous : CallFault
         "applied", true, "Whether the call is carried out.");
 
     private static readonly TypedParameter<ReplyKind> Reply = Parameter.Choice(
-        "reply", ReplyKind.Rst, "What the caller sees: a reset connection, a 500, or nothing.");
+        "reply", ReplyKind.Rst, "A connection reset, a 500, or no answer.");
 
     public override FaultDefinition Definition => new()
     {
@@ -14,10 +14,10 @@ internal sealed class CallAmbiguous : CallFault
         Rank = 44,
         Title = "Nobody knows whether the call was carried out",
         Target = FaultTargetKind.Call,
-        Does = "The call may or may not be carried out. Instead of a 202, the connection is reset, "
-            + "a 500 comes, or no answer comes.",
-        Must = "Not launch again blindly, but find out by reconciliation.",
-        Heals = "Later calls are answered as usual.",
+        Does = "A call gets a connection reset, a 500 or no answer instead of its 202. The "
+            + "framework cannot tell whether the call was carried out.",
+        Must = "Reconcile before you launch again.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["Yelp/task_processing#69", "docs/reconciliation.md"],
         Parameters = [Calls, Applied, Reply],
     };

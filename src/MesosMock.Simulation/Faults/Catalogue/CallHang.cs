@@ -6,7 +6,7 @@ internal sealed class CallHang : CallFault, ISubscribeFault
         "for", "120s", "Real time until the connection is reset.");
 
     private static readonly TypedParameter<bool> Applied = Parameter.Flag(
-        "applied", false, "Whether the call is carried out all the same; never a SUBSCRIBE.");
+        "applied", false, "Whether the call is still carried out; SUBSCRIBE never is.");
 
     public override FaultDefinition Definition => new()
     {
@@ -14,10 +14,9 @@ internal sealed class CallHang : CallFault, ISubscribeFault
         Rank = 43,
         Title = "A call is never answered",
         Target = FaultTargetKind.Call,
-        Does = "The body is read and nothing comes back; after a long time the connection is "
-            + "reset.",
-        Must = "Have a timeout for calls, then reconcile the tasks that are concerned.",
-        Heals = "Later calls are answered; those that hang still do.",
+        Does = "The master reads a call and never answers it. Much later the connection is reset.",
+        Must = "Time out calls, then reconcile the affected tasks.",
+        Heals = "Calls that already hang keep hanging.",
         Evidence = ["Yelp/task_processing#69", "docs/scheduler-http-api.md"],
         Parameters = [Calls, For, Applied],
     };

@@ -6,13 +6,13 @@ internal sealed class CallStatusNoise : CallFault, ISubscribeFault
     private const int Last = 599;
 
     private static readonly TypedParameter<IReadOnlyList<int>> Status = Parameter.Integers(
-        "status", "429,500,503", First, Last, "The statuses, one drawn for each refusal.");
+        "status", "429,500,503", First, Last, "HTTP statuses; each refusal picks one at random.");
 
     private static readonly TypedParameter<DurationDistribution?> RetryAfter =
-        Parameter.DurationOrNever("retry_after", "5s", "What the header Retry-After says.");
+        Parameter.DurationOrNever("retry_after", "5s", "The value of the Retry-After header.");
 
     private static readonly TypedParameter<BodyKind> Body = Parameter.Choice(
-        "body", BodyKind.Html, "A page as a proxy sends it, or plain text.");
+        "body", BodyKind.Html, "The format of the response body.");
 
     public override FaultDefinition Definition => new()
     {
@@ -20,10 +20,10 @@ internal sealed class CallStatusNoise : CallFault, ISubscribeFault
         Rank = 45,
         Title = "Calls are refused with statuses of proxies",
         Target = FaultTargetKind.Call,
-        Does = "A call, SUBSCRIBE among them, is not carried out but answered with a 4xx or 5xx, a "
-            + "Retry-After and an HTML page.",
-        Must = "Retry with backoff, respect Retry-After, and not parse the page.",
-        Heals = "Later calls are answered as usual.",
+        Does = "A call, even SUBSCRIBE, is refused as by a proxy: with a 4xx or 5xx, a Retry-After "
+            + "header and an HTML page.",
+        Must = "Retry with backoff, respect Retry-After, and do not parse the page.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["Dataman-Cloud/swan#338", "Shopify/toxiproxy#50"],
         Parameters = [Calls, Status, RetryAfter, Body],
     };

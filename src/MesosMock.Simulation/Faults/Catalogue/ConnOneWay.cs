@@ -3,12 +3,12 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class ConnOneWay : Fault, IActiveFault
 {
     private static readonly TypedParameter<DurationDistribution?> For = Parameter.DurationOrNever(
-        "for", "60s", "How long the connection stays up; it is closed then.");
+        "for", "60s", "Time until the stream is closed.");
 
     private static readonly TypedParameter<bool> StartTimer = Parameter.Flag(
-        "start_failover_timer", true, "Whether the failover timeout begins to run.");
+        "start_failover_timer", true, "Whether the failover timeout starts.");
 
-    private readonly List<string> _dead = [];
+    private readonly List<string> _silent = [];
 
     public override FaultDefinition Definition => new()
     {
@@ -16,18 +16,17 @@ internal sealed class ConnOneWay : Fault, IActiveFault
         Rank = 20,
         Title = "The master believes that the framework is gone",
         Target = FaultTargetKind.Framework,
-        Does = "The master marks the framework as disconnected and starts its failover timeout, "
-            + "while the connection stays up and silent. Calls are 403 'Framework is not "
-            + "subscribed'.",
-        Must = "Take that 403 as a reason to subscribe again now, and not as a fatal refusal.",
-        Heals = "The connection is closed.",
+        Does = "The master marks the framework disconnected and starts its failover timeout, but "
+            + "the stream stays open and silent. Calls get 403 'Framework is not subscribed'.",
+        Must = "Subscribe again at once after that 403; it is not fatal.",
+        Heals = "The stream is closed.",
         Evidence = ["d2iq-archive/marathon#4266", "src/tests/partition_tests.cpp"],
         Parameters = [For, StartTimer],
     };
 
     public override void Heal()
     {
-        foreach (var stream in _dead.ToArray())
+        foreach (var stream in _silent.ToArray())
         {
             Close(stream);
         }
@@ -39,7 +38,7 @@ internal sealed class ConnOneWay : Fault, IActiveFault
     {
         var framework = target.Framework!; // CanAct checked it
         var stream = framework.StreamId!; // connected, as checked
-        _dead.Add(stream);
+        _silent.Add(stream);
         Simulator.Emit(new Effect.Shape(
             stream, StreamShape.Usual with { IsSilent = true, Discards = true }));
         Simulator.Frameworks.OnStreamClosed(stream);
@@ -53,7 +52,7 @@ internal sealed class ConnOneWay : Fault, IActiveFault
 
     private void Close(string stream)
     {
-        if (_dead.Remove(stream))
+        if (_silent.Remove(stream))
         {
             Simulator.Emit(new Effect.Cut(stream, StreamCut.Fin));
         }

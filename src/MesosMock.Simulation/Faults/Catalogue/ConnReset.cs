@@ -3,10 +3,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class ConnReset : Fault, IActiveFault
 {
     private static readonly TypedParameter<StreamCut> How = Parameter.Choice(
-        "how", StreamCut.Rst, "Reset, closed, or reset within a record.");
+        "how", StreamCut.Rst, "How the stream ends; mid-record is a reset inside a record.");
 
     private static readonly TypedParameter<int> Flap = Parameter.Integer(
-        "flap", 1, 1, 10_000, "How often, if the framework subscribes again.");
+        "flap", 1, 1, 10_000, "Number of breaks, if the framework subscribes again.");
 
     private static readonly TypedParameter<DurationDistribution> FlapEvery = Parameter.Duration(
         "flap_every", "5s", "Time from one break to the next.");
@@ -17,12 +17,11 @@ internal sealed class ConnReset : Fault, IActiveFault
         Rank = 18,
         Title = "The stream breaks off",
         Target = FaultTargetKind.Framework,
-        Does = "The stream's connection is reset or closed. Until the framework subscribes again, "
-            + "its calls get 403 'Framework is not subscribed'. After that, calls with the old "
-            + "stream id get 400.",
-        Must = "Subscribe again with backoff and use the new stream id. Meanwhile, hold calls back "
-            + "or let them fail.",
-        Heals = "Streams are left alone.",
+        Does = "The stream is reset or closed. Calls get 403 'Framework is not subscribed' until "
+            + "the framework subscribes again. After that, calls with the old stream id get 400.",
+        Must = "Subscribe again with backoff, and use the new stream id. Meanwhile, queue calls or "
+            + "let them fail.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["mesos/mesos-go#239", "docs/scheduler-http-api.md, Disconnections"],
         Parameters = [How, Flap, FlapEvery],
     };

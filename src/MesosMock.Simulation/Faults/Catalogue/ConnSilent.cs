@@ -8,15 +8,13 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
         "for", "120s", "How long the stream is silent.");
 
     private static readonly TypedParameter<DirectionKind> Direction = Parameter.Choice(
-        "direction",
-        DirectionKind.Events,
-        "Whether events, answers to calls, or both are missing.");
+        "direction", DirectionKind.Events, "Whether events stop, calls hang, or both.");
 
     private static readonly TypedParameter<HeartbeatKind> Heartbeats = Parameter.Choice(
-        "heartbeats", HeartbeatKind.Drop, "Whether heartbeats still come.");
+        "heartbeats", HeartbeatKind.Drop, "Whether heartbeats are still sent.");
 
     private static readonly TypedParameter<EventKind> Events = Parameter.Choice(
-        "events", EventKind.Buffer, "Whether events come later, or never.");
+        "events", EventKind.Buffer, "Whether events arrive after the silence, or never.");
 
     private readonly HashSet<string> _silent = [];
 
@@ -26,11 +24,11 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
         Rank = 4,
         Title = "The stream stays open and nothing comes",
         Target = FaultTargetKind.Framework,
-        Does = "A half-open connection: no events, no heartbeats, no end. Calls are answered as "
-            + "usual, or hang with direction = calls or both.",
-        Must = "Watch the heartbeats, and after five missing ones subscribe again with the same id "
-            + "on a new connection.",
-        Heals = "What was held back comes at once, unless it was thrown away.",
+        Does = "The connection is half-open: the stream stays open, but carries no events and no "
+            + "heartbeats. By default, calls are still answered.",
+        Must = "After five missed heartbeats, subscribe again with the same id on a new "
+            + "connection.",
+        Heals = "Buffered events arrive at once.",
         Evidence = ["douban/pymesos#93", "docs/scheduler-http-api.md, Network partitions"],
         Parameters = [For, Direction, Heartbeats, Events],
     };
@@ -77,7 +75,7 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
             });
         }
 
-        After(DrawOrNever(For, target), () => Speak(stream));
+        After(DrawOrNever(For, target), () => EndSilence(stream));
     }
 
     public CallVerdict OnCall(Framework framework, Call call) =>
@@ -86,7 +84,7 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
                 500, "", new ReplyContent.Spoilt(ReplySpoil.Hang, TimeSpan.FromHours(1))))
             : CallVerdict.Pass;
 
-    private void Speak(string stream)
+    private void EndSilence(string stream)
     {
         _silent.Remove(stream);
         Simulator.Faults.Shapes.Clear(stream, Rule);

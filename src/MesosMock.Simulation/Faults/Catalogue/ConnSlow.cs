@@ -3,22 +3,22 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class ConnSlow : Fault, IStreamFault
 {
     private static readonly TypedParameter<DurationDistribution> Latency = Parameter.Duration(
-        "latency", "1s", "Real time that every record is under way.");
+        "latency", "1s", "Delay of each record, in real time.");
 
     private static readonly TypedParameter<DurationDistribution> Jitter = Parameter.Duration(
-        "jitter", "0.5s", "How much longer or shorter that is, drawn for each record.");
+        "jitter", "0.5s", "Largest random deviation from that delay.");
 
     private static readonly TypedParameter<int> Rate = Parameter.Integer(
-        "rate", 0, 0, int.MaxValue, "Bytes in a second; 0 for as many as go.");
+        "rate", 0, 0, int.MaxValue, "Bytes per second; 0 for no limit.");
 
     private static readonly TypedParameter<int> Dribble = Parameter.Integer(
-        "dribble", 0, 0, 1_000_000, "Bytes of the pieces that records come in; 0 for whole ones.");
+        "dribble", 0, 0, 1_000_000, "Bytes per piece of a record; 0 for whole records.");
 
     private static readonly TypedParameter<DurationDistribution> DribbleGap = Parameter.Duration(
-        "dribble_gap", "100ms", "Real time between two such pieces.");
+        "dribble_gap", "100ms", "Real time between two pieces.");
 
-    private static readonly TypedParameter<DurationDistribution> HeartbeatLate =
-        Parameter.Duration("heartbeat_late", "0s", "Real time that heartbeats come late, besides.");
+    private static readonly TypedParameter<DurationDistribution> HeartbeatLate = Parameter.Duration(
+        "heartbeat_late", "0s", "Extra delay of heartbeats, in real time.");
 
     public override FaultDefinition Definition => new()
     {
@@ -26,11 +26,10 @@ internal sealed class ConnSlow : Fault, IStreamFault
         Rank = 42,
         Title = "The stream is slow",
         Target = FaultTargetKind.Framework,
-        Does = "Events arrive late, at a low rate, or in a trickle of bytes; heartbeats may come "
-            + "later still.",
-        Must = "Keep the connection until five heartbeats are missing, and not block on a "
+        Does = "Events arrive late, at a low rate, or a few bytes at a time.",
+        Must = "Keep the connection until five heartbeats are missed, and do not block on a "
             + "half-read record.",
-        Heals = "What is under way arrives at once, also on streams that are open.",
+        Heals = "Delayed bytes arrive at once, also on open streams.",
         Evidence = ["d2iq-archive/marathon#4512", "docs/scheduler-http-api.md"],
         Parameters = [Latency, Jitter, Rate, Dribble, DribbleGap, HeartbeatLate],
     };

@@ -5,12 +5,12 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
 {
     private static readonly TypedParameter<CutKind> Cut = Parameter.Choice(
-        "cut", CutKind.AfterSubscribed, "When the stream breaks off.");
+        "cut", CutKind.AfterSubscribed, "When the stream closes.");
 
     private static readonly TypedParameter<int> Bytes = Parameter.Integer(
-        "bytes", 10, 1, 1_000_000, "How much of SUBSCRIBED gets through with after-bytes.");
+        "bytes", 10, 1, 1_000_000, "With after-bytes: the bytes of SUBSCRIBED that are sent.");
 
-    private string? _doomed;
+    private string? _closing;
 
     public override FaultDefinition Definition => new()
     {
@@ -18,10 +18,10 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
         Rank = 11,
         Title = "The stream breaks off while the framework learns its id",
         Target = FaultTargetKind.Framework,
-        Does = "The master registers the framework, and the stream closes before, during or right "
+        Does = "The master registers the framework, but the stream closes before, during or right "
             + "after SUBSCRIBED. The next SUBSCRIBE shows whether the framework has stored its id.",
-        Must = "Store the id before anything is launched, and subscribe again with it.",
-        Heals = "Later subscriptions are left alone.",
+        Must = "Store the id before you launch anything, and subscribe again with it.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["mesos/chronos#520", "d2iq-archive/marathon#793"],
         Parameters = [Cut, Bytes],
     };
@@ -35,7 +35,7 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
 
     public EventVerdict OnEvent(Framework framework, Event message)
     {
-        if (framework.StreamId == _doomed)
+        if (framework.StreamId == _closing)
         {
             return EventVerdict.Drop;
         }
@@ -45,7 +45,7 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
             return EventVerdict.Pass(message);
         }
 
-        var stream = _doomed = framework.StreamId;
+        var stream = _closing = framework.StreamId;
         After(TimeSpan.Zero, () => BreakOff(framework, stream));
         return Value(Cut) switch
         {

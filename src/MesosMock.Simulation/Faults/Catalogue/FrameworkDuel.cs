@@ -3,13 +3,12 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class FrameworkDuel : Fault, IActiveFault
 {
     private static readonly TypedParameter<DurationDistribution> StealFor = Parameter.Duration(
-        "steal_for", "30s", "How long the twin stays.");
+        "steal_for", "30s", "How long the second scheduler stays.");
 
     private static readonly TypedParameter<DurationDistribution?> FlipEvery =
-        Parameter.DurationOrNever(
-            "flip_every", "never", "Time after which the twin comes back and steals again.");
+        Parameter.DurationOrNever("flip_every", "never", "Time until it takes the id again.");
 
-    private readonly List<string> _twins = [];
+    private readonly List<string> _rivals = [];
     private int _made;
 
     public override FaultDefinition Definition => new()
@@ -21,7 +20,7 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
         Does = "A second scheduler subscribes with the framework's id and FrameworkInfo. The old "
             + "stream gets ERROR 'Framework failed over' and ends, and calls with its stream id "
             + "get 400. The second scheduler does nothing, and leaves after a while.",
-        Must = "Step down when another scheduler takes over, and not fight for the id. The winner "
+        Must = "Step down when another scheduler takes over; do not fight for the id. The winner "
             + "reconciles.",
         Heals = "The second scheduler leaves at once.",
         Evidence = ["mesos/kafka#82", "src/tests/fault_tolerance_tests.cpp"],
@@ -30,28 +29,28 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
 
     public override void Heal()
     {
-        foreach (var twin in _twins.ToArray())
+        foreach (var rival in _rivals.ToArray())
         {
-            Leave(twin);
+            Leave(rival);
         }
     }
 
     public bool CanAct(in FaultSubject target) =>
-        target.Framework is { StreamId: { } stream } && !_twins.Contains(stream);
+        target.Framework is { StreamId: { } stream } && !_rivals.Contains(stream);
 
     public void Act(in FaultSubject target)
     {
         var framework = target.Framework!; // set for this target kind
-        var twin = $"twin-{Rule.Number}-{_made++}";
-        _twins.Add(twin);
-        Simulator.InternalStreams.Open(twin, null);
-        Simulator.Frameworks.SubscribeWithoutFaults(twin, new()
+        var rival = $"twin-{Rule.Number}-{_made++}";
+        _rivals.Add(rival);
+        Simulator.InternalStreams.Open(rival, null);
+        Simulator.Frameworks.SubscribeWithoutFaults(rival, new()
         {
             Type = Protocol.V1.Scheduler.CallType.Subscribe,
             FrameworkId = framework.Id,
             Subscribe = new() { FrameworkInfo = framework.Info },
         });
-        After(Draw(StealFor, target), () => Leave(twin));
+        After(Draw(StealFor, target), () => Leave(rival));
         After(DrawOrNever(FlipEvery, target), () => ComeBack(framework));
     }
 
@@ -68,10 +67,10 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
         }
     }
 
-    private void Leave(string twin)
+    private void Leave(string rival)
     {
-        _twins.Remove(twin);
-        Simulator.Frameworks.OnStreamClosed(twin);
-        Simulator.InternalStreams.Forget(twin);
+        _rivals.Remove(rival);
+        Simulator.Frameworks.OnStreamClosed(rival);
+        Simulator.InternalStreams.Forget(rival);
     }
 }

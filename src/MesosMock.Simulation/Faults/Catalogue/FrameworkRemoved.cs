@@ -8,11 +8,11 @@ internal sealed class FrameworkRemoved : Fault, IActiveFault
         Rank = 6,
         Title = "The framework's id is worth nothing any more",
         Target = FaultTargetKind.Framework,
-        Does = "The stream ends and the tasks are killed, as when the failover timeout ran out. A "
-            + "SUBSCRIBE with the old id is answered with 200 and ERROR 'Framework has been "
-            + "removed'.",
-        Must = "Stop retrying with the removed id. Tell the operator, or subscribe without an id.",
-        Heals = "Nothing is undone: a removed framework stays removed.",
+        Does = "The framework is removed, as after its failover timeout: its stream ends and its "
+            + "tasks are killed. A SUBSCRIBE with the old id gets 200 and ERROR 'Framework has "
+            + "been removed'.",
+        Must = "Stop retrying with that id. Alert your operator, or subscribe without an id.",
+        Heals = "The framework stays removed.",
         Evidence = ["d2iq-archive/marathon#1316", "mesos/chronos#344"],
     };
 

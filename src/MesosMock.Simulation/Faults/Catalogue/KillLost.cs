@@ -10,12 +10,10 @@ internal sealed class KillLost : UpdateFault, IKillFault
         "drop_first", 1, 1, 1_000_000, "How many KILLs of a task are lost.");
 
     private static readonly TypedParameter<ThenKind> Then = Parameter.Choice(
-        "then", ThenKind.Succeed, "What becomes of later KILLs of the same task.");
+        "then", ThenKind.Succeed, "Whether later KILLs of that task work.");
 
     private static readonly TypedParameter<AnswerKind> Answer = Parameter.Choice(
-        "answer",
-        AnswerKind.None,
-        "Whether the KILL itself is lost, or only the update that tells of the end.");
+        "answer", AnswerKind.None, "With none, the KILL is lost; else only its update.");
 
     private readonly ConditionalWeakTable<ClusterTask, Loss> _losses = [];
 
@@ -25,11 +23,11 @@ internal sealed class KillLost : UpdateFault, IKillFault
         Rank = 8,
         Title = "A KILL is taken, and nothing happens",
         Target = FaultTargetKind.Task,
-        Does = "The KILL is answered with 202 and the task keeps running. Or the task is killed, "
-            + "but its update never arrives and only reconciliation shows it.",
-        Must = "Remember pending kills, retry with backoff, and reconcile. Keep the task until it "
-            + "has seen a terminal state.",
-        Heals = "The next KILL works. The agent resends the updates that were dropped.",
+        Does = "A KILL gets 202, but the task keeps running. Or the task is killed, but its update "
+            + "is lost and only reconciliation shows the end.",
+        Must = "Remember pending kills, retry with backoff, and reconcile. Track the task until "
+            + "you see a terminal state.",
+        Heals = "The next KILL works, and the agent resends lost updates.",
         Evidence = ["d2iq-archive/marathon#623", "Yelp/task_processing#128"],
         Parameters = [DropFirst, Then, Answer],
     };

@@ -6,13 +6,13 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class KillSlow : Fault, IKillFault
 {
     private static readonly TypedParameter<DurationDistribution?> KillingFor =
-        Parameter.DurationOrNever("killing_for", "60s", "How long its process takes to go.");
+        Parameter.DurationOrNever("killing_for", "60s", "Time that the process needs to exit.");
 
     private static readonly TypedParameter<bool> IgnoreGrace = Parameter.Flag(
-        "ignore_grace", false, "Whether it is not even shot when its grace period is over.");
+        "ignore_grace", false, "Whether the task survives the grace period's SIGKILL.");
 
     private static readonly TypedParameter<EndKind> End = Parameter.Choice(
-        "end", EndKind.Killed, "The state in which it ends.");
+        "end", EndKind.Killed, "The terminal state.");
 
     public override FaultDefinition Definition => new()
     {
@@ -20,10 +20,10 @@ internal sealed class KillSlow : Fault, IKillFault
         Rank = 28,
         Title = "A killed task takes its time",
         Target = FaultTargetKind.Task,
-        Does = "After the KILL the process goes on for a while: to the end of its grace period, or "
-            + "beyond it. It may end TASK_FINISHED or TASK_FAILED instead of TASK_KILLED.",
-        Must = "Wait for a terminal state, and treat any terminal state as success of the kill.",
-        Heals = "Later kills work as usual. Kills in progress stay slow.",
+        Does = "After a KILL, the task runs until its grace period ends, or longer. It may end as "
+            + "TASK_FINISHED or TASK_FAILED.",
+        Must = "Wait for a terminal state, and treat any terminal state as a successful kill.",
+        Heals = "Kills in progress stay slow.",
         Evidence = ["d2iq-archive/marathon#2104", "docs/high-availability-framework-guide.md"],
         Parameters = [KillingFor, IgnoreGrace, End],
     };

@@ -5,13 +5,12 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class KillUnknown : Fault, IKillFault
 {
     private static readonly TypedParameter<bool> ForgetTask = Parameter.Flag(
-        "forget_task", true, "Whether the task is gone for good; else only the answer is given.");
+        "forget_task", true, "If false, the task stays and only the answer is sent.");
 
     private static readonly TypedParameter<AgentKind> AgentState = Parameter.Choice(
         "agent_state",
         AgentKind.Unreachable,
-        "What the master thinks of the task's agent; that decides the answer. A recovered or "
-            + "disconnected agent gives none.");
+        "The agent state that decides the answer; recovered and disconnected give none.");
 
     public override FaultDefinition Definition => new()
     {
@@ -19,12 +18,12 @@ internal sealed class KillUnknown : Fault, IKillFault
         Rank = 9,
         Title = "A KILL of a task that the master does not know",
         Target = FaultTargetKind.Task,
-        Does = "The master forgets the task when its KILL arrives and answers as to a RECONCILE: "
-            + "TASK_UNREACHABLE, TASK_GONE, TASK_GONE_BY_OPERATOR or TASK_UNKNOWN (TASK_LOST for "
-            + "frameworks without PARTITION_AWARE), or not at all.",
+        Does = "The master forgets a task when its KILL arrives, and answers as it would a "
+            + "RECONCILE: with TASK_UNREACHABLE, TASK_GONE, TASK_GONE_BY_OPERATOR or TASK_UNKNOWN "
+            + "(all TASK_LOST), or not at all.",
         Must = "Treat such an answer as the end of the kill and stop retrying, even if the state "
             + "did not change.",
-        Heals = "Nothing is undone: a forgotten task stays forgotten.",
+        Heals = "Forgotten tasks stay forgotten.",
         Evidence = ["d2iq-archive/marathon#4039", "src/master/master.cpp, Master::kill"],
         Parameters = [ForgetTask, AgentState],
     };

@@ -8,9 +8,7 @@ internal sealed class LaunchDuplicateId : Fault, ILaunchFault
     private const int IdsMax = 1_000_000;
 
     private static readonly TypedParameter<DuplicateKind> OnDuplicate = Parameter.Choice(
-        "on_duplicate",
-        DuplicateKind.Error,
-        "Whether the launch is refused, or taken and lost a little later.");
+        "on_duplicate", DuplicateKind.Error, "Whether the launch is refused or lost.");
 
     private readonly HashSet<(FrameworkId, TaskId)> _used = [];
     private readonly Queue<(FrameworkId, TaskId)> _oldestFirst = new();
@@ -21,11 +19,11 @@ internal sealed class LaunchDuplicateId : Fault, ILaunchFault
         Rank = 25,
         Title = "Task ids are remembered for ever",
         Target = FaultTargetKind.Task,
-        Does = "A master refuses only the id of a live task. With this fault, every id that was "
-            + "ever launched gets TASK_ERROR 'Task has duplicate ID'. Or the task is soon "
-            + "TASK_LOST, as when a recovering agent finds both tasks.",
+        Does = "A launch with any task id that was used before gets TASK_ERROR 'Task has duplicate "
+            + "ID'; Mesos refuses only the id of a live task. Or the task is soon TASK_LOST, as "
+            + "when a recovering agent finds both tasks.",
         Must = "Use a new task id for each launch.",
-        Heals = "Ids of ended tasks are accepted again.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["mesos/storm#106", "mesos/chronos#722"],
         Parameters = [OnDuplicate],
     };

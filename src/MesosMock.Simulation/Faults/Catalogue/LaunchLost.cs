@@ -7,12 +7,12 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
 {
     private static readonly TypedParameter<bool> KnownToMaster = Parameter.Flag(
-        "known_to_master", false, "Whether the master lists the task, staging for ever.");
+        "known_to_master",
+        false,
+        "Whether the master lists it as staging; a RECONCILE then gets TASK_DROPPED (TASK_LOST).");
 
     private static readonly TypedParameter<RevealKind> Reveal = Parameter.Choice(
-        "reveal",
-        RevealKind.Reconcile,
-        "When a listed task turns out to be lost: as soon as somebody asks for it, or never.");
+        "reveal", RevealKind.Reconcile, "Whether a RECONCILE reveals a listed task's loss.");
 
     private readonly ConditionalWeakTable<ClusterTask, object> _lost = [];
 
@@ -22,13 +22,12 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         Rank = 12,
         Title = "A launch is accepted and the task never gets to its agent",
         Target = FaultTargetKind.Task,
-        Does = "The ACCEPT is answered with 202 and the offer is used, but no update ever comes. A "
-            + "RECONCILE with the agent's id gets TASK_GONE (TASK_LOST). With known_to_master the "
-            + "task is listed as staging, and a RECONCILE gets TASK_DROPPED (TASK_LOST). If the "
-            + "target is launched already, the fault affects later tasks with its name.",
-        Must = "Have a timeout for the first update. Then reconcile, and launch again with a new "
-            + "task id.",
-        Heals = "Nothing is undone: a task that was lost on its way stays lost.",
+        Does = "The ACCEPT gets 202 and uses the offer, but the task never reaches its agent, and "
+            + "no update comes. A RECONCILE with the agent's id gets TASK_GONE (TASK_LOST). If the "
+            + "target is already launched, the fault affects its successors.",
+        Must = "Time out the wait for the first update. Then reconcile, and launch again with a "
+            + "new task id.",
+        Heals = "Lost tasks stay lost.",
         Evidence = ["docs/reconciliation.md", "HubSpot/Singularity#2066"],
         Parameters = [KnownToMaster, Reveal],
         AffectsReplacements = true,

@@ -3,10 +3,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class MasterBadRedirect : MasterFault
 {
     private static readonly TypedParameter<BadLocation> Location = Parameter.Choice(
-        "location", BadLocation.Loop, "What is wrong with the header Location.");
+        "location", BadLocation.Loop, "The flaw of the Location header.");
 
     private static readonly TypedParameter<int> Status = Parameter.Integer(
-        "status", 307, 301, 308, "The status; after 302 many clients turn a POST into a GET.");
+        "status", 307, 301, 308, "HTTP status; after 302, many clients send a GET.");
 
     public override FaultDefinition Definition => new()
     {
@@ -14,11 +14,11 @@ internal sealed class MasterBadRedirect : MasterFault
         Rank = 38,
         Title = "Redirects go in a circle, or nowhere",
         Target = FaultTargetKind.Master,
-        Does = "In a loop every master redirects to the next one, the leader too; a single master "
-            + "redirects to itself. The other forms change the redirects of followers and of "
-            + "/redirect. Open streams stay.",
+        Does = "With location = loop, every master, even the leader, redirects to the next one; a "
+            + "single master redirects to itself. The other values corrupt the redirects of "
+            + "followers and of /redirect. Open streams stay open.",
         Must = "Follow only a few redirects in a row, then pause and try another master.",
-        Heals = "Followers redirect to the leader.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["prometheus-junkyard/mesos_exporter#12", "opentable/nagios-mesos#3"],
         Parameters = [DurationParameter, Location, Status],
     };

@@ -5,22 +5,22 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
 {
     private static readonly TypedParameter<DurationDistribution> Gap = Parameter.Duration(
-        "gap", "5s", "Until the next master answers calls; before, it refuses them with 503.");
+        "gap", "5s", "Time during which the new master answers 503.");
 
     private static readonly TypedParameter<DurationDistribution> AgentsBack = Parameter.Duration(
-        "agents_back", "uniform(0s,2s)", "Time from then until each agent is registered again.");
+        "agents_back", "uniform(0s,2s)", "Time from the gap's end until each agent is back.");
 
     private static readonly TypedParameter<StreamCut> How = Parameter.Choice(
-        "how", StreamCut.Fin, "How streams end: closed, reset, or reset within a record.");
+        "how", StreamCut.Fin, "How streams end; mid-record is a reset inside a record.");
 
     private static readonly TypedParameter<DurationDistribution> Election = Parameter.Duration(
-        "election", "2s", "With several masters: the part of the gap in which none is elected.");
+        "election", "2s", "With several masters: the part of the gap without a leader.");
 
     private static readonly TypedParameter<Answer> Followers = Parameter.Choice(
-        "followers", Answer.NoLeader, "What they answer until then: 503, or 307 to the old one.");
+        "followers", Answer.NoLeader, "Their answer in the election: 503 or 307.");
 
     private static readonly TypedParameter<DurationDistribution> Down = Parameter.Duration(
-        "down", "10s", "With several masters: until the old leader is back as a follower.");
+        "down", "10s", "With several masters: time until the old leader returns as a follower.");
 
     private static readonly TypedParameter<int> To = Parameter.Integer(
         "to", 0, 0, ClusterOptions.MastersMax, "The next leader; 0 for the oldest follower.");
@@ -34,16 +34,16 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         Rank = 3,
         Title = "Another master leads",
         Target = FaultTargetKind.Master,
-        Does = "All streams break. The new master has another id. It is one of the followers, or "
-            + "has the same address if there are none. It answers calls with 503 until it has "
-            + "read its registry. It knows no offers, filters or suppressed roles of the old "
-            + "master. It learns of tasks as agents reregister one by one, and until then does not "
-            + "answer reconciliation of unknown tasks.",
-        Must = "Subscribe again with its id and with backoff, drop all offers, and suppress again. "
-            + "Reconcile until every task has an answer: no answer does not mean that a task is "
+        Does = "All streams break, and a master with a new id takes over: a follower, or else a "
+            + "new master at the same address. It answers 503 until it has read its registry, and "
+            + "knows no earlier offers, filters or suppressed roles. It learns of tasks as their "
+            + "agents reregister, and until then does not answer the reconciliation of unknown "
+            + "tasks.",
+        Must = "Subscribe again with your id and with backoff, drop all offers, and suppress "
+            + "again. Reconcile until every task has an answer: a task without an answer is not "
             + "lost.",
-        Heals = "The new master answers at once, all agents are registered, and the old leader "
-            + "follows.",
+        Heals = "The new master answers at once, all agents reregister, and the old leader becomes "
+            + "a follower.",
         Evidence =
         [
             "docs/high-availability-framework-guide.md", "docs/reconciliation.md",
@@ -142,7 +142,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         {
             _restarts.Remove(Restart);
 
-            // A later failover may have needed it already.
+            // A later failover may have restarted this master already.
             if (old.Restarts == restarts)
             {
                 masters.Group.Restart(old);

@@ -3,10 +3,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class MasterFollowerLost : MasterFault
 {
     private static readonly TypedParameter<int> Number = Parameter.Integer(
-        "master", 0, 0, ClusterOptions.MastersMax, "Which follower; 0 for the lowest number.");
+        "master", 0, 0, ClusterOptions.MastersMax, "The follower's number; 0 for the lowest.");
 
     private static readonly TypedParameter<Knowledge> Knows = Parameter.Choice(
-        "knows", Knowledge.Nobody, "Whom it takes for the leader.");
+        "knows", Knowledge.Nobody, "The leader that this follower believes in.");
 
     public override FaultDefinition Definition => new()
     {
@@ -14,10 +14,10 @@ internal sealed class MasterFollowerLost : MasterFault
         Rank = 71,
         Title = "A follower never learns who leads",
         Target = FaultTargetKind.Master,
-        Does = "One follower hears nothing of the election any more. It answers 503, or redirects "
-            + "to the old leader even after a failover. It is not elected.",
-        Must = "Know all masters, and try another one after a 503 or a redirect to a dead one.",
-        Heals = "The follower knows the leader again.",
+        Does = "One follower misses all elections, and is never elected. It answers 503, or "
+            + "redirects to the old leader even after a failover.",
+        Must = "Know all masters, and try another after a 503 or a redirect to a dead master.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["src/master/http.cpp", "src/zookeeper/detector.cpp"],
         Parameters = [DurationParameter, Number, Knows],
         FindMissingRequirement = NeedsFollowers,

@@ -8,10 +8,10 @@ internal sealed class MasterNoLeader : MasterFault
         Rank = 19,
         Title = "No master knows a leader",
         Target = FaultTargetKind.Master,
-        Does = "Every master answers calls and readers with 503 and \"No leader elected\". Open "
-            + "streams stay, and the same master leads afterwards.",
-        Must = "Try again with backoff, at all masters. Take no call for done that got a 503.",
-        Heals = "The masters know their leader again.",
+        Does = "Every master answers calls and reads with 503 \"No leader elected\". Open streams "
+            + "stay open, and the same master leads afterwards.",
+        Must = "Retry with backoff, at all masters. A call that got a 503 was not carried out.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["src/master/http.cpp", "mesos/mesos-go#277"],
         Parameters = [DurationParameter],
     };

@@ -8,13 +8,12 @@ internal sealed class MasterSplitBrain : MasterFault
         Rank = 63,
         Title = "Two masters claim to lead",
         Target = FaultTargetKind.Master,
-        Does = "Another master is elected, and the agents go over to it. The old one does not "
-            + "notice: frameworks' streams stay open with heartbeats, it takes subscriptions, "
-            + "answers calls with 202 and shows the cluster as it was. Nothing that it accepts "
-            + "happens.",
-        Must = "Notice that launches and reconciliation get no answer, or watch ZooKeeper. "
-            + "Then ask the other masters, subscribe again and reconcile.",
-        Heals = "The old leader ends its streams, and starts again as a follower.",
+        Does = "Another master is elected and gets the agents, but the old leader does not notice. "
+            + "It still sends heartbeats, accepts subscriptions, answers calls with 202 and shows "
+            + "its old state. It carries out no call.",
+        Must = "Notice that launches and reconciliation get no answer, or watch ZooKeeper. Then "
+            + "ask the other masters, subscribe again and reconcile.",
+        Heals = "The old leader closes its streams and restarts as a follower.",
         Evidence = ["src/master/http.cpp", "src/tests/fault_tolerance_tests.cpp"],
         Parameters = [DurationParameter],
         FindMissingRequirement = NeedsFollowers,
@@ -35,7 +34,7 @@ internal sealed class MasterSplitBrain : MasterFault
 
         return () =>
         {
-            // A later failover may have needed it already.
+            // A later failover may have restarted this master already.
             if (old.Deposed == deposed)
             {
                 Group.Restart(old);

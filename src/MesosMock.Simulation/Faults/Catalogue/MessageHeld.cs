@@ -6,10 +6,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class MessageHeld : Fault, IEventFault, ICallFault
 {
     private static readonly TypedParameter<IReadOnlyList<MessageType>> Types =
-        Parameter.Choices<MessageType>("type", "", "Which events and calls are held.");
+        Parameter.Choices<MessageType>("type", "", "The event and call types to hold.");
 
     private static readonly TypedParameter<Glob?> Task = Parameter.Pattern(
-        "task", "Only messages about a task whose id fits, such as web-*.");
+        "task", "Holds only messages about these task ids, such as web-*.");
 
     private static readonly Dictionary<EventType, MessageType> Events = TypesOf<EventType>();
 
@@ -51,13 +51,12 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
         Rank = 66,
         Title = "Messages are held on their way",
         Target = FaultTargetKind.Framework,
-        Does = "An event or a call is held until you send it on, change it or drop it (messages "
-            + "list, send and drop). Other messages overtake it. A held call gets its usual answer "
-            + "at once. Resends of a held update do not arrive either. Held messages are lost when "
-            + "the framework's connection ends.",
-        Must = "Handle events that come late, out of order or not at all, and not treat the answer "
-            + "to a call as its outcome.",
-        Heals = "What is held is sent on in its order.",
+        Does = "An event or a call is held until you run messages send or messages drop. Other "
+            + "messages overtake it. A held call gets its usual answer at once. Retries of a held "
+            + "update are dropped. Held messages are lost when the framework's connection ends.",
+        Must = "Handle late, reordered and missing events. Do not treat the answer to a call as "
+            + "its outcome.",
+        Heals = "Held messages are sent in order.",
         Evidence = ["docs/reconciliation.md", "docs/scheduler-http-api.md"],
         Parameters = [Types, Task],
     };
@@ -81,14 +80,14 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
         }
 
         return Events.TryGetValue(message.Type ?? EventType.Unknown, out var type)
-            && Takes(type, sent, framework, FaultSubject.Of(framework, message))
+            && TryHold(type, sent, framework, FaultSubject.Of(framework, message))
                 ? EventVerdict.Drop
                 : EventVerdict.Pass(message);
     }
 
     public CallVerdict OnCall(Framework framework, Call call) =>
         Calls.TryGetValue(call.Type ?? CallType.Unknown, out var type)
-            && Takes(
+            && TryHold(
                 type,
                 new TrafficMessage.OfScheduler(call),
                 framework,
@@ -97,7 +96,7 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
                 type == MessageType.UpdateFramework ? CallReply.Done : CallReply.Accepted)
             : CallVerdict.Pass;
 
-    private bool Takes(
+    private bool TryHold(
         MessageType type, TrafficMessage message, Framework framework, in FaultSubject subject)
     {
         var isMeant = !framework.IsPhantom

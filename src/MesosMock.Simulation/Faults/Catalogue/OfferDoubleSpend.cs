@@ -13,10 +13,11 @@ internal sealed class OfferDoubleSpend : Fault, ICallFault
         Rank = 26,
         Title = "The answer to an ACCEPT takes its time",
         Target = FaultTargetKind.Call,
-        Does = "The ACCEPT is carried out at once and answered late. A second ACCEPT of the same "
-            + "offer meanwhile is TASK_LOST (TASK_DROPPED) with REASON_INVALID_OFFERS.",
-        Must = "Remove an offer from its list when it sends the ACCEPT, not when the answer comes.",
-        Heals = "Later answers come at once. Answers that are already delayed stay delayed.",
+        Does = "An ACCEPT is carried out at once, but answered late. A second ACCEPT of the same "
+            + "offer gets TASK_DROPPED (TASK_LOST) with REASON_INVALID_OFFERS.",
+        Must = "Remove an offer from your list when you send the ACCEPT, not when the answer "
+            + "comes.",
+        Heals = "Answers that are already delayed stay delayed.",
         Evidence = ["axsh/openvdc#111", "mesos/storm#5"],
         Parameters = [HoldReply],
     };

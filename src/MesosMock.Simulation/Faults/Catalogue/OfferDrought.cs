@@ -5,7 +5,7 @@ internal sealed class OfferDrought : Fault, IActiveFault, IOfferFault
     private static readonly TypedParameter<DurationDistribution?> For = Parameter.DurationOrNever(
         "for", "10m", "How long there are no offers.");
 
-    private readonly HashSet<Framework> _dry = [];
+    private readonly HashSet<Framework> _starved = [];
 
     public override FaultDefinition Definition => new()
     {
@@ -13,36 +13,36 @@ internal sealed class OfferDrought : Fault, IActiveFault, IOfferFault
         Rank = 56,
         Title = "No offers for a while, then many",
         Target = FaultTargetKind.Framework,
-        Does = "The framework gets no new offers, and keeps those that it has. Afterwards "
-            + "everything is offered at once.",
-        Must = "Wait without reviving in a tight loop, and cope with the flood.",
-        Heals = "Everything is offered again.",
+        Does = "The framework gets no new offers, but keeps its outstanding ones. Afterwards all "
+            + "resources are offered at once.",
+        Must = "Do not revive in a tight loop, and cope with many offers at once.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["d2iq-archive/marathon#1935", "jenkinsci/mesos-plugin#161"],
         Parameters = [For],
     };
 
     public override void Heal()
     {
-        _dry.Clear();
+        _starved.Clear();
         Simulator.Faults.ReconsiderOffers();
     }
 
     public bool CanAct(in FaultSubject target) =>
-        target.Framework is { } framework && !_dry.Contains(framework);
+        target.Framework is { } framework && !_starved.Contains(framework);
 
     public void Act(in FaultSubject target)
     {
         var framework = target.Framework!; // set for this target kind
-        _dry.Add(framework);
-        After(DrawOrNever(For, target), () => Rain(framework));
+        _starved.Add(framework);
+        After(DrawOrNever(For, target), () => EndDrought(framework));
     }
 
     public bool Withholds(RoleSubscription subscription, Agent agent) =>
-        _dry.Contains(subscription.Framework);
+        _starved.Contains(subscription.Framework);
 
-    private void Rain(Framework framework)
+    private void EndDrought(Framework framework)
     {
-        _dry.Remove(framework);
+        _starved.Remove(framework);
         Simulator.Faults.ReconsiderOffers();
     }
 }

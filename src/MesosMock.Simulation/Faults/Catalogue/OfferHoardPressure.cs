@@ -6,10 +6,10 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
     private static readonly TimeSpan Turn = TimeSpan.FromSeconds(10);
 
     private static readonly TypedParameter<bool> Competes = Parameter.Flag(
-        "competitor", true, "Whether a phantom framework takes its fair share (finite capacity).");
+        "competitor", true, "Whether the simulated framework takes its fair share.");
 
     private static readonly TypedParameter<double> Scarcity = Parameter.Ratio(
-        "scarcity", 0.5, "Which part of the agents somebody else has at any time.");
+        "scarcity", 0.5, "Share of the agents that is not offered at any time.");
 
     private static readonly TypedParameter<DurationDistribution?> OfferTimeout =
         Parameter.DurationOrNever(
@@ -24,11 +24,10 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
         Rank = 16,
         Title = "Resources are scarce and contended",
         Target = FaultTargetKind.Framework,
-        Does = "A simulated competing framework takes all that it is offered (with finite "
-            + "capacity). A changing part of the agents is not offered at all, and offers that are "
-            + "held too long are rescinded.",
+        Does = "Resources are scarce. A changing share of the agents is not offered, and with "
+            + "finite capacity a simulated framework takes all that it is offered.",
         Must = "Decline unneeded offers at once with a long filter, or suppress when idle. Never "
-            + "hold offers unused.",
+            + "hold unused offers.",
         Heals = "The competitor leaves with its tasks, and all agents are offered again.",
         Evidence = ["jenkinsci/mesos-plugin#183", "d2iq-archive/marathon#1931"],
         Parameters = [Competes, Scarcity, OfferTimeout],

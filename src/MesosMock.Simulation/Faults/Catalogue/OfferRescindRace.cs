@@ -5,12 +5,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
 {
     private static readonly TypedParameter<DurationDistribution> RescindAfter = Parameter.Duration(
-        "rescind_after", "uniform(0s,2s)", "Age at which the offer is taken back.");
+        "rescind_after", "uniform(0s,2s)", "Age at which the offer is rescinded.");
 
     private static readonly TypedParameter<RaceKind> Race = Parameter.Choice(
-        "race",
-        RaceKind.BeforeAccept,
-        "Taken back at that age, at the moment of its ACCEPT, or at that age without a word.");
+        "race", RaceKind.BeforeAccept, "With silent, no RESCIND event is sent.");
 
     public override FaultDefinition Definition => new()
     {
@@ -19,10 +17,9 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
         Title = "A RESCIND crosses the ACCEPT",
         Target = FaultTargetKind.Offer,
         Does = "An offer is rescinded soon after it was made, or just as its ACCEPT arrives. Tasks "
-            + "launched on it are TASK_LOST (TASK_DROPPED with PARTITION_AWARE) with "
-            + "REASON_INVALID_OFFERS.",
-        Must = "Forget a rescinded offer at once. Launch again with a new task id, and not count "
-            + "this as a failure of the task.",
+            + "launched on it get TASK_DROPPED (TASK_LOST) with REASON_INVALID_OFFERS.",
+        Must = "Forget a rescinded offer at once. Launch again with a new task id, and do not "
+            + "count a task failure.",
         Heals = "Pending rescinds are cancelled.",
         Evidence = ["HubSpot/Singularity#1008", "d2iq-archive/dcos-commons#864"],
         Parameters = [RescindAfter, Race],

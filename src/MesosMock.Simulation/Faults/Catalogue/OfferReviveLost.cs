@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class OfferReviveLost : Fault, ICallFault
 {
     private static readonly TypedParameter<DropKind> Drop = Parameter.Choice(
-        "drop", DropKind.Revive, "Which of the calls is lost.");
+        "drop", DropKind.Revive, "The call that is lost.");
 
     public override FaultDefinition Definition => new()
     {
@@ -13,9 +13,9 @@ internal sealed class OfferReviveLost : Fault, ICallFault
         Rank = 24,
         Title = "REVIVE or SUPPRESS has no effect",
         Target = FaultTargetKind.Call,
-        Does = "The call gets its 202, and filters and suppression stay as they were.",
-        Must = "Revive again after a bounded wait while there is work, never in a tight loop.",
-        Heals = "Later calls work.",
+        Does = "A REVIVE or SUPPRESS gets its 202, but has no effect.",
+        Must = "While you have work, revive again after a bounded wait, never in a tight loop.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["d2iq-archive/marathon#1935", "dcos/metronome#343"],
         Parameters = [Drop],
     };

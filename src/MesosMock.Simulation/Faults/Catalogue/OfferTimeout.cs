@@ -6,7 +6,7 @@ internal sealed class OfferTimeout : Fault, IOfferFault
         "timeout", "5s", "Age at which an offer is rescinded.");
 
     private static readonly TypedParameter<DurationDistribution> Jitter = Parameter.Duration(
-        "jitter", "0s", "How much longer or shorter that is, drawn for each offer.");
+        "jitter", "0s", "Largest random deviation from that age.");
 
     public override FaultDefinition Definition => new()
     {
@@ -14,10 +14,10 @@ internal sealed class OfferTimeout : Fault, IOfferFault
         Rank = 33,
         Title = "Offers that are held too long are rescinded",
         Target = FaultTargetKind.Offer,
-        Does = "As a master with --offer_timeout: RESCIND for every offer that is neither accepted "
-            + "nor declined in time.",
+        Does = "Offers that are neither accepted nor declined in time are rescinded, as with "
+            + "--offer_timeout.",
         Must = "Answer offers promptly, and treat a RESCIND as normal.",
-        Heals = "Offers stay until they are answered.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["HubSpot/Singularity#1622", "jenkinsci/mesos-plugin#183"],
         Parameters = [Timeout, Jitter],
     };

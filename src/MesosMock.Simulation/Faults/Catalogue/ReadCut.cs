@@ -3,12 +3,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class ReadCut : ReadFault
 {
     private static readonly TypedParameter<double> Share = Parameter.Ratio(
-        "share", 0.5, "How much of the answer comes, of 1 MiB at most.");
+        "share", 0.5, "Share of the response's first MiB that is sent.");
 
     private static readonly TypedParameter<AnswerEnd> How = Parameter.Choice(
-        "how",
-        AnswerEnd.Fin,
-        "The connection is closed or reset, or the answer ends as if it were whole.");
+        "how", AnswerEnd.Fin, "With short, the response ends as if it were complete.");
 
     public override FaultDefinition Definition => new()
     {
@@ -16,10 +14,10 @@ internal sealed class ReadCut : ReadFault
         Rank = 68,
         Title = "The state of the cluster is cut off",
         Target = FaultTargetKind.Endpoint,
-        Does = "The answer to a request that only reads breaks off in the middle, as when a master "
-            + "loses its leadership and exits.",
-        Must = "Notice that the JSON is not whole, keep what was known before, and ask again.",
-        Heals = "Later answers are whole.",
+        Does = "The response to a read breaks off, as when a master loses its leadership and "
+            + "exits.",
+        Must = "Detect the incomplete JSON, keep the last known state, and retry.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["src/master/master.cpp"],
         Parameters = [Endpoints, Share, How],
     };

@@ -10,7 +10,7 @@ internal sealed class ReadRefused : ReadFault
     private const string NoLeader = "No leader elected";
 
     private static readonly TypedParameter<IReadOnlyList<int>> Status = Parameter.Integers(
-        "status", "503", First, Last, "The statuses, one drawn for each refusal.");
+        "status", "503", First, Last, "HTTP statuses; each refusal picks one at random.");
 
     public override FaultDefinition Definition => new()
     {
@@ -18,10 +18,9 @@ internal sealed class ReadRefused : ReadFault
         Rank = 70,
         Title = "The state of the cluster is refused",
         Target = FaultTargetKind.Endpoint,
-        Does = "A request that only reads is answered with 503 and the text of a master that knows "
-            + "no leader, or with another status.",
-        Must = "Keep what was known before, and ask again after a pause.",
-        Heals = "Later requests are answered.",
+        Does = "A read gets 503 \"No leader elected\", or another error status.",
+        Must = "Keep the last known state, and retry after a pause.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["src/master/http.cpp", "mesos/mesos_exporter#24"],
         Parameters = [Endpoints, Status],
     };

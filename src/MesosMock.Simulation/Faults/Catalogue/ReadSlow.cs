@@ -2,8 +2,8 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class ReadSlow : ReadFault
 {
-    private static readonly TypedParameter<DurationDistribution?> Delay =
-        Parameter.DurationOrNever("delay", "10s", "Real time until the answer begins, or never.");
+    private static readonly TypedParameter<DurationDistribution?> Delay = Parameter.DurationOrNever(
+        "delay", "10s", "Real time until the response begins.");
 
     public override FaultDefinition Definition => new()
     {
@@ -11,11 +11,11 @@ internal sealed class ReadSlow : ReadFault
         Rank = 67,
         Title = "The state of the cluster comes late",
         Target = FaultTargetKind.Endpoint,
-        Does = "The answer comes late, as from a master with many readers. This affects /state, "
-            + "/metrics/snapshot, other read-only endpoints, and the GET_ calls of the operator "
-            + "API.",
-        Must = "Have a timeout and go on with what is known; ask less often, not more.",
-        Heals = "Later requests are answered at once; those that wait still do.",
+        Does = "The response is late, as from a master with many readers. This affects /state, "
+            + "/metrics/snapshot, the other read-only endpoints, and the operator API's GET_ "
+            + "calls.",
+        Must = "Time out, continue with the last known state, and poll less often.",
+        Heals = "Requests that already wait keep waiting.",
         Evidence = ["d2iq-archive/mesos-dns#341", "Capgemini/mesos-ui#43"],
         Parameters = [Endpoints, Delay],
     };

@@ -6,10 +6,9 @@ internal sealed class ReadStale : ReadFault
         ReadEndpoints.Parameter(ofCluster: true);
 
     private static readonly TypedParameter<DurationDistribution?> Renewed =
-        Parameter.DurationOrNever(
-            "renewed", "60s", "Time until the state that is shown is replaced by that of then.");
+        Parameter.DurationOrNever("renewed", "60s", "Time between two refreshes.");
 
-    private ReplyContent.Older? _kept;
+    private ReplyContent.Older? _snapshot;
 
     public override FaultDefinition Definition => new()
     {
@@ -17,32 +16,32 @@ internal sealed class ReadStale : ReadFault
         Rank = 69,
         Title = "An older state of the cluster is shown",
         Target = FaultTargetKind.Endpoint,
-        Does = "Readers get the state from the time when the rule was armed, and a newer one after "
-            + "each period, as from a cache in front of the master.",
-        Must = "Not treat a task or an agent as lost or new because of a single answer.",
-        Heals = "Later answers show the present.",
+        Does = "Reads return the state from the time when the rule was armed, refreshed "
+            + "periodically, as from a cache in front of the master.",
+        Must = "Do not treat a task or an agent as lost or new because of a single response.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["dcos/dcos#1768", "d2iq-archive/marathon#5792"],
         Parameters = [OfCluster, Renewed],
     };
 
     protected override TypedParameter<IReadOnlyList<string>> EndpointsParameter => OfCluster;
 
-    public override void OnArmed() => Keep();
+    public override void OnArmed() => Refresh();
 
-    public override void Heal() => _kept = null;
+    public override void Heal() => _snapshot = null;
 
     protected override CallReply Answer(in FaultSubject subject)
     {
-        // A rule that fires by hand was never armed.
-        _kept ??= Simulator.Snapshot;
-        return CallReply.Accepted with { Content = _kept };
+        // A rule that "fault fire" triggers may never have been armed.
+        _snapshot ??= Simulator.Snapshot;
+        return CallReply.Accepted with { Content = _snapshot };
     }
 
     protected override bool AppliesTo(string endpoint) => ReadEndpoints.ShowsCluster(endpoint);
 
-    private void Keep()
+    private void Refresh()
     {
-        _kept = Simulator.Snapshot;
-        After(DrawOrNever(Renewed, FaultSubject.Master), Keep);
+        _snapshot = Simulator.Snapshot;
+        After(DrawOrNever(Renewed, FaultSubject.Master), Refresh);
     }
 }

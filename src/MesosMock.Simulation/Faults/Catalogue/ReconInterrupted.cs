@@ -6,10 +6,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class ReconInterrupted : Fault, ICallFault
 {
     private static readonly TypedParameter<double> AfterFraction = Parameter.Ratio(
-        "after_fraction", 0.5, "Which part of the answers arrives.");
+        "after_fraction", 0.5, "Share of the answers that is sent.");
 
     private static readonly TypedParameter<int> Times = Parameter.Integer(
-        "times", 2, 1, 1_000_000, "How many reconciliations of a framework are cut off.");
+        "times", 2, 1, 1_000_000, "Number of interrupted reconciliations per framework.");
 
     private readonly Dictionary<FrameworkId, int> _cut = [];
 
@@ -20,9 +20,9 @@ internal sealed class ReconInterrupted : Fault, ICallFault
         Title = "A reconciliation is cut off",
         Target = FaultTargetKind.Framework,
         Does = "Only the first part of a RECONCILE is answered, and then the stream is reset.",
-        Must = "Abandon that reconciliation without hanging, and start one new one after it has "
-            + "subscribed again.",
-        Heals = "Reconciliations are answered in full.",
+        Must = "Abandon that reconciliation, and start a single new one after you have subscribed "
+            + "again.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["mesosphere-backup/hdfs-deprecated#200", "d2iq-archive/marathon#288"],
         Parameters = [AfterFraction, Times],
     };

@@ -6,15 +6,13 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class ReconUnknownTask : Fault, ICallFault
 {
     private static readonly TypedParameter<int> Ghosts = Parameter.Integer(
-        "ghosts", 5, 1, 100_000, "How many tasks are invented.");
+        "ghosts", 5, 1, 100_000, "Number of invented tasks.");
 
     private static readonly TypedParameter<TaskState> State = Parameter.Choice(
-        "state", TaskState.Running, "Their state.");
+        "state", TaskState.Running, "Their task state.");
 
     private static readonly TypedParameter<bool> ForeignIds = Parameter.Flag(
-        "foreign_ids",
-        true,
-        "Whether their ids look foreign; else like those of the framework's own tasks.");
+        "foreign_ids", true, "If false, their ids resemble the framework's own task ids.");
 
     private int _firings;
 
@@ -24,11 +22,11 @@ internal sealed class ReconUnknownTask : Fault, ICallFault
         Rank = 14,
         Title = "Reconciliation reveals tasks that nobody knows",
         Target = FaultTargetKind.Framework,
-        Does = "An implicit RECONCILE is answered with the framework's tasks and then with updates "
-            + "for invented ones (REASON_RECONCILIATION, no uuid).",
-        Must = "Kill or adopt such tasks, never crash, and beware of killing everything after its "
-            + "own state was lost.",
-        Heals = "Nothing more is invented.",
+        Does = "An implicit RECONCILE is answered with the framework's tasks, and then with "
+            + "invented tasks (REASON_RECONCILIATION, no uuid).",
+        Must = "Kill or adopt unknown tasks, and never crash. Beware of killing all tasks after "
+            + "you have lost your own state.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["mesos/chronos#569", "d2iq-archive/dcos-commons#2034"],
         Parameters = [Ghosts, State, ForeignIds],
     };

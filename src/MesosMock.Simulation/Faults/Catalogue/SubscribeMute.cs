@@ -5,10 +5,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class SubscribeMute : Fault, IStreamFault
 {
     private static readonly TypedParameter<DurationDistribution?> SubscribedAfter =
-        Parameter.DurationOrNever("subscribed_after", "never", "When SUBSCRIBED comes.");
+        Parameter.DurationOrNever("subscribed_after", "never", "Time until SUBSCRIBED.");
 
     private static readonly TypedParameter<FirstKind> FirstEvent = Parameter.Choice(
-        "first_event", FirstKind.None, "What comes before it.");
+        "first_event", FirstKind.None, "The event before SUBSCRIBED.");
 
     private readonly Dictionary<string, Call> _muted = [];
 
@@ -18,11 +18,10 @@ internal sealed class SubscribeMute : Fault, IStreamFault
         Rank = 48,
         Title = "A subscription that says nothing",
         Target = FaultTargetKind.Framework,
-        Does = "The stream opens with 200 and its headers, and SUBSCRIBED comes after a while or "
-            + "never; a HEARTBEAT may come before it. The master has not heard of the framework "
-            + "until then.",
-        Must = "Have a timeout for the subscription, and cope with a heartbeat that comes first.",
-        Heals = "Subscriptions that wait are carried out at once.",
+        Does = "SUBSCRIBE gets 200 and its headers, but SUBSCRIBED comes late or never. Until then "
+            + "the master does not know the subscription.",
+        Must = "Time out the subscription, and tolerate a HEARTBEAT before SUBSCRIBED.",
+        Heals = "Waiting subscriptions complete at once.",
         Evidence = ["HubSpot/Singularity#208", "apache/flink#6464"],
         Parameters = [SubscribedAfter, FirstEvent],
     };
@@ -37,7 +36,7 @@ internal sealed class SubscribeMute : Fault, IStreamFault
     {
         foreach (var stream in _muted.Keys.Order(StringComparer.Ordinal).ToArray())
         {
-            LetIn(stream);
+            Complete(stream);
         }
     }
 
@@ -55,14 +54,14 @@ internal sealed class SubscribeMute : Fault, IStreamFault
             Simulator.SendTo(streamId, new() { Type = EventType.Heartbeat });
         }
 
-        After(DrawOrNever(SubscribedAfter, subject), () => LetIn(streamId));
+        After(DrawOrNever(SubscribedAfter, subject), () => Complete(streamId));
 
         return true;
     }
 
     public void OnStreamClosed(string streamId) => _muted.Remove(streamId);
 
-    private void LetIn(string stream)
+    private void Complete(string stream)
     {
         if (_muted.Remove(stream, out var call))
         {

@@ -5,10 +5,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class TaskCrashLoop : Fault, ITaskStageFault
 {
     private static readonly TypedParameter<DurationDistribution> AfterTime = Parameter.Duration(
-        "after", "uniform(0s,5s)", "How long they run.");
+        "after", "uniform(0s,5s)", "How long each task runs.");
 
     private static readonly TypedParameter<DurationDistribution?> Until = Parameter.DurationOrNever(
-        "until", "never", "Time after which tasks that start live as usual.");
+        "until", "never", "Time after which new tasks no longer fail.");
 
     public override FaultDefinition Definition => new()
     {
@@ -16,10 +16,9 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         Rank = 31,
         Title = "Tasks fail soon after they run",
         Target = FaultTargetKind.Task,
-        Does = "A running or starting task fails after a few seconds. So does every later task of "
-            + "its framework with the same name.",
-        Must = "Launch again with backoff, even when a task ran for a few seconds.",
-        Heals = "Running tasks keep running, and new tasks run as usual.",
+        Does = "A running or starting task fails after a few seconds, and so do its successors.",
+        Must = "Launch again with backoff, even if the task ran for a few seconds.",
+        Heals = "Running tasks keep running.",
         Evidence = ["d2iq-archive/marathon#1504", "d2iq-archive/dcos-commons#1666"],
         Parameters = [AfterTime, Until],
         AffectsReplacements = true,

@@ -11,12 +11,13 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
         Rank = 53,
         Title = "The health of tasks turns over",
         Target = FaultTargetKind.Task,
-        Does = "A running task alternates between healthy and unhealthy. So does every later task "
-            + "of its framework with the same name. With a health check, it is killed after "
-            + "consecutive_failures failed checks. Without one, each change is reported "
-            + "(TASK_RUNNING, REASON_TASK_HEALTH_CHECK_STATUS_UPDATED).",
-        Must = "Not kill at the first bad report, and not count a good one as a new task.",
-        Heals = "Unhealthy tasks become healthy at their next change, and then all stay healthy.",
+        Does = "A running task and its successors alternate between healthy and unhealthy. A task "
+            + "with a health check is killed after consecutive_failures failed checks. For other "
+            + "tasks, each change is sent as TASK_RUNNING with "
+            + "REASON_TASK_HEALTH_CHECK_STATUS_UPDATED.",
+        Must = "Do not kill at the first unhealthy update, and do not count a healthy update as a "
+            + "new task.",
+        Heals = "Unhealthy tasks become healthy at their next change, and stay so.",
         Evidence = ["d2iq-archive/marathon#3942", "d2iq-archive/marathon#2104"],
         Parameters = [Period],
         AffectsReplacements = true,

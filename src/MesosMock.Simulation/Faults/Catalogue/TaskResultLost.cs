@@ -3,7 +3,7 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class TaskResultLost : Fault, ITaskStageFault
 {
     private static readonly TypedParameter<DurationDistribution> Down = Parameter.Duration(
-        "down", "5s", "Time until the agent is back; after less than 1s the result is not lost.");
+        "down", "5s", "Time until the agent is back; below 1s, the result is not lost.");
 
     public override FaultDefinition Definition => new()
     {
@@ -11,12 +11,12 @@ internal sealed class TaskResultLost : Fault, ITaskStageFault
         Rank = 73,
         Title = "A task ends while its agent restarts",
         Target = FaultTargetKind.Task,
-        Does = "The agent restarts just as a command task ends, and the executor exits with the "
-            + "result. A framework with checkpointing gets TASK_FAILED with "
-            + "REASON_EXECUTOR_TERMINATED, although the task may have finished its work. With "
-            + "http_command_executor that takes an agent that is down for a minute.",
-        Must = "Make sure that work can run twice, or look for its result before running it again.",
-        Heals = "Tasks end as usual. An agent that is down is back after its time.",
+        Does = "The agent restarts just as a command task ends, and the executor exits before it "
+            + "can report the result. A framework with checkpointing gets TASK_FAILED with "
+            + "REASON_EXECUTOR_TERMINATED, although the task may have succeeded. With "
+            + "http_command_executor, the agent must be down for a minute.",
+        Must = "Make tasks safe to run twice, or look for a task's result before you run it again.",
+        Heals = "An agent that is down returns as scheduled.",
         Evidence = ["src/launcher/executor.cpp", "MESOS-4111"],
         Parameters = [Down],
     };

@@ -5,13 +5,13 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class TaskStuckStaging : Fault, ITaskStageFault
 {
     private static readonly TypedParameter<StageKind> State = Parameter.Choice(
-        "state", StageKind.Staging, "The stage in which it is stuck.");
+        "state", StageKind.Staging, "The state in which the task is stuck.");
 
     private static readonly TypedParameter<DurationDistribution?> For = Parameter.DurationOrNever(
-        "for", "10m", "How long it is stuck.");
+        "for", "10m", "How long the task is stuck.");
 
     private static readonly TypedParameter<ThenKind> Then = Parameter.Choice(
-        "then", ThenKind.Running, "What comes then: it goes on, or fails.");
+        "then", ThenKind.Running, "The state that follows.");
 
     private readonly SelfPruningSet<ClusterTask> _stuck =
         new(task => task.Stage == TaskStage.Ended);
@@ -22,12 +22,11 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
         Rank = 13,
         Title = "A task stages for ever, or much too long",
         Target = FaultTargetKind.Task,
-        Does = "The task stays in TASK_STAGING or TASK_STARTING for a time. Then it continues, or "
-            + "fails with REASON_EXECUTOR_REGISTRATION_TIMEOUT. If the target runs already, the "
-            + "fault affects later tasks with its name.",
-        Must = "Have a configurable timeout for starting tasks: long enough for a slow start, but "
-            + "not endless.",
-        Heals = "Tasks that are stuck go on at once.",
+        Does = "The task stays in TASK_STAGING or TASK_STARTING. Then it continues, or fails with "
+            + "REASON_EXECUTOR_REGISTRATION_TIMEOUT. If the target already runs, the fault affects "
+            + "its successors.",
+        Must = "Have a configurable start timeout that is long enough for a slow start.",
+        Heals = "Stuck tasks continue at once.",
         Evidence = ["d2iq-archive/marathon#1594", "d2iq-archive/marathon#2349"],
         Parameters = [State, For, Then],
         AffectsReplacements = true,

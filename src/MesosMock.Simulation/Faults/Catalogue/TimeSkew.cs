@@ -6,10 +6,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class TimeSkew : UpdateFault
 {
     private static readonly TypedParameter<DurationDistribution> Offset = Parameter.Duration(
-        "offset", "1h", "How wrong they are.");
+        "offset", "1h", "The error of the timestamp.");
 
     private static readonly TypedParameter<DirectionKind> Direction = Parameter.Choice(
-        "direction", DirectionKind.Past, "Too early, too late, or missing.");
+        "direction", DirectionKind.Past, "The kind of error.");
 
     public override FaultDefinition Definition => new()
     {
@@ -17,9 +17,9 @@ internal sealed class TimeSkew : UpdateFault
         Rank = 57,
         Title = "Timestamps are wrong",
         Target = FaultTargetKind.Event,
-        Does = "The timestamp of an UPDATE lies in the past or the future, or is missing.",
-        Must = "Not order by timestamps of agents, and survive a missing one.",
-        Heals = "Later updates are right.",
+        Does = "The timestamp of an UPDATE is in the past, in the future, or missing.",
+        Must = "Do not order updates by timestamp, and tolerate a missing timestamp.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["docs/task-state-reasons.md"],
         Parameters = [Offset, Direction],
     };

@@ -3,7 +3,7 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class TlsExpire : MasterFault
 {
     private static readonly TypedParameter<CertificateFlaw> Flaw = Parameter.Choice(
-        "flaw", CertificateFlaw.Expired, "What is wrong with the certificate.");
+        "flaw", CertificateFlaw.Expired, "The flaw of the certificate.");
 
     public override FaultDefinition Definition => new()
     {
@@ -11,10 +11,10 @@ internal sealed class TlsExpire : MasterFault
         Rank = 72,
         Title = "The certificate runs out",
         Target = FaultTargetKind.Master,
-        Does = "New connections to masters and agents get a certificate that has expired, or has "
-            + "another flaw. Open connections stay, so a framework may notice it much later.",
-        Must = "Refuse the connection, tell its operator why, and try again with backoff.",
-        Heals = "New connections get the sound certificate.",
+        Does = "New connections to masters and agents get an expired or otherwise invalid "
+            + "certificate. Open connections stay open, so a framework may notice much later.",
+        Must = "Refuse the connection, tell your operator why, and retry with backoff.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["docs/ssl.md"],
         Parameters = [DurationParameter, Flaw],
         FindMissingRequirement = options => options.HasTls ? null : "it needs [tls] enabled = true",

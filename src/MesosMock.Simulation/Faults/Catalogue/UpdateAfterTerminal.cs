@@ -7,13 +7,13 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class UpdateAfterTerminal : UpdateFault
 {
     private static readonly TypedParameter<TaskState> State = Parameter.Choice(
-        "state", TaskState.Running, "What it is reported as.");
+        "state", TaskState.Running, "The task state of the late update.");
 
     private static readonly TypedParameter<DurationDistribution> AfterTime = Parameter.Duration(
-        "after", "5s", "Time from the end to that report.");
+        "after", "5s", "Time from the terminal update to the late one.");
 
     private static readonly TypedParameter<bool> NewUuid = Parameter.Flag(
-        "new_uuid", true, "Whether it has a uuid of its own; else the one of the end.");
+        "new_uuid", true, "If false, the late update has the uuid of the terminal one.");
 
     public override FaultDefinition Definition => new()
     {
@@ -21,10 +21,11 @@ internal sealed class UpdateAfterTerminal : UpdateFault
         Rank = 29,
         Title = "An update after the end",
         Target = FaultTargetKind.Event,
-        Does = "After its terminal update a task is reported once more, running or with another "
-            + "end. The master's own records stay as they were.",
-        Must = "Acknowledge it, and ignore it or treat the task as unknown; never count it twice.",
-        Heals = "No more late updates are sent.",
+        Does = "After its terminal update, a task gets one more update, as running or with another "
+            + "state. The master's own state does not change.",
+        Must = "Acknowledge the update. Ignore it or treat the task as unknown, but never count "
+            + "the task twice.",
+        Heals = "Pending late updates are cancelled.",
         Evidence = ["d2iq-archive/marathon#3924", "src/tests/partition_tests.cpp"],
         Parameters = [State, AfterTime, NewUuid],
     };

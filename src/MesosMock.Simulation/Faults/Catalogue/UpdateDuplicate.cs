@@ -9,7 +9,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
     private const int TakenMax = 100_000;
 
     private static readonly TypedParameter<int> Copies = Parameter.Integer(
-        "copies", 2, 2, 1000, "How often the update comes in all.");
+        "copies", 2, 2, 1000, "Number of deliveries, including the first.");
 
     private static readonly TypedParameter<DurationDistribution> Spacing = Parameter.Duration(
         "spacing", "10s", "Time from one copy to the next.");
@@ -17,17 +17,15 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
     private static readonly TypedParameter<bool> AfterAck = Parameter.Flag(
         "after_ack",
         true,
-        "Whether copies come although the update was acknowledged; later updates of the task wait "
-            + "until its agent hears of that.");
+        "Whether copies follow an ACKNOWLEDGE; the task's later updates wait meanwhile.");
 
     private static readonly TypedParameter<bool> TerminalOnly = Parameter.Flag(
-        "terminal_only", false, "Whether only updates with a terminal state come again.");
+        "terminal_only", false, "Whether only terminal updates are repeated.");
 
     private static readonly TypedParameter<bool> Stale = Parameter.Flag(
         "stale",
         false,
-        "Whether acknowledgements arrive and copies come all the same, also after later updates, "
-            + "as no real agent sends them.");
+        "Whether copies may follow later updates, unlike in Mesos; no ACKNOWLEDGE is lost then.");
 
     // Updates whose next acknowledgements are lost: how many, and the last lost one.
     private readonly Dictionary<Bytes, (int Left, Framework Framework, Call? Lost)> _taken = [];
@@ -38,10 +36,10 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         Rank = 5,
         Title = "The same update comes again",
         Target = FaultTargetKind.Event,
-        Does = "An UPDATE comes again with the same uuid, by default also when it was "
-            + "acknowledged: the acknowledgement got lost between master and agent.",
+        Does = "An UPDATE is sent again with the same uuid. By default this happens even after its "
+            + "ACKNOWLEDGE, as if that was lost between master and agent.",
         Must = "Handle updates idempotently, and acknowledge every copy.",
-        Heals = "No more copies are sent.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["Yelp/task_processing#43", "d2iq-archive/usi#88"],
         Parameters = [Copies, Spacing, AfterAck, TerminalOnly, Stale],
     };
@@ -119,7 +117,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         return EventVerdict.Pass(message);
     }
 
-    /// <summary>The agent sends an update again that it takes for unacknowledged.</summary>
+    /// <summary>The agent resends an update whose acknowledgement it did not get.</summary>
     private void Repeat(ClusterTask task, AcknowledgeCall acknowledge)
     {
         if (task.Agent.IsReachable && task.Updates?.InFlight.Uuid == acknowledge.Uuid)

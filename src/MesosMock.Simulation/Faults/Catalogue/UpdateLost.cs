@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class UpdateLost : UpdateFault
 {
     private static readonly TypedParameter<IReadOnlyList<TaskState>> States =
-        Parameter.Choices<TaskState>("state", "", "Which states it happens to.");
+        Parameter.Choices<TaskState>("state", "", "The task states to affect.");
 
     public override FaultDefinition Definition => new()
     {
@@ -14,12 +14,11 @@ internal sealed class UpdateLost : UpdateFault
         Rank = 65,
         Title = "An update gets lost",
         Target = FaultTargetKind.Event,
-        Does = "An UPDATE does not arrive. If it has a uuid, the agent resends it after 10 s and "
-            + "then at doubling intervals. An update from the master is not resent, and only "
-            + "reconciliation shows it.",
-        Must = "Not wait for an update for ever: reconcile from time to time, above all when a "
-            + "launch or a KILL stays without an answer.",
-        Heals = "Later updates arrive; what was lost is sent again by its agent.",
+        Does = "An UPDATE is lost. If it has a uuid, the agent resends it after 10 s and then at "
+            + "doubling intervals. An update from the master is not resent, so only reconciliation "
+            + "shows its state.",
+        Must = "Reconcile periodically, and whenever a launch or a KILL gets no update.",
+        Heals = "Agents resend their lost updates.",
         Evidence = ["docs/reconciliation.md", "docs/high-availability-framework-guide.md"],
         Parameters = [States],
     };

@@ -5,10 +5,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class UpdateRareStates : Fault, ITaskStageFault
 {
     private static readonly TypedParameter<IReadOnlyList<TaskState>> States =
-        Parameter.Choices<TaskState>("states", "", "Which states are used.");
+        Parameter.Choices<TaskState>("states", "", "The task states to use.");
 
     private static readonly TypedParameter<OrderKind> Order = Parameter.Choice(
-        "order", OrderKind.Cycle, "One after the other, or drawn for each task.");
+        "order", OrderKind.Cycle, "Whether the states are used in turn, or at random.");
 
     private static readonly RareEnd[] AllEnds =
     [
@@ -38,11 +38,11 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
         Rank = 17,
         Title = "States and reasons that frameworks forget",
         Target = FaultTargetKind.Task,
-        Does = "A running task ends with a rare state and reason. States that are not terminal "
-            + "(TASK_KILLING, TASK_UNREACHABLE, TASK_UNKNOWN) are sent before its usual end.",
-        Must = "Know every state, have a safe default for what it does not know, and release what "
-            + "a task held when it ends in any way.",
-        Heals = "Later tasks end as usual.",
+        Does = "A running task ends with a rare state and reason. The non-terminal TASK_KILLING, "
+            + "TASK_UNREACHABLE and TASK_UNKNOWN are sent before the task's usual end.",
+        Must = "Handle every state, have a safe default for unknown values, and release a task's "
+            + "resources however it ends.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["d2iq-archive/kubernetes-mesos#440", "docs/task-state-reasons.md"],
         Parameters = [States, Order],
     };

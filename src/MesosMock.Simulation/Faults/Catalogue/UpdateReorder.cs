@@ -6,15 +6,13 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class UpdateReorder : UpdateFault
 {
     private static readonly TypedParameter<int> Hold = Parameter.Integer(
-        "hold", 3, 1, 10_000, "How many updates pass it.");
+        "hold", 3, 1, 10_000, "Number of updates that overtake it.");
 
     private static readonly TypedParameter<bool> SameTask = Parameter.Flag(
-        "same_task",
-        false,
-        "Whether updates of the same task may pass it, which no real agent lets happen.");
+        "same_task", false, "Whether updates of the same task may overtake it, unlike in Mesos.");
 
     private static readonly TypedParameter<DurationDistribution> AtMost = Parameter.Duration(
-        "at_most", "30s", "Time after which it goes out anyhow.");
+        "at_most", "30s", "Longest time for which it is held.");
 
     private readonly List<Held> _held = [];
 
@@ -24,12 +22,11 @@ internal sealed class UpdateReorder : UpdateFault
         Rank = 30,
         Title = "Updates overtake each other",
         Target = FaultTargetKind.Event,
-        Does = "An update is held back until some later ones have passed. These belong to other "
-            + "tasks, which Mesos allows, or to the same task, as can happen with proxies and "
-            + "queues.",
-        Must = "Expect no order between updates of different tasks, and follow the task state "
+        Does = "An update is held until later ones have overtaken it. Mesos allows this between "
+            + "tasks. Proxies and queues can also cause it within one task.",
+        Must = "Expect no order between the updates of different tasks. Follow the task state "
             + "machine, not timestamps.",
-        Heals = "What is held back goes out at once.",
+        Heals = "Held updates are sent at once.",
         Evidence = ["docs/scheduler-http-api.md", "wickman/pesos#14"],
         Parameters = [Hold, SameTask, AtMost],
     };

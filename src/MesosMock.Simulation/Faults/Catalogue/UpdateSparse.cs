@@ -6,10 +6,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class UpdateSparse : UpdateFault
 {
     private static readonly TypedParameter<IReadOnlyList<FieldKind>> Omit =
-        Parameter.Choices<FieldKind>("omit", "", "Which fields are left out.");
+        Parameter.Choices<FieldKind>("omit", "", "The fields to leave out.");
 
     private static readonly TypedParameter<bool> EmptyStrings = Parameter.Flag(
-        "empty_strings", false, "Whether texts are there and empty instead of missing.");
+        "empty_strings", false, "Whether message is empty instead of missing.");
 
     public override FaultDefinition Definition => new()
     {
@@ -17,10 +17,10 @@ internal sealed class UpdateSparse : UpdateFault
         Rank = 21,
         Title = "Updates that are legal but minimal",
         Target = FaultTargetKind.Event,
-        Does = "Optional fields of an UPDATE are left out. An update without its uuid needs no "
-            + "acknowledgement, so the next one follows without it.",
-        Must = "Not rely on optional fields, and not acknowledge an update without a uuid.",
-        Heals = "Later updates are complete.",
+        Does = "An UPDATE lacks optional fields. An update without a uuid needs no "
+            + "acknowledgement, so the next update does not wait for one.",
+        Must = "Do not rely on optional fields, and do not acknowledge an update without a uuid.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["mesos/mesos-go#156", "mesos/kafka#159"],
         Parameters = [Omit, EmptyStrings],
     };

@@ -8,13 +8,14 @@ internal sealed class UpdateStorm : Fault, IActiveFault
     private const int PartsMax = 100;
 
     private static readonly TypedParameter<int> Count = Parameter.Integer(
-        "n", 10_000, 1, 10_000_000, "How many updates.");
+        "n", 10_000, 1, 10_000_000, "Number of updates.");
 
     private static readonly TypedParameter<DurationDistribution> Within = Parameter.Duration(
-        "within", "1s", "Time over which they are spread.");
+        "within", "1s", "Duration of the burst.");
 
     private static readonly TypedParameter<IReadOnlyList<TaskState>> Mix =
-        Parameter.Choices<TaskState>("mix", "running", "Their states, in turn.");
+        Parameter.Choices<TaskState>(
+            "mix", "running", "The task states of invented tasks, used in turn.");
 
     public override FaultDefinition Definition => new()
     {
@@ -22,10 +23,10 @@ internal sealed class UpdateStorm : Fault, IActiveFault
         Rank = 23,
         Title = "A burst of updates",
         Target = FaultTargetKind.Framework,
-        Does = "Thousands of reconciliation updates (without uuid) arrive. They have the current "
-            + "states of the framework's tasks, or invented tasks if it has none.",
-        Must = "Not let offers wait behind updates, and limit its concurrent work.",
-        Heals = "The rest of the burst does not come.",
+        Does = "Thousands of reconciliation updates (without uuid) arrive. They repeat the states "
+            + "of the framework's tasks; if it has none, they are about invented tasks.",
+        Must = "Do not let offers wait behind updates, and limit your concurrent work.",
+        Heals = "The burst stops.",
         Evidence = ["HubSpot/Singularity#1268", "twosigma/Cook#93"],
         Parameters = [Count, Within, Mix],
     };

@@ -5,12 +5,12 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class WireCorrupt : Fault, IEventFault
 {
     private static readonly TypedParameter<CorruptionKind> Kind = Parameter.Choice(
-        "kind", CorruptionKind.Length, "What is spoilt.");
+        "kind", CorruptionKind.Length, "The kind of corruption.");
 
     private static readonly TypedParameter<IReadOnlyList<EventType>> Events =
-        Parameter.Choices<EventType>("event", "", "Which events it happens to.");
+        Parameter.Choices<EventType>("event", "", "The event types to affect.");
 
-    private string? _doomed;
+    private string? _closing;
 
     public override FaultDefinition Definition => new()
     {
@@ -19,9 +19,9 @@ internal sealed class WireCorrupt : Fault, IEventFault
         Title = "A record is spoilt",
         Target = FaultTargetKind.Event,
         Does = "A record has a wrong or unreadable length, a body that is not a message, invalid "
-            + "UTF-8 or a flipped bit. Or the connection ends in the middle of a record.",
+            + "UTF-8 or a flipped bit. Or the connection ends inside a record.",
         Must = "Close the stream and subscribe again, without a crash or a busy loop.",
-        Heals = "Later records are intact.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["mesos/mesos-go#329", "Shopify/toxiproxy#451"],
         Parameters = [Kind, Events],
     };
@@ -38,7 +38,7 @@ internal sealed class WireCorrupt : Fault, IEventFault
 
     public EventVerdict OnEvent(Framework framework, Event message)
     {
-        if (framework.StreamId == _doomed)
+        if (framework.StreamId == _closing)
         {
             return EventVerdict.Drop;
         }
@@ -53,7 +53,7 @@ internal sealed class WireCorrupt : Fault, IEventFault
         if (Value(Kind) == CorruptionKind.Truncate)
         {
             // Only the end of the connection follows the beginning of the record.
-            _doomed = framework.StreamId;
+            _closing = framework.StreamId;
             After(TimeSpan.Zero, () => Simulator.Frameworks.Cut(framework, StreamCut.Fin));
         }
 

@@ -3,16 +3,16 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class WireFragment : Fault, IStreamFault
 {
     private static readonly TypedParameter<StreamSplit> Split = Parameter.Choice(
-        "split", StreamSplit.Bytes, "Where records are cut into chunks.");
+        "split", StreamSplit.Bytes, "Where records are split.");
 
     private static readonly TypedParameter<int> Size = Parameter.Integer(
-        "size", 1, 1, 1_000_000, "Bytes of a piece, with split = bytes.");
+        "size", 1, 1, 1_000_000, "With split = bytes: bytes per chunk.");
 
     private static readonly TypedParameter<int> Coalesce = Parameter.Integer(
-        "coalesce", 1, 1, 10_000, "Records that come in one chunk.");
+        "coalesce", 1, 1, 10_000, "Records per chunk.");
 
     private static readonly TypedParameter<DurationDistribution> Gap = Parameter.Duration(
-        "gap", "0s", "Real time between two pieces of a record.");
+        "gap", "0s", "Real time between two chunks of a record.");
 
     public override FaultDefinition Definition => new()
     {
@@ -20,10 +20,10 @@ internal sealed class WireFragment : Fault, IStreamFault
         Rank = 22,
         Title = "Chunk boundaries anywhere",
         Target = FaultTargetKind.Framework,
-        Does = "Records are cut anywhere into chunks, or several come in one. All of that is "
-            + "legal.",
-        Must = "Decode RecordIO incrementally, whatever comes in one read.",
-        Heals = "One record is one chunk again, also on streams that are open.",
+        Does = "Records are split into chunks at any byte, or several records share a chunk. Both "
+            + "are legal.",
+        Must = "Decode RecordIO incrementally, however many bytes one read returns.",
+        Heals = "Each record is one chunk again, also on open streams.",
         Evidence = ["mesos/mesos-go#329", "CHANGELOG, MESOS-5943"],
         Parameters = [Split, Size, Coalesce, Gap],
     };

@@ -8,13 +8,13 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class WireHugeOffers : Fault, IActiveFault
 {
     private static readonly TypedParameter<int> Agents = Parameter.Integer(
-        "agents", 1000, 1, 10_000, "How many offers it has.");
+        "agents", 1000, 1, 10_000, "Number of offers.");
 
     private static readonly TypedParameter<int> PortRanges = Parameter.Integer(
-        "ranges", 200, 1, 20_000, "Ranges of ports in each.");
+        "ranges", 200, 1, 20_000, "Port ranges per offer.");
 
     private static readonly TypedParameter<int> Attributes = Parameter.Integer(
-        "attributes", 50, 0, 1000, "Attributes of each agent.");
+        "attributes", 50, 0, 1000, "Attributes per offer.");
 
     private int _firings;
 
@@ -24,10 +24,10 @@ internal sealed class WireHugeOffers : Fault, IActiveFault
         Rank = 39,
         Title = "An OFFERS event of an enormous size",
         Target = FaultTargetKind.Framework,
-        Does = "One OFFERS record with thousands of offers of agents that do not exist, with "
-            + "fragmented ports and many attributes. Using one is answered as any invalid offer.",
-        Must = "Read it in bounded time and memory, and decline.",
-        Heals = "Nothing more comes.",
+        Does = "One OFFERS event has thousands of offers, with fragmented ports and many "
+            + "attributes. Their agents do not exist, so an ACCEPT fails as for any invalid offer.",
+        Must = "Read the event in bounded time and memory, and decline the offers.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["CHANGELOG, MESOS-5943", "HubSpot/Singularity#1622"],
         Parameters = [Agents, PortRanges, Attributes],
     };

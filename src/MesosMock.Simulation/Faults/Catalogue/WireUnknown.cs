@@ -5,12 +5,10 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class WireUnknown : Fault, IEventFault
 {
     private static readonly TypedParameter<UnknownKind> Kind = Parameter.Choice(
-        "kind",
-        UnknownKind.Field,
-        "A field, or a whole event of a type, that nobody knows; or a null where nothing may be.");
+        "kind", UnknownKind.Field, "The unexpected part.");
 
     private static readonly TypedParameter<IReadOnlyList<EventType>> Events =
-        Parameter.Choices<EventType>("event", "", "Which events it happens to.");
+        Parameter.Choices<EventType>("event", "", "The event types to affect.");
 
     public override FaultDefinition Definition => new()
     {
@@ -18,10 +16,10 @@ internal sealed class WireUnknown : Fault, IEventFault
         Rank = 40,
         Title = "Fields and events that nobody knows",
         Target = FaultTargetKind.Event,
-        Does = "An event has an unknown field, or an event of an unknown type comes before it. "
-            + "This works in JSON and protobuf. Null values are sent in JSON only.",
-        Must = "Ignore what it does not know, and carry on.",
-        Heals = "Later events are as usual.",
+        Does = "An event has an unknown field or a null value, or follows an event of an unknown "
+            + "type. Null values are sent in JSON only.",
+        Must = "Ignore unknown fields and events.",
+        Heals = FaultCatalogue.OnlyStops,
         Evidence = ["mantl/mantl#995", "DataBiosphere/toil#1630"],
         Parameters = [Kind, Events],
     };
