@@ -59,7 +59,7 @@ public sealed class LintPaneTests : IDisposable
         var screen = Open().Press(keys).Screen();
 
         Assert.Contains("REVIVE of shop was refused, since it has no Mesos-Stream-Id", screen);
-        Assert.Matches("(?s)remedy: Take Mesos-Stream-Id.*every other call", screen);
+        Assert.Matches("(?s)remedy: Take Mesos-Stream-Id.*all other calls", screen);
         Assert.Contains("source: ", screen);
         Assert.Matches(@"evidence:.*\n.*\d\d:\d\d:\d\d\.\d{3} call .*REVIVE", screen);
     }
@@ -131,7 +131,7 @@ public sealed class LintPaneTests : IDisposable
         var screen = Open().Press(pane, key).Screen();
 
         Assert.Contains("warning LAUNCH-SAME-ID: shop launched web-1 again", screen);
-        Assert.Contains("remedy: Give each launch an id of its own", screen);
+        Assert.Contains("remedy: Give each launch a new task id", screen);
         Assert.Equal(hasAll, screen.Contains("error CALL-STREAM-ID: ", StringComparison.Ordinal));
         Assert.DoesNotContain("(ignored)", screen);
     }
@@ -149,7 +149,7 @@ public sealed class LintPaneTests : IDisposable
         Assert.Matches("web-1 .* ! lint", screen);
         Assert.DoesNotContain("web-2", screen);
         Assert.Contains("warning LAUNCH-SAME-ID: shop launched web-1 again", screen);
-        Assert.Contains("l evidence  remedy Give each launch an id of its own", screen);
+        Assert.Contains("l evidence  remedy Give each launch a new task id", screen);
     }
 
     [Theory]

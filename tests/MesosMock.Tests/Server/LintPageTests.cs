@@ -12,20 +12,30 @@ public sealed class LintPageTests
     {
         var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs", "LINT.md"))
             .ReplaceLineEndings("\n");
-        var rules = LintCatalogue.All.Select(rule =>
-            $"""
-
-            ### {rule.Id}
-
-            - **{Severities.NameOf(rule.Severity)}:** {rule.Fires}
-            - **Not a finding:** {rule.Spares}
-            - **Remedy:** {rule.Remedy}
-            - **Source:** {rule.Source}
-
-            """);
+        var rules =
+            from rule in LintCatalogue.All
+            group EntryOf(rule) by FamilyOf(rule) into family
+            select $"\n### {family.Key}\n\n{string.Concat(family)}";
 
         Golden.Verify(
             Path.Combine("..", "..", "..", "docs", "LINT.md"),
             page[..page.IndexOf(Begin, StringComparison.Ordinal)] + Begin + string.Concat(rules));
     }
+
+    private static string EntryOf(LintRuleInfo rule) =>
+        FaultPage.Wrap($"- **{rule.Id}** ({Severities.NameOf(rule.Severity)}): {rule.Fires}")
+        + FaultPage.Wrap($"  - Not a finding: {rule.Spares}")
+        + FaultPage.Wrap($"  - Remedy: {rule.Remedy} ({rule.Source})");
+
+    private static string FamilyOf(LintRuleInfo rule) => rule.Id.Split('-')[0] switch
+    {
+        "SUB" => "Subscriptions",
+        "HB" or "EVENT" or "SLOW" => "The event stream",
+        "CALL" => "Calls",
+        "OFFER" => "Offers",
+        "LAUNCH" or "TASK" => "Launches",
+        "ACK" or "OP" => "Acknowledgements",
+        "KILL" or "RECON" => "Kills and reconciliation",
+        _ => "Other rules",
+    };
 }

@@ -8,7 +8,7 @@ internal sealed class AckMissing : AcknowledgementRule
     {
         Id = "ACK-MISSING",
         Severity = Severity.Warning,
-        Fires = "An update with a uuid has no ACKNOWLEDGE for 10 s. It is an error after 30 s.",
+        Fires = "An update with a uuid is not acknowledged for 10 s. This is an error after 30 s.",
         Spares = "require_acknowledgement is false; the stream is blocked.",
         Remedy = "Acknowledge each update that has a uuid.",
         Source = HttpApi,

@@ -9,11 +9,11 @@ internal sealed class AckUnknown : FrameworkRule
     {
         Id = "ACK-UNKNOWN",
         Severity = Severity.Error,
-        Fires = "ACKNOWLEDGE has a uuid that was never sent for that task, or has none.",
-        Spares = "A second ACKNOWLEDGE of an update; tasks from before this mock, or of a former "
-            + "id.",
-        Remedy = "Send back the uuid of the update as it came. Do not acknowledge an update "
-            + "without one.",
+        Fires = "An ACKNOWLEDGE has no uuid, or one that was never sent for that task.",
+        Spares = "A second ACKNOWLEDGE of an update; tasks from before the mock started, or of an "
+            + "earlier framework id.",
+        Remedy = "Send back the update's uuid unchanged. Do not acknowledge an update without a "
+            + "uuid.",
         Source = "src/master/master.cpp, Master::acknowledge",
     };
 

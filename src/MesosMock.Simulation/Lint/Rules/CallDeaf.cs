@@ -6,8 +6,8 @@ internal sealed class CallDeaf : FrameworkRule
     {
         Id = "CALL-DEAF",
         Severity = Severity.Error,
-        Fires = "5 calls over 15 s are refused with 403 \"Framework is not subscribed\", and no "
-            + "SUBSCRIBE is among them.",
+        Fires = "5 calls over at least 15 s get 403 \"Framework is not subscribed\", with no "
+            + "SUBSCRIBE between them.",
         Spares = "Calls that were in flight when the stream ended.",
         Remedy = "Subscribe again at once after that 403.",
         Source = HttpApi,

@@ -6,10 +6,9 @@ internal sealed class CallMalformed : FrameworkRule
     {
         Id = "CALL-MALFORMED",
         Severity = Severity.Error,
-        Fires = "A call with the stream id of a framework is refused with 400, 406 or 415 for its "
-            + "form.",
-        Spares = "Refusals for stream ids, uuids and unknown frameworks, which have rules of "
-            + "their own.",
+        Fires = "A call with a framework's stream id is refused as malformed, with 400, 406 or "
+            + "415.",
+        Spares = "Wrong stream ids, uuids and framework ids, which have their own rules.",
         Remedy = "Correct the call as the message says.",
         Source = "src/master/http.cpp, Master::Http::scheduler",
     };

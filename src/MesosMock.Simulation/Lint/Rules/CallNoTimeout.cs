@@ -9,8 +9,8 @@ internal sealed class CallNoTimeout : FrameworkRule
         Id = "CALL-NO-TIMEOUT",
         Severity = Severity.Hint,
         Fires = "A framework waits longer than 75 s for the answer to a call.",
-        Spares = "It closes the connection, or is answered, before that.",
-        Remedy = "Give calls a time limit, and then reconcile the tasks that are concerned.",
+        Spares = "The framework closes the connection, or gets the answer, before that.",
+        Remedy = "Time out calls, then reconcile the affected tasks.",
         Source = HttpApi,
     };
 

@@ -6,11 +6,11 @@ internal sealed class CallStreamId : FrameworkRule
     {
         Id = "CALL-STREAM-ID",
         Severity = Severity.Error,
-        Fires = "A call has no Mesos-Stream-Id, or that of an older subscription 2 s after the "
-            + "new one.",
-        Spares = "A call in flight; a call of a scheduler whose id another one has taken.",
-        Remedy = "Take Mesos-Stream-Id from the answer to the newest SUBSCRIBE, and send it with "
-            + "every other call.",
+        Fires = "A call has no Mesos-Stream-Id, or still has an old one 2 s after a new "
+            + "SUBSCRIBED.",
+        Spares = "A call in flight; a call of a scheduler that another one has replaced.",
+        Remedy = "Take Mesos-Stream-Id from the response to the newest SUBSCRIBE, and send it with "
+            + "all other calls.",
         Source = HttpApi,
     };
 

@@ -7,9 +7,8 @@ internal sealed class CallUnknownId : FrameworkRule
         Id = "CALL-UNKNOWN-ID",
         Severity = Severity.Error,
         Fires = "3 calls have a framework id that the master does not know.",
-        Spares = "Calls within 10 s of a TEARDOWN, a removal or a failover, or of an attempt to "
-            + "subscribe.",
-        Remedy = "Subscribe first, and use the id of SUBSCRIBED.",
+        Spares = "Calls within 10 s of a TEARDOWN, a removal, a failover or a SUBSCRIBE.",
+        Remedy = "Subscribe first, and use the id from SUBSCRIBED.",
         Source = "src/master/http.cpp, Master::Http::scheduler",
     };
 

@@ -9,12 +9,12 @@ internal sealed class EventFatal : FrameworkRule
     {
         Id = "EVENT-FATAL",
         Severity = Severity.Error,
-        Fires = "Twice a framework drops its stream within 2 s of an event of one kind: a type, a "
-            + "state, or an unknown field.",
-        Spares = "ERROR; events of other kinds came in those 2 s; it has survived that kind "
-            + "before; the mock ended the stream; TASK_FINISHED and TASK_KILLED, which may end "
-            + "its job.",
-        Remedy = "Have a default for what you do not know, and carry on.",
+        Fires = "A framework twice closes its stream within 2 s of the same event type, task state "
+            + "or unknown field.",
+        Spares = "Other kinds of event came in those 2 s; the framework has survived that kind "
+            + "before; the mock closed the stream; ERROR; TASK_FINISHED and TASK_KILLED, which may "
+            + "end a job.",
+        Remedy = "Ignore unknown events and fields, and have a default for unknown states.",
         Source = "mesos/chronos#569",
     };
 
@@ -49,8 +49,9 @@ internal sealed class EventFatal : FrameworkRule
     public override void OnEnded(SeenStream stream)
     {
         var since = Now - WatchedFramework.InFlight;
-        _survived.UnionWith(_kinds.Where(one => one.Value.First < since).Select(one => one.Key));
-        var recent = _kinds.Where(one => one.Value.Last >= since).ToArray();
+        _survived.UnionWith(
+            _kinds.Where(pair => pair.Value.First < since).Select(pair => pair.Key));
+        var recent = _kinds.Where(pair => pair.Value.Last >= since).ToArray();
         if (stream is not { IsEndedByClient: true, IsBlocked: false, Error: null }
             || stream.SubscribedAt >= since
             || recent is not [var (kind, (_, _, entry))]

@@ -6,11 +6,11 @@ internal sealed class HbHasty : FrameworkRule
     {
         Id = "HB-HASTY",
         Severity = Severity.Warning,
-        Fires = "Twice in 5 min a framework leaves a healthy stream after the same short silence, "
+        Fires = "Twice in 5 min, a framework closes a healthy stream after the same short silence "
             + "and subscribes again within 5 s.",
-        Spares = "The silences differ, or it has sat out a longer one, as when its process is "
-            + "restarted; a fault was on the stream.",
-        Remedy = "Wait for 5 missing heartbeats before you give a stream up.",
+        Spares = "The silences differ, as with process restarts; the framework has already "
+            + "tolerated a longer silence; a fault affected the stream.",
+        Remedy = "Wait for 5 missed heartbeats before you close a stream.",
         Source = HttpApi,
     };
 

@@ -6,11 +6,11 @@ internal sealed class HbIgnored : FrameworkRule
     {
         Id = "HB-IGNORED",
         Severity = Severity.Error,
-        Fires = "A stream without heartbeats is kept for 90 s and for 5 intervals. It is a "
-            + "warning from 5 intervals and 5 s on.",
-        Spares = "Heartbeats come; the framework has closed the stream, or tries to subscribe.",
-        Remedy = "Subscribe again when 5 heartbeats are missing; heartbeat_interval_seconds tells "
-            + "their interval.",
+        Fires = "A framework keeps a stream without heartbeats for 5 intervals plus 5 s. This is a "
+            + "warning until 90 s have passed.",
+        Spares = "Heartbeats arrive; the framework has closed the stream, or tries to subscribe.",
+        Remedy = "Subscribe again after 5 missed heartbeats; SUBSCRIBED has "
+            + "heartbeat_interval_seconds.",
         Source = HttpApi,
     };
 

@@ -6,9 +6,9 @@ internal sealed class KillEnded : FrameworkRule
     {
         Id = "KILL-ENDED",
         Severity = Severity.Warning,
-        Fires = "The third KILL of a task after its end, TASK_GONE or TASK_UNKNOWN was told.",
-        Spares = "The first two; KILLs in flight; a lost task that may come back.",
-        Remedy = "Take every end, and TASK_UNKNOWN, as the success of a KILL.",
+        Fires = "A task gets three KILLs after a terminal state or TASK_UNKNOWN was sent for it.",
+        Spares = "KILLs in flight; a lost task that may come back.",
+        Remedy = "Treat every terminal state, and TASK_UNKNOWN, as a successful KILL.",
         Source = "d2iq-archive/marathon#4039",
     };
 

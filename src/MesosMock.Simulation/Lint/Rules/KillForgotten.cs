@@ -8,10 +8,9 @@ internal sealed class KillForgotten : FrameworkRule
     {
         Id = "KILL-FORGOTTEN",
         Severity = Severity.Error,
-        Fires = "A KILL was lost, the task runs on for 2 min, and neither KILL nor RECONCILE "
-            + "follows.",
+        Fires = "A KILL was lost, the task runs for 2 more min, and no KILL or RECONCILE follows.",
         Spares = "The task is being killed, however slowly.",
-        Remedy = "Remember a KILL until an end is told, and repeat it.",
+        Remedy = "Retry a KILL until you get a terminal state.",
         Source = "d2iq-archive/marathon#623",
     };
 
@@ -27,7 +26,7 @@ internal sealed class KillForgotten : FrameworkRule
     {
         if (seen.Kill is { } kill)
         {
-            // Only a KILL that was answered with 202 lets a framework believe in it.
+            // A framework may rely only on a KILL that was answered with 202.
             var isRepeated = _lost.Remove(kill.TaskId) || Framework.Tasks.Find(kill.TaskId)
                 is not { IsKillAsked: false };
             if (!isRepeated && seen is { IsTouched: true, Reply.IsSuccess: true })

@@ -8,11 +8,11 @@ internal sealed class KillReconnected : FrameworkRule
     {
         Id = "KILL-RECONNECTED",
         Severity = Severity.Warning,
-        Fires = "Within 10 s of subscribing again, a framework kills two or more tasks, at least "
-            + "half of those that run, and launches the same work anew.",
-        Spares = "The killed tasks were second copies, or unhealthy; it launches nothing, as in a "
+        Fires = "Within 10 s of subscribing again, a framework kills at least two tasks and half "
+            + "of its running ones, and then launches the same tasks again.",
+        Spares = "The tasks were duplicates or unhealthy; the framework launches nothing, as in a "
             + "shutdown, or another command, container or executor, as in an upgrade.",
-        Remedy = "Tasks live on while you are away: reconcile them, and adopt them.",
+        Remedy = "Tasks keep running while you are disconnected: reconcile and adopt them.",
         Source = HighAvailability,
     };
 
@@ -67,7 +67,7 @@ internal sealed class KillReconnected : FrameworkRule
 
     private void NoteKill(TaskId id, SeenStream stream, long entry)
     {
-        // Tasks that came back with an agent while it was away are in the master's books only.
+        // Tasks that came back with an agent while it was away are known only to the master.
         _copies ??= Framework.Record.Tasks.Concat(Framework.Record.UnreachableTasks)
             .CountBy(task => task.Info.Name).ToDictionary();
         if (Framework.Tasks.Find(id) is { State: TaskState.Running, Name: { } name } task

@@ -8,9 +8,9 @@ internal sealed class KillStorm : FrameworkRule
     {
         Id = "KILL-STORM",
         Severity = Severity.Warning,
-        Fires = "10 KILLs of one task within 60 s.",
-        Spares = "Pauses that double; KILLs that were refused.",
-        Remedy = "Wait for the answer, and repeat a KILL with growing pauses.",
+        Fires = "A framework sends 10 KILLs for one task within 60 s.",
+        Spares = "The pauses double; the KILLs were refused.",
+        Remedy = "Wait for the update, and retry a KILL with backoff.",
         Source = "d2iq-archive/marathon#4039",
     };
 

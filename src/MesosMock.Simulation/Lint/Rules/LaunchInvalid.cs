@@ -9,8 +9,8 @@ internal sealed class LaunchInvalid : FrameworkRule
         Id = "LAUNCH-INVALID",
         Severity = Severity.Error,
         Fires = "The master refuses a task with TASK_ERROR.",
-        Spares = "A TASK_ERROR that a ratio, an action or a fault has caused; an id in use, which "
-            + "has its own rule; too few resources after an executor has ended since the offer.",
+        Spares = "A TASK_ERROR from a ratio, an action or a fault; an id in use (LAUNCH-SAME-ID); "
+            + "too few resources because an executor has exited since the offer.",
         Remedy = "Correct the TaskInfo as the message says.",
         Source = MasterValidation,
     };
@@ -40,15 +40,15 @@ internal sealed class LaunchInvalid : FrameworkRule
             return;
         }
 
-        // The offer showed an executor that needed no resources then, and now does.
+        // An executor has exited since the offer, so the launch now needs resources for it.
         var isOutdated = accept.OfferIds.Any(id => Framework.Offers.Find(id)?.Entry < _executorEnd);
-        foreach (var (task, why) in invalid.Where(one => !LaunchSameId.IsAboutId(one.Why)
-            && !(isOutdated && one.Why.Contains(TooFew))))
+        foreach (var (task, why) in invalid.Where(launch => !LaunchSameId.IsAboutId(launch.Why)
+            && !(isOutdated && launch.Why.Contains(TooFew))))
         {
             var id = task.TaskId.Value;
             Report(new(id, $"{id} was refused: \"{why}\"", seen.Entry)
             {
-                Remedy = Array.Find(Remedies, one => why.Contains(one.Words)).Remedy,
+                Remedy = Array.Find(Remedies, hint => why.Contains(hint.Words)).Remedy,
             });
         }
     }

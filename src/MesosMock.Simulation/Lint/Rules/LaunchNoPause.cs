@@ -10,11 +10,10 @@ internal sealed class LaunchNoPause : FrameworkRule
     {
         Id = "LAUNCH-NO-PAUSE",
         Severity = Severity.Warning,
-        Fires = "The same work fails within 5 s of its launch 10 times in 60 s, and the pauses "
-            + "before its launches do not grow.",
-        Spares = "Launches that were dropped for their offer; tasks that fail side by side; "
-            + "pauses that have grown; a success in between.",
-        Remedy = "Let the pause grow after each failure.",
+        Fires = "A task and its replacements fail 10 times in 60 s, each within 5 s of its launch, "
+            + "and the pauses between them do not grow.",
+        Spares = "Launches on invalid offers; tasks that fail in parallel; a success in between.",
+        Remedy = "Back off longer after each failure.",
         Source = "d2iq-archive/marathon#1504",
     };
 
@@ -32,7 +31,7 @@ internal sealed class LaunchNoPause : FrameworkRule
             _chains.Set(done, default);
         }
 
-        // In fast motion a long life of a task looks short.
+        // At a higher speed, a long-lived task looks short-lived in real time.
         if (seen.Status is not { State: TaskState.Failed or TaskState.Error }
             || seen.Task is not { IsEnded: false, LaunchedAt: { } launched, Work: { } work } task
             || (Now - launched) * Math.Max(1, Simulator.Clock.Speed) > Seconds(5))
@@ -63,7 +62,7 @@ internal sealed class LaunchNoPause : FrameworkRule
 
     private readonly record struct Chain(Repeats Failures, TimeSpan? FirstPause, bool HasGrown)
     {
-        /// <summary>The wait for the next offer makes pauses differ a little by itself.</summary>
+        /// <summary>Pauses also vary a little because of the wait for the next offer.</summary>
         public Chain After(TimeSpan pause) => this with
         {
             FirstPause = FirstPause ?? pause,

@@ -8,10 +8,10 @@ internal sealed class LaunchSameId : FrameworkRule
     {
         Id = "LAUNCH-SAME-ID",
         Severity = Severity.Error,
-        Fires = "A launch has the id of a live or unreachable task. It is a warning for the id of "
-            + "a task that has ended; within a second, the same agent drops such a launch.",
-        Spares = "The first repetition of an ACCEPT that got no answer.",
-        Remedy = "Give each launch an id of its own, such as web-1.2.",
+        Fires = "A launch has the id of a live or unreachable task. The id of an ended task is a "
+            + "warning; the same agent drops such a launch within a second of that end.",
+        Spares = "The first retry of an ACCEPT that got no answer.",
+        Remedy = "Give each launch a new task id, such as web-1.2.",
         Source = MasterValidation,
     };
 
@@ -26,8 +26,8 @@ internal sealed class LaunchSameId : FrameworkRule
             return;
         }
 
-        var refused = seen.Invalid?.Where(one => IsAboutId(one.Why, one.Task.TaskId.Value))
-            .Select(one => one.Task.TaskId).ToHashSet();
+        var refused = seen.Invalid?.Where(launch => IsAboutId(launch.Why, launch.Task.TaskId.Value))
+            .Select(launch => launch.Task.TaskId).ToHashSet();
         foreach (var info in seen.Launches)
         {
             var former = Framework.Tasks.Find(info.TaskId);

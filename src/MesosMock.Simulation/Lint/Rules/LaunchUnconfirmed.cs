@@ -8,9 +8,9 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
     {
         Id = "LAUNCH-UNCONFIRMED",
         Severity = Severity.Warning,
-        Fires = "A launch has no update for 5 min, and no RECONCILE or KILL covers it.",
-        Spares = "Any of these came; the framework was away; the cluster is paused or slowed.",
-        Remedy = "Reconcile launches that stay silent, and then launch anew.",
+        Fires = "A launch gets no update for 5 min, and no RECONCILE or KILL covers the task.",
+        Spares = "The framework was disconnected; simulated time is paused or slowed.",
+        Remedy = "Reconcile launches that get no update, and then launch again.",
         Source = Reconciliation,
     };
 

@@ -11,10 +11,9 @@ internal sealed class OfferDeclineLoop : FrameworkRule
     {
         Id = "OFFER-DECLINE-LOOP",
         Severity = Severity.Warning,
-        Fires = "30 DECLINEs for one agent within 60 s, and no launch in that time.",
-        Spares = "refuse_seconds is 2 or more; the framework has launched something; "
-            + "offers that came together count once.",
-        Remedy = "Give a refuse_seconds such as 60 and REVIVE when there is work, or SUPPRESS.",
+        Fires = "A framework declines one agent 30 times within 60 s, and launches nothing.",
+        Spares = "refuse_seconds is 2 or more. Offers that came together count once.",
+        Remedy = "Set refuse_seconds to about 60 and REVIVE when there is work, or SUPPRESS.",
         Source = HighAvailability,
     };
 

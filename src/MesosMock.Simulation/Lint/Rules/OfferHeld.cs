@@ -6,10 +6,10 @@ internal sealed class OfferHeld : FrameworkRule
     {
         Id = "OFFER-HELD",
         Severity = Severity.Hint,
-        Fires = "An offer has no answer for 60 s. It is a warning after 5 min, or while another "
-            + "framework gets nothing of a finite cluster.",
-        Spares = "The offer was rescinded; the stream is blocked; its role is suppressed.",
-        Remedy = "DECLINE what you do not need, with a long refuse_seconds.",
+        Fires = "An offer is unanswered for 60 s. This is a warning after 5 min, or if capacity is "
+            + "finite and another framework still waits for its first offer.",
+        Spares = "The offer was rescinded; the stream is blocked; the offer's role is suppressed.",
+        Remedy = "DECLINE unneeded offers, with a long refuse_seconds.",
         Source = HttpApi,
     };
 

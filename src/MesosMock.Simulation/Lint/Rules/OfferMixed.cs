@@ -26,13 +26,13 @@ internal sealed class OfferMixed : FrameworkRule
         var offers = accept.OfferIds.Select(id => Framework.Offers.Find(id))
             .OfType<SeenOffer>().Where(offer => !offer.IsDisturbed)
             .DistinctBy(offer => offer.Agent).ToArray();
-        if (offers is [var one, var other, ..])
+        if (offers is [var first, var other, ..])
         {
             Report(
                 "",
-                $"one ACCEPT of {Name} has offers of {Short(one.Agent.Value)} and "
+                $"one ACCEPT of {Name} has offers of {Short(first.Agent.Value)} and "
                     + $"{Short(other.Agent.Value)}, so none of its tasks was launched",
-                one.Entry,
+                first.Entry,
                 other.Entry,
                 seen.Entry);
         }

@@ -6,9 +6,9 @@ internal sealed class OfferOldMaster : FrameworkRule
     {
         Id = "OFFER-OLD-MASTER",
         Severity = Severity.Error,
-        Fires = "ACCEPT uses an offer from before the newest SUBSCRIBED, 2 s after that event.",
-        Spares = "The call was in flight; DECLINE.",
-        Remedy = "Drop all offers at SUBSCRIBED.",
+        Fires = "More than 2 s after a new SUBSCRIBED, an ACCEPT uses an older offer.",
+        Spares = "The call was in flight; a DECLINE.",
+        Remedy = "Drop all offers when SUBSCRIBED arrives.",
         Source = Reconciliation,
     };
 

@@ -6,10 +6,10 @@ internal sealed class OfferRescinded : FrameworkRule
     {
         Id = "OFFER-RESCINDED",
         Severity = Severity.Error,
-        Fires = "ACCEPT uses an offer whose RESCIND was sent more than 2 s before.",
-        Spares = "No RESCIND was sent; the call was in flight, or repeats one that a fault "
-            + "refused; DECLINE.",
-        Remedy = "Forget an offer at RESCIND.",
+        Fires = "An ACCEPT uses an offer more than 2 s after its RESCIND was sent.",
+        Spares = "No RESCIND was sent; the call was in flight, or retries one that a fault "
+            + "refused; a DECLINE.",
+        Remedy = "Forget an offer when its RESCIND arrives.",
         Source = HttpApi,
     };
 

@@ -10,9 +10,9 @@ internal sealed class OfferReviveStorm : FrameworkRule
     {
         Id = "OFFER-REVIVE-STORM",
         Severity = Severity.Warning,
-        Fires = "30 REVIVEs within 60 s, and no launch among them.",
+        Fires = "A framework sends 30 REVIVEs within 60 s, and launches nothing.",
         Spares = "REVIVEs that are followed by a launch.",
-        Remedy = "REVIVE once when work arrives, and then with growing pauses.",
+        Remedy = "REVIVE once when work arrives, and then with backoff.",
         Source = HttpApi,
     };
 

@@ -6,9 +6,9 @@ internal sealed class OfferTwice : FrameworkRule
     {
         Id = "OFFER-TWICE",
         Severity = Severity.Error,
-        Fires = "An offer is in a second ACCEPT, or in an ACCEPT after its DECLINE.",
+        Fires = "An ACCEPT uses an offer that was already accepted or declined.",
         Spares = "The first call was refused, or got no answer.",
-        Remedy = "Take an offer out of your books when the call goes out.",
+        Remedy = "Remove the offer from your list when you send the call.",
         Source = MasterValidation,
     };
 

@@ -8,9 +8,9 @@ internal sealed class OpAckMissing : AcknowledgementRule
     {
         Id = "OP-ACK-MISSING",
         Severity = Severity.Warning,
-        Fires = "The status of an operation has a uuid, and no acknowledgement for 10 s. It is an "
-            + "error after 30 s.",
-        Spares = "It has no uuid; the stream is blocked.",
+        Fires = "An operation status with a uuid is not acknowledged for 10 s. This is an error "
+            + "after 30 s.",
+        Spares = "The status has no uuid; the stream is blocked.",
         Remedy = "Answer each such status with ACKNOWLEDGE_OPERATION_STATUS.",
         Source = HttpApi,
     };

@@ -6,9 +6,9 @@ internal sealed class ReconMissing : FrameworkRule
     {
         Id = "RECON-MISSING",
         Severity = Severity.Warning,
-        Fires = "A framework returns with its id, has live tasks, and sends no RECONCILE in 2 "
-            + "min. It is an error if a task has ended and it was never told.",
-        Spares = "Its first subscription; it has no tasks.",
+        Fires = "A framework with live tasks subscribes again, and sends no RECONCILE for 2 min. "
+            + "This is an error if it has missed the end of a task.",
+        Spares = "The first subscription; a framework without tasks.",
         Remedy = "Send RECONCILE after each SUBSCRIBED.",
         Source = Reconciliation,
     };
@@ -49,8 +49,8 @@ internal sealed class ReconMissing : FrameworkRule
                 Severity = Severity.Error,
             });
         }
-        else if (Framework.Tasks.All.Any(one => one.LaunchedAt < stream.Attempt.At
-            && one is { IsLive: true, IsDisturbed: false }
+        else if (Framework.Tasks.All.Any(task => task.LaunchedAt < stream.Attempt.At
+            && task is { IsLive: true, IsDisturbed: false }
                 and not { State: null, IsLaunchIntercepted: true }))
         {
             Report("", message, stream.SubscribedEntry);

@@ -6,9 +6,9 @@ internal sealed class ReconNever : FrameworkRule
     {
         Id = "RECON-NEVER",
         Severity = Severity.Hint,
-        Fires = "A framework is connected for 15 min without a RECONCILE, and the update of a "
-            + "task's end was lost meanwhile.",
-        Spares = "Nothing was lost.",
+        Fires = "A connected framework sends no RECONCILE for 15 min, and a terminal update was "
+            + "lost meanwhile.",
+        Spares = "No terminal update was lost.",
         Remedy = "Reconcile at least every 15 min.",
         Source = Reconciliation,
     };

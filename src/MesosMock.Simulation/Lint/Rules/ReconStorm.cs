@@ -9,10 +9,10 @@ internal sealed class ReconStorm : FrameworkRule
     {
         Id = "RECON-STORM",
         Severity = Severity.Warning,
-        Fires = "The same task, or all tasks, are reconciled 10 times within 60 s although each "
-            + "call was answered.",
-        Spares = "One call for each of many tasks; calls without an answer; growing pauses.",
-        Remedy = "Once a task is answered, wait for minutes before you ask again.",
+        Fires = "One task, or all tasks, are reconciled 10 times within 60 s, although each call "
+            + "was answered.",
+        Spares = "One call for each of many tasks; unanswered calls; growing pauses.",
+        Remedy = "After an answer, wait some minutes before you reconcile that task again.",
         Source = Reconciliation,
     };
 

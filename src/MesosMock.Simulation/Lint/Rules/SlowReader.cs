@@ -6,11 +6,11 @@ internal sealed class SlowReader : FrameworkRule
     {
         Id = "SLOW-READER",
         Severity = Severity.Warning,
-        Fires = "The socket of a healthy stream has taken no more bytes for 10 s, while the "
-            + "framework makes calls.",
-        Spares = "A fault is on the stream; the process is stopped, as in a debugger, and makes "
-            + "no call either.",
-        Remedy = "Read the stream in one place, and work in another.",
+        Fires = "A framework does not read its healthy stream for 10 s, so that the socket is "
+            + "full, but still makes calls.",
+        Spares = "A fault affects the stream; the process is stopped, as in a debugger, and makes "
+            + "no calls.",
+        Remedy = "Read the stream in one thread or task, and handle the events in another.",
         Source = "HubSpot/Singularity#1622",
     };
 

@@ -8,10 +8,10 @@ internal sealed class SubDeadId : AttemptRule
     {
         Id = "SUB-DEAD-ID",
         Severity = Severity.Error,
-        Fires = "The third SUBSCRIBE with an id after ERROR \"Framework has been removed\" for "
-            + "it.",
+        Fires = "A framework id is sent in three more SUBSCRIBEs after ERROR \"Framework has been "
+            + "removed\".",
         Spares = "Fewer attempts, or another id.",
-        Remedy = "Stop, or subscribe without an id and begin anew.",
+        Remedy = "Stop, or subscribe without an id as a new framework.",
         Source = "src/master/master.cpp, Master::subscribe",
     };
 

@@ -8,9 +8,9 @@ internal sealed class SubFight : FrameworkRule
         Severity = Severity.Error,
         Fires = "A framework takes its id back twice within 60 s after ERROR \"Framework failed "
             + "over\".",
-        Spares = "Once; it replaces a stream of its own that a fault has disturbed; a scheduler "
+        Spares = "It does so once; it replaces its own stream that a fault disturbed; a scheduler "
             + "with another hostname or webui_url takes over.",
-        Remedy = "A scheduler that is told \"Framework failed over\" must step down.",
+        Remedy = "Step down after ERROR \"Framework failed over\".",
         Source = "src/master/master.cpp, Master::failoverFramework",
     };
 
@@ -20,7 +20,7 @@ internal sealed class SubFight : FrameworkRule
 
     public override void OnSubscribed(SeenStream stream)
     {
-        // The stream that was told is the last one after a twin, and else the one before the last.
+        // The ERROR went to the last stream after framework.duel, else to the one before the last.
         var told =
             Framework.Streams.SkipLast(stream.TakesOverInternalStream ? 1 : 2).LastOrDefault();
         if (!stream.TakesOver

@@ -10,7 +10,7 @@ internal sealed class SubHotLoop : AttemptRule
         Severity = Severity.Warning,
         Fires = "10 SUBSCRIBEs fail in a row, less than 1 s apart.",
         Spares = "A subscription succeeded in between; the pauses have grown to 1 s.",
-        Remedy = "Double the pause after each failure, up to 15 s, and vary it at random.",
+        Remedy = "Double the pause after each failure, up to 15 s, and add jitter.",
         Source = HttpApi,
     };
 

@@ -6,10 +6,10 @@ internal sealed class SubNewId : AttemptRule
     {
         Id = "SUB-NEW-ID",
         Severity = Severity.Error,
-        Fires = "SUBSCRIBE has no id, while a disconnected framework of the same name, user and "
-            + "principal still has live tasks.",
-        Spares = "Two of that name were ever connected together; the old one was removed, was "
-            + "told ERROR, or has no task.",
+        Fires = "A SUBSCRIBE has no id, while a disconnected framework with the same name, user "
+            + "and principal has live tasks.",
+        Spares = "Two frameworks of that name were once connected together; the old one was "
+            + "removed, got ERROR, or has no task.",
         Remedy = "Store the id of SUBSCRIBED, and send it as framework_id and framework_info.id.",
         Source = HighAvailability,
     };
@@ -23,7 +23,7 @@ internal sealed class SubNewId : AttemptRule
             return;
         }
 
-        foreach (var old in Caller.Frameworks.Where(one => IsLeftAlone(one, attempt)))
+        foreach (var old in Caller.Frameworks.Where(framework => IsOrphaned(framework, attempt)))
         {
             var last = old.Streams[^1];
             Report(new(
@@ -36,7 +36,7 @@ internal sealed class SubNewId : AttemptRule
         }
     }
 
-    private static bool IsLeftAlone(WatchedFramework old, Attempt attempt) =>
+    private static bool IsOrphaned(WatchedFramework old, Attempt attempt) =>
         old is { Stream: null, Streams: [.., { Error: null }] }
         && old.Record is { IsConnected: false, UnregisteredAt: null, TaskCounts.Living: > 0 }
         && old.Record.Info.User == attempt.Info.User

@@ -8,8 +8,8 @@ internal sealed class SubNoCheckpoint : FrameworkRule
     {
         Id = "SUB-NO-CHECKPOINT",
         Severity = Severity.Hint,
-        Fires = "checkpoint is false, and the restart of an agent has cost tasks.",
-        Spares = "Nothing was lost; the agent did not come back.",
+        Fires = "Tasks were lost in an agent restart because checkpoint is false.",
+        Spares = "No task was lost; the agent did not come back.",
         Remedy = "Set checkpoint in the FrameworkInfo.",
         Source = "docs/agent-recovery.md",
     };
@@ -35,7 +35,7 @@ internal sealed class SubNoCheckpoint : FrameworkRule
     {
         foreach (var (agent, (tasks, entry)) in _lost)
         {
-            // An agent that the master has given up would have cost its tasks in any case.
+            // An agent that the master has given up loses its tasks even with checkpoint.
             if (agent.Status == AgentStatus.Disconnected || !_lost.Remove(agent))
             {
                 continue;

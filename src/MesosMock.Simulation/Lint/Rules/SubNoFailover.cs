@@ -6,10 +6,10 @@ internal sealed class SubNoFailover : AttemptRule
     {
         Id = "SUB-NO-FAILOVER",
         Severity = Severity.Warning,
-        Fires = "A stream ends without TEARDOWN, its running tasks are killed because "
-            + "failover_timeout is 0, and the same name subscribes again within 60 s.",
-        Spares = "Nobody comes back; no task ran; the stream ended with ERROR.",
-        Remedy = "Set failover_timeout to the time that you need to come back, such as a week.",
+        Fires = "A stream ends without TEARDOWN, running tasks are killed because failover_timeout "
+            + "is 0, and a framework of that name subscribes within 60 s.",
+        Spares = "The framework does not return; no task was running; the stream ended with ERROR.",
+        Remedy = "Set failover_timeout to your longest expected outage, such as a week.",
         Source = HighAvailability,
     };
 
@@ -19,7 +19,7 @@ internal sealed class SubNoFailover : AttemptRule
 
     public override void OnAttempt(Attempt attempt)
     {
-        var old = Caller.Frameworks.LastOrDefault(one => one != attempt.Framework);
+        var old = Caller.Frameworks.LastOrDefault(other => other != attempt.Framework);
         if (Caller.IsShared
             || old is not { Record: { UnregisteredAt: not null, Info.FailoverTimeout: not > 0 } }
             || old.Streams[^1] is not { RunningAtEnd: > 0, Error: null } last

@@ -8,8 +8,7 @@ internal sealed class SubNotPartitionAware : FrameworkRule
     {
         Id = "SUB-NOT-PARTITION-AWARE",
         Severity = Severity.Hint,
-        Fires = "A task was reported TASK_LOST because its agent was unreachable, and it runs "
-            + "again.",
+        Fires = "A task runs again after it was TASK_LOST on an unreachable agent.",
         Spares = "The framework has the capability; the task did not come back.",
         Remedy = "Add the capability PARTITION_AWARE to learn whether a task may come back.",
         Source = HighAvailability,

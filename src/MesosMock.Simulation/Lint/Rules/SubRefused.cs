@@ -6,9 +6,9 @@ internal sealed class SubRefused : AttemptRule
     {
         Id = "SUB-REFUSED",
         Severity = Severity.Error,
-        Fires = "The master answers SUBSCRIBE with ERROR because of its content, such as roles or "
-            + "principal.",
-        Spares = "An ERROR that an action or a fault sends; an id that was removed.",
+        Fires = "The master answers SUBSCRIBE with ERROR because of its content, such as the "
+            + "roles.",
+        Spares = "An ERROR from an action or a fault; a removed framework id.",
         Remedy = "Correct the FrameworkInfo as the message says.",
         Source = MasterValidation,
     };
@@ -34,7 +34,7 @@ internal sealed class SubRefused : AttemptRule
         var message = $"the master refused {Name}: \"{error}\"";
         Report(new("", message, attempt.Entry, attempt.AnswerEntry)
         {
-            Remedy = Array.Find(Remedies, one => error.Contains(one.Words)).Remedy,
+            Remedy = Array.Find(Remedies, hint => error.Contains(hint.Words)).Remedy,
         });
     }
 }

@@ -8,10 +8,10 @@ internal sealed class TaskTwoCopies : FrameworkRule
     {
         Id = "TASK-TWO-COPIES",
         Severity = Severity.Error,
-        Fires = "A task was told unreachable or lost, was replaced, and is told running again, "
-            + "and both copies have run for 60 s.",
-        Spares = "Tasks that only share a name; one of the two is being killed.",
-        Remedy = "Decide for one copy, and KILL the other.",
+        Fires = "An unreachable or lost task was replaced, is reported running again, and both "
+            + "copies have run for 60 s.",
+        Spares = "Tasks that only share a name; one copy is being killed.",
+        Remedy = "Keep one copy, and KILL the other.",
         Source = HighAvailability,
     };
 
