@@ -7,8 +7,8 @@ internal sealed class AddFault : ClusterAction
     public override ActionInfo Info { get; } = new(
         "fault add",
         "add a fault…",
-        "Adds a rule for a fault of the catalogue, armed unless told otherwise; what is not "
-            + "listed here is a parameter of the fault itself, as is what begins with parameters.")
+        "Adds a fault rule, armed by default. Other keys go to the fault. Write parameters.NAME if "
+        + "a name is also an option of the rule.")
     {
         Parameters =
         [

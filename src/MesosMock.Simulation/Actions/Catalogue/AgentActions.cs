@@ -18,8 +18,8 @@ internal sealed class AgentAction(ActionInfo info)
         new(new(
             "agents kill",
             "kill for good",
-            "The agent's process dies: its socket breaks at once, the master gives it up after the "
-                + "detection time, and it never returns by itself.")
+            "Kills the agent's process. Its socket breaks at once, the master marks it unreachable "
+            + "after the detection time, and it never returns by itself.")
         {
             Parameters = [AgentParameters.Detect],
             Danger = Danger.Final,
@@ -32,7 +32,7 @@ internal sealed class AgentAction(ActionInfo info)
                 : RefuseAbsent(agent),
             Forecast = (agents, context) => agents.All(agent => agent.IsRegistered)
                 ? $"kills {Names(agents)} for good: " + AgentForecast.OfBreak(
-                    agents, AgentForecast.GivenUp, AgentForecast.WhenGivenUp(context))
+                    agents, AgentForecast.UnreachableState, AgentForecast.WhenUnreachable(context))
                 : null,
             Describe = (agents, _) => $"killed; {Affected(agents)}",
             Act = (agent, context) =>
@@ -42,13 +42,13 @@ internal sealed class AgentAction(ActionInfo info)
         new(new(
             "agents partition",
             "partition, return after…",
-            "Packets vanish: nothing happens until the master misses its pings and gives the agent "
-                + "up; later the agent returns with its tasks.")
+            "Drops the agent's packets. The master marks it unreachable when it misses its pings. "
+            + "Later the agent returns with its tasks.")
         {
             Parameters =
             [
                 AgentParameters.Detect,
-                new(ReturnAfter, ParameterType.DurationOrNever, "until the network is well again")
+                new(ReturnAfter, ParameterType.DurationOrNever, "time until the partition ends")
                 {
                     Default = "60s",
                 },
@@ -57,7 +57,7 @@ internal sealed class AgentAction(ActionInfo info)
             Key = 'p',
         })
         {
-            Refuse = (agent, _) => agent.IsReachable ? null : $"{TellState(agent)} already",
+            Refuse = (agent, _) => agent.IsReachable ? null : $"{DescribeState(agent)} already",
             Forecast = ForecastPartition,
             Describe = (agents, context) =>
             {
@@ -75,15 +75,15 @@ internal sealed class AgentAction(ActionInfo info)
         new(new(
             "agents restart",
             "restart (tasks live)",
-            "The agent's process restarts: its socket breaks, and it is back before the master "
-                + "gives it up. Frameworks without checkpointing lose their tasks at once.")
+            "Restarts the agent's process. Frameworks without checkpointing lose their tasks at "
+            + "once.")
         {
             Parameters = [AgentParameters.Down],
             Undo = UndoKind.Healing,
             Key = 'r',
         })
         {
-            Refuse = (agent, _) => agent.IsReachable ? null : TellState(agent),
+            Refuse = (agent, _) => agent.IsReachable ? null : DescribeState(agent),
             Forecast = (agents, context) =>
                 AgentParameters.DownOf(context) < context.Simulator.Options.AgentReregisterTimeout
                     ? $"restarts {Names(agents)}: {AgentForecast.OfRestart(agents)}"
@@ -97,8 +97,8 @@ internal sealed class AgentAction(ActionInfo info)
         new(new(
             "agents new-id",
             "return with a new id",
-            "The agent's process ends and comes back on the same host under a new id, with its "
-                + "reservations and volumes; its former self is removed and its tasks are lost.")
+            "Restarts the agent with a new id, but the same host, reservations and volumes. The "
+            + "old agent is removed, and its tasks are lost.")
         {
             Parameters = [AgentParameters.Down],
             Danger = Danger.Final,
@@ -111,7 +111,7 @@ internal sealed class AgentAction(ActionInfo info)
                 && down < context.Simulator.Options.AgentReregisterTimeout
                 && agents.All(agent => agent.IsRegistered)
                     ? $"brings {Names(agents)} back under a new id: " + AgentForecast.OfBreak(
-                        agents, static _ => TaskState.Lost, TaskFates.After(down))
+                        agents, static _ => TaskState.Lost, TaskForecast.After(down))
                     : null,
             Describe = (agents, context) => "gone, back under a new id in "
                 + $"{context.Arguments.Words(AgentParameters.Down.Name)}; {Affected(agents)}",
@@ -121,15 +121,14 @@ internal sealed class AgentAction(ActionInfo info)
         new(new(
             "agents gone",
             "gone by operator",
-            "As an operator's MARK_AGENT_GONE: the agent's tasks are gone and its id never "
-                + "returns.")
+            "Acts like MARK_AGENT_GONE: the agent's tasks are gone, and its id never returns.")
         {
             Danger = Danger.Final,
             Key = 'g',
             WhyNoUndo = "its id never returns",
         })
         {
-            Refuse = (agent, _) => agent.IsPresent ? null : $"{TellState(agent)} already",
+            Refuse = (agent, _) => agent.IsPresent ? null : $"{DescribeState(agent)} already",
             Forecast = (agents, _) => agents.All(agent => agent.IsRegistered)
                 ? $"marks {Names(agents)} gone: " + AgentForecast.OfLoss(
                     agents, task => task.Framework.StateFor(TaskState.GoneByOperator), "at once")
@@ -140,14 +139,14 @@ internal sealed class AgentAction(ActionInfo info)
         new(new(
             "agents drain",
             "drain…",
-            "As an operator's DRAIN_AGENT: offers are taken back and the agent's tasks are killed.")
+            "Acts like DRAIN_AGENT: rescinds the agent's offers and kills its tasks.")
         {
             Parameters =
             [
                 new(
                     Grace,
                     ParameterType.Duration,
-                    "upper limit of the kill grace; as in Mesos, command tasks ignore it"),
+                    "upper limit of the grace period; as in Mesos, command tasks ignore it"),
                 new(MarkGone, ParameterType.Flag, "mark the agent gone once it is drained"),
             ],
             Undo = UndoKind.Healing,
@@ -160,7 +159,7 @@ internal sealed class AgentAction(ActionInfo info)
                     : $"agent {NameOf(agent)} is part of a maintenance schedule"),
             Forecast = (agents, _) => agents.All(agent => agent.IsReachable)
                 ? $"drains {Names(agents)}: {Offers(agents)} taken back, "
-                    + $"{Counts.Of(TaskFates.Living(agents).Count(), "task")} killed"
+                    + $"{Counts.Of(TaskForecast.Living(agents).Count(), "task")} killed"
                 : null,
             Describe = (agents, _) => $"draining; {Affected(agents)}",
             Act = (agent, context) => context.Simulator.Agents.BeginDrain(
@@ -172,7 +171,8 @@ internal sealed class AgentAction(ActionInfo info)
         new(new(
             "agents deactivate",
             "deactivate",
-            "As an operator's DEACTIVATE_AGENT: the agent is offered to nobody; its tasks run on.")
+            "Acts like DEACTIVATE_AGENT: the agent is no longer offered, but its tasks keep "
+            + "running.")
         {
             Undo = UndoKind.Healing,
             Key = 'i',
@@ -191,7 +191,7 @@ internal sealed class AgentAction(ActionInfo info)
         new(new(
             "agents reactivate",
             "reactivate",
-            "As an operator's REACTIVATE_AGENT: a deactivated or drained agent is offered again.")
+            "Acts like REACTIVATE_AGENT: a deactivated or drained agent is offered again.")
         {
             Danger = Danger.None,
             Undo = UndoKind.Healing,
@@ -211,15 +211,15 @@ internal sealed class AgentAction(ActionInfo info)
         new(new(
             "agents remove",
             "remove",
-            "The agent shuts down in good order and unregisters: its tasks are lost, even to "
-                + "frameworks that know partitions.")
+            "Shuts the agent down, and it unregisters. Its tasks are TASK_LOST, even with "
+            + "PARTITION_AWARE.")
         {
             Danger = Danger.Final,
             Key = 'x',
             WhyNoUndo = "its id never returns",
         })
         {
-            Refuse = (agent, _) => agent.IsReachable ? null : TellState(agent),
+            Refuse = (agent, _) => agent.IsReachable ? null : DescribeState(agent),
             Forecast = (agents, _) => $"removes {Names(agents)}: "
                 + AgentForecast.OfLoss(agents, static _ => TaskState.Lost, "at once"),
             Describe = (agents, _) => $"removed; {Affected(agents)}",
@@ -227,12 +227,12 @@ internal sealed class AgentAction(ActionInfo info)
         },
     ];
 
-    /// <summary>What resource estimators and QoS controllers do.</summary>
+    /// <summary>Stands in for an agent's resource estimator and QoS controller.</summary>
     public static readonly AgentAction Oversubscribe = new(new(
         "agents oversubscribe",
         "revocable resources…",
-        "The agent has other revocable resources from now on: offers that hold such are rescinded, "
-            + "and tasks that no longer fit in are preempted, the newest first.")
+        "Sets the agent's revocable resources. Offers with revocable resources are rescinded. "
+        + "Tasks that no longer fit are preempted, the newest first.")
     {
         Parameters =
         [
@@ -250,12 +250,12 @@ internal sealed class AgentAction(ActionInfo info)
         WhyNoUndo = "tasks that were preempted do not come back",
     })
     {
-        Refuse = (agent, _) => agent.IsReachable ? null : TellState(agent),
+        Refuse = (agent, _) => agent.IsReachable ? null : DescribeState(agent),
         Forecast = (agents, context) =>
         {
             var resources = ResourceSetText.Parse(RevocableOf(context)).Resources.ToRevocable();
             var tasks = agents.Sum(
-                agent => Oversubscription.FindSurplus(agent, resources).Sum(one => one.Count()));
+                agent => Oversubscription.FindSurplus(agent, resources).Sum(Enumerable.Count));
             return $"gives {Names(agents)} other revocable resources: "
                 + $"{Counts.Of(tasks, "task")} preempted";
         },
@@ -267,15 +267,15 @@ internal sealed class AgentAction(ActionInfo info)
     public static readonly AgentAction Heal = new(new(
         "agents heal",
         "heal",
-        "Whatever keeps the agent away ends, and it is back under its id with its tasks; faults "
-            + "are healed that concern no other agent.")
+        "Brings the agent back with its id and tasks, and heals the faults that affect no other "
+        + "agent.")
     {
         Danger = Danger.None,
         Key = 'h',
     })
     {
-        Refuse = (agent, context) => !agent.IsPresent ? $"{TellState(agent)} for good"
-            : agent.IsReachable && !FaultsOf(context).Trouble(FaultSubject.Of(agent))
+        Refuse = (agent, context) => !agent.IsPresent ? $"{DescribeState(agent)} for good"
+            : agent.IsReachable && !FaultsOf(context).Affects(FaultSubject.Of(agent))
                 ? $"agent {NameOf(agent)} is well already"
             : null,
         ActOnAll = (agents, context) =>
@@ -296,8 +296,7 @@ internal sealed class AgentAction(ActionInfo info)
         new(new(
             "offers withhold",
             "withhold agent",
-            "The agent's resources are offered to nobody from now on; outstanding offers stay. An "
-                + "offer stands for its agent.")
+            "Stops offering the agent; outstanding offers stay. An offer selects its agent.")
         {
             TargetsToo = TargetKind.Offer,
             Undo = UndoKind.Exact,
@@ -316,7 +315,7 @@ internal sealed class AgentAction(ActionInfo info)
         new(new(
             "offers release",
             "release agent",
-            "A withheld agent is offered again. An offer stands for its agent.")
+            "Offers a withheld agent again. An offer selects its agent.")
         {
             TargetsToo = TargetKind.Offer,
             Danger = Danger.None,
@@ -341,7 +340,7 @@ internal sealed class AgentAction(ActionInfo info)
     }
 
     protected override bool CanForecast(IReadOnlyList<Agent> targets) =>
-        targets.Sum(agent => (long)agent.Tasks.Count) <= TaskFates.TasksMax;
+        targets.Sum(agent => (long)agent.Tasks.Count) <= TaskForecast.TasksMax;
 
     private static string? ForecastPartition(IReadOnlyList<Agent> agents, ActionContext context)
     {
@@ -358,9 +357,9 @@ internal sealed class AgentAction(ActionInfo info)
         }
 
         var losses = AgentForecast.OfLoss(
-            agents, AgentForecast.GivenUp, AgentForecast.WhenGivenUp(context));
+            agents, AgentForecast.UnreachableState, AgentForecast.WhenUnreachable(context));
         return $"cuts {Names(agents)} off: {losses}"
-            + (back is { } span ? $"; back {TaskFates.After(span)}" : "");
+            + (back is { } span ? $"; back {TaskForecast.After(span)}" : "");
     }
 
     private static string RevocableOf(ActionContext context) =>
@@ -371,10 +370,11 @@ internal sealed class AgentAction(ActionInfo info)
     public static string Names(IReadOnlyList<Agent> agents) =>
         Counts.Names(agents, NameOf, "agent");
 
-    private static string? RefuseAbsent(Agent agent) => agent.IsPresent ? null : TellState(agent);
+    private static string? RefuseAbsent(Agent agent) =>
+        agent.IsPresent ? null : DescribeState(agent);
 
     /// <summary>For example <c>agent S2 is unreachable</c>.</summary>
-    public static string TellState(Agent agent) =>
+    public static string DescribeState(Agent agent) =>
         $"agent {NameOf(agent)} is {SelectorMatcher.StatesOf(agent).First()}";
 
     /// <summary>For example <c>2 offers</c>.</summary>
@@ -394,13 +394,13 @@ internal static class AgentParameters
 {
     /// <summary>Without it the configuration decides.</summary>
     public static ActionParameter Detect { get; } =
-        new("detect", ParameterType.Duration, "until the master gives the agent up")
+        new("detect", ParameterType.Duration, "time until the master marks it unreachable")
         {
             Range = "delay_agent_detected without it",
         };
 
     public static ActionParameter Down { get; } =
-        new("down", ParameterType.Duration, "until the agent is back") { Default = "5s" };
+        new("down", ParameterType.Duration, "time until the agent is back") { Default = "5s" };
 
     public static TimeSpan DownOf(ActionContext context) => context.Arguments.Duration(Down.Name);
 
@@ -408,7 +408,7 @@ internal static class AgentParameters
         context.Arguments.OptionalDuration(Detect.Name)
         ?? Sample(context, context.Simulator.AgentRatios.DelayAgentDetected, "agent_detected");
 
-    /// <summary>The same without a random draw; null if one would decide.</summary>
+    /// <summary>The detection time, or null if it is random.</summary>
     public static TimeSpan? DetectionIfCertain(ActionContext context) =>
         context.Arguments.OptionalDuration(Detect.Name)
         ?? (context.Simulator.AgentRatios.DelayAgentDetected is { IsConstant: true } always
@@ -423,7 +423,7 @@ internal static class AgentParameters
 /// <summary>Describes what will happen to the tasks of failing agents.</summary>
 internal static class AgentForecast
 {
-    private const string Nobody = "no task runs there";
+    private const string NoTasks = "no task runs there";
 
     /// <summary>
     /// Sockets break: frameworks without checkpoints lose their tasks at once, the others later,
@@ -435,35 +435,35 @@ internal static class AgentForecast
     public static string OfBreak(
         IReadOnlyList<Agent> agents, Func<ClusterTask, TaskState> late, string when)
     {
-        var tasks = TaskFates.Living(agents).ToLookup(LosesAtOnce);
+        var tasks = TaskForecast.Living(agents).ToLookup(LosesAtOnce);
         return Join(
-            TaskFates.Of(tasks[true], static _ => TaskState.Lost, "at once"),
-            TaskFates.Of(tasks[false], late, when));
+            TaskForecast.Of(tasks[true], static _ => TaskState.Lost, "at once"),
+            TaskForecast.Of(tasks[false], late, when));
     }
 
     /// <summary>Processes restart: tasks run on, except those without checkpoints.</summary>
     public static string OfRestart(IReadOnlyList<Agent> agents)
     {
-        var tasks = TaskFates.Living(agents).ToLookup(LosesAtOnce);
+        var tasks = TaskForecast.Living(agents).ToLookup(LosesAtOnce);
         var others = tasks[false].Count();
         return Join(
-            TaskFates.Of(tasks[true], static _ => TaskState.Lost, "at once"),
+            TaskForecast.Of(tasks[true], static _ => TaskState.Lost, "at once"),
             others > 0 ? $"{Counts.Of(others, "task")} {(others == 1 ? "runs" : "run")} on" : null);
     }
 
     /// <summary>All tasks are lost at one time.</summary>
     public static string OfLoss(
         IReadOnlyList<Agent> agents, Func<ClusterTask, TaskState> fate, string when) =>
-        Join(TaskFates.Of(TaskFates.Living(agents), fate, when));
+        Join(TaskForecast.Of(TaskForecast.Living(agents), fate, when));
 
     /// <summary>The state of a task when its agent becomes unreachable.</summary>
-    public static TaskState GivenUp(ClusterTask task) =>
+    public static TaskState UnreachableState(ClusterTask task) =>
         task.Framework.StateFor(TaskState.Unreachable);
 
     /// <summary>When the master marks an agent unreachable, if that is certain.</summary>
-    public static string WhenGivenUp(ActionContext context) =>
+    public static string WhenUnreachable(ActionContext context) =>
         AgentParameters.DetectionIfCertain(context) is { } span
-            ? TaskFates.After(span)
+            ? TaskForecast.After(span)
             : "when the master gives it up";
 
     /// <summary>Whether its framework has no checkpoints, and the socket will break.</summary>
@@ -473,7 +473,7 @@ internal static class AgentForecast
     private static string Join(params string?[] fates) =>
         string.Join("; ", fates.Where(fate => fate is not null)) is { Length: > 0 } text
             ? text
-            : Nobody;
+            : NoTasks;
 }
 
 internal sealed class AddAgents : ClusterAction
@@ -483,11 +483,11 @@ internal sealed class AddAgents : ClusterAction
     public override ActionInfo Info { get; } = new(
         "agents add",
         "add…",
-        "More agents register; they are like the first group of the configuration.")
+        "Adds agents like those of the first group in the configuration.")
     {
         Parameters =
         [
-            new(Number, ParameterType.Integer, "how many")
+            new(Number, ParameterType.Integer, "number of agents")
             {
                 Default = "1",
                 Range = "1..10000",

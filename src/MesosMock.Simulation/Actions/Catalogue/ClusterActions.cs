@@ -20,18 +20,18 @@ internal static class ClusterActions
     public static readonly PlainAction FailOverMaster = new(new(
         "master failover",
         "failover",
-        "The master fails, and another one leads after a gap: streams break off, offers are void, "
-            + "and agents register again one by one.")
+        "Fails the master over: streams break, offers become invalid, and agents reregister with "
+        + "the new master one by one.")
     {
         Parameters =
         [
-            new(Gap, ParameterType.Duration, "until the next master answers") { Default = "5s" },
+            new(Gap, ParameterType.Duration, "time until a master answers") { Default = "5s" },
             new(AgentsBack, ParameterType.Distribution, "time from then until each agent is back")
             {
                 Default = "uniform(0s,2s)",
             },
             new(To, ParameterType.Integer, "with several masters: the number of the next leader"),
-            new(Down, ParameterType.Duration, "with several masters: until the old leader is back")
+            new(Down, ParameterType.Duration, "with several masters: the old leader's downtime")
             {
                 Default = "10s",
             },
@@ -48,8 +48,8 @@ internal static class ClusterActions
         new(new(
             "record start",
             "start a record",
-            "Writes the journal from now on to a new file in the directory in which the program "
-                + "runs. A replay needs the whole run: --record.")
+            "Writes the journal from now on to a new file in the mock's working directory. Only a "
+            + "file of --record can be replayed.")
         {
             Parameters =
             [
@@ -64,7 +64,7 @@ internal static class ClusterActions
         new(new(
             "record stop",
             "stop the record",
-            "Ends what record start began; the file is whole then.")
+            "Stops writing the journal, and completes the file.")
         {
             Danger = Danger.None,
         })
@@ -72,7 +72,7 @@ internal static class ClusterActions
             Act = context =>
                 context.Simulator.RecordJournal(null) ?? ActionOutcome.Done("the record is over"),
         },
-        new(new("time pause", "pause", "Simulated time stands still; heartbeats and answers go on.")
+        new(new("time pause", "pause", "Pauses simulated time, but not heartbeats or calls.")
         {
             Undo = UndoKind.Exact,
             Key = 'p',
@@ -85,7 +85,7 @@ internal static class ClusterActions
                 return ActionOutcome.Done("time is paused") with { UndoAction = "time resume" };
             },
         },
-        new(new("time resume", "resume", "Simulated time goes on at the speed it had.")
+        new(new("time resume", "resume", "Resumes simulated time at its previous speed.")
         {
             Danger = Danger.None,
             Undo = UndoKind.Exact,
@@ -102,9 +102,9 @@ internal static class ClusterActions
         new(new(
             "time step",
             "step…",
-            "Simulated time jumps forward; all that is due on the way happens in its order.")
+            "Advances simulated time; all timers that are due fire in order.")
         {
-            Parameters = [ClusterAction.Required(Span, ParameterType.Duration, "how far")],
+            Parameters = [ClusterAction.Required(Span, ParameterType.Duration, "time to skip")],
             Key = '.',
             WhyNoUndo = "time never goes back",
         })
@@ -114,7 +114,7 @@ internal static class ClusterActions
         new(new(
             "time next",
             "next event",
-            "Simulated time jumps to the next thing that is due, such as the next state of a task.")
+            "Advances simulated time to the next timer, such as the next state of a task.")
         {
             Key = 'n',
             WhyNoUndo = "time never goes back",
@@ -131,7 +131,7 @@ internal static class ClusterActions
         new(new(
             "time speed",
             "speed…",
-            "Simulated time runs so many times as fast as real time; heartbeats stay real.")
+            "Sets the speed of simulated time; heartbeats stay in real time.")
         {
             Parameters =
             [
@@ -211,7 +211,7 @@ internal static class ClusterActions
         {
             null => "nothing is due: a framework has to do something first",
 
-            // Tasks that are kept running end in a year, and the way there blocks the cluster.
+            // Long-running tasks end in a year, and simulating that year would block the cluster.
             { TotalDays: > 1 } => "nothing is due within a day; time step goes further",
             _ => null,
         };

@@ -6,7 +6,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
 
     public static readonly FaultAction[] All =
     [
-        new("fault arm", "arm", "The rule fires from now on when its time or opportunity comes.")
+        new("fault arm", "arm", "Arms the rule: it fires at its times or opportunities.")
         {
             Fits = rule => rule.State != FaultState.Armed,
             Act = rule =>
@@ -19,14 +19,14 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
         new(
             "fault fire",
             "fire",
-            "The rule fires now, or at its next opportunity, whatever its chances.")
+            "Fires the rule now, or at its next opportunity, whatever its probability.")
         {
             Act = rule => rule.Fire() is > 0 and var taken
                 ? $"fired on {Counts.Of(taken, "target")}"
                 : "fires at its next opportunity",
             UndoneBy = "fault heal",
         },
-        new("fault disarm", "disarm", "The rule fires no more; what it did goes on.")
+        new("fault disarm", "disarm", "Stops the rule from firing; its effects stay.")
         {
             Fits = rule => rule.State != FaultState.Disarmed,
             Act = rule =>
@@ -39,7 +39,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
         new(
             "fault heal",
             "heal",
-            "What the rule did is undone as far as it can be, and it fires no more.")
+            "Stops the rule, and undoes its effects as far as possible.")
         {
             Act = rule =>
             {
@@ -50,7 +50,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
     ];
 
     public static readonly PlainAction List = new(new(
-        "fault list", "list", "Tells the rules that are not over: healed, or expired.")
+        "fault list", "list", "Lists the rules that are neither healed nor expired.")
     {
         Danger = Danger.None,
         IsQuestion = true,
@@ -104,7 +104,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
         rule = faults.Find(number);
         if (rule is null)
         {
-            var known = faults.Rules.Select(one => $"{one.Number}").ToArray();
+            var known = faults.Rules.Select(other => $"{other.Number}").ToArray();
             return ActionRefusal.Missing(
                 $"there is no fault {number}{NearestName.Suggest($"{number}", known)}",
                 NearestName.FindAll($"{number}", known));
@@ -122,7 +122,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
 /// <param name="kind">Agents or frameworks.</param>
 internal sealed class TargetFaults(Simulator simulator, FaultTargetKind kind)
 {
-    public bool Trouble(FaultSubject subject) => Living.Any(rule => rule.Concerns(subject));
+    public bool Affects(FaultSubject subject) => Living.Any(rule => rule.Concerns(subject));
 
     /// <summary>Heals the rules that affect no other target.</summary>
     /// <returns>A text about the rules that go on, since they affect others, too.</returns>
@@ -131,7 +131,8 @@ internal sealed class TargetFaults(Simulator simulator, FaultTargetKind kind)
         var healed = subjects.ToArray();
         var names = healed.Select(subject => subject.Text).ToHashSet(StringComparer.Ordinal);
         var left = new List<int>();
-        foreach (var rule in Living.Where(rule => healed.Any(one => rule.Concerns(one))).ToArray())
+        foreach (var rule in Living.Where(rule => healed.Any(subject => rule.Concerns(subject)))
+            .ToArray())
         {
             if (FaultTargets.All(kind, simulator)
                 .All(subject => names.Contains(subject.Text) || !rule.Concerns(subject)))
@@ -178,30 +179,28 @@ internal sealed class FaultShortcut(
         [
             .. info.Parameters,
             .. own,
-            new(For, ParameterType.Duration, "until it heals by itself"),
-            new(Max, ParameterType.Integer, "firings after which it is spent")
+            new(For, ParameterType.Duration, "time until the rule heals by itself"),
+            new(Max, ParameterType.Integer, "maximum number of firings")
             {
                 Default = info.Parameters.Count > 0 ? "1" : null,
             },
         ],
         TakesPairs = true,
         Undo = UndoKind.Healing,
-        Help = info.Parameters.Count > 0
-            ? $"{info.Help} Adds a rule for the fault {string.Join(", ", ByNext.Values)}; further "
-                + "pairs are its parameters."
-            : $"{info.Help} Adds a rule for the fault {fault}; further pairs are its parameters.",
+        Help = $"{info.Help} Further keys go to the fault "
+            + (info.Parameters.Count > 0 ? string.Join(" or ", ByNext.Values) : fault) + ".",
     };
 
     public override ActionOutcome Run(ActionContext context)
     {
-        if ((FindLate(context, out var aim) ?? FindNobody(context)) is { } refusal)
+        if ((RefuseLaunched(context, out var aim) ?? RefuseUnknown(context)) is { } refusal)
         {
             return refusal;
         }
 
         var id = IdOf(context);
         var line = $"fault add {id} mode={context.Line.Mode}";
-        foreach (var selector in context.Line.Selectors.Where(one => one.Kind is not null))
+        foreach (var selector in context.Line.Selectors.Where(subject => subject.Kind is not null))
         {
             line += $" target={ActionLexer.Quote(selector.ToString())}";
         }
@@ -212,7 +211,7 @@ internal sealed class FaultShortcut(
             line += $" parameters.{For}={ActionLexer.Quote(time)}";
         }
 
-        foreach (var name in Info.Parameters.Select(one => one.Name).Where(name => name != Next))
+        foreach (var name in Info.Parameters.Select(parameter => parameter.Name).Except([Next]))
         {
             line += context.Arguments.Text(name) is { } value
                 ? $" {name}={ActionLexer.Quote(value)}"
@@ -229,25 +228,25 @@ internal sealed class FaultShortcut(
     }
 
     public override string? WhyNot(ActionContext context) =>
-        (FindLate(context, out _) ?? FindNobody(context))?.Message;
+        (RefuseLaunched(context, out _) ?? RefuseUnknown(context))?.Message;
 
     public static IEnumerable<FaultShortcut> All() =>
     [
         Of("tasks duplicate", "duplicate updates", TargetKind.Task, 'u', "update.duplicate",
-            "Updates of the task are sent more than once."),
+            "Sends the task's updates more than once."),
         Of("tasks stick", "stuck in staging", TargetKind.Task, 's', "task.stuck-staging",
-            "The task stays in staging."),
+            "Keeps the task in TASK_STAGING."),
         new(
             new(
                 "tasks drop",
                 "drop the next…",
-                "The next launch, KILL or update of the tasks is lost on its way.")
+                "Drops the task's next launch, KILL or update.")
             {
                 Targets = TargetKind.Task,
                 Key = 'd',
                 Parameters =
                 [
-                    new(Next, ParameterType.Word, "what is lost")
+                    new(Next, ParameterType.Word, "the message to drop")
                     {
                         Default = "launch",
                         Range = string.Join('|', ByNext.Keys),
@@ -256,38 +255,38 @@ internal sealed class FaultShortcut(
             },
             ByNext["launch"]),
         Of("tasks ignore-kill", "ignore KILL", TargetKind.Task, 'z', "kill.lost",
-            "KILLs that its framework sends for the task are lost on their way."),
+            "Drops the framework's KILL for the task."),
         Of("tasks hold", "hold back", TargetKind.Task, 'o', "update.reorder",
-            "Updates of the task are held back until later ones have passed."),
+            "Holds the task's updates until later updates have overtaken them."),
         Of("tasks crash-loop", "crash loop", TargetKind.Task, 'c', "task.crash-loop",
-            "The task fails soon after it runs."),
+            "Makes the task fail soon after each start."),
         Of("tasks flap-health", "flap health", TargetKind.Task, 'h', "task.health-flap",
-            "The task's health turns over, again and again."),
+            "Makes the task alternate between healthy and unhealthy."),
         Of("agents black-hole", "black hole", TargetKind.Agent, 'b', "agent.black-hole",
-            "Every launch on the agent fails at once."),
+            "Makes every launch on the agent fail at once."),
         Of("frameworks throttle", "throttle", TargetKind.Framework, 't', "conn.slow",
-            "The framework's stream is slow."),
+            "Slows the framework's stream down."),
         Of("frameworks silence", "silence (half-open)", TargetKind.Framework, 's', "conn.silent",
-            "The framework's stream stays open and says nothing more."),
+            "Keeps the framework's stream open, but sends nothing on it."),
         new(
             new(
                 "messages hold",
                 "hold messages…",
-                "Events to the framework and its calls are held on their way.")
+                "Holds the framework's events and calls.")
             {
                 Targets = TargetKind.Framework,
                 Key = 'm',
             },
             "message.held",
-            new("type", ParameterType.Text, "such as UPDATE,KILL; without it all are held"),
-            new("task", ParameterType.Text, "only those about such tasks, as web-*")),
+            new("type", ParameterType.Text, "types to hold, such as UPDATE,KILL; default: all"),
+            new("task", ParameterType.Text, "only messages about these tasks, such as web-*")),
     ];
 
     /// <summary>
     /// Agents and frameworks must exist before the action. A rule for tasks is mostly meant for
     /// later ones.
     /// </summary>
-    private ActionRefusal? FindNobody(ActionContext context) => info.Targets switch
+    private ActionRefusal? RefuseUnknown(ActionContext context) => info.Targets switch
     {
         TargetKind.Agent => context.Find<Agent>(TargetKind.Agent, out _),
         TargetKind.Framework => context.Find<Framework>(TargetKind.Framework, out _),
@@ -298,7 +297,7 @@ internal sealed class FaultShortcut(
     /// A fault that must begin before a task runs is aimed at its replacement task, if the name
     /// shows which that is.
     /// </summary>
-    private ActionRefusal? FindLate(ActionContext context, out string aim)
+    private ActionRefusal? RefuseLaunched(ActionContext context, out string aim)
     {
         aim = "";
         var definition = FaultCatalogue.Find(IdOf(context))!; // every action here has a fault

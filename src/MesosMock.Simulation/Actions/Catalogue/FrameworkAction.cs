@@ -15,7 +15,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         new(new(
             "frameworks disconnect",
             "disconnect (FIN)",
-            "The event stream ends in good order; the failover timeout begins to run.")
+            "Closes the event stream; the failover timeout starts.")
         {
             Key = 'd',
             WhyNoUndo = "the stream is over",
@@ -29,7 +29,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         new(new(
             "frameworks reset",
             "reset (RST)",
-            "The event stream's connection is reset; the failover timeout begins to run.")
+            "Resets the event stream's connection; the failover timeout starts.")
         {
             Key = 'r',
             WhyNoUndo = "the stream is over",
@@ -44,9 +44,9 @@ internal sealed class FrameworkAction(ActionInfo info)
         new(new(
             "frameworks no-offers",
             "no offers…",
-            "The framework is offered nothing from now on; outstanding offers stay.")
+            "Stops making offers to the framework; outstanding offers stay.")
         {
-            Parameters = [new(For, ParameterType.Duration, "until it is offered again")],
+            Parameters = [new(For, ParameterType.Duration, "time until offers resume")],
             Undo = UndoKind.Exact,
             Key = 'o',
         })
@@ -72,7 +72,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         new(new(
             "frameworks error",
             "ERROR event…",
-            "Sends an ERROR event, after which the stream ends, as after every ERROR of a master.")
+            "Sends an ERROR event and closes the stream, as a master does.")
         {
             Parameters = [Required(Text, ParameterType.Text, "the message") with { IsRest = true }],
             Danger = Danger.Final,
@@ -89,9 +89,8 @@ internal sealed class FrameworkAction(ActionInfo info)
         new(new(
             "frameworks expire",
             "expire failover",
-            "The failover timeout runs out at once: the framework is removed, its tasks are "
-                + "killed, and its id is refused from then on. A connected one is disconnected "
-                + "first.")
+            "Disconnects the framework and ends its failover timeout at once. It is removed, its "
+            + "tasks are killed, and its id becomes invalid.")
         {
             Danger = Danger.Final,
             Key = 'f',
@@ -109,8 +108,8 @@ internal sealed class FrameworkAction(ActionInfo info)
         new(new(
             "frameworks remove",
             "remove now",
-            "As an operator's TEARDOWN: the stream ends, the tasks are killed, and the framework's "
-                + "id is refused from then on.")
+            "Acts like an operator's TEARDOWN: closes the stream and kills the tasks. The "
+            + "framework id becomes invalid.")
         {
             Danger = Danger.Final,
             Key = 'x',
@@ -124,15 +123,14 @@ internal sealed class FrameworkAction(ActionInfo info)
         new(new(
             "frameworks heal",
             "heal",
-            "Whatever keeps offers, events or bytes from the framework ends: faults are healed "
-                + "that concern no other framework.")
+            "Resumes offers to the framework, and heals the faults that affect no other framework.")
         {
             Danger = Danger.None,
             Key = 'h',
         })
         {
             Refuse = (framework, context) =>
-                framework.IsStarved || FaultsOf(context).Trouble(FaultSubject.Of(framework))
+                framework.IsStarved || FaultsOf(context).Affects(FaultSubject.Of(framework))
                     ? null
                     : $"framework {NameOf(framework)} is well already",
             ActOnAll = (frameworks, context) =>
@@ -140,7 +138,7 @@ internal sealed class FrameworkAction(ActionInfo info)
                 var left = FaultsOf(context).Heal(frameworks.Select(FaultSubject.Of));
                 foreach (var framework in frameworks)
                 {
-                    Feed(framework, context.Simulator);
+                    ResumeOffers(framework, context.Simulator);
                 }
 
                 return $"healed{left}";
@@ -149,7 +147,7 @@ internal sealed class FrameworkAction(ActionInfo info)
     ];
 
     /// <summary>Makes offers to the framework again from the next round on.</summary>
-    public static void Feed(Framework framework, Simulator simulator)
+    public static void ResumeOffers(Framework framework, Simulator simulator)
     {
         if (framework.OfferPause is { } end)
         {
@@ -206,6 +204,6 @@ internal sealed class FrameworkAction(ActionInfo info)
 
     private sealed class StarvationEnd(Framework framework) : Timer
     {
-        public override void Fire(Simulator simulator) => Feed(framework, simulator);
+        public override void Fire(Simulator simulator) => ResumeOffers(framework, simulator);
     }
 }

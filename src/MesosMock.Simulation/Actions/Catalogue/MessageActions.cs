@@ -3,21 +3,21 @@ namespace MesosMock.Simulation.Actions;
 /// <summary>Actions on messages that are held on their way.</summary>
 internal static class MessageActions
 {
-    private const int ToldMax = 50;
+    private const int ListedMax = 50;
 
     private const string Number = "number";
     private const string Json = "json";
     private const string ForGood = "for-good";
 
     private static readonly ActionParameter NumberParameter = ClusterAction.Required(
-        Number, ParameterType.Integer, "the message's number, as messages list tells it");
+        Number, ParameterType.Integer, "the message's number in messages list");
 
     public static readonly PlainAction[] All =
     [
         new(new(
             "messages list",
             "list held messages",
-            "Tells the messages that are held, the oldest first.")
+            "Lists the held messages, the oldest first.")
         {
             Danger = Danger.None,
             IsQuestion = true,
@@ -28,12 +28,12 @@ internal static class MessageActions
         new(new(
             "messages send",
             "send on",
-            "A held message goes on: as it is, or as the JSON that stands in its place.")
+            "Delivers a held message, or the given JSON instead.")
         {
             Parameters =
             [
                 NumberParameter,
-                new(Json, ParameterType.Json, "what is sent in its place")
+                new(Json, ParameterType.Json, "the message to send instead")
                 {
                     IsPositional = true,
                     IsRest = true,
@@ -48,13 +48,13 @@ internal static class MessageActions
         new(new(
             "messages drop",
             "drop",
-            "A held message is lost. An update that its agent sends again arrives then, unless it "
-                + "is lost for good: until the fault that held it heals.")
+            "Drops a held message. The agent's retry of an update still arrives, unless --for-good "
+            + "drops retries until the fault heals.")
         {
             Parameters =
             [
                 NumberParameter,
-                new(ForGood, ParameterType.Flag, "what its agent sends again is lost as well"),
+                new(ForGood, ParameterType.Flag, "also drop the agent's retries"),
             ],
             WhyNoUndo = "it is lost",
         })
@@ -72,10 +72,11 @@ internal static class MessageActions
             return ActionOutcome.Done("no messages are held");
         }
 
-        var told = held.Take(ToldMax).Select(one => $"{one.Number} {one.Text} {one.Way}, held "
-            + SpanText.Rough(context.Simulator.Now - one.Since));
+        var told = held.Take(ListedMax).Select(message =>
+            $"{message.Number} {message.Text} {message.Way}, held "
+            + SpanText.Rough(context.Simulator.Now - message.Since));
         return ActionOutcome.Done(string.Join("; ", told)
-            + (held.Count > ToldMax ? $"; and {held.Count - ToldMax} more" : ""));
+            + (held.Count > ListedMax ? $"; and {held.Count - ListedMax} more" : ""));
     }
 
     private static ActionOutcome Send(ActionContext context)

@@ -14,9 +14,9 @@ internal sealed class OfferAction(ActionInfo info)
         new(new(
             "offers rescind",
             "rescind",
-            "The master takes the offer back and says so; its resources are offered again.")
+            "Rescinds the offer; its resources are offered again.")
         {
-            Parameters = [new(Silent, ParameterType.Flag, "the RESCIND is lost on its way")],
+            Parameters = [new(Silent, ParameterType.Flag, "do not send the RESCIND event")],
             Key = 'r',
             WhyNoUndo = "the offer is gone",
         })
@@ -40,18 +40,17 @@ internal sealed class OfferAction(ActionInfo info)
         new(new(
             "offers expire",
             "expire",
-            "The offer's time runs out as if the master had an offer timeout: it is rescinded "
-                + "unless it is used before.")
+            "Rescinds the offer after a time unless it is used first, as --offer_timeout does.")
         {
             Parameters =
-                [new(After, ParameterType.Duration, "until it is too old") { Default = "0s" }],
+                [new(After, ParameterType.Duration, "time until it expires") { Default = "0s" }],
             Key = 'e',
             WhyNoUndo = "the offer has its time",
         })
         {
             Forecast = (offers, context) => $"{TakeBack(offers)} "
                 + (context.Arguments.Duration(After) is var after && after > TimeSpan.Zero
-                    ? $"{TaskFates.After(after)} unless answered"
+                    ? $"{TaskForecast.After(after)} unless answered"
                     : "at once"),
             Describe = (_, context) => context.Arguments.Duration(After) > TimeSpan.Zero
                 ? $"to expire in {context.Arguments.Words(After)}"

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace MesosMock.Simulation.Actions;
 
-/// <summary>Settings as the pairs of a line, and what is done to all of them.</summary>
+/// <summary>Actions on all ratios, and ratios written as KEY=VALUE pairs.</summary>
 internal static class RatioLines
 {
     public static readonly PlainAction[] Actions =
@@ -10,8 +10,8 @@ internal static class RatioLines
         new(new(
             "ratio reset",
             "reset ratios",
-            "All ratios, delays and switches are as they were configured, and no temporary one is "
-                + "left.")
+            "Resets all ratios, delays and switches to the configuration, including temporary "
+            + "ones.")
         {
             Danger = Danger.None,
             Undo = UndoKind.Exact,
@@ -22,8 +22,7 @@ internal static class RatioLines
         new(new(
             "ratio save",
             "save ratios",
-            "Writes the lasting values into the configuration file, and nothing else; temporary "
-                + "ones are never saved.")
+            "Writes the permanent values, and nothing else, into the configuration file.")
         {
             Danger = Danger.None,
         })
@@ -40,10 +39,10 @@ internal static class RatioLines
 
     private static ActionOutcome Reset(ActionContext context)
     {
-        var book = context.Simulator.SettingOverrides;
-        var (before, inForce) = (book.Lasting, book.InForce);
-        book.Reset();
-        var configured = book.Lasting;
+        var overrides = context.Simulator.SettingOverrides;
+        var (before, inForce) = (overrides.Lasting, overrides.InForce);
+        overrides.Reset();
+        var configured = overrides.Lasting;
         var changed = EmulationSettings.All
             .Where(key => key.Read(before) != key.Read(configured)
                 || key.Read(inForce) != key.Read(configured))
@@ -75,13 +74,13 @@ internal sealed class SetRatios : ClusterAction
     public override ActionInfo Info { get; } = new(
         "ratio set",
         "set ratios",
-        "Changes ratios, delays and switches of tasks from the next draw on, for good or for a "
-            + "time; ratios are fractions from 0 to 1.")
+        "Changes ratios (0 to 1), delays and switches from the next random draw on, permanently or "
+        + "for a time.")
     {
         Parameters =
         [
-            new(For, ParameterType.Duration, "until they are as before again"),
-            new(Then, ParameterType.Text, "what they are after that time; as before without it"),
+            new(For, ParameterType.Duration, "how long the new values apply"),
+            new(Then, ParameterType.Text, "the value after that time; default: the previous one"),
         ],
         TakesPairs = true,
         Undo = UndoKind.Exact,
@@ -98,18 +97,19 @@ internal sealed class SetRatios : ClusterAction
             }
         }
 
-        var book = context.Simulator.SettingOverrides;
+        var overrides = context.Simulator.SettingOverrides;
         var span = context.Arguments.OptionalDuration(For);
-        if ((ReadThen(context, changes, out var then) ?? Check(book, changes, span)) is { } wrong)
+        if ((ReadThen(context, changes, out var then) ?? Check(overrides, changes, span))
+            is { } wrong)
         {
             return wrong;
         }
 
-        var before = RatioLines.Of(changes.Select(change => change.Key), book.InForce);
-        var former = Former(book.Lasting, changes, then);
+        var before = RatioLines.Of(changes.Select(change => change.Key), overrides.InForce);
+        var former = Former(overrides.Lasting, changes, then);
         var interrupted = span is null ? FindInterrupted(changes, context.Simulator) : null;
-        book.Set(then, null);
-        book.Set(changes, span);
+        overrides.Set(then, null);
+        overrides.Set(changes, span);
         return ActionOutcome.Done(
             string.Join(", ", changes.Select(change =>
                 $"{change.Key.Name}={change.Value}"))
@@ -118,9 +118,10 @@ internal sealed class SetRatios : ClusterAction
         {
             UndoAction = "ratio set "
                 + (interrupted ?? RatioLines.Of(changes.Select(change => change.Key), former)),
-            IsInEffect = () => changes.Exists(one => one.Key.Read(book.InForce).Equals(one.Value))
-                || then.Exists(one => one.Key.Read(book.Lasting).Equals(one.Value)
-                    && !one.Key.Read(former).Equals(one.Value)),
+            IsInEffect = () => changes.Exists(
+                    change => change.Key.Read(overrides.InForce).Equals(change.Value))
+                || then.Exists(change => change.Key.Read(overrides.Lasting).Equals(change.Value)
+                    && !change.Key.Read(former).Equals(change.Value)),
         };
     }
 
@@ -129,11 +130,12 @@ internal sealed class SetRatios : ClusterAction
     private static string? FindInterrupted(
         List<(EmulationSetting Key, RatioValue Value)> changes, Simulator simulator)
     {
-        var book = simulator.SettingOverrides;
-        return changes is [var (key, value)] && key.Read(book.Lasting).Equals(value)
-            && book.Temporaries.Where(one => one.Key == key).Max(one => (Instant?)one.Until)
+        var overrides = simulator.SettingOverrides;
+        return changes is [var (key, value)] && key.Read(overrides.Lasting).Equals(value)
+            && overrides.Temporaries.Where(ratio => ratio.Key == key)
+                .Max(ratio => (Instant?)ratio.Until)
                 - simulator.Now is { } left
-            ? $"{RatioLines.Of([key], book.InForce)} for {DurationText.Format(left)}"
+            ? $"{RatioLines.Of([key], overrides.InForce)} for {DurationText.Format(left)}"
             : null;
     }
 
@@ -207,7 +209,7 @@ internal sealed class SetRatios : ClusterAction
     }
 
     private static ActionRefusal? Check(
-        SettingOverrides book,
+        SettingOverrides overrides,
         List<(EmulationSetting Key, RatioValue Value)> changes,
         TimeSpan? span)
     {
@@ -216,8 +218,8 @@ internal sealed class SetRatios : ClusterAction
             return ActionRefusal.Bad("ratio set needs KEY=VALUE such as task_failed=0.2");
         }
 
-        var preview = book.Preview(changes);
-        if (preview.IsValid && (span is not null || book.StaysValid(changes)))
+        var preview = overrides.Preview(changes);
+        if (preview.IsValid && (span is not null || overrides.StaysValid(changes)))
         {
             return null;
         }

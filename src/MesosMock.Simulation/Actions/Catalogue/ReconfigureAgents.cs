@@ -17,20 +17,19 @@ internal static class ReconfigureAgents
 
     public static readonly AgentAction Action = new(new(
         "agents reconfigure",
-        "return changed…",
-        "The agent's process restarts with other resources, attributes or another host name. As in "
-            + "Mesos it keeps its id, returns under a new one, or refuses to start; its "
-            + "reservations and volumes stay.")
+        "reconfigure…",
+        "Restarts the agent with other resources, attributes or host name. As in Mesos, it keeps "
+        + "its id, gets a new one, or refuses to start. Reservations and volumes stay.")
     {
         Parameters =
         [
-            new(Resources, ParameterType.Text, "such as cpus:8; what is not named stays")
+            new(Resources, ParameterType.Text, "such as cpus:8; other resources stay")
             {
                 Meaning = TextTypes.Text(
                     ResourceText.Allowed,
                     text => ResourceText.TryParse(text, out _, out var error) ? null : error),
             },
-            new(Attributes, ParameterType.Text, "all of them, such as rack:r2;os:linux")
+            new(Attributes, ParameterType.Text, "all attributes, such as rack:r2;os:linux")
             {
                 Meaning = TextTypes.Text(
                     AttributeText.Allowed,
@@ -44,13 +43,13 @@ internal static class ReconfigureAgents
                         ? "is no host name"
                         : null),
             },
-            new(Policy, ParameterType.Word, "changes with which it keeps its id")
+            new(Policy, ParameterType.Word, "the agent's --reconfiguration_policy")
             {
                 Default = "equal",
                 Range = $"equal|{Additive}",
             },
-            new(Reboot, ParameterType.Flag, "its host restarts, too: its tasks end"),
-            new(NewId, ParameterType.Flag, "it forgets its id and registers as a new agent"),
+            new(Reboot, ParameterType.Flag, "reboot the host, which ends its tasks"),
+            new(NewId, ParameterType.Flag, "register as a new agent"),
             AgentParameters.Down,
         ],
         Danger = Danger.Final,
@@ -59,15 +58,15 @@ internal static class ReconfigureAgents
         AsksFirst = true,
     })
     {
-        Refuse = (agent, _) => agent.IsReachable ? null : AgentAction.TellState(agent),
-        Forecast = Foretell,
+        Refuse = (agent, _) => agent.IsReachable ? null : AgentAction.DescribeState(agent),
+        Forecast = ForecastRestart,
         Describe = (agents, context) =>
             $"restarting, {Outcome(agents, context)}; {AgentAction.Affected(agents)}",
         Act = (agent, context) => context.Simulator.AgentOutages.Reconfigure(
             agent, StartOf(context), AgentParameters.DownOf(context)),
     };
 
-    private static string? Foretell(IReadOnlyList<Agent> agents, ActionContext context)
+    private static string? ForecastRestart(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var start = StartOf(context);
         var down = AgentParameters.DownOf(context);
@@ -79,17 +78,17 @@ internal static class ReconfigureAgents
 
         var keepsIds = recoveries[0].KeepsId;
         if (down >= context.Simulator.Options.AgentReregisterTimeout
-            || recoveries.Any(one => one.Refusal is not null || one.KeepsId != keepsIds))
+            || recoveries.Any(other => other.Refusal is not null || other.KeepsId != keepsIds))
         {
             return null;
         }
 
         return !keepsIds
             ? $"brings {AgentAction.Names(agents)} back under a new id: " + AgentForecast.OfBreak(
-                agents, static _ => TaskState.Lost, TaskFates.After(down))
+                agents, static _ => TaskState.Lost, TaskForecast.After(down))
             : start.IsRebooted
                 ? $"reboots {AgentAction.Names(agents)}: " + AgentForecast.OfBreak(
-                    agents, static _ => TaskState.Failed, TaskFates.After(down))
+                    agents, static _ => TaskState.Failed, TaskForecast.After(down))
                 : $"restarts {AgentAction.Names(agents)}: {AgentForecast.OfRestart(agents)}";
     }
 
@@ -98,23 +97,23 @@ internal static class ReconfigureAgents
     {
         var start = StartOf(context);
         var recoveries = RecoveriesOf(agents, start, context);
-        var refused = Array.FindIndex(recoveries, one => one.Refusal is not null);
+        var refused = Array.FindIndex(recoveries, recovery => recovery.Refusal is not null);
         if (refused >= 0)
         {
-            var count = recoveries.Count(one => one.Refusal is not null);
+            var count = recoveries.Count(recovery => recovery.Refusal is not null);
             var who = agents.Count == 1 ? "it" : $"{count} of them";
             return $"but {who} will refuse to start: {recoveries[refused].Refusal}"
-                + WayOut(agents[refused], start, context);
+                + StartHint(agents[refused], start, context);
         }
 
         var back = $"back in {context.Arguments.Words(AgentParameters.Down.Name)}";
-        return recoveries.All(one => one.KeepsId) ? $"{back} with the same id"
-            : recoveries.Any(one => one.KeepsId) ? back
+        return recoveries.All(recovery => recovery.KeepsId) ? $"{back} with the same id"
+            : recoveries.Any(recovery => recovery.KeepsId) ? back
             : $"{back} under a new id";
     }
 
-    /// <summary>What would let an agent start; empty if nothing would.</summary>
-    private static string WayOut(Agent agent, AgentStart start, ActionContext context)
+    /// <summary>Names the options that would let the agent start; empty for none.</summary>
+    private static string StartHint(Agent agent, AgentStart start, ActionContext context)
     {
         return !Starts(start with { ForgetsId = true }) ? ""
             : Starts(start with { IsAdditive = true })

@@ -19,7 +19,7 @@ internal sealed class TaskAction(ActionInfo info)
         new(new(
             "tasks force",
             "force state…",
-            "Tells a state as its usual source would, literally; a terminal one ends the task.")
+            "Sends a status update with exactly this state. A terminal state ends the task.")
         {
             Parameters =
             [
@@ -27,13 +27,13 @@ internal sealed class TaskAction(ActionInfo info)
                 {
                     Range = string.Join('|', EnumNames<TaskState>.All),
                 },
-                new(Reason, ParameterType.Reason, "why; source and words follow from it"),
-                new(Message, ParameterType.Text, "another message than the usual one"),
+                new(Reason, ParameterType.Reason, "the reason; it sets source and message"),
+                new(Message, ParameterType.Text, "replaces the usual message"),
                 new(
                     Illegal,
                     ParameterType.Flag,
-                    "also for tasks that are over: breaks the protocol"),
-                new(Rate, ParameterType.Rate, "so many a second instead of all at once"),
+                    "also for ended tasks, which breaks the protocol"),
+                new(Rate, ParameterType.Rate, "updates per second; default: all at once"),
             ],
             Danger = Danger.Lasting,
             Key = 'f',
@@ -53,11 +53,10 @@ internal sealed class TaskAction(ActionInfo info)
         new(new(
             "tasks kill",
             "kill",
-            "Kills the task as a KILL of its framework would: SIGTERM, and SIGKILL after the "
-                + "grace.")
+            "Kills the task like a KILL call: SIGTERM, then SIGKILL after the grace period.")
         {
             Parameters =
-                [new(Grace, ParameterType.Duration, "instead of the task's own kill grace")],
+                [new(Grace, ParameterType.Duration, "replaces the task's grace period")],
             Danger = Danger.Lasting,
             Key = 'k',
             WhyNoUndo = "the task was told to end",
@@ -80,8 +79,7 @@ internal sealed class TaskAction(ActionInfo info)
         new(new(
             "tasks message",
             "message from the executor…",
-            "The task's executor sends its framework a MESSAGE event. Only executors of the "
-                + "framework's own do that.")
+            "Sends a MESSAGE event from the task's executor, which must be a custom executor.")
         {
             Parameters = [Required(Text, ParameterType.Text, "the data") with { IsRest = true }],
             Danger = Danger.None,
@@ -175,7 +173,7 @@ internal sealed class TaskAction(ActionInfo info)
 }
 
 /// <summary>Describes what will happen to tasks.</summary>
-internal static class TaskFates
+internal static class TaskForecast
 {
     /// <summary>With more tasks a forecast would delay the cluster, so there is none.</summary>
     public const int TasksMax = 10_000;

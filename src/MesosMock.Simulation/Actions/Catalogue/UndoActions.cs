@@ -12,20 +12,19 @@ internal sealed class UndoAction : ClusterAction
     public override ActionInfo Info { get; } = new(
         "undo",
         "undo or heal",
-        "Takes the last action back, or the one of the given number; if that is not possible it "
-            + "says why, and another undo takes the one before. What was told in between stays "
-            + "told.")
+        "Undoes the last action, or the one with this number. If that fails, it says why, and the "
+        + "next undo takes the action before. Events that were already sent are not taken back.")
     {
         Parameters =
         [
-            new(Number, ParameterType.Integer, "the number that the action's answer gave")
+            new(Number, ParameterType.Integer, "the action's number in the journal")
             {
                 IsPositional = true,
             },
             new(
                 IfLast,
                 ParameterType.Flag,
-                "only if nothing else was done since the action of the given number"),
+                "only if no other action has run since that one"),
         ],
         Danger = Danger.None,
         Key = 'u',
@@ -87,7 +86,7 @@ internal sealed class UndoAction : ClusterAction
         {
             if (passed.Count > 0 && Refuse(past, context) is null)
             {
-                passed.ForEach(one => one.IsSkipped = true);
+                passed.ForEach(action => action.IsSkipped = true);
                 return ActionRefusal.Impossible(
                     $"{told}; undo again takes back {past.Result.Line}");
             }
@@ -145,8 +144,8 @@ internal sealed class PanicAction : ClusterAction
     public override ActionInfo Info { get; } = new(
         "panic",
         "heal all",
-        "Heals all faults, disarms rules, ends temporary ratios and resumes time at 1x; ratios "
-            + "that were set for good stay, and are named.")
+        "Heals all faults, agents and frameworks, sends held messages, ends temporary ratios and "
+        + "resumes time at 1x. Permanent ratios, drains and deactivations stay.")
     {
         Danger = Danger.None,
         Key = '!',
@@ -199,9 +198,9 @@ internal sealed class PanicAction : ClusterAction
     private static void HealAgents(
         Simulator simulator, List<string> done, List<TouchedTarget> touched)
     {
-        var ill = simulator.AgentTable.All
+        var unreachable = simulator.AgentTable.All
             .Where(agent => agent.IsPresent && !agent.IsReachable).ToArray();
-        foreach (var agent in ill)
+        foreach (var agent in unreachable)
         {
             simulator.AgentOutages.Heal(agent);
         }
@@ -212,7 +211,7 @@ internal sealed class PanicAction : ClusterAction
             AgentAction.Release(agent, simulator);
         }
 
-        Tell(ill, "healed");
+        Tell(unreachable, "healed");
         Tell(withheld, "released");
 
         void Tell(Agent[] agents, string what)
@@ -229,16 +228,16 @@ internal sealed class PanicAction : ClusterAction
     private static void HealFrameworks(
         Simulator simulator, List<string> done, List<TouchedTarget> touched)
     {
-        var starved = simulator.FrameworkTable.Known.Where(one => one.IsStarved).ToArray();
+        var starved = simulator.FrameworkTable.Known.Where(known => known.IsStarved).ToArray();
         foreach (var framework in starved)
         {
-            FrameworkAction.Feed(framework, simulator);
+            FrameworkAction.ResumeOffers(framework, simulator);
             touched.Add(new(TargetKind.Framework, framework.Id.Value));
         }
 
         if (starved.Length > 0)
         {
-            done.Add($"{Counts.Of(starved, one => one.Info.Name, "framework")} offered again");
+            done.Add($"{Counts.Of(starved, known => known.Info.Name, "framework")} offered again");
         }
     }
 }
