@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 namespace MesosMock.Server.Page;
 
 /// <summary>
-/// <c>/</c>: the web page. It shows the cluster through the control API; where that is not, it has
+/// <c>/</c>: the web page. It shows the cluster through the control API; without that API it has
 /// only some figures. Differs from Mesos, which serves its web interface.
 /// </summary>
 /// <param name="services">What it needs.</param>
@@ -22,7 +22,7 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
             ? context.Request.Host
             : new($"{context.Connection.LocalIpAddress}", context.Connection.LocalPort);
 
-        // The client's own words hold behind a mapped port, too.
+        // The client's Host header is also right behind a mapped port.
         var master = Url(isAtMaster ? own : Beside(own, _options.Address, _options.Cluster.Port));
         var isLive = !isAtMaster || _options.IsControlHere;
         var nonce = Guid.NewGuid().ToString("N");
@@ -34,7 +34,7 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
             ["master"] = master,
             ["notice"] = isLive ? "" : WhyStill(own),
 
-            // Only if the master tells these to everybody.
+            // Only if the master shows these figures without authentication.
             ["figures"] = isAtMaster && !_options.Authentication.AuthenticatesReadOnly
                 ? await FiguresAsync().ConfigureAwait(false)
                 : "",
@@ -85,7 +85,8 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
     private async Task<string> FiguresAsync()
     {
         var figures = await services.Loop.ReadAsync(cluster => cluster.Figures);
-        return Figure("agents", figures.Agents.FirstOrDefault(one => one.Key == "registered").Value)
+        return Figure(
+            "agents", figures.Agents.FirstOrDefault(pair => pair.Key == "registered").Value)
             + Figure("frameworks", figures.FrameworksConnected)
             + Figure("offers", figures.Offers)
             + Figure(

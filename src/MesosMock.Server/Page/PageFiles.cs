@@ -23,7 +23,7 @@ internal static partial class PageFiles
         + "connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; "
         + "frame-ancestors 'none'; require-trusted-types-for 'script'";
 
-    /// <summary>Writes the page, in one pass: a value is never searched for places.</summary>
+    /// <summary>Writes the page, in one pass: values are never searched for placeholders.</summary>
     /// <param name="values">The HTML for each <c>{{name}}</c> in it.</param>
     public static string Fill(IReadOnlyDictionary<string, string> values) =>
         Place().Replace(Html, place => place.Groups[1].Value switch

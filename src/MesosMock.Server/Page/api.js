@@ -3,7 +3,7 @@
 const PATIENCE_MS = 10_000;
 const TOKEN_KEY = "mesosmock.token";
 
-// The whole header Authorization; empty for none.
+// The whole Authorization header; empty for none.
 let token = withStorage(storage => storage.getItem(TOKEN_KEY)) ?? "";
 
 function withStorage(use) {
@@ -18,7 +18,7 @@ function withStorage(use) {
 let takesCredentials = false;
 
 function keepToken(given) {
-  // A header takes bytes, not letters.
+  // A header takes bytes, not characters.
   const bytes = String.fromCharCode(...new TextEncoder().encode(given));
   token = takesCredentials && given.includes(":") ? `Basic ${btoa(bytes)}` : `Bearer ${bytes}`;
   withStorage(storage => storage.setItem(TOKEN_KEY, token));

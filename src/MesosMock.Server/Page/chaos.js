@@ -66,10 +66,10 @@ function selectorOf(kind, item) {
 function press({ kind, random, none }, line) {
   const item = chosen[kind];
 
-  // To heal a random agent would mostly heal nothing.
+  // A random agent is usually healthy, so this heals all agents.
   const target = item ? selectorOf(kind, item) : line.startsWith("agents heal") ? "all" : random;
 
-  // Selectors cannot escape these signs.
+  // Selectors cannot escape these characters.
   const warning = item && /[*?]/.test(target) ? "The id has * or ?, so others may match, too." : "";
   return act(line.replace("@", () => target), warning, target === random ? none : undefined);
 }
@@ -113,7 +113,7 @@ function showPause(button) {
 
 function showChaos() {
   const reason = whyOff();
-  setText(byId("chaos-hint"), reason || "Select a task, an agent or a framework to aim at it.");
+  setText(byId("chaos-hint"), reason || "Select a task, an agent or a framework as the target.");
   setClass(byId("chaos-hint"), reason ? "notice" : "hint");
   byId("line").readOnly = latest.read_only;
   for (const update of groupUpdates) update();
@@ -131,8 +131,8 @@ async function loadCatalogue() {
 }
 
 /**
- * Runs a line, one at a time, and shows what came of it. Resolves to whether it was run.
- * `none` is said in place of the mock's words if the line's selector matches nothing.
+ * Runs a line, one at a time, and shows its result. Resolves to whether it was run.
+ * `none` replaces the mock's message if the line's selector matches nothing.
  */
 async function act(line, warning = "", none = undefined) {
   if (whyOff() || isActing) return false;
@@ -150,10 +150,10 @@ async function act(line, warning = "", none = undefined) {
   }
 }
 
-/** Asks first if the action is final, or if the page has no catalogue to tell by. */
+/** Asks first if the action is final, or if the catalogue of actions is missing. */
 async function mayRun(line, warning, none) {
   const words = `${line.toLowerCase().split(/\s+/).join(" ")} `;
-  const action = catalogue.find(one => words.startsWith(`${one.name} `));
+  const action = catalogue.find(entry => words.startsWith(`${entry.name} `));
   if (catalogue.length > 0 && action?.danger !== "final" && !warning) return true;
 
   const { body, error } = await call("check", { lines: [line] });
@@ -176,7 +176,7 @@ function ask(line, text) {
   return new Promise(resolve => dialog.onclose = () => resolve(dialog.returnValue === "yes"));
 }
 
-/** A refusal goes away: what it says of the cluster is soon no longer true. */
+/** A refusal disappears after a while, because the cluster's state changes. */
 function showRefusal(line, reason, none) {
   if (none && reason.includes(" matches no ")) showResult("warn", "", none);
   else showResult("bad", line, `Refused: ${reason}`);

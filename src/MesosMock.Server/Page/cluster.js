@@ -240,10 +240,10 @@ function showFaults({ faults, ratios, counts }) {
       `fired ${counted(rule.fired, "time")}`,
       rule.heals_at && `until ${timeOf(rule.heals_at)}`,
     ].filter(Boolean).join(", "),
-    cure: `fault heal ${rule.number}`,
+    healLine: `fault heal ${rule.number}`,
   }));
   const others = Object.entries(ratios).filter(([, share]) => share > 0).map(([name, share]) => ({
-    name, state: "armed", note: `ratio ${share}`, cure: `ratio set ${name}=0`,
+    name, state: "armed", note: `ratio ${share}`, healLine: `ratio set ${name}=0`,
   }));
   if (counts.held_messages > 0) {
     others.push({ name: "messages", state: "held", note: number(counts.held_messages) });
@@ -260,9 +260,9 @@ function faultRow() {
     setText(name, fault.name);
     setBadge(badge, toneOf(fault.state), fault.state);
     setText(note, fault.note);
-    heal.hidden = !fault.cure;
+    heal.hidden = !fault.healLine;
     heal.setAttribute("aria-label", `Heal ${fault.name}`);
-    heal.onclick = () => act(fault.cure);
+    heal.onclick = () => act(fault.healLine);
   }];
 }
 

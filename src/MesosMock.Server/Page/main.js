@@ -3,7 +3,7 @@
 const PAUSE_MS = 1000;
 const PAUSE_MAX_MS = 5000;
 
-/** The last overview; null before the first. It stays on show while the mock is gone. */
+/** The last overview; null before the first. It stays visible while the mock is gone. */
 let latest = null;
 let isLive = false;
 let timer = 0;
@@ -62,14 +62,14 @@ function showTrouble({ status, error }) {
   isLive = false;
   byId("unlock").hidden = status !== 401;
   if (status === 401) {
-    showLink("warn", "Locked", token ? "The mock does not take this token." : "");
+    showLink("warn", "Locked", token ? "The mock refuses this token." : "");
     if (!wasLocked) byId("token").focus();
   } else if (status === 403) {
     showLink("bad", "Refused", `The mock refuses this page: ${error}`);
   } else {
     const what = status === 0 ? error : `The control API does not answer here (HTTP ${status}).`;
     const old = latest ? ` This is its state at ${timeOf(latest.clock.now)}.` : "";
-    showLink("bad", "Mock is gone", `${what}${old} The page goes on by itself when it is back.`);
+    showLink("bad", "Mock is gone", `${what}${old} The page reconnects by itself.`);
   }
 
   show();

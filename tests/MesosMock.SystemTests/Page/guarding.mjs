@@ -29,7 +29,7 @@ test("it asks for the token, and keeps it in the tab alone", async t => {
 
   await field.fill("wrong");
   await field.press("Enter");
-  await sees(page, "#notice", "does not take this token");
+  await sees(page, "#notice", "refuses this token");
   await assertAccessible(page);
   await field.fill("sesame");
   await field.press("Enter");
