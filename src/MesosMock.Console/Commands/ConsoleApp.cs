@@ -10,7 +10,7 @@ internal sealed class ConsoleApp
     private long? _suspendAsked;
 
     // The last action that can be undone and is not about time; null for none.
-    private long? _damage;
+    private long? _lastUndoable;
 
     public ConsoleApp(
         Func<ConsoleSources, IReadOnlyList<Pane>> createPanes, TimeProvider time)
@@ -40,13 +40,13 @@ internal sealed class ConsoleApp
     public bool IsMouseOn { get; private set; } = true;
 
     /// <summary>Whether rendering costs are shown.</summary>
-    public bool ShowsFigures { get; set; }
+    public bool ShowsFrameTimes { get; set; }
 
     /// <summary>Handles a key by name; false if a text field should handle it.</summary>
     public bool Press(string key)
     {
         Context.DropRefusal();
-        if (key.StartsWith("Alt-", StringComparison.Ordinal) && KeyNames.IsLetter(key[4..])
+        if (key.StartsWith("Alt-", StringComparison.Ordinal) && KeyNames.IsCharacter(key[4..])
             && !Context.Keys.Has(key))
         {
             // The terminal sends Esc and a quick next key as one Alt key.
@@ -54,7 +54,7 @@ internal sealed class ConsoleApp
             key = key[4..];
         }
 
-        if (KeyNames.IsLetter(key) && Context.IgnoresLetters)
+        if (KeyNames.IsCharacter(key) && Context.IgnoresTyping)
         {
             return true;
         }
@@ -92,7 +92,7 @@ internal sealed class ConsoleApp
     public void Run(string name)
     {
         Context.DropRefusal();
-        Bindings.FirstOrDefault(one => one.Name == name && one.Applies())?.Run(Context);
+        Bindings.FirstOrDefault(binding => binding.Name == name && binding.Applies())?.Run(Context);
     }
 
     /// <summary>The first key of a binding, for a text that names it.</summary>
@@ -158,7 +158,7 @@ internal sealed class ConsoleApp
 
     public void Back()
     {
-        if (Deck.LeavesInside())
+        if (Deck.TryLeaveDrillDown())
         {
             Show(Pane);
         }
@@ -201,7 +201,7 @@ internal sealed class ConsoleApp
         if (!Context.Facts.CanSuspend)
         {
             Context.Say(
-                $"the mock goes on, because no shell could resume it; {KeyOf(GlobalKeys.Undo)} "
+                $"not suspended, because no shell could resume the mock; {KeyOf(GlobalKeys.Undo)} "
                     + "undoes an action",
                 Tone.Lost);
         }
@@ -238,8 +238,9 @@ internal sealed class ConsoleApp
 
         // A user who steps through the effects of an action wants to undo that, not the steps.
         var isOfTime = result.Line.StartsWith("time ", StringComparison.Ordinal);
-        _damage = isOfTime ? _damage : result.UndoAction is null ? null : result.Sequence;
-        return isOfTime && _damage is { } damage
+        _lastUndoable = isOfTime ? _lastUndoable
+            : result.UndoAction is null ? null : result.Sequence;
+        return isOfTime && _lastUndoable is { } damage
             ? echo with { Undo = $"{key} undoes #{damage}", UndoLine = $"undo {damage}" }
             : echo;
     }
@@ -258,7 +259,7 @@ internal sealed class ConsoleApp
         }
 
         if (key is not ("Esc" or "Ctrl-C")
-            || (dialog is Question question && question.Insists.Contains(key)))
+            || (dialog is Question question && question.ConfirmKeys.Contains(key)))
         {
             return dialog.Press(key, Context);
         }

@@ -6,7 +6,7 @@ namespace MesosMock.Console.Commands;
 internal sealed class ConsoleCommands(
     ConsoleContext context, PaneDeck deck, Action<Pane> show)
 {
-    private const int ThingsMax = 8;
+    private const int TargetsMax = 8;
 
     // Common words for actions, so that users find them without knowing the names.
     private static readonly Dictionary<string, string> Synonyms = new(StringComparer.Ordinal)
@@ -33,7 +33,7 @@ internal sealed class ConsoleCommands(
     private readonly List<string> _history = [];
 
     public void OpenPalette() => context.Open(new Palette(
-        ActionsAndMore(), FindThings, _history, line => Run(Prepare(line))));
+        ActionsAndMore(), FindTargets, _history, line => Run(Prepare(line))));
 
     public void Run(string line)
     {
@@ -54,7 +54,7 @@ internal sealed class ConsoleCommands(
                 UseTheme(rest);
                 break;
             case "readonly" when context.Facts.IsReadOnly:
-                context.Say("--read-only holds until the console is started again", Tone.Lost);
+                context.Say("--read-only applies until the console is restarted", Tone.Lost);
                 break;
             case "readonly":
                 context.IsReadOnly = rest != "off";
@@ -79,7 +79,7 @@ internal sealed class ConsoleCommands(
         var before = deck.Focused;
         if (ShowPane(line) && deck.Focused != before)
         {
-            deck.EnterInside();
+            deck.BeginDrillDown();
         }
     }
 
@@ -99,7 +99,7 @@ internal sealed class ConsoleCommands(
                 : $"{connected} connected frameworks lose their master",
             () => context.Send(new Intent.Quit()))
         {
-            Insists = [KeyOf("quit"), "Ctrl-C"],
+            ConfirmKeys = [KeyOf("quit"), "Ctrl-C"],
         });
     }
 
@@ -185,7 +185,7 @@ internal sealed class ConsoleCommands(
             .. panes, .. actions,
             .. context.Facts.Themes.Select(name =>
                 new PaletteEntry($"theme {name}", "use this theme")),
-            new("theme", "a theme by its name or file") { NeedsMore = true },
+            new("theme", "selects a theme by name or file") { NeedsMore = true },
             new("demo", "starts the demo framework", KeyOf(GlobalKeys.Demo)),
             new(ScenarioExport.Command, "writes the run as a test", KeyOf(GlobalKeys.Export))
             {
@@ -208,39 +208,41 @@ internal sealed class ConsoleCommands(
         {
             Synonyms = Synonyms.GetValueOrDefault(info.Name, ""),
             NeedsMore = info.Targets is not null || info.TakesPairs
-                || info.Parameters.Any(one => one.IsRequired),
+                || info.Parameters.Any(parameter => parameter.IsRequired),
             Tail = selected is null ? "" : "selected ",
             Check = info.Targets is null ? info.Name : $"{info.Name} {selected ?? "all"}",
         };
     }
 
-    private IEnumerable<PaletteEntry> FindThings(string letters)
+    private IEnumerable<PaletteEntry> FindTargets(string typed)
     {
-        if (context.View is not { } view || letters.Contains(' '))
+        if (context.View is not { } view || typed.Contains(' '))
         {
             return [];
         }
 
-        bool Has(string text) => text.Contains(letters, StringComparison.OrdinalIgnoreCase);
+        bool Has(string text) => text.Contains(typed, StringComparison.OrdinalIgnoreCase);
         return
         [
-            .. view.Frameworks.Where(one => Has(one.Info.Name)).Take(ThingsMax)
-                .Select(one => ThingOf(
-                    TargetKind.Framework, one.Info.Name, new(one.Id.Value),
-                    $"frameworks /{one.Info.Name}")),
-            .. view.AllAgents.Where(one => Has($"{ShortId.Of(one.Id.Value)}") || Has(one.Hostname))
-                .Take(ThingsMax).Select(one => ThingOf(
-                    TargetKind.Agent, $"{ShortId.Of(one.Id.Value)} {one.Hostname}",
-                    new(one.Id.Value), $"agents /id:={ShortId.Of(one.Id.Value)}")),
+            .. view.Frameworks.Where(framework => Has(framework.Info.Name)).Take(TargetsMax)
+                .Select(framework => TargetEntryOf(
+                    TargetKind.Framework, framework.Info.Name, new(framework.Id.Value),
+                    $"frameworks /{framework.Info.Name}")),
+            .. view.AllAgents
+                .Where(agent => Has($"{ShortId.Of(agent.Id.Value)}") || Has(agent.Hostname))
+                .Take(TargetsMax).Select(agent => TargetEntryOf(
+                    TargetKind.Agent, $"{ShortId.Of(agent.Id.Value)} {agent.Hostname}",
+                    new(agent.Id.Value), $"agents /id:={ShortId.Of(agent.Id.Value)}")),
             .. view.Frameworks.SelectMany(framework => framework.Tasks)
-                .Where(one => Has(one.Info.Name) || Has(one.Id.Value)).Take(ThingsMax)
-                .Select(one => ThingOf(
-                    TargetKind.Task, one.Id.Value, TaskRows.KeyOf(one), $"tasks /{one.Id.Value}")),
+                .Where(task => Has(task.Info.Name) || Has(task.Id.Value)).Take(TargetsMax)
+                .Select(task => TargetEntryOf(
+                    TargetKind.Task, task.Id.Value, TaskRows.KeyOf(task),
+                    $"tasks /{task.Id.Value}")),
         ];
     }
 
-    /// <summary>An object: Enter shows its row and the menu of its actions.</summary>
-    private PaletteEntry ThingOf(TargetKind kind, string name, TargetKey key, string line) =>
+    /// <summary>An agent, framework or task: Enter shows its row and its menu.</summary>
+    private PaletteEntry TargetEntryOf(TargetKind kind, string name, TargetKey key, string line) =>
         new(name, $"{kind.ToString().ToLowerInvariant()}: menu of its actions")
         {
             Open = () =>

@@ -20,7 +20,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public static readonly TimeSpan ToastTime = TimeSpan.FromSeconds(8);
 
-    /// <summary>How long letters are ignored after a refused key.</summary>
+    /// <summary>How long typing is ignored after a refused key.</summary>
     public static readonly TimeSpan IgnoreTime = TimeSpan.FromSeconds(1);
 
     /// <summary>Real time, not the simulated time of the cluster.</summary>
@@ -33,8 +33,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>Whether keys go into the filter of the focused pane.</summary>
     public bool IsFiltering { get; set; }
 
-    /// <summary>What the console itself has suggested, until the next key; null for nothing.
-    /// </summary>
+    /// <summary>The console's own suggestion, until the next key; null for none.</summary>
     public Suggestion? Suggestion { get; set; }
 
     /// <summary>The story whose suggestion was on the screen last; 0 for none.</summary>
@@ -139,12 +138,13 @@ internal sealed class ConsoleContext(TimeProvider time)
         (_refused, _sent, Remark) = (null, null, "");
     }
 
-    /// <summary>The first key of a binding; a way without a key if it has none.</summary>
+    /// <summary>The first key of a binding; a text with its name if it has no key.</summary>
     public string KeyOf(string name, IReadOnlyList<KeyBinding> bindings) =>
-        bindings.Where(one => one.Name == name).SelectMany(one => Keys.KeysOf(one, bindings))
+        bindings.Where(bound => bound.Name == name)
+            .SelectMany(bound => Keys.KeysOf(bound, bindings))
             .FirstOrDefault($"({name}, which has no key)");
 
-    /// <summary>Says that a key has hit nothing, and what would.</summary>
+    /// <summary>Says that a key had no target, and suggests another action.</summary>
     public void Suggest(Suggestion suggestion)
     {
         Suggestion = suggestion;
@@ -184,13 +184,13 @@ internal sealed class ConsoleContext(TimeProvider time)
         Say("the mock was restarted; earlier actions are gone", Tone.Lost);
     }
 
-    /// <summary>Ignores letters that were typed together with a refused key.</summary>
-    public void IgnoreLetters() => _ignoresSince = time.GetTimestamp();
+    /// <summary>Ignores characters that were typed together with a refused key.</summary>
+    public void IgnoreTyping() => _ignoresSince = time.GetTimestamp();
 
-    public bool IgnoresLetters =>
+    public bool IgnoresTyping =>
         _ignoresSince is { } since && time.GetElapsedTime(since) < IgnoreTime;
 
-    public void Forget()
+    public void ExpireNote()
     {
         if (Note is { } note && time.GetElapsedTime(note.Since) >= ToastTime)
         {
@@ -212,10 +212,10 @@ internal sealed class ConsoleContext(TimeProvider time)
             Send(new Intent.Check(
                 [.. asked.Select(choice => choice.Check)],
                 reasons => Array.ForEach(
-                    [.. asked.Zip(reasons)], one => one.First.Reason = one.Second ?? ""),
+                    [.. asked.Zip(reasons)], pair => pair.First.Reason = pair.Second ?? ""),
                 entries.Length == 0 ? null : effects => Array.ForEach(
                     [.. entries.Zip(effects)],
-                    one => one.First.Effect = ShortId.Words(one.Second ?? ""))));
+                    pair => pair.First.Effect = ShortId.Words(pair.Second ?? ""))));
         }
     }
 

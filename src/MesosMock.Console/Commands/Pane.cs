@@ -3,8 +3,8 @@ namespace MesosMock.Console.Commands;
 /// <summary>A numbered pane with its own keys.</summary>
 internal abstract class Pane(char number, string title)
 {
-    /// <summary>Its text before the first snapshot; the title says why none comes.</summary>
-    protected const string NothingYet = "no data from the server yet";
+    /// <summary>Its text before the first snapshot; the status line says why.</summary>
+    protected const string NoDataText = "no data from the server yet";
 
     public char Number => number;
 
@@ -48,12 +48,12 @@ internal abstract class Pane(char number, string title)
     /// <summary>Time that background work on the rows took since the last call.</summary>
     public virtual TimeSpan TakeCost() => TimeSpan.Zero;
 
-    /// <summary>Lets go of a row that has only stayed because it is selected.</summary>
+    /// <summary>Removes a row that is only still listed because it is selected.</summary>
     public virtual void ReleaseRow()
     {
     }
 
-    /// <summary>Leaves one thing, such as a filter; false if there is none.</summary>
+    /// <summary>Handles Esc, as by clearing a filter; false if there is nothing to do.</summary>
     public virtual bool Back() => false;
 
     /// <summary>Writes the frame's text after the title: counts, filter, state.</summary>
@@ -84,7 +84,7 @@ internal abstract class ListPane(char number, string title) : Pane(number, title
     public bool IsDetailed { get; protected set; }
 
     /// <summary>Text of an empty list: the reason, and after a semicolon what to do.</summary>
-    public abstract string Nothing { get; }
+    public abstract string Placeholder { get; }
 
     public abstract void WriteDetailTitle(TextLine line);
 

@@ -11,7 +11,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
     private readonly List<(Pane Pane, string? Filter)> _visits = [];
 
     // The pane and filter that Enter opened; Esc leaves them.
-    private (Pane Pane, string? Filter)? _inside;
+    private (Pane Pane, string? Filter)? _drillDown;
 
     public IReadOnlyList<Pane> Panes => panes;
 
@@ -23,7 +23,8 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
     public Pane Board => panes[0];
 
     /// <summary>The list that was opened last; at first, one that follows what happens.</summary>
-    public ListPane List { get; private set; } = panes.OfType<ListPane>().First(one => one.Follows);
+    public ListPane List { get; private set; } =
+        panes.OfType<ListPane>().First(pane => pane.Follows);
 
     public ScreenLayout Layout { get; private set; }
 
@@ -37,18 +38,18 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
         }
     }
 
-    public void EnterInside() => _inside = (Focused, Focused.Filter);
+    public void BeginDrillDown() => _drillDown = (Focused, Focused.Filter);
 
     /// <summary>Leaves what Enter opened, if pane and filter are still the same.</summary>
-    public bool LeavesInside()
+    public bool TryLeaveDrillDown()
     {
-        if (_inside is not null && Focused is ListPane { IsDetailed: true })
+        if (_drillDown is not null && Focused is ListPane { IsDetailed: true })
         {
             return false;
         }
 
-        var isInside = _inside == (Focused, Focused.Filter);
-        _inside = null;
+        var isInside = _drillDown == (Focused, Focused.Filter);
+        _drillDown = null;
         if (!isInside)
         {
             return false;

@@ -65,7 +65,7 @@ internal sealed class RatioValues(TimeProvider time)
 
     /// <summary>The temporary value of a row and its successor; null if there is none.</summary>
     public TemporaryRatio? TemporaryOf(RatioRow row) => _view?.TemporaryRatios
-        .Where(one => one.Name == row.Key).Select(one => (TemporaryRatio?)one).FirstOrDefault();
+        .Where(ratio => ratio.Name == row.Key).Cast<TemporaryRatio?>().FirstOrDefault();
 
     /// <summary>The permanent value that follows a temporary one.</summary>
     public string LastingOf(RatioRow row) => TextOf(TemporaryOf(row)?.Lasting ?? BeforeOf(row));
@@ -110,7 +110,7 @@ internal sealed class RatioValues(TimeProvider time)
         var fitting = Math.Clamp(value, 0, room);
         if (value > room && fitting == WholeOf(row))
         {
-            context.Say("all 100% are used; + takes from the others", Tone.Lost);
+            context.Say("the ratios add up to 100%; + takes from the others", Tone.Lost);
             return;
         }
 
@@ -120,14 +120,14 @@ internal sealed class RatioValues(TimeProvider time)
 
     public void Set(IEnumerable<(RatioRow Row, int Value)> values, ConsoleContext context)
     {
-        var changed = values.Where(one => one.Value != WholeOf(one.Row)).ToArray();
+        var changed = values.Where(change => change.Value != WholeOf(change.Row)).ToArray();
         if (changed.Length == 0)
         {
             context.Say("no change", Tone.Lost);
             return;
         }
 
-        Act([.. changed.Select(one => (one.Row, ShareOf(one.Value)))], context);
+        Act([.. changed.Select(change => (change.Row, ShareOf(change.Value)))], context);
     }
 
     /// <summary>Sets a typed value, permanently or for a time. The time may follow a value:
@@ -198,8 +198,8 @@ internal sealed class RatioValues(TimeProvider time)
         }
 
         context.Act(ActionRequest.ToLine(
-            "ratio set", null, changes.Select(one => KeyValuePair.Create(
-                one.Row.Key, one.Value.ToString()))));
+            "ratio set", null, changes.Select(change => KeyValuePair.Create(
+                change.Row.Key, change.Value.ToString()))));
     }
 }
 
@@ -256,8 +256,8 @@ internal sealed record RatioPreset(char Letter, string Name, int[] Percents)
         .Zip(Percents, (row, percent) => (row, percent * RatioShares.Percent));
 
     public string Note => Percents.Count(percent => percent > 0) is var count and > 0
-        ? string.Join(", ", Values.OrderByDescending(one => one.Value).Take(NamedMax)
-            .Select(one => $"{one.Row.Name.Split(' ')[0]} {one.Value / RatioShares.Percent}%"))
+        ? string.Join(", ", Values.OrderByDescending(share => share.Value).Take(NamedMax)
+            .Select(pair => $"{pair.Row.Name.Split(' ')[0]} {pair.Value / RatioShares.Percent}%"))
             + $" and {count - NamedMax} more"
         : "every task finishes";
 }

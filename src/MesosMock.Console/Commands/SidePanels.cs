@@ -39,7 +39,7 @@ internal sealed class SidePanels(
             var isNewest = ReferenceEquals(story, view.Stories[^1]);
             var room = size with { Height = height - lines.Count };
             lines.AddRange(isNewest || room.Height > story.Steps.Count + 2
-                ? Tell(story, view.Now, room, isNewest)
+                ? WriteStory(story, view.Now, room, isNewest)
                 : [Summarize(story)]);
         }
 
@@ -67,7 +67,8 @@ internal sealed class SidePanels(
         .Add(Tone.Dim, $"#{story.Sequence} {string.Join(' ', story.Line.Split(' ').Take(3))} ")
         .Add(StoryText.ToneOf(story.Outcome), StoryText.EndOf(story)).Finish();
 
-    private IEnumerable<ToneText> Tell(ActionStory story, Instant now, Size room, bool isNewest)
+    private IEnumerable<ToneText> WriteStory(
+        ActionStory story, Instant now, Size room, bool isNewest)
     {
         var end = ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}");
         ToneText[] last =
@@ -97,7 +98,7 @@ internal sealed class SidePanels(
             .Finish();
     }
 
-    /// <summary>What the frameworks owe or did wrong, whatever was done to them.</summary>
+    /// <summary>The frameworks' overdue calls and worst finding, whatever the action.</summary>
     private IEnumerable<ToneText> Warn(ClusterView view, int width)
     {
         // The story of a disconnection already says that the framework is away.
@@ -131,9 +132,9 @@ internal sealed class SidePanels(
         var url = Context.Sources.Url;
         if (view.Frameworks.Count > 0)
         {
-            yield return ToneText.Of(Tone.Text, "Break something: the arrows choose on the board, "
-                + "and the keys below act.");
-            yield return ToneText.Of(Tone.Dim, "Here you then see what the framework did, "
+            yield return ToneText.Of(Tone.Text, "Break something: select with the arrows, "
+                + "then press one of the keys below.");
+            yield return ToneText.Of(Tone.Dim, "This panel then shows how the framework reacted, "
                 + "and whether it recovered.");
             yield return DescribeTrial(view) ?? ToneText.Of(Tone.Dim, "");
             yield break;

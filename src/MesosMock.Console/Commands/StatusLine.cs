@@ -1,7 +1,7 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The first line of the screen. It sums up what is in force; where the room is too small,
-/// the usual facts go first.</summary>
+/// <summary>The first line of the screen. It sums up outages, faults and ratios; in a narrow
+/// terminal, the other parts are dropped first.</summary>
 internal static class StatusLine
 {
     private const string ReadOnly = " RO ";
@@ -78,15 +78,15 @@ internal static class StatusLine
             .Select(item => (item, Text: item.Kind == InForceKind.Fault && faults > 1
                 ? $"{faults:N0} faults"
                 : InForceText.LineOf(item, view.Now)))
-            .DistinctBy(one => one.Text)
-            .Select(one => new TextLine().In(InForceText.ToneOf(one.item), RowLook.Alarm)
-                .Add($" {one.Text} ").Finish());
+            .DistinctBy(pair => pair.Text)
+            .Select(pair => new TextLine().In(InForceText.ToneOf(pair.item), RowLook.Alarm)
+                .Add($" {pair.Text} ").Finish());
     }
 
     private static ToneText LintOf(LintView lint)
     {
         var line = new TextLine();
-        foreach (var (severity, count) in lint.From(Severity.Warning).CountBy(one => one.Severity))
+        foreach (var (severity, count) in lint.From(Severity.Warning).CountBy(row => row.Severity))
         {
             _ = line.Add(FindingText.ToneOf(severity), line.Span.Length == 0 ? "lint " : " ")
                 .Add(FindingText.SignOf(severity)).AddCount(count);
@@ -95,7 +95,7 @@ internal static class StatusLine
         return line.Finish();
     }
 
-    /// <param name="Rank">Parts with the highest number go first; those up to 0 stay.</param>
+    /// <param name="Rank">Parts with the highest rank are dropped first; up to 0, never.</param>
     /// <param name="Text">Its text.</param>
     private sealed record Part(int Rank, ToneText Text)
     {

@@ -111,11 +111,11 @@ internal sealed class Trials
     {
         var done = view.Stories.Select(story => story.Line.Split(' ')).ToArray();
         return Array.Find(All, trial => !_begun.Contains(trial)
-            && !done.Any(words => trial.Marks.Split(' ').All(words.Contains)));
+            && !done.Any(words => trial.Keywords.Split(' ').All(words.Contains)));
     }
 
     /// <param name="Text">What it does.</param>
-    /// <param name="Marks">An action with these words has done the same by hand.</param>
+    /// <param name="Keywords">The trial is skipped if an earlier action had these words.</param>
     /// <param name="Lines">Its actions.</param>
-    private sealed record Trial(string Text, string Marks, params string[] Lines);
+    private sealed record Trial(string Text, string Keywords, params string[] Lines);
 }

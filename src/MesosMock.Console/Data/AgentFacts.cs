@@ -17,7 +17,7 @@ internal static class AgentFacts
     public static KeyValuePair<string, string>[] PairsOf(AgentView agent) =>
         Known.GetValue(agent.Info, static info =>
         [
-            .. info.Attributes.Select(one => KeyValuePair.Create(one.Name, TextOf(one))),
+            .. info.Attributes.Select(item => KeyValuePair.Create(item.Name, TextOf(item))),
             .. info.Domain?.FaultDomain?.Zone.Name is { } zone
                 ? [KeyValuePair.Create("zone", zone)]
                 : (KeyValuePair<string, string>[])[],

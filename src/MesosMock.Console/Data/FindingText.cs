@@ -3,7 +3,7 @@ namespace MesosMock.Console.Data;
 /// <summary>Findings of the linter in words and tones.</summary>
 internal static class FindingText
 {
-    // So many findings stand before the explanation of a task or framework.
+    // The most findings that are listed above the explanation of a task or framework.
     private const int ListedMax = 5;
 
     public static Tone ToneOf(Severity? severity) => severity switch
@@ -64,25 +64,26 @@ internal static class FindingText
 
     /// <summary>The findings of the frameworks of that name.</summary>
     public static IEnumerable<Finding> About(FrameworkView framework, ClusterView view) =>
-        view.Lint.Findings.Where(finding => Names(finding.Framework, framework.Info.Name));
+        view.Lint.Findings.Where(finding => IsSame(finding.Framework, framework.Info.Name));
 
     /// <summary>The findings about a task. One rule follows a task's name over many ids.</summary>
     public static IEnumerable<Finding> About(TaskView task, ClusterView view) =>
         view.FindFramework(task.FrameworkId) is { } framework
-            ? About(framework, view).Where(finding => finding.Subject.Length > 0 && Names(
+            ? About(framework, view).Where(finding => finding.Subject.Length > 0 && IsSame(
                 finding.Subject,
                 finding.Rule == "LAUNCH-NO-PAUSE" ? task.Info.Name : task.Id.Value))
             : [];
 
-    /// <summary>A filter for some findings of one framework, as narrow as words can be.</summary>
+    /// <summary>The narrowest filter that matches these findings of one framework.</summary>
     public static string FilterOf(IReadOnlyList<Finding> findings, LintView lint)
     {
-        var (framework, subjects) = (findings[0].Framework, findings.Select(one => one.Subject));
+        var framework = findings[0].Framework;
+        var subjects = findings.Select(finding => finding.Subject);
         var shortest = subjects.MinBy(subject => subject.Length) ?? "";
-        var subject = shortest.Length > 0 && subjects.All(one => one.Contains(shortest))
-            ? WordsOf("subject", ShortId.Shorten(shortest), subjects.All(one => one == shortest))
+        var subject = shortest.Length > 0 && subjects.All(text => text.Contains(shortest))
+            ? WordsOf("subject", ShortId.Shorten(shortest), subjects.All(text => text == shortest))
             : "";
-        return subject.Length > 0 && lint.Findings.All(one => one.Framework == framework)
+        return subject.Length > 0 && lint.Findings.All(finding => finding.Framework == framework)
             ? subject
             : $"{subject} {WordsOf("framework", framework, isWhole: true)}".Trim();
     }
@@ -98,7 +99,7 @@ internal static class FindingText
                 .Select(word => word.TrimStart('=', '<', '>')).Where(word => word.Length > 0)
                 .Select(word => $"{column}:{word}"));
 
-    /// <summary>The linter cuts long texts.</summary>
-    private static bool Names(string kept, string whole) => kept == whole
+    /// <summary>Compares with a text that the linter may have truncated.</summary>
+    private static bool IsSame(string kept, string whole) => kept == whole
         || (kept is [_, .., '…'] && whole.AsSpan().StartsWith(kept.AsSpan(..^1)));
 }

@@ -73,7 +73,7 @@ internal static class Graphs
             var block = Blocks[Level(share, 8)];
             _ = line.In(Tone.Graph).Add(
                 isBraille ? dots == 0 ? ' ' : (char)(0x2800 + dots)
-                : symbols == GraphSymbols.Ascii && block > '~' ? AsciiTwins.Of(new Rune(block))
+                : symbols == GraphSymbols.Ascii && block > '~' ? AsciiFallbacks.Of(new Rune(block))
                 : block);
         }
 

@@ -127,12 +127,12 @@ internal static class JournalTrail
         && (entry.Task == name || entry.Agent == name || entry.Framework == name
             || entry.Detail == name
             || (entry.Kind is JournalKind.Action or JournalKind.Fault
-                && Names(entry.Text, name)));
+                && Mentions(entry.Text, name)));
 
     /// <summary>
     /// Whether a line contains the ID, not just a longer one that starts with it.
     /// </summary>
-    private static bool Names(string line, string id) =>
+    private static bool Mentions(string line, string id) =>
         Regex.IsMatch(line, $@"(?<![\w.-]){Regex.Escape(id)}(?![\w.-])");
 
     /// <summary>False for a refused action. Its result is in a note that follows before any other
@@ -145,14 +145,14 @@ internal static class JournalTrail
         }
 
         var next = journal.Read(entry.Sequence, WindowSize);
-        foreach (var one in next)
+        foreach (var later in next)
         {
-            if (ActionNote.Read(entry, one) is { } effect)
+            if (ActionNote.Read(entry, later) is { } effect)
             {
                 return !effect.IsRefusal;
             }
 
-            if (one.Kind is JournalKind.Action or JournalKind.Call or JournalKind.Timer)
+            if (later.Kind is JournalKind.Action or JournalKind.Call or JournalKind.Timer)
             {
                 return false;
             }

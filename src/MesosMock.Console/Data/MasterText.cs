@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>Says who leads, and who is who among the masters.</summary>
+/// <summary>The leader and the states of the masters, as text.</summary>
 internal static class MasterText
 {
     /// <summary>For the header: nothing while a single master leads.</summary>

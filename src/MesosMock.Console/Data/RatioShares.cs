@@ -21,7 +21,7 @@ internal static class RatioShares
     /// <summary>Makes all unlocked ratios equal, including FINISHED.</summary>
     public static int[] Even(IReadOnlyList<int> values, IReadOnlyList<bool> isLocked)
     {
-        var parts = isLocked.Count(one => !one) + 1;
+        var parts = isLocked.Count(locked => !locked) + 1;
         var part = (Whole - LockedBesides(values, isLocked, -1)) / parts;
         return [.. values.Select((value, i) => isLocked[i] ? value : part)];
     }
@@ -59,7 +59,7 @@ internal static class RatioShares
             left -= (int)(exact / all);
         }
 
-        foreach (var (row, _) in parts.OrderByDescending(one => one.Exact % all).Take(left))
+        foreach (var (row, _) in parts.OrderByDescending(part => part.Exact % all).Take(left))
         {
             values[row]--;
         }

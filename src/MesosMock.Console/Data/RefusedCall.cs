@@ -82,7 +82,7 @@ internal static class RefusedCall
     }
 
     private static string? NameOf<T>(T? type)
-        where T : struct, Enum => type is { } one ? EnumNames<T>.Name(one) : null;
+        where T : struct, Enum => type is { } known ? EnumNames<T>.Name(known) : null;
 
     private static string? BinaryType<T>(TrafficRecord record, Func<T, string?> typeOf)
         where T : IWireMessage<T> =>

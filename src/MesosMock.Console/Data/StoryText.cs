@@ -48,6 +48,6 @@ internal static class StoryText
 
     /// <summary>The steps that fit: those that matter most, and of these the newest.</summary>
     public static IEnumerable<StoryStep> Choose(ActionStory story, int count) => story.Steps.Index()
-        .OrderBy(one => one.Item.IsMinor).ThenByDescending(one => one.Index)
-        .Take(count).OrderBy(one => one.Index).Select(one => one.Item);
+        .OrderBy(step => step.Item.IsMinor).ThenByDescending(step => step.Index)
+        .Take(count).OrderBy(step => step.Index).Select(step => step.Item);
 }

@@ -41,7 +41,7 @@ internal sealed record TableColumn<TRow>(string Title, int Width, Action<TRow, T
     public Comparison<TRow>? Compare
     {
         get => _compare ?? (Number is { } number
-            ? (one, two) => number(one).CompareTo(number(two))
+            ? (left, right) => number(left).CompareTo(number(right))
             : null);
         init => _compare = value;
     }

@@ -43,9 +43,9 @@ internal sealed class TableFilter<TRow>
     public static string Complete(IReadOnlyList<TableColumn<TRow>> columns, string filter)
     {
         var start = filter.LastIndexOfAny([' ', '!']) + 1;
-        var letters = filter[start..];
-        var found = columns.FirstOrDefault(column => letters.Length > 0 && !letters.Contains(':')
-            && NameOf(column).StartsWith(letters, StringComparison.OrdinalIgnoreCase));
+        var typed = filter[start..];
+        var found = columns.FirstOrDefault(column => typed.Length > 0 && !typed.Contains(':')
+            && NameOf(column).StartsWith(typed, StringComparison.OrdinalIgnoreCase));
         return found is null ? filter : $"{filter[..start]}{NameOf(found)}:";
     }
 
@@ -126,9 +126,9 @@ internal sealed class TableFilter<TRow>
                 : Has(_columns[word.Column], row, word.Text);
         }
 
-        foreach (var one in _columns)
+        foreach (var column in _columns)
         {
-            if (Has(one, row, word.Text))
+            if (Has(column, row, word.Text))
             {
                 return true;
             }

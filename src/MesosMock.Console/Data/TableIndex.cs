@@ -81,10 +81,10 @@ internal sealed class TableIndex<TRow>
         var sign = isDescending ? -1 : 1;
         if (column.Compare is { } compare)
         {
-            Array.Sort(order, (one, two) =>
-                sign * compare(rows[one], rows[two]) is var outcome and not 0
+            Array.Sort(order, (left, right) =>
+                sign * compare(rows[left], rows[right]) is var outcome and not 0
                     ? outcome
-                    : one.CompareTo(two));
+                    : left.CompareTo(right));
             return;
         }
 
@@ -94,9 +94,9 @@ internal sealed class TableIndex<TRow>
             column.Write(rows[i], line.Clear());
             return (Text: line.ToString(), Place: i);
         });
-        Array.Sort(texts, order, Comparer<(string Text, int Place)>.Create((one, two) =>
-            sign * string.CompareOrdinal(one.Text, two.Text) is var outcome and not 0
+        Array.Sort(texts, order, Comparer<(string Text, int Place)>.Create((left, right) =>
+            sign * string.CompareOrdinal(left.Text, right.Text) is var outcome and not 0
                 ? outcome
-                : one.Place.CompareTo(two.Place)));
+                : left.Place.CompareTo(right.Place)));
     }
 }

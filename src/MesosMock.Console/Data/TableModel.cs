@@ -5,7 +5,7 @@ namespace MesosMock.Console.Data;
 /// <summary>A table as the screen sees it, independent of the row type.</summary>
 internal interface ITableModel
 {
-    IReadOnlyList<TableColumn> Heads { get; }
+    IReadOnlyList<TableColumn> ShownColumns { get; }
 
     TableQuery Query { get; }
 
@@ -31,7 +31,7 @@ internal interface ITableModel
     void Select(int place);
 
     /// <summary>Applies the results of background work; call it before drawing.</summary>
-    void Settle();
+    void Synchronize();
 }
 
 /// <summary>Rows, selection and marks of a table. Large tables are filtered and sorted in the
@@ -58,9 +58,9 @@ internal sealed class TableModel<TRow>(
 
     /// <summary>Other columns to show temporarily; filter and sorting still use the normal
     /// ones.</summary>
-    public IReadOnlyList<TableColumn<TRow>>? Picture { get; set; }
+    public IReadOnlyList<TableColumn<TRow>>? OtherColumns { get; set; }
 
-    public IReadOnlyList<TableColumn> Heads => Picture ?? columns;
+    public IReadOnlyList<TableColumn> ShownColumns => OtherColumns ?? columns;
 
     public TableQuery Query { get; private set; } = new();
 
@@ -71,7 +71,7 @@ internal sealed class TableModel<TRow>(
     /// <summary>Whether the selected row is only there because it is selected.</summary>
     public bool IsKeeping => _index.Kept is not null;
 
-    /// <summary>Finds what has become of a row that has left the list.</summary>
+    /// <summary>Finds the current version of a row that has left the list.</summary>
     public Func<TRow, TRow> FindNewest { get; init; } = row => row;
 
     public Func<TRow, Tone> FindTrouble { get; init; } = _ => Tone.Text;
@@ -105,14 +105,14 @@ internal sealed class TableModel<TRow>(
 
     public TRow RowAt(int place) => _index[place];
 
-    public bool IsHidden(int column) => Picture is null && _hidden.Contains(column);
+    public bool IsHidden(int column) => OtherColumns is null && _hidden.Contains(column);
 
     public bool IsMarked(int place) => IsMarked(_index[place]);
 
     public Tone TroubleOf(int place) => FindTrouble(_index[place]);
 
     public void Write(int place, int column, TextLine line) =>
-        (Picture ?? columns)[column].Write(_index[place], line);
+        (OtherColumns ?? columns)[column].Write(_index[place], line);
 
     public void ToggleHidden(int column)
     {
@@ -155,7 +155,7 @@ internal sealed class TableModel<TRow>(
         Refresh();
     }
 
-    public void Settle()
+    public void Synchronize()
     {
         if (_work is { IsCompleted: true } work)
         {
@@ -194,7 +194,7 @@ internal sealed class TableModel<TRow>(
         }
     }
 
-    /// <summary>Lets go of a row that has only stayed because it is selected.</summary>
+    /// <summary>Removes a row that is only still listed because it is selected.</summary>
     public void Release()
     {
         if (IsKeeping)

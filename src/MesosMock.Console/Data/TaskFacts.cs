@@ -1,7 +1,7 @@
 namespace MesosMock.Console.Data;
 
 /// <summary>
-/// What a task is, as labels and values: a row each under the list of tasks, and a line each on
+/// A task's properties as labels and values: a row each under the list of tasks, and a line each on
 /// the page of one task. A fact that is added here appears in both.
 /// </summary>
 internal static class TaskFacts

@@ -5,10 +5,10 @@ namespace MesosMock.Console.Data;
 internal sealed class TaskFindings(LintView lint)
 {
     // A list asks for each of its rows, so the few findings that may fit are looked up first.
-    private readonly HashSet<string> _subjects = [.. lint.Findings.Select(one => one.Subject)];
+    private readonly HashSet<string> _subjects = [.. lint.Findings.Select(found => found.Subject)];
     private readonly string[] _cut =
     [
-        .. lint.Findings.Select(one => one.Subject).Where(subject => subject is [_, .., '…'])
+        .. lint.Findings.Select(found => found.Subject).Where(subject => subject is [_, .., '…'])
             .Select(subject => subject[..^1]).Distinct(),
     ];
 

@@ -22,7 +22,7 @@ internal static class TaskHistory
         else if (isStaged)
         {
             var end = statuses.Count > 0 ? statuses[0].Time : now;
-            WriteHeld(TaskState.Staging, end - task.LaunchedAt, line);
+            WriteTimeIn(TaskState.Staging, end - task.LaunchedAt, line);
         }
 
         for (var i = first; i < statuses.Count; i++)
@@ -31,7 +31,7 @@ internal static class TaskHistory
             var state = statuses[i].Status.State;
             var isLast = i == statuses.Count - 1;
             var end = isLast ? now : statuses[i + 1].Time;
-            WriteHeld(state, isLast && IsOver(state) ? null : end - statuses[i].Time, line);
+            WriteTimeIn(state, isLast && IsOver(state) ? null : end - statuses[i].Time, line);
         }
     }
 
@@ -64,11 +64,11 @@ internal static class TaskHistory
         return true;
     }
 
-    /// <summary>What comes behind it is long, such as the statistics of a container.</summary>
+    /// <summary>Later lines can be long, such as the statistics of a container.</summary>
     private static ReadOnlySpan<char> FirstLineOf(ReadOnlySpan<char> message) =>
         message.IndexOf('\n') is >= 0 and var end ? message[..end] : message;
 
-    private static void WriteHeld(TaskState state, TimeSpan? time, TextLine line)
+    private static void WriteTimeIn(TaskState state, TimeSpan? time, TextLine line)
     {
         _ = line.Add(TaskStateText.ToneOf(state), TaskStateText.WordOf(state));
         if (time is { } held)

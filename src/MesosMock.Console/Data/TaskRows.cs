@@ -17,7 +17,7 @@ internal sealed class TaskRows(TimeProvider time)
     public static TargetKey KeyOf(TaskView task) => new(task.Id.Value, task.FrameworkId.Value);
 
     public static IEnumerable<TaskView> AllOf(ClusterView view) =>
-        view.Frameworks.SelectMany(one => one.Tasks.Concat(one.UnreachableTasks));
+        view.Frameworks.SelectMany(framework => framework.Tasks.Concat(framework.UnreachableTasks));
 
     /// <summary>A task as it is now; the given one if the master has forgotten it.</summary>
     public static TaskView FindNewest(TaskView task, ClusterView view)
@@ -26,8 +26,8 @@ internal sealed class TaskRows(TimeProvider time)
         return (view.FindAgent(task.AgentId)?.Tasks ?? default)
             .Concat(view.FindUnreachableTasks(task.AgentId))
             .Concat((framework?.CompletedTasks ?? default)
-                .Where(one => one.LaunchedAt == task.LaunchedAt))
-            .FirstOrDefault(one => KeyOf(one) == KeyOf(task), task);
+                .Where(other => other.LaunchedAt == task.LaunchedAt))
+            .FirstOrDefault(other => KeyOf(other) == KeyOf(task), task);
     }
 
     /// <summary>The keys of tasks for selectors. They name the framework only if the ID alone would
@@ -47,7 +47,7 @@ internal sealed class TaskRows(TimeProvider time)
         }
 
         return [.. tasks.Select(
-            one => shared.Contains(one.Id.Value) ? KeyOf(one) : new(one.Id.Value))];
+            task => shared.Contains(task.Id.Value) ? KeyOf(task) : new(task.Id.Value))];
     }
 
     /// <summary>The tasks; the same list object if nothing has changed.</summary>

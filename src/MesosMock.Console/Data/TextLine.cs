@@ -157,12 +157,12 @@ internal sealed class TextLine
     }
 
     /// <summary>Adds the content to a hash code that detects changes.</summary>
-    public void AddTo(ref HashCode print)
+    public void AddTo(ref HashCode hash)
     {
-        print.AddBytes(MemoryMarshal.AsBytes(Span));
+        hash.AddBytes(MemoryMarshal.AsBytes(Span));
         foreach (var run in _runs)
         {
-            print.Add(run);
+            hash.Add(run);
         }
     }
 

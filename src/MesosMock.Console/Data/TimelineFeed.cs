@@ -11,7 +11,7 @@ internal sealed class TimelineFeed(int rowsMax)
     private const string Update = "UPDATE";
 
     // Maximum number of remembered task states; beyond it, some updates appear twice.
-    private const int ToldMax = 20_000;
+    private const int StatesMax = 20_000;
 
     // Notes about agents share a row if they come this close together.
     private static readonly TimeSpan NotesTimeMax = TimeSpan.FromSeconds(3);
@@ -22,7 +22,7 @@ internal sealed class TimelineFeed(int rowsMax)
 
     // Last state in the updates of each task, and whether a draw has reported its outcome.
     private readonly Dictionary<(string? Framework, string? Task), (string? State, bool IsDrawn)>
-        _told = [];
+        _states = [];
 
     // The last action, until a note with its result follows.
     private TimelineRow? _action;
@@ -41,7 +41,7 @@ internal sealed class TimelineFeed(int rowsMax)
         IsAll = isAll;
         _rows.Clear();
         _counted.Clear();
-        _told.Clear();
+        _states.Clear();
         _action = null;
         Made = 0;
     }
@@ -80,16 +80,16 @@ internal sealed class TimelineFeed(int rowsMax)
             _action = null;
         }
 
-        if (!IsAll && IsUpdate(entry) && IsTold(entry))
+        if (!IsAll && IsUpdate(entry) && IsRepeated(entry))
         {
             return;
         }
 
-        if (!IsAll && (IsNews(entry) || entry is { Kind: JournalKind.Note, Agent: not null }))
+        if (!IsAll && (IsNotable(entry) || entry is { Kind: JournalKind.Note, Agent: not null }))
         {
             Count(entry);
         }
-        else if (IsAll || Matters(entry))
+        else if (IsAll || IsImportant(entry))
         {
             _counted.Clear();
             var row = new TimelineRow(entry);
@@ -122,9 +122,9 @@ internal sealed class TimelineFeed(int rowsMax)
 
     /// <summary>Whether an update is a retry, or its outcome was already reported by the random
     /// draw.</summary>
-    private bool IsTold(in JournalEntry entry)
+    private bool IsRepeated(in JournalEntry entry)
     {
-        var (state, isDrawn) = _told.GetValueOrDefault((entry.Framework, entry.Task));
+        var (state, isDrawn) = _states.GetValueOrDefault((entry.Framework, entry.Task));
         var isTrouble = IsTrouble(entry.State);
         Remember(entry, entry.State, isDrawn && !isTrouble);
 
@@ -134,15 +134,15 @@ internal sealed class TimelineFeed(int rowsMax)
 
     private void Remember(in JournalEntry entry, string? state, bool isDrawn)
     {
-        if (_told.Count >= ToldMax)
+        if (_states.Count >= StatesMax)
         {
-            _told.Clear();
+            _states.Clear();
         }
 
-        _told[(entry.Framework, entry.Task)] = (state, isDrawn);
+        _states[(entry.Framework, entry.Task)] = (state, isDrawn);
     }
 
-    private bool Matters(in JournalEntry entry)
+    private bool IsImportant(in JournalEntry entry)
     {
         switch (entry.Kind)
         {
@@ -153,7 +153,7 @@ internal sealed class TimelineFeed(int rowsMax)
                 return entry.Framework is not null || entry.Agent is not null
                     || entry.Type == JournalEntry.OfMaster;
             case JournalKind.Draw when entry.State != "TASK_FINISHED":
-                var (state, _) = _told.GetValueOrDefault((entry.Framework, entry.Task));
+                var (state, _) = _states.GetValueOrDefault((entry.Framework, entry.Task));
                 Remember(entry, state, isDrawn: true);
                 return true;
             default:
@@ -170,7 +170,7 @@ internal sealed class TimelineFeed(int rowsMax)
         entry is { Kind: JournalKind.Event, Type: Update, Reason: not "REASON_RECONCILIATION" };
 
     /// <summary>Whether an update is more than a step on the way to TASK_RUNNING.</summary>
-    private static bool IsNews(in JournalEntry entry) => IsUpdate(entry)
+    private static bool IsNotable(in JournalEntry entry) => IsUpdate(entry)
         && (IsTrouble(entry.State)
             || entry.State is "TASK_RUNNING" or "TASK_FINISHED" or "TASK_KILLED");
 

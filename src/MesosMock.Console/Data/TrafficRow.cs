@@ -12,19 +12,19 @@ internal sealed class TrafficRow(TrafficRecord record, string? sender = null)
 
     public TrafficRecord Record => record;
 
-    public JournalEntry Entry => Said.Entry;
+    public JournalEntry Entry => Parsed.Entry;
 
     public string Id => _id ??= $"{record.Sequence}";
 
     /// <summary>Type on the wire, or a description of an unreadable body.</summary>
-    public string Type => Said.Type;
+    public string Type => Parsed.Type;
 
     public string Framework => record.Framework ?? Entry.Framework ?? sender ?? "";
 
     /// <summary>Task state without its prefix; empty if there is none.</summary>
-    public string State => Said.State;
+    public string State => Parsed.State;
 
-    public IReadOnlyList<string> TaskIds => Said.TaskIds;
+    public IReadOnlyList<string> TaskIds => Parsed.TaskIds;
 
     /// <summary>Time until a call was answered or an update was acknowledged; null if not
     /// yet.</summary>
@@ -36,7 +36,7 @@ internal sealed class TrafficRow(TrafficRecord record, string? sender = null)
     /// <summary>Whether it was neither refused nor hit by a fault.</summary>
     public bool IsUndisturbed => record is { Interference: null, Status: < 300 };
 
-    private Words Said => _words ??= Read();
+    private Words Parsed => _words ??= Read();
 
     private Words Read()
     {

@@ -96,9 +96,9 @@ internal static class TrafficTexts
     public static string Hex(ReadOnlySpan<byte> bytes, int offset)
     {
         var piece = bytes.Slice(offset, Math.Min(16, bytes.Length - offset)).ToArray();
-        var numbers = string.Join(' ', piece.Select(one => $"{one:x2}"));
-        var letters = piece.Select(one => one is >= 32 and < 127 ? (char)one : '.');
-        return $"{offset:x6}  {numbers,-47}  {string.Concat(letters)}";
+        var numbers = string.Join(' ', piece.Select(value => $"{value:x2}"));
+        var characters = piece.Select(value => value is >= 32 and < 127 ? (char)value : '.');
+        return $"{offset:x6}  {numbers,-47}  {string.Concat(characters)}";
     }
 
     private static string Quote(string text) => $"'{text.Replace("'", "'\\''")}'";

@@ -12,7 +12,7 @@ internal static class UserFile
     /// <param name="content">All of its content.</param>
     /// <exception cref="IOException">It cannot be written; what was there is still there.
     /// </exception>
-    /// <exception cref="UnauthorizedAccessException">The same, for want of rights.</exception>
+    /// <exception cref="UnauthorizedAccessException">The same, without permission.</exception>
     public static void Write(string path, ReadOnlySpan<byte> content)
     {
         // /dev/stdout is a link to a pipe, which has no path.
@@ -28,7 +28,7 @@ internal static class UserFile
     /// <summary>Writes a file that must not exist.</summary>
     /// <exception cref="IOException">It exists, or cannot be written; then there is none.
     /// </exception>
-    /// <exception cref="UnauthorizedAccessException">The same, for want of rights.</exception>
+    /// <exception cref="UnauthorizedAccessException">The same, without permission.</exception>
     public static void Create(string path, ReadOnlySpan<byte> content) =>
         TryWriteBeside(path, content, replaces: false);
 
@@ -61,7 +61,7 @@ internal static class UserFile
         {
             File.Delete(beside);
 
-            // The user knows one name only. The second exception is a limit of sizes.
+            // Report the user's path, not the temporary one. The second exception is a size limit.
             throw new IOException(
                 error.Message.Replace(beside, path, StringComparison.Ordinal), error);
         }
@@ -102,7 +102,7 @@ internal static class UserFile
         catch (Exception error) when (replaced is not null
             && error is IOException or UnauthorizedAccessException)
         {
-            // The caller has another way.
+            // The caller then writes the file in place.
             return null;
         }
     }

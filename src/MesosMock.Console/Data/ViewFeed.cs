@@ -26,7 +26,7 @@ internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
     }
 
     /// <summary>Ends the pause, because the user waits for the effect of an action.</summary>
-    public void Hurry() => _rest = TimeSpan.Zero;
+    public void EndPause() => _rest = TimeSpan.Zero;
 
     public void Ask(TimeSpan interval)
     {
@@ -38,10 +38,10 @@ internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
 
         _isAsked = true;
         _asked = time.GetTimestamp();
-        cluster.TakeView(one =>
+        cluster.TakeView(view =>
         {
             _came = time.GetTimestamp();
-            Volatile.Write(ref _view, one);
+            Volatile.Write(ref _view, view);
         });
     }
 }

@@ -64,14 +64,14 @@ internal sealed class AgentsPane : TablePane<AgentView>
         ];
     }
 
-    private bool IsMap => Model.Picture is not null;
+    private bool IsMap => Model.OtherColumns is not null;
 
     protected override IReadOnlyList<TableColumn<AgentView>> Columns { get; }
 
     public override bool Back()
     {
         var wasMap = IsMap;
-        Model.Picture = null;
+        Model.OtherColumns = null;
         return wasMap || base.Back();
     }
 
@@ -90,7 +90,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
         }
     }
 
-    protected override string NothingThere => "no agents";
+    protected override string EmptyText => "no agents";
 
     protected override IReadOnlyList<AgentView> RowsOf(ClusterView view)
     {
@@ -147,10 +147,10 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("open", "Enter", "tasks", "shows its tasks; Esc comes back",
+        new("open", "Enter", "tasks", "lists the row's tasks; Esc returns",
             OnRow((row, context) => context.Goto($"tasks /agent:={ShortId.Of(row.Id.Value)}"))),
-        new("map", "M", "map", "shows each agent's last 240 seconds; again: the list",
-            _ => Model.Picture = IsMap ? null : _map),
+        new("map", "M", "map", "switches between the list and a map of tasks and history",
+            _ => Model.OtherColumns = IsMap ? null : _map),
         new("add", "+", "add", "adds agents",
             context => context.Open(ChaosMenus.FormOf("agents add", context))),
     ];

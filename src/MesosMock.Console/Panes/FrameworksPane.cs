@@ -3,7 +3,7 @@ namespace MesosMock.Console.Panes;
 internal sealed class FrameworksPane : TablePane<FrameworkView>
 {
     private readonly ArmedFaults<FrameworkView> _faults =
-        new(TargetKind.Framework, (fault, one, view) => fault.Selector!.IsFor(one, view));
+        new(TargetKind.Framework, (fault, row, view) => fault.Selector!.IsFor(row, view));
 
     private readonly ConsoleSources _sources;
 
@@ -33,7 +33,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
 
     protected override IReadOnlyList<TableColumn<FrameworkView>> Columns { get; }
 
-    protected override string NothingThere =>
+    protected override string EmptyText =>
         $"no frameworks; subscribe one at {_sources.Url}/api/v1/scheduler";
 
     protected override IReadOnlyList<FrameworkView> RowsOf(ClusterView view)
@@ -94,7 +94,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         View?.FindFramework(row.Id) ?? row;
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
-        [new("open", "Enter", "tasks", "shows its tasks; Esc comes back", OnRow(Open))];
+        [new("open", "Enter", "tasks", "lists the row's tasks; Esc returns", OnRow(Open))];
 
     private static void Open(FrameworkView row, ConsoleContext context)
     {

@@ -10,7 +10,7 @@ internal sealed class HeldPage(ConsoleContext context) : Page
 
     private ViewList<HeldMessageView> Held => context.View?.HeldMessages ?? default;
 
-    private HeldMessageView? Chosen => Held.FirstOrDefault(one => one.Number == _number);
+    private HeldMessageView? Chosen => Held.FirstOrDefault(held => held.Number == _number);
 
     public static void Open(ConsoleContext context)
     {
@@ -50,7 +50,7 @@ internal sealed class HeldPage(ConsoleContext context) : Page
     }
 
     /// <summary>Keeps the same message selected when the list changes.</summary>
-    public override void Settle() =>
+    public override void Synchronize() =>
         Select(Held.TakeWhile(held => held.Number < _number).Count());
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
@@ -104,12 +104,12 @@ internal static class HeldKeys
 
         return
         [
-            Bind("send", "s", "sends on", "sends the message on",
+            Bind("send", "s", "sends on", "delivers the message",
                 (held, context) => context.Act($"messages send {held.Number}")),
-            Bind("change", "c", "changes", "edits its JSON; Ctrl-S sends it", Change),
+            Bind("change", "c", "changes", "edits the message's JSON; Ctrl-S sends it", Change),
             Bind("discard", "d", "drops", "drops the message",
                 (held, context) => context.Act($"messages drop {held.Number}")),
-            Bind("discard-all", "D", "drops retries, too", "drops it and the agent's retries",
+            Bind("discard-all", "D", "drops retries, too", "drops the message and its retries",
                 (held, context) => context.Act($"messages drop {held.Number} --for-good")),
         ];
     }

@@ -5,7 +5,7 @@ namespace MesosMock.Console.Panes;
 /// <summary>All keys of the console, for the manual and for checking <c>[keys]</c>.</summary>
 internal static class KeyTable
 {
-    /// <summary>Each binding with the place where it works. Their handlers are of no use.</summary>
+    /// <summary>Each binding with the place where it works. Do not run their handlers.</summary>
     public static IEnumerable<(string Place, KeyBinding Binding)> Rows()
     {
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
@@ -20,6 +20,6 @@ internal static class KeyTable
             ("held messages", new HeldPage(app.Context).Bindings),
             ("held messages", new HeldMessagePage(held).Bindings),
         ];
-        return places.SelectMany(one => one.Bindings.Select(binding => (one.Place, binding)));
+        return places.SelectMany(place => place.Bindings.Select(binding => (place.Place, binding)));
     }
 }

@@ -18,7 +18,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
 
     protected override IReadOnlyList<TableColumn<Finding>> Columns => field ??=
     [
-        new("SEVERITY", 9, WriteSeverity) { Compare = (one, two) => RankOf(two) - RankOf(one) },
+        new("SEVERITY", 9, WriteSeverity) { Compare = (x, y) => RankOf(y) - RankOf(x) },
         new("RULE", 23, (row, line) => line.Add(row.Rule)) { WidthMin = 14 },
         new("FRAMEWORK", 12, (row, line) => line.Add(row.Framework)) { Priority = 1 },
         new("SUBJECT", 12, WriteSubject) { Priority = 1 },
@@ -27,7 +27,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
             line.In(Tone.Dim).Add(JournalTrail.TimeOf(row.Last), "HH:mm:ss"))
         {
             Priority = 3,
-            Compare = (one, two) => one.Last.CompareTo(two.Last),
+            Compare = (left, right) => left.Last.CompareTo(right.Last),
         },
         new("MESSAGE", 20, (row, line) => line.Add(ShortId.Shorten(row.Message)))
         {
@@ -36,9 +36,9 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         },
     ];
 
-    protected override string NothingThere => View?.Lint switch
+    protected override string EmptyText => View?.Lint switch
     {
-        null => NothingYet,
+        null => NoDataText,
         { IsEnabled: false } => "the linter is off; [lint] enabled = true turns it on",
         _ => "nothing found; mistakes of frameworks appear here",
     };
@@ -95,7 +95,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         {
             _written = wanted;
             _detail = [.. FindingText.LinesOf(row, sources.Journal)
-                .SelectMany(one => _wrap(one.Text).Select(text => (one.Tone, text)))];
+                .SelectMany(part => _wrap(part.Text).Select(text => (part.Tone, text)))];
         }
 
         _ = index < _detail.Length ? line.Add(_detail[index].Tone, _detail[index].Text) : line;
@@ -105,9 +105,9 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
         new("open", "Enter", "open", "shows message, remedy, source and evidence", OnRow(Open)),
-        new("all", "a", "all", "lists all findings of this rule; Esc comes back",
+        new("all", "a", "all", "lists all findings of this rule; Esc returns",
             OnRow((row, _) => UseFilter($"rule:={row.Rule}"))),
-        new("cause", "c", "timeline", "goes to the last entry of the evidence; Esc comes back",
+        new("cause", "c", "timeline", "shows the last evidence in the Timeline; Esc returns",
             OnRow(ShowEvidence)),
     ];
 
@@ -124,7 +124,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
 
     private void Open(Finding row, ConsoleContext context) => context.Open(new TextPage(
         FindingText.TitleOf(row),
-        string.Join('\n', FindingText.LinesOf(row, sources.Journal).Select(one => one.Text))));
+        string.Join('\n', FindingText.LinesOf(row, sources.Journal).Select(part => part.Text))));
 
     private void ShowEvidence(Finding row, ConsoleContext context)
     {

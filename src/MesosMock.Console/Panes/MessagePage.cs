@@ -49,9 +49,9 @@ internal sealed class MessagePage(
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
         new("next-view", "Tab Right", "other view",
-            "shows JSON, headers, bytes, conversation, curl",
+            "shows the next view: JSON, headers, bytes, conversation, curl",
             _ => Show((_view + 1) % Views.Length)),
-        KeyBinding.Rare("previous-view", "Shift-Tab Left", "shows the view before",
+        KeyBinding.Rare("previous-view", "Shift-Tab Left", "shows the previous view",
             _ => Show((_view + Views.Length - 1) % Views.Length)),
         new("fold", "Enter Space", "folds", "folds or unfolds the JSON object", context =>
         {
@@ -65,7 +65,7 @@ internal sealed class MessagePage(
             _isWhole = true;
             Show(_view);
         }),
-        new("copy", "y", "copies", "copies the row, in a form to choose",
+        new("copy", "y", "copies", "copies the row, in a format that you choose",
             context => context.Open(CopyMenuOf(row, context))),
     ];
 

@@ -4,7 +4,7 @@ internal sealed class OffersPane : TablePane<OfferView>
 {
     private const int NamesMax = 3;
 
-    private string _nothing = "no offers";
+    private string _emptyText = "no offers";
 
     public OffersPane()
         : base('5', "Offers", TargetKind.Offer)
@@ -26,12 +26,12 @@ internal sealed class OffersPane : TablePane<OfferView>
 
     protected override IReadOnlyList<TableColumn<OfferView>> Columns { get; }
 
-    protected override string NothingThere => _nothing;
+    protected override string EmptyText => _emptyText;
 
     protected override IReadOnlyList<OfferView> RowsOf(ClusterView view)
     {
         OfferView[] rows = [.. view.Frameworks.SelectMany(framework => framework.Offers)];
-        _nothing = rows.Length == 0 ? WhyNone(view) : _nothing;
+        _emptyText = rows.Length == 0 ? WhyNone(view) : _emptyText;
         return rows;
     }
 

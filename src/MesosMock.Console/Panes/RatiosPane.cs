@@ -36,7 +36,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     protected override IReadOnlyList<TableColumn<RatioRow>> Columns { get; }
 
-    protected override string NothingThere => NothingYet;
+    protected override string EmptyText => NoDataText;
 
     public override void Watch(ClusterView view) => _seen.Watch(view);
 
@@ -82,35 +82,35 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("open", "Enter", "type", "types a value, permanent or for a time",
+        new("open", "Enter", "type", "asks for a value, permanent or temporary",
             OnRow((row, context) => Ask(row, 0, context))),
-        new("less", "Left h", "-1", "one percent or second less; turns a switch off", Step(-10)),
-        new("more", "Right l", "+1", "one percent or second more; turns a switch on", Step(10)),
-        new("presets", "P", "presets", "calm, flaky or storm: all shares at once", OpenPresets),
-        new("zero", "Delete", "", "sets it to 0 or off", OnValue(_values.Clear)),
-        new("reset", "r", "reset", "resets all to the configuration", context =>
+        new("less", "Left h", "-1", "subtracts 1% or 1 s; turns a switch off", Step(-10)),
+        new("more", "Right l", "+1", "adds 1% or 1 s; turns a switch on", Step(10)),
+        new("presets", "P", "presets", "applies a preset: calm, flaky or storm", OpenPresets),
+        new("zero", "Delete", "", "sets the value to 0 or off", OnValue(_values.Clear)),
+        new("reset", "r", "reset", "resets all values to the configuration", context =>
         {
             _values.Leave();
             context.Act("ratio reset");
         }),
         new("write", "w", "save", "saves the permanent values to the configuration file",
             context => context.Act("ratio save")),
-        KeyBinding.Rare("much-less", "Shift-Left", "ten less", Step(-100)),
-        KeyBinding.Rare("much-more", "Shift-Right", "ten more", Step(100)),
-        KeyBinding.Rare("little-less", "<", "a tenth less", Step(-1)),
-        KeyBinding.Rare("little-more", ">", "a tenth more", Step(1)),
-        KeyBinding.Rare("for-a-time", "t", "asks how long the value holds",
+        KeyBinding.Rare("much-less", "Shift-Left", "subtracts 10% or 10 s", Step(-100)),
+        KeyBinding.Rare("much-more", "Shift-Right", "adds 10% or 10 s", Step(100)),
+        KeyBinding.Rare("little-less", "<", "subtracts 0.1% or 0.1 s", Step(-1)),
+        KeyBinding.Rare("little-more", ">", "adds 0.1% or 0.1 s", Step(1)),
+        KeyBinding.Rare("for-a-time", "t", "sets the value for a limited time",
             OnRow((row, context) => Ask(row, 1, context))),
-        KeyBinding.Rare("only", "o", "gives this ratio all that is not locked", OnShare(GiveAll)),
+        KeyBinding.Rare("only", "o", "gives this ratio the whole unlocked share", OnShare(GiveAll)),
         KeyBinding.Rare("even", "=", "makes all unlocked ratios equal, including FINISHED",
             OnShare((_, context) => Set(RatioShares.Even(_values.Shares, _values.Locks), context))),
-        KeyBinding.Rare("raise", "+", "one percent more; at 100% the other ratios shrink",
+        KeyBinding.Rare("raise", "+", "adds 1%; if the sum is 100%, the other ratios shrink",
             OnShare((_, context) => Set(
                 RatioShares.Raise(
                     _values.Shares, _values.Locks, Model.Selected, RatioShares.Percent),
                 context))),
         KeyBinding.Rare("lock", "L",
-            "locks the ratio against changes by the others; again: unlocks",
+            "locks or unlocks the ratio; other changes leave a locked one alone",
             OnShare((row, _) => _values.ToggleLock(row))),
     ];
 
@@ -146,10 +146,10 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         if (View is not null)
         {
             context.Open(new Menu("presets", "sets all ratios at once",
-                [.. RatioPreset.All.Select(one => new MenuEntry(
-                    one.Letter, one.Name, () => _values.Set(one.Values, context))
+                [.. RatioPreset.All.Select(preset => new MenuEntry(
+                    preset.Letter, preset.Name, () => _values.Set(preset.Values, context))
                 {
-                    Note = one.Note,
+                    Note = preset.Note,
                 })]));
         }
     }
@@ -167,7 +167,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         _values.Set(RatioRow.Shares.Zip(shares), context);
 
     private static void SayRest(ConsoleContext context) =>
-        context.Say("FINISHED gets what the others leave", Tone.Lost);
+        context.Say("FINISHED is the remainder of the other ratios", Tone.Lost);
 
     private void Ask(RatioRow row, int first, ConsoleContext context)
     {

@@ -33,7 +33,7 @@ internal sealed class TasksPane : TablePane<TaskView>
                 _faults.WriteMark(task, line);
             })
             {
-                Compare = (one, two) => (int)one.State - (int)two.State, // CompareTo boxes
+                Compare = (left, right) => (int)left.State - (int)right.State, // CompareTo boxes
             },
             new("FRAMEWORK", 16, (task, line) => line.Add(NameOf(task.FrameworkId)))
             {
@@ -54,18 +54,18 @@ internal sealed class TasksPane : TablePane<TaskView>
                 Number = task => SinceOf(task).TotalMilliseconds,
 
                 // Compare times, not durations: a new snapshot may arrive during the sorting.
-                Compare = (one, two) => ReachedAt(two).CompareTo(ReachedAt(one)),
+                Compare = (left, right) => ReachedAt(right).CompareTo(ReachedAt(left)),
             },
         ];
     }
 
     protected override IReadOnlyList<TableColumn<TaskView>> Columns { get; }
 
-    protected override string NothingThere => View is { AwaitedAgents.Count: > 0 and var count }
+    protected override string EmptyText => View is { AwaitedAgents.Count: > 0 and var count }
         ? $"no tasks until agents re-register with the new master; {count:N0} are missing"
         : "no tasks; a framework has to launch some. a shows ended ones";
 
-    protected override string NothingMatches
+    protected override string NoMatchText
     {
         get
         {
@@ -119,7 +119,7 @@ internal sealed class TasksPane : TablePane<TaskView>
             : View.Frameworks.Sum(framework => framework.CompletedTasks.Count(filter.Matches));
         return count switch
         {
-            0 => base.NothingMatches,
+            0 => base.NoMatchText,
             1 => "1 ended task matches; a shows ended ones",
             _ => $"{count:N0} ended tasks match; a shows ended ones",
         };
@@ -135,12 +135,12 @@ internal sealed class TasksPane : TablePane<TaskView>
     // A list with a row has a snapshot.
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("force", "f", "force", "sends any state, by letters",
+        new("force", "f", "force", "opens a menu to force any task state",
             OnTargets((keys, context) => context.Open(ChaosMenus.ForStates(keys, context)))),
         new("open", "Enter", "why", "explains the state and shows the whole history",
             OnRow((row, context) => Explain(row, View!, context))),
-        new("all", "a", "ended", "shows tasks that ended, too; again: without them", ToggleEnded),
-        new("findings", "l", "", "shows the linter's findings about it",
+        new("all", "a", "ended", "shows or hides ended tasks", ToggleEnded),
+        new("findings", "l", "", "shows the linter's findings about the object",
             OnRow((row, context) => ShowFindings(row, View!, context))),
     ];
 
@@ -183,7 +183,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         }
 
         // The overdue action that blocks the task matters most.
-        if (View is { } view && TaskStory.FindWait(row, view) is { } wait)
+        if (View is { } view && TaskExplanation.FindWait(row, view) is { } wait)
         {
             if (index == 1)
             {

@@ -70,14 +70,14 @@ internal sealed class TimelinePane(ConsoleSources sources)
     public override IEnumerable<long> MarkedEntries =>
         Model.Marks > 0 ? Model.Targets().Select(row => row.Entry.Sequence) : [];
 
-    protected override string NothingThere =>
+    protected override string EmptyText =>
         "nothing has happened yet; a shows every entry of the journal";
 
     public override bool Follows => true;
 
-    protected override string Absent => _feed.Made > _feed.Rows.Count
+    protected override string MissingRows => _feed.Made > _feed.Rows.Count
         || (_feed.IsAll && _feed.Rows.Count > 0 && _feed.Rows[0].Entry.Sequence > 1)
-            ? TableNote.OlderAreGone
+            ? TableNote.OlderDropped
             : "";
 
     protected override long Newer
@@ -185,7 +185,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
             _trail = (row.Entry.Sequence, journal.Last,
                 [row, .. CausesOf(row, journal)],
                 [.. (row.Entries.Count > 1 ? row.Entries : EffectsOf(row.Entry, journal))
-                    .Take(EffectsMax).Select(one => new TimelineRow(one))]);
+                    .Take(EffectsMax).Select(entry => new TimelineRow(entry))]);
         }
 
         var (_, _, causes, effects) = _trail;
@@ -196,7 +196,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
         var isCause = index < causes.Count;
         _ = line.Add(Tone.Dim, index == 0 ? ""
-            : isCause ? "because " : row.Entries.Count > 1 ? "one is " : "led to ");
+            : isCause ? "because " : row.Entries.Count > 1 ? "such as " : "led to ");
         var shown = isCause ? causes[index] : effects[index - causes.Count];
         JournalTrail.WriteLine(shown.Entry, shown.Text, line);
         return true;
@@ -204,9 +204,9 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("all", "a", "all", "shows every call, event and timer; again: only what matters",
+        new("all", "a", "all", "switches between important entries and the whole journal",
             ToggleAll),
-        new("cause", "c", "cause", "goes to the cause", OnRow(ShowCause)),
+        new("cause", "c", "cause", "goes to the entry that caused this one", OnRow(ShowCause)),
     ];
 
     private void ToggleAll(ConsoleContext context)
@@ -239,12 +239,12 @@ internal sealed class TimelinePane(ConsoleSources sources)
         }
 
         context.Say(row.Entry.Cause == 0
-            ? "it has no cause"
-            : "its cause is not shown; a shows all");
+            ? "this entry has no cause"
+            : "the cause is hidden; a shows all entries");
     }
 
     private static IEnumerable<TimelineRow> CausesOf(TimelineRow row, IClusterJournal journal) =>
-        JournalTrail.CausesOf(row.Entry, journal).Skip(1).Select(one => new TimelineRow(one));
+        JournalTrail.CausesOf(row.Entry, journal).Skip(1).Select(entry => new TimelineRow(entry));
 
     private static IEnumerable<JournalEntry> EffectsOf(JournalEntry row, IClusterJournal journal)
     {

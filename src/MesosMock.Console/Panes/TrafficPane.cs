@@ -14,7 +14,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
     private readonly Dictionary<Bytes, TrafficRow> _unacknowledged = [];
     private IReadOnlyList<TrafficRow> _shown = [];
     private (TrafficRow? Row, IReadOnlyList<TrafficRow>? Of, IReadOnlyList<TrafficRow> Rows)
-        _talk = (null, null, []);
+        _conversation = (null, null, []);
 
     private long _last;
     private long _seen;
@@ -55,17 +55,17 @@ internal sealed class TrafficPane(ConsoleSources sources)
         },
     ];
 
-    protected override string NothingThere => sources.Traffic?.Totals.Messages > 0
+    protected override string EmptyText => sources.Traffic?.Totals.Messages > 0
         ? "messages are recorded from now on; earlier ones are not available"
         : "no messages yet; a framework has to subscribe";
 
     public override bool Follows => true;
 
-    protected override string Absent =>
+    protected override string MissingRows =>
         _held > 0 ? $"{_held:N0} held (h)"
         : _shown.Count == 0 ? ""
         : sources.Traffic?.Missed > _shown[0].Record.Missed ? "some were dropped"
-        : sources.Traffic?.First > 1 ? TableNote.OlderAreGone
+        : sources.Traffic?.First > 1 ? TableNote.OlderDropped
         : "";
 
     protected override long Newer => (sources.Traffic?.Totals.Messages ?? _seen) - _seen;
@@ -158,14 +158,14 @@ internal sealed class TrafficPane(ConsoleSources sources)
         new("open", "Enter", "open", "opens the message: JSON, headers, bytes, conversation, curl",
             OnRow((row, context) =>
                 context.Open(new MessagePage(row, Conversation(row), context.Sources.Url)))),
-        new("routine", "r", "routine", "hides heartbeats, offers and declines; again: shows them",
+        new("routine", "r", "routine", "hides or shows heartbeats, offers and declines",
             context =>
             {
                 _hidesRoutine = !_hidesRoutine;
                 ShowAgain();
                 context.Say($"routine messages are {(_hidesRoutine ? "hidden" : "shown")}");
             }),
-        new("held", "h", "held", "lists the messages that are held on their way", HeldPage.Open),
+        new("held", "h", "held", "lists the held messages", HeldPage.Open),
         new("next-of-task", "]", "", "goes to the next message of the same task",
             OnRow((row, _) => Walk(row, 1))),
         new("previous-of-task", "[", "", "goes to the previous message of the same task",
@@ -199,19 +199,19 @@ internal sealed class TrafficPane(ConsoleSources sources)
     /// <summary>All messages about the same task; without a task only the message itself.</summary>
     private IReadOnlyList<TrafficRow> Conversation(TrafficRow row)
     {
-        if (_talk.Row != row || _talk.Of != _shown)
+        if (_conversation.Row != row || _conversation.Of != _shown)
         {
-            _talk = (row, _shown, Gather(row));
+            _conversation = (row, _shown, Gather(row));
         }
 
-        return _talk.Rows;
+        return _conversation.Rows;
     }
 
     private IReadOnlyList<TrafficRow> Gather(TrafficRow row)
     {
         // A RECONCILE call may contain every task.
         var ids = row.TaskIds.ToHashSet(StringComparer.Ordinal);
-        return ids.Count > 0 ? [.. _rows.Where(one => one.TaskIds.Any(ids.Contains))] : [row];
+        return ids.Count > 0 ? [.. _rows.Where(other => other.TaskIds.Any(ids.Contains))] : [row];
     }
 
     private void Walk(TrafficRow from, int step)

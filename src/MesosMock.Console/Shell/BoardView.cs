@@ -14,7 +14,7 @@ internal sealed class BoardView : FramedView
 
     // The texts are kept, since a key may change the board before the library draws it.
     private ILookup<int, PlacedText> _rows = Array.Empty<PlacedText>().ToLookup(text => text.Y);
-    private int[] _prints = [];
+    private int[] _hashes = [];
 
     // The rows to draw next; empty for all. Drawing all rows of cells takes longer than a frame.
     private int[] _changed = [];
@@ -31,10 +31,10 @@ internal sealed class BoardView : FramedView
         _rows = picture.Texts.Select(text => isFocused || text.RowLook != RowLook.Selected
             ? text
             : text with { RowLook = RowLook.Normal }).ToLookup(text => text.Y);
-        int[] prints = [.. Enumerable.Range(0, area.Height).Select(PrintOf)];
-        int[] changed = [.. Enumerable.Range(0, prints.Length)
-            .Where(y => prints[y] != _prints.ElementAtOrDefault(y))];
-        (_changed, _prints) = (NeedsDraw ? [] : changed, prints);
+        int[] hashes = [.. Enumerable.Range(0, area.Height).Select(HashOf)];
+        int[] changed = [.. Enumerable.Range(0, hashes.Length)
+            .Where(y => hashes[y] != _hashes.ElementAtOrDefault(y))];
+        (_changed, _hashes) = (NeedsDraw ? [] : changed, hashes);
         if (changed.Length > 0)
         {
             SetNeedsDraw();
@@ -44,7 +44,7 @@ internal sealed class BoardView : FramedView
     }
 
     /// <summary>Redraws everything next time, because a dialog covered it.</summary>
-    public void ForgetScreen() => _changed = [];
+    public void RedrawAll() => _changed = [];
 
     /// <summary>Not needed: each row is cleared when it is drawn.</summary>
     protected override bool OnClearingViewport() => true;
@@ -88,18 +88,18 @@ internal sealed class BoardView : FramedView
         return true;
     }
 
-    private int PrintOf(int y)
+    private int HashOf(int y)
     {
-        var print = default(HashCode);
+        var hash = default(HashCode);
         foreach (var text in _rows[y])
         {
-            print.Add((text.X, text.Width, text.RowLook, text.Text.Text));
+            hash.Add((text.X, text.Width, text.RowLook, text.Text.Text));
             foreach (var run in text.Text.Runs)
             {
-                print.Add(run);
+                hash.Add(run);
             }
         }
 
-        return print.ToHashCode();
+        return hash.ToHashCode();
     }
 }

@@ -72,11 +72,11 @@ internal sealed class ConsoleHost : IDisposable
     private static readonly TimeSpan BusyTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RestTimeMax = TimeSpan.FromMilliseconds(100);
 
-    // Without input and news, only expiring messages and clocks need a new frame.
+    // Without input or changes, only expiring messages and clocks need a new frame.
     private static readonly TimeSpan QuietInterval = TimeSpan.FromMilliseconds(500);
 
-    // A snapshot requested before the news may not contain it, but the next one does.
-    private const int ViewsOfNews = 2;
+    // A snapshot requested before a change may not contain it, but the next one does.
+    private const int ViewsAfterChange = 2;
 
     private readonly ConsoleOptions _options;
     private readonly ITerminalKeeper _terminal;
@@ -97,7 +97,7 @@ internal sealed class ConsoleHost : IDisposable
     private IClusterConsole? _cluster;
     private ViewFeed? _views;
     private (long? Journal, TrafficTotals? Traffic) _known;
-    private int _viewsWanted = ViewsOfNews;
+    private int _viewsWanted = ViewsAfterChange;
     private long _lastInput;
     private long _lastFrame;
     private long _lastTheme;
@@ -194,7 +194,7 @@ internal sealed class ConsoleHost : IDisposable
             do
             {
                 _begins = false;
-                Live();
+                RunLibrary();
                 if (_isSuspended)
                 {
                     (_isSuspended, _isAway) = (false, true);
@@ -213,7 +213,7 @@ internal sealed class ConsoleHost : IDisposable
     }
 
     /// <summary>Runs the library once, until the terminal is returned.</summary>
-    private void Live()
+    private void RunLibrary()
     {
         Application.MaximumIterationsPerSecond = TurnsPerSecond;
         try
@@ -222,7 +222,7 @@ internal sealed class ConsoleHost : IDisposable
             using var gui = Application.Create()
                 .Init(OperatingSystem.IsWindows() ? null : DriverRegistry.Names.ANSI);
             using var screen = new ConsoleScreen(
-                gui, _app, _look, WriteFigures, new TerminalOutput(_options.Colors, _terminal));
+                gui, _app, _look, WriteFrameTimes, new TerminalOutput(_options.Colors, _terminal));
             (_gui, _screen) = (gui, screen);
             UseMouse(_app.IsMouseOn);
             gui.Iteration += OnTurn;
@@ -258,7 +258,7 @@ internal sealed class ConsoleHost : IDisposable
         TakeCalls(screen);
         TakeView(screen);
         TakeTheme();
-        ObeyIntents();
+        RunIntents();
         if (_isStopped || _begins)
         {
             _gui?.RequestStop(screen.Window);
@@ -295,7 +295,7 @@ internal sealed class ConsoleHost : IDisposable
         _frameTime = _time.GetElapsedTime(_lastFrame);
     }
 
-    private void WriteFigures(TextLine line) => _ = line.Add(" frame ")
+    private void WriteFrameTimes(TextLine line) => _ = line.Add(" frame ")
         .Add(_frameTime.TotalMilliseconds, "0.00").Add(" ms; ").AddCount(_frames)
         .Add(" frames; heap ").AddCount(GC.GetTotalMemory(false) >> 20).Add(" MiB");
 
@@ -328,7 +328,7 @@ internal sealed class ConsoleHost : IDisposable
         var known = (sources.Journal?.Last, sources.Traffic?.Totals);
         if (known != _known)
         {
-            (_known, _viewsWanted) = (known, ViewsOfNews);
+            (_known, _viewsWanted) = (known, ViewsAfterChange);
         }
 
         _views?.Ask(_viewsWanted > 0
@@ -367,7 +367,7 @@ internal sealed class ConsoleHost : IDisposable
         }
     }
 
-    private void ObeyIntents()
+    private void RunIntents()
     {
         foreach (var intent in _app.Context.TakeIntents())
         {
@@ -460,7 +460,7 @@ internal sealed class ConsoleHost : IDisposable
         try
         {
             var place = Path.GetFullPath(source.Path);
-            problem = Path.Exists(place) ? $"{source.Path} exists; take another name"
+            problem = Path.Exists(place) ? $"{source.Path} exists; choose another name"
                 : !Directory.Exists(Path.GetDirectoryName(place)) ? "there is no such directory"
                 : problem;
             if (scenario is not null && problem.Length == 0)
@@ -506,7 +506,7 @@ internal sealed class ConsoleHost : IDisposable
         _cluster.Act(line, reply => Post(() =>
         {
             _app.Complete(line, reply);
-            _views?.Hurry();
+            _views?.EndPause();
         }));
     }
 }

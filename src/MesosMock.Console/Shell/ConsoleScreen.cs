@@ -46,8 +46,8 @@ internal sealed class ConsoleScreen : IDisposable
         Window.DrawComplete += OnDrawn;
         if (gui.Driver is { } driver)
         {
-            OddKeys.Teach(driver.GetInputProcessor());
-            driver.ClearedContents += (_, _) => Window.ForgetScreen();
+            EscapeSequences.Register(driver.GetInputProcessor());
+            driver.ClearedContents += (_, _) => Window.RedrawAll();
         }
 
         UseLook(look);
@@ -76,14 +76,14 @@ internal sealed class ConsoleScreen : IDisposable
     public void Show()
     {
         (IsStale, _isFiltering) = (false, _app.IsFiltering);
-        _app.Context.Forget();
+        _app.Context.ExpireNote();
         Window.Show();
         var hadDialogs = _dialogs.Count > 0;
         ShowDialogs();
         if (hadDialogs || _dialogs.Count > 0 || Window.Frame.Size != _size)
         {
             _size = Window.Frame.Size;
-            Window.ForgetScreen();
+            Window.RedrawAll();
         }
     }
 
@@ -110,7 +110,7 @@ internal sealed class ConsoleScreen : IDisposable
     private void CatchUp()
     {
         if (_isFiltering != _app.IsFiltering
-            || !_dialogs.Select(one => one.View.Shown).SequenceEqual(_app.Context.Dialogs))
+            || !_dialogs.Select(open => open.View.Shown).SequenceEqual(_app.Context.Dialogs))
         {
             Show();
         }

@@ -22,8 +22,8 @@ internal sealed class DataTable : View
     private readonly List<int> _changed = [];
     private readonly ITableModel _model;
     private int[] _widths;
-    private int _print;
-    private int[] _rowPrints = [];
+    private int _hash;
+    private int[] _rowHashes = [];
 
     // The columns and rows as last shown. A key may change the list before the library draws it.
     private IReadOnlyList<TableColumn> _heads;
@@ -33,7 +33,7 @@ internal sealed class DataTable : View
     public DataTable(ITableModel model, Func<Look> look, bool hasTitles = true)
     {
         (_model, _look, _titleRows) = (model, look, hasTitles ? 1 : 0);
-        _heads = model.Heads;
+        _heads = model.ShownColumns;
         _widths = new int[_heads.Count];
         (Width, HotKeySpecifier) = (Dim.Fill(), KeyReader.NoHotKey);
         MouseBindings.Clear();
@@ -67,8 +67,8 @@ internal sealed class DataTable : View
             _ = VerticalScrollBar.SetScheme(_look().Border);
         }
 
-        _model.Settle();
-        _heads = _model.Heads;
+        _model.Synchronize();
+        _heads = _model.ShownColumns;
         _widths = ColumnLayout.Arrange(_heads, _model.IsHidden, Viewport.Width - 2);
         SetContentHeight(_model.Count + _titleRows);
         var rows = Math.Max(1, Viewport.Height - _titleRows);
@@ -95,7 +95,7 @@ internal sealed class DataTable : View
     }
 
     /// <summary>Redraws everything next time, because a dialog covered it.</summary>
-    public void ForgetScreen() => _changed.Clear();
+    public void RedrawAll() => _changed.Clear();
 
     protected override bool OnDrawingContent(DrawContext? context)
     {
@@ -140,7 +140,7 @@ internal sealed class DataTable : View
             return false;
         }
 
-        var (column, x, width, _) = Places().Last(one => one.X <= place.X);
+        var (column, x, width, _) = Places().Last(cell => cell.X <= place.X);
         var row = _model.Top + place.Y - _titleRows;
         if (place.Y < _titleRows)
         {
@@ -179,23 +179,23 @@ internal sealed class DataTable : View
         all.Add(_model.Query);
         all.Add(Viewport.Size);
         all.AddBytes(MemoryMarshal.AsBytes(_widths.AsSpan()));
-        var print = all.ToHashCode();
-        var isOther = print != _print || _rows.Length != rows;
+        var hash = all.ToHashCode();
+        var isOther = hash != _hash || _rows.Length != rows;
         var isWhole = isOther || NeedsDraw;
-        _print = print;
+        _hash = hash;
         if (_rows.Length != rows)
         {
-            (_rows, _rowPrints) = (new Row?[rows], new int[rows]);
+            (_rows, _rowHashes) = (new Row?[rows], new int[rows]);
         }
 
         _changed.Clear();
         for (var i = 0; i < rows; i++)
         {
             var place = _model.Top + i;
-            var row = place < _model.Count ? PrintOf(place) : 0;
-            if (isOther || _rowPrints[i] != row)
+            var row = place < _model.Count ? HashOf(place) : 0;
+            if (isOther || _rowHashes[i] != row)
             {
-                _rowPrints[i] = row;
+                _rowHashes[i] = row;
                 _rows[i] = place < _model.Count ? Write(place) : null;
                 _changed.Add(i);
             }
@@ -212,23 +212,23 @@ internal sealed class DataTable : View
         }
     }
 
-    private int PrintOf(int place)
+    private int HashOf(int place)
     {
-        var print = default(HashCode);
-        print.Add(LookOf(place));
-        print.Add(_model.TroubleOf(place));
-        print.Add(_model.IsMarked(place));
+        var hash = default(HashCode);
+        hash.Add(LookOf(place));
+        hash.Add(_model.TroubleOf(place));
+        hash.Add(_model.IsMarked(place));
         for (var column = 0; column < _widths.Length; column++)
         {
             if (_widths[column] > 0)
             {
                 _line.Room = _widths[column];
                 _model.Write(place, column, _line.Clear());
-                _line.AddTo(ref print);
+                _line.AddTo(ref hash);
             }
         }
 
-        return print.ToHashCode();
+        return hash.ToHashCode();
     }
 
     private Row Write(int place)
@@ -253,7 +253,7 @@ internal sealed class DataTable : View
         return new(look, cells);
     }
 
-    /// <summary>A row in trouble has its colour all along, except for bars.</summary>
+    /// <summary>Colours a whole row that is in trouble, except for its bars.</summary>
     private static TextRun[] Colour(TextRun[] runs, Tone trouble) => trouble == Tone.Text
         ? runs
         : Array.ConvertAll(runs, run => run.RowLook is null ? run with { Tone = trouble } : run);

@@ -341,8 +341,8 @@ internal sealed class PageView : DialogView
 
         var all = _page.Bindings;
         _ = line.Add(Tone.Dim, string.Join(" · ", all
-            .Where(one => one.Word.Length > 0 && one.Applies())
-            .Select(one => $"{_context.KeyOf(one.Name, all)} {one.Word}")));
+            .Where(binding => binding.Word.Length > 0 && binding.Applies())
+            .Select(binding => $"{_context.KeyOf(binding.Name, all)} {binding.Word}")));
         if (_page.Wanted.Length > 0)
         {
             _ = line.Add(" · /").Add(_page.Wanted).Add(

@@ -28,8 +28,7 @@ internal abstract class FramedView : View
         return note.Length > 0 ? $"{caption} ─ {note}" : caption;
     }
 
-    /// <summary>Takes its place, after a change only, because every change triggers a redraw.
-    /// </summary>
+    /// <summary>Sets the area only if it has changed, because that triggers a redraw.</summary>
     /// <returns>Whether anything has changed.</returns>
     protected bool Arrange(Rectangle area, bool isFocused)
     {

@@ -5,8 +5,8 @@ namespace MesosMock.Console.Shell;
 internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
 {
     // The shortest titles that still differ.
-    private const int LettersFew = 3;
-    private const int LettersMin = 2;
+    private const int TitleShort = 3;
+    private const int TitleMin = 2;
 
     // Where each tab and each key ends, and what a click on it does.
     private readonly List<(int End, Action Click)> _tabs = [];
@@ -20,14 +20,14 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         var panes = app.Deck.Panes;
         var all = panes.Sum(pane => pane.Title.Length);
         var isWide = all + (4 * panes.Count) <= line.Room;
-        var letters = all + (2 * panes.Count) < line.Room ? int.MaxValue
-            : ((LettersFew + 2) * panes.Count) < line.Room ? LettersFew : LettersMin;
+        var length = all + (2 * panes.Count) < line.Room ? int.MaxValue
+            : ((TitleShort + 2) * panes.Count) < line.Room ? TitleShort : TitleMin;
         _tabs.Clear();
         var isAfter = false;
         foreach (var pane in panes)
         {
             var isShown = pane == app.Pane;
-            var title = pane.Title[..Math.Min(letters, pane.Title.Length)];
+            var title = pane.Title[..Math.Min(length, pane.Title.Length)];
 
             // In narrow terminals, the closing bracket replaces the next tab's space.
             _ = line.Add(Tone.Key, isShown ? "[" : isAfter ? "]" : " ").Add(pane.Number)
@@ -54,10 +54,11 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         }
 
         var (map, all) = (app.Context.Keys, app.Bindings);
-        var shown = all.Where(one => one.Word.Length > 0 && one.Applies())
-            .Select(one => (Binding: one, Key: map.KeysOf(one, all).FirstOrDefault("")))
-            .Where(one => one.Key.Length > 0).ToLookup(one => one.Binding.Name == GlobalKeys.Help);
-        var end = line.Room - shown[true].Sum(one => WidthOf(one.Key, one.Binding.Word));
+        var shown = all.Where(binding => binding.Word.Length > 0 && binding.Applies())
+            .Select(binding => (Binding: binding, Key: map.KeysOf(binding, all).FirstOrDefault("")))
+            .Where(hint => hint.Key.Length > 0)
+            .ToLookup(hint => hint.Binding.Name == GlobalKeys.Help);
+        var end = line.Room - shown[true].Sum(hint => WidthOf(hint.Key, hint.Binding.Word));
         foreach (var (binding, key) in shown[false].Concat(shown[true]))
         {
             if (binding.Name == GlobalKeys.Help
@@ -93,7 +94,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         {
             return false;
         }
-        else if (app.ShowsFigures)
+        else if (app.ShowsFrameTimes)
         {
             figures(line);
         }

@@ -18,7 +18,7 @@ internal static class KeyReader
         }
 
         if (!key.IsCtrl && !key.IsAlt && key.AsGrapheme is { Length: > 0 } text
-            && KeyNames.IsLetter(text))
+            && KeyNames.IsCharacter(text))
         {
             return text;
         }
@@ -29,11 +29,11 @@ internal static class KeyReader
             : KeyNames.Find(Enum.GetName(code)?.Replace("Cursor", "") ?? "");
         return name is null ? null
             : KeyNames.Of(
-                key.IsAlt && key.IsShift && KeyNames.IsLetter(name)
+                key.IsAlt && key.IsShift && KeyNames.IsCharacter(name)
                     ? name.ToUpperInvariant()
                     : name,
                 key.IsCtrl,
                 key.IsAlt,
-                key.IsShift && !KeyNames.IsLetter(name));
+                key.IsShift && !KeyNames.IsCharacter(name));
     }
 }

@@ -11,7 +11,7 @@ internal sealed class LineView : View
     private readonly Func<Look> _look;
     private readonly Func<int, TextLine, bool> _write;
     private readonly Action<int, int>? _click;
-    private int _print;
+    private int _hash;
 
     public LineView(
         Func<Look> look, Func<int, TextLine, bool> write, Action<int, int>? click = null)
@@ -25,18 +25,18 @@ internal sealed class LineView : View
     /// than writing.</summary>
     public void Refresh()
     {
-        var print = default(HashCode);
-        print.Add(_look());
-        print.Add(Viewport.Size);
+        var hash = default(HashCode);
+        hash.Add(_look());
+        hash.Add(Viewport.Size);
         for (var y = 0; TryWrite(y); y++)
         {
-            _line.AddTo(ref print);
+            _line.AddTo(ref hash);
         }
 
-        var now = print.ToHashCode();
-        if (now != _print)
+        var now = hash.ToHashCode();
+        if (now != _hash)
         {
-            _print = now;
+            _hash = now;
             SetNeedsDraw();
         }
     }

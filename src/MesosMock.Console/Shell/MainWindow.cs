@@ -89,10 +89,10 @@ internal sealed class MainWindow : Runnable
         }
     }
 
-    public void ForgetScreen()
+    public void RedrawAll()
     {
-        _board.ForgetScreen();
-        _lists[_app.Deck.List].ForgetScreen();
+        _board.RedrawAll();
+        _lists[_app.Deck.List].RedrawAll();
     }
 
     /// <summary>Not needed: lines and panes cover the whole window.</summary>

@@ -15,7 +15,7 @@ internal sealed class PaneView : FramedView
     private readonly ConsoleApp _app;
     private readonly TextLine _line = new();
     private readonly DataTable _table;
-    private readonly LineView _nothing;
+    private readonly LineView _placeholder;
     private readonly LineView _detail;
     private int _detailRows = -1;
 
@@ -30,13 +30,13 @@ internal sealed class PaneView : FramedView
                 Click(() => pane.Point(place, column, share, app.Context)),
             MenuWanted = () => Click(() => app.Run("chaos")),
         };
-        _nothing = new LineView(look, WriteNothing) { X = 3, Y = 2 };
+        _placeholder = new LineView(look, WritePlaceholder) { X = 3, Y = 2 };
         _detail = new LineView(look, (index, line) => pane.WriteDetail(index, line.Add(' ')))
         {
             BorderStyle = LineStyle.Single,
         };
         _detail.Border.Thickness = new(0, 1, 0, 0);
-        Add(_nothing, _table, _detail);
+        Add(_placeholder, _table, _detail);
     }
 
     private bool IsFocused => _app.Pane == _pane;
@@ -59,10 +59,10 @@ internal sealed class PaneView : FramedView
         _table.IsAtEnd = _pane.Follows && !IsFocused;
         _table.Show();
         _table.Visible = _pane.Table.Count > 0;
-        _nothing.Visible = !_table.Visible;
-        if (_nothing.Visible)
+        _placeholder.Visible = !_table.Visible;
+        if (_placeholder.Visible)
         {
-            _nothing.Refresh();
+            _placeholder.Refresh();
         }
 
         // Set the title last: it makes the library redraw the pane, but the list has not changed.
@@ -87,12 +87,12 @@ internal sealed class PaneView : FramedView
         SetNeedsDraw();
     }
 
-    public void ForgetScreen() => _table.ForgetScreen();
+    public void RedrawAll() => _table.RedrawAll();
 
-    private bool WriteNothing(int index, TextLine line)
+    private bool WritePlaceholder(int index, TextLine line)
     {
         // All panes show the reason, but only the focused one shows what to do.
-        var text = _pane.Nothing;
+        var text = _pane.Placeholder;
         var end = IsFocused ? -1 : text.IndexOf(';');
         _ = line.Add(Tone.Dim, end < 0 ? text : text[..end]);
         return index == 0;

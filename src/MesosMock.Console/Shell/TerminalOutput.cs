@@ -103,7 +103,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
                     cells[row, column + 1] = cell with { Grapheme = " " };
                 }
 
-                cell.Grapheme = $"{AsciiTwins.Of(Rune.GetRuneAt(cell.Grapheme, 0))}";
+                cell.Grapheme = $"{AsciiFallbacks.Of(Rune.GetRuneAt(cell.Grapheme, 0))}";
             }
         }
 

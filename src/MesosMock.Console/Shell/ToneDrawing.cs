@@ -38,15 +38,15 @@ internal static class ToneDrawing
         }
 
         var (end, used) = (0, 0);
-        foreach (var letter in GraphemeHelper.GetGraphemes(text))
+        foreach (var grapheme in GraphemeHelper.GetGraphemes(text))
         {
-            used += letter.GetColumns();
+            used += grapheme.GetColumns();
             if (used > width - 1)
             {
                 break;
             }
 
-            end += letter.Length;
+            end += grapheme.Length;
         }
 
         return width > 0 ? $"{text[..end]}…" : "";
@@ -71,20 +71,20 @@ internal static class ToneDrawing
     private static IEnumerable<string> Break(string line, int width)
     {
         var (start, space, end, used) = (0, -1, 0, 0);
-        foreach (var letter in GraphemeHelper.GetGraphemes(line))
+        foreach (var grapheme in GraphemeHelper.GetGraphemes(line))
         {
-            if (used + letter.GetColumns() > width && end > start)
+            if (used + grapheme.GetColumns() > width && end > start)
             {
                 // Drops the space at the end of a line.
-                var stop = letter == " " ? end : space > start ? space : end;
+                var stop = grapheme == " " ? end : space > start ? space : end;
                 yield return line[start..stop];
                 start = stop < line.Length && line[stop] == ' ' ? stop + 1 : stop;
                 used = end > start ? line[start..end].GetColumns() : 0;
             }
 
-            space = letter == " " ? end : space;
-            end += letter.Length;
-            used += end > start ? letter.GetColumns() : 0;
+            space = grapheme == " " ? end : space;
+            end += grapheme.Length;
+            used += end > start ? grapheme.GetColumns() : 0;
         }
 
         yield return line[Math.Min(start, line.Length)..];

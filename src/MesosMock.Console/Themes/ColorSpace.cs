@@ -21,9 +21,9 @@ internal static class ColorSpace
     public static int Nearest((int Red, int Green, int Blue) color, int first, int end) =>
         Enumerable.Range(first, end - first).MinBy(index =>
         {
-            var one = ToRgb(new ThemeColor(ThemeColorKind.Indexed, (byte)index));
+            var other = ToRgb(new ThemeColor(ThemeColorKind.Indexed, (byte)index));
             var (red, green, blue) = (
-                color.Red - one.Red, color.Green - one.Green, color.Blue - one.Blue);
+                color.Red - other.Red, color.Green - other.Green, color.Blue - other.Blue);
             return (red * red) + (green * green) + (blue * blue);
         });
 

@@ -33,13 +33,13 @@ internal sealed class ThemeBuilder
         out IReadOnlyList<string> problems)
     {
         var builder = new ThemeBuilder(below);
-        foreach (var entry in entries.Where(one => one.Values.Length == 0))
+        foreach (var entry in entries.Where(entry => entry.Values.Length == 0))
         {
-            builder.Complain(entry, $"{entry.Key}: is empty");
+            builder.AddProblem(entry, $"{entry.Key}: is empty");
         }
 
-        ThemeEntry[] filled = [.. entries.Where(one => one.Values.Length > 0)];
-        foreach (var entry in filled.Where(one => one.Key.StartsWith("palette.", default)))
+        ThemeEntry[] filled = [.. entries.Where(entry => entry.Values.Length > 0)];
+        foreach (var entry in filled.Where(entry => entry.Key.StartsWith("palette.", default)))
         {
             builder.ReadPalette(entry);
         }
@@ -80,7 +80,7 @@ internal sealed class ThemeBuilder
         if (key == "graph.gradient")
         {
             _gradient = ImmutableArray.Create(
-                Array.ConvertAll(entry.Values, one => ColorOf(entry, one)));
+                Array.ConvertAll(entry.Values, name => ColorOf(entry, name)));
         }
         else if (key == "graph.symbols")
         {
@@ -105,7 +105,7 @@ internal sealed class ThemeBuilder
         }
         else
         {
-            Complain(entry, $"{key}: is unknown{NearestName.Suggest(key, KnownKeys())}");
+            AddProblem(entry, $"{key}: is unknown{NearestName.Suggest(key, KnownKeys())}");
         }
     }
 
@@ -134,7 +134,7 @@ internal sealed class ThemeBuilder
         }
         else
         {
-            Complain(entry, $"{entry.Key}: \"{text}\" is not a colour; allowed: \"#rrggbb\", "
+            AddProblem(entry, $"{entry.Key}: \"{text}\" is not a colour; allowed: \"#rrggbb\", "
                 + "\"0\" to \"255\", a name such as \"bright-red\", or \"default\"");
         }
     }
@@ -148,7 +148,7 @@ internal sealed class ThemeBuilder
         }
         else
         {
-            Complain(entry, $"{entry.Key}: \"{text}\" is unknown; "
+            AddProblem(entry, $"{entry.Key}: \"{text}\" is unknown; "
                 + "allowed: \"braille\", \"block\", \"ascii\"");
         }
     }
@@ -193,11 +193,11 @@ internal sealed class ThemeBuilder
             return parsed;
         }
 
-        Complain(entry, $"{entry.Key}: unknown colour \"{name}\""
+        AddProblem(entry, $"{entry.Key}: unknown colour \"{name}\""
             + NearestName.Suggest(name, _palette.Keys.Concat(ThemeColor.AnsiNames)));
         return default;
     }
 
-    private void Complain(ThemeEntry entry, string message) =>
+    private void AddProblem(ThemeEntry entry, string message) =>
         _problems.Add($"{entry.Place}: {message}");
 }

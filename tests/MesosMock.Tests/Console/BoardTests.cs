@@ -31,7 +31,7 @@ public sealed class BoardTests
     {
         var holding = new PlayedConsole(bug: Bug.HoldsOffers).Press("r");
         var declining = new PlayedConsole().Press("r");
-        Assert.Contains("no offer is out; A rescinds the next one", declining.Screen);
+        Assert.Contains("no offer is outstanding; A rescinds the next one", declining.Screen);
 
         declining.Press("A");
         declining.Run.Act("frameworks disconnect all", 10);

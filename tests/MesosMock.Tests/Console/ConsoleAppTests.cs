@@ -205,7 +205,7 @@ public sealed class ConsoleAppTests
         var console = WithCluster(out _).Press("6", "o", "Down", "Right");
 
         Assert.Single(console.Wishes());
-        Assert.Contains("all 100% are used", console.Screen());
+        Assert.Contains("the ratios add up to 100%", console.Screen());
     }
 
     [Fact]

@@ -29,7 +29,7 @@ public sealed class HeldPageTests : IDisposable
     [Fact]
     public void Help_over_them_presses_the_keys_of_the_pane_and_drops_none()
     {
-        _ = _console.Press("7", "h", "?").Type("detail larger").Press("Enter");
+        _ = _console.Press("7", "h", "?").Type("enlarges").Press("Enter");
 
         Assert.Empty(_console.Answers);
         Assert.Null(_console.App.Context.Dialog);

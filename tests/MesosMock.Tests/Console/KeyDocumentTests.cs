@@ -25,24 +25,36 @@ public sealed class KeyDocumentTests
     /// <summary>One row for each meaning, with all places that have it; then the menus.</summary>
     private static string Table()
     {
-        var lists = PaneTable.Create(new()).OfType<ListPane>().Select(pane => pane.Title).ToArray();
-        var keys =
+        var panes = PaneTable.Create(new());
+        var lists = panes.OfType<ListPane>().Select(pane => pane.Title).ToArray();
+        var keys = (
             from row in KeyTable.Rows()
             where !row.Binding.Name.StartsWith("pane-", StringComparison.Ordinal)
             group row.Place by (row.Binding.Name, row.Binding.Keys, row.Binding.Help) into places
-            select
-                $"| {PlacesOf([.. places.Distinct()], lists)} | {Code(places.Key.Keys.Split(' '))} "
-                + $"| {places.Key.Name} | {places.Key.Help} |\n";
+            let place = PlacesOf([.. places.Distinct()], lists)
+            orderby place != "everywhere", !place.Contains("lists")
+            select (Place: place, Keys: Code(places.Key.Keys), places.Key.Name, places.Key.Help))
+            .ToLookup(key => key.Help.StartsWith("moves ", StringComparison.Ordinal));
+        var rows = keys[false].Select(
+            key => $"| {key.Place} | {key.Keys} | {key.Name} | {key.Help} |\n");
+        var moves = keys[true].GroupBy(key => key.Place).Select(place =>
+            $"{place.Key}: {string.Join(", ", place.Select(key => $"{key.Keys} ({key.Name})"))}.");
         var menus =
-            from info in ActionCatalogue.Infos
-            where info.Key is not null && info.Name.Contains(' ') && info.Name != "agents add"
-            group $"`{info.Key}` {info.Title.TrimEnd('…')}"
-                by info.Targets is { } kind ? $"`x` on {kind}s".ToLowerInvariant()
-                    : info.Name.StartsWith("time", StringComparison.Ordinal) ? "`T`" : "`m`"
-                into entries
-            select $"| {entries.Key} | {string.Join(" · ", entries)} |\n";
-        return $"| where | keys | name | what it does |\n|---|---|---|---|\n{string.Concat(keys)}"
-            + $"\n| menu | letters |\n|---|---|\n{string.Concat(menus)}";
+            from pane in panes
+            where pane.Targets is not null
+            select MenuOf($"`x` in {pane.Title}", info => info.Takes(pane.Targets));
+        return $"| where | keys | name | what it does |\n|---|---|---|---|\n{string.Concat(rows)}\n"
+            + FaultPage.Wrap($"Cursor keys and their names. In {string.Join(" In ", moves)}")
+            + $"\n| menu | letters |\n|---|---|\n{string.Concat(menus)}"
+            + MenuOf("`m`", info => info.Name.StartsWith("master ", StringComparison.Ordinal))
+            + MenuOf("`T`", info => info.Name.StartsWith("time ", StringComparison.Ordinal));
+    }
+
+    private static string MenuOf(string title, Func<ActionInfo, bool> isInMenu)
+    {
+        var entries = ActionCatalogue.Infos.Where(info => info.Key is not null && isInMenu(info))
+            .Select(info => $"`{info.Key}` {info.Title.TrimEnd('…')}");
+        return $"| {title} | {string.Join(" · ", entries)} |\n";
     }
 
     private static string PlacesOf(string[] places, string[] lists)
@@ -57,6 +69,6 @@ public sealed class KeyDocumentTests
             .Distinct());
     }
 
-    private static string Code(IEnumerable<string> keys) =>
-        string.Join(' ', keys.Select(key => $"`{key}`"));
+    private static string Code(string keys) =>
+        string.Join(' ', keys.Split(' ').Select(key => $"`{key}`"));
 }

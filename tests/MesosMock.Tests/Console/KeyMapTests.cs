@@ -8,7 +8,7 @@ public sealed class KeyMapTests
         var console = With(("Ctrl-F", "key fail"), ("f", "key none"), ("d", "key cut-off"));
 
         Assert.Contains(" Ctrl-F fail  d cut off  K kill", console.Screen);
-        Assert.Matches("d c +cuts the agent off", console.Press("?").Screen);
+        Assert.Matches("d c +partitions the agent", console.Press("?").Screen);
         Assert.Equal(
             ["tasks force task(work-0.1) FAILED", "agents partition agent(S0)"],
             console.Press("Esc f Ctrl-F d").Lines);

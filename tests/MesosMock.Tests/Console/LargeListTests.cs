@@ -89,7 +89,7 @@ public sealed class LargeListTests
 
     private void Draw()
     {
-        _model.Settle();
+        _model.Synchronize();
         _model.PageSize = ScreenRows;
         var top = Math.Clamp(_model.Selected, 0, Math.Max(0, _model.Count - ScreenRows));
         for (var place = top; place < Math.Min(_model.Count, top + ScreenRows); place++)

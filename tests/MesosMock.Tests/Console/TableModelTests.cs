@@ -59,12 +59,12 @@ public sealed class TableModelTests
         int[] rows = [.. Enumerable.Range(0, 200_000)];
         _table.Update(rows);
         await _table.Work;
-        _table.Settle();
+        _table.Synchronize();
         _table.Ask(new TableQuery("", SortColumn: 1));
 
         Assert.Equal((200_000, 0), (_table.Count, _table.RowAt(0)));
         await _table.Work;
-        _table.Settle();
+        _table.Synchronize();
 
         Assert.Equal((0, 7), (_table.RowAt(0), _table.RowAt(1)));
         Assert.False(_table.IsWorking);
@@ -170,12 +170,12 @@ public sealed class TableModelTests
     {
         _table.Update([.. Enumerable.Range(0, 10_000)]);
         await _table.Work;
-        _table.Settle();
+        _table.Synchronize();
         _table.Ask(new TableQuery("", SortColumn: 1, IsDescending: true));
         _table.Select(20);
 
         await _table.Work;
-        _table.Settle();
+        _table.Synchronize();
 
         Assert.Equal([20], _table.Targets());
     }

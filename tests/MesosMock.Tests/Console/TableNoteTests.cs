@@ -18,7 +18,7 @@ public sealed class TableNoteTests
 
         var note = new TextLine { Room = room };
         TableNote.Write(
-            note, model, TableNote.OlderAreGone, isPaused: false, isFollowing: true, newer: 0);
+            note, model, TableNote.OlderDropped, isPaused: false, isFollowing: true, newer: 0);
 
         Assert.Equal(expected, note.ToString());
     }

@@ -1,5 +1,3 @@
-using TestStory = MesosMock.Tests.Simulation.TaskStory;
-
 namespace MesosMock.Tests.Console;
 
 /// <summary>The states of a task, line by line.</summary>
@@ -8,7 +6,7 @@ public sealed class TaskHistoryTests
     [Fact]
     public void Only_the_first_line_of_a_message_stands_before_its_reason()
     {
-        var story = new TestStory([]).Launch().Advance(TestStory.UntilRunning);
+        var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
         story.Cluster.Act("tasks force task(t) FAILED --reason CONTAINER_LIMITATION_MEMORY");
         var line = new TextLine();
 

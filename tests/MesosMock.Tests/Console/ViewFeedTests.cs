@@ -38,7 +38,7 @@ public sealed class ViewFeedTests
         _feed.Ask(Interval);
         _feed.Rest(TimeSpan.FromSeconds(1));
 
-        _feed.Hurry();
+        _feed.EndPause();
         _time.Advance(Interval);
         _feed.Ask(Interval);
 

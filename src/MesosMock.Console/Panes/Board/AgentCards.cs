@@ -31,10 +31,10 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     public static int? FindColumns(int count, Size room) =>
         Enumerable.Range(1, Math.Max(0, Math.Min(count, room.Width / WidthMin)))
             .Select(columns => (Columns: columns, Size: SizeOf(count, columns, room)))
-            .Where(one => one.Size.Height >= HeightMin)
+            .Where(grid => grid.Size.Height >= HeightMin)
             .OrderByDescending(
-                one => Math.Min(one.Size.Width / GoodWidth, one.Size.Height / GoodHeight))
-            .Select(one => (int?)one.Columns).FirstOrDefault();
+                grid => Math.Min(grid.Size.Width / GoodWidth, grid.Size.Height / GoodHeight))
+            .Select(grid => (int?)grid.Columns).FirstOrDefault();
 
     public static string LabelOf(TaskView task) =>
         task.Id.Value.StartsWith(task.Info.Name, StringComparison.Ordinal)
@@ -159,7 +159,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         return 2;
     }
 
-    /// <summary>Fills an empty row, so that a lost agent is seen from afar.</summary>
+    /// <summary>Fills an empty row, so that a lost agent stands out.</summary>
     private void DrawGap(AgentCondition condition, Rectangle row)
     {
         switch (InForceText.ToneOf(condition))
@@ -188,8 +188,8 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         return place < tasks.Count
             ? [.. tasks.Skip(Math.Clamp(place - (rows / 2), 0, Math.Max(0, tasks.Count - rows)))
                 .Take(rows)]
-            : [.. tasks.Index().OrderBy(one => !BoardData.IsTrouble(one.Item)).Take(rows)
-                .OrderBy(one => one.Index).Select(one => one.Item)];
+            : [.. tasks.Index().OrderBy(task => !BoardData.IsTrouble(task.Item)).Take(rows)
+                .OrderBy(task => task.Index).Select(task => task.Item)];
     }
 
     private void DrawTask(TaskView task, AgentView agent, BoardSpot spot)

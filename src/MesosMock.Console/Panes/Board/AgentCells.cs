@@ -65,7 +65,7 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
             var agent = agents[first];
             var own = Array.FindIndex(
                 agents, first, Math.Min(share, agents.Length - first),
-                one => one.Id.Value == cursor);
+                other => other.Id.Value == cursor);
             var (tone, sign) = CellOf(agent);
             var spot = new BoardSpot(
                 new(BoardKind.Agent, agent.Id.Value),

@@ -18,7 +18,7 @@ internal sealed class BoardData(ClusterView view)
     public IReadOnlyList<AgentView> Agents =>
         field ??= [.. view.AllAgents.Where(AgentFacts.IsListed)];
 
-    /// <summary>The tasks that ended in the last seconds, but not as meant, by agent.</summary>
+    /// <summary>The tasks that have just ended, except as TASK_FINISHED, by agent.</summary>
     public ILookup<AgentId, TaskView> Ended => field ??= view.Frameworks
         .SelectMany(FindJustEnded).ToLookup(task => task.AgentId);
 

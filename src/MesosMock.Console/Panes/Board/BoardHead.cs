@@ -36,7 +36,8 @@ internal sealed class BoardHead(ConsoleSources sources)
         picture.Put(end, 0, right.Span.Length, right.Finish());
 
         var x = 0;
-        foreach (var (place, framework) in view.Frameworks.OrderBy(one => one.IsConnected).Index())
+        foreach (var (place, framework)
+            in view.Frameworks.OrderBy(framework => framework.IsConnected).Index())
         {
             var line = Describe(framework);
             var width = Math.Min(line.Span.Length + 2, end);

@@ -61,7 +61,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         _ => [.. Agents.Select(agent => new TargetKey(agent.Id.Value))],
     };
 
-    // Its name in the first releases.
+    // Earlier releases called this pane "overview".
     public override bool IsCalled(string name) =>
         base.IsCalled(name) || name.Equals("overview", StringComparison.OrdinalIgnoreCase);
 
@@ -87,8 +87,8 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         {
             var frameworks = data.View.Frameworks;
             _ = line.Add(Counts.Of(data.Agents.Count, "agent")).Add(" · ")
-                .AddCount(frameworks.Sum(one => one.RunningTasks)).Add(" running · ")
-                .Add(Counts.Of(frameworks.Sum(one => one.Offers.Count), "offer"))
+                .AddCount(frameworks.Sum(framework => framework.RunningTasks)).Add(" running · ")
+                .Add(Counts.Of(frameworks.Sum(framework => framework.Offers.Count), "offer"))
                 .Add(Picture.Note is [_, ..] note ? $" · {note}" : "");
         }
     }
@@ -126,19 +126,19 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
             context => Force("FAILED", context)),
         OnAgent("drop", "d", "drop", "drops the task: TASK_DROPPED",
             context => Force("DROPPED", context)),
-        OnAgent("cut-off", "c", "cut off", "cuts the agent off for a minute",
+        OnAgent("cut-off", "c", "cut off", "partitions the agent for a minute",
             context => ActOnAgents("agents partition", context)),
         OnAgent("kill", "K", "kill", "kills the agent; asks first",
             context => ActOnAgents("agents kill", context)),
         OnAgent("rescind", "r", "rescind", "rescinds the agent's offers", Rescind),
         new("ratio", "R", "ratio", "sets the share of tasks that fail", ratios.AskForFailures),
         new("chaos", "x", "more", "opens the menu of actions", OpenMenu),
-        new("group-by", "b", "group", "groups many agents by the next attribute, or by state",
+        new("group-by", "b", "group", "groups the agents by the next attribute, or by state",
             _ => GroupByNext())
         {
             Applies = () => Picture.Note.Length > 0,
         },
-        new("open", "Enter", "", "explains its state; lists a group's agents, or offers", Open),
+        new("open", "Enter", "", "explains the state; lists a group's agents, or offers", Open),
         KeyBinding.Rare("up", "Up k", "moves up", _ => Step(Picture.FindBelow, -1)),
         KeyBinding.Rare("down", "Down j", "moves down", _ => Step(Picture.FindBelow, 1)),
         KeyBinding.Rare("left", "Left h", "moves left", _ => Step(Picture.FindBeside, -1)),
@@ -181,7 +181,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         var picture = new BoardPicture(size, _cursor);
         if (_data is not { } data)
         {
-            picture.Put(1, 0, Tone.Dim, NothingYet);
+            picture.Put(1, 0, Tone.Dim, NoDataText);
             return picture;
         }
 
@@ -275,7 +275,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     private void ActOnAgents(string action, ConsoleContext context) => context.Act(
         ChaosMenus.RequestOf(
-            action, "agent", [.. Agents.Select(one => new TargetKey(one.Id.Value))]));
+            action, "agent", [.. Agents.Select(agent => new TargetKey(agent.Id.Value))]));
 
     private void Rescind(ConsoleContext context)
     {
@@ -297,10 +297,10 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     private void SuggestOffer(ConsoleContext context) => context.Suggest(
         _data?.Agents.FirstOrDefault(agent => agent.Offers.Count > 0) is { } other
         && $"{ShortId.Of(other.Id.Value)}" is var id
-            ? new("no offer is out here", $"rescinds one of {id}",
+            ? new("this agent has no outstanding offer", $"rescinds one of {id}",
                 $"offers rescind offer(agent={id})")
             : new(
-                "no offer is out",
+                "no offer is outstanding",
                 "rescinds the next one",
                 "fault add offer.timeout --max 1 timeout=0s"));
 

@@ -32,8 +32,8 @@ internal abstract class Chooser : ListDialog
                 return true;
         }
 
-        // Letters go into the text, not to the list; so do Home and End once there is text.
-        return !KeyNames.IsLetter(key) && (key is not ("Home" or "End") || Text.Length == 0)
+        // Characters go into the text, not to the list; so do Home and End once there is text.
+        return !KeyNames.IsCharacter(key) && (key is not ("Home" or "End") || Text.Length == 0)
             && Move(key);
     }
 
@@ -58,7 +58,7 @@ internal sealed record PaletteEntry(string Name, string Help, string Keys = "") 
 /// agents, frameworks and tasks.</summary>
 internal sealed class Palette(
     IReadOnlyList<PaletteEntry> entries,
-    Func<string, IEnumerable<PaletteEntry>> things,
+    Func<string, IEnumerable<PaletteEntry>> findTargets,
     List<string> history,
     Action<string> run) : Chooser
 {
@@ -164,26 +164,26 @@ internal sealed class Palette(
     /// Without a match, the most similar names are shown.</summary>
     protected override void Search()
     {
-        var letters = string.Join(' ', Text.Split(' ').Take(2)).TrimEnd();
+        var typed = string.Join(' ', Text.Split(' ').Take(2)).TrimEnd();
         var names = _all
-            .Select(entry => (Entry: entry, Score: ScoreOf(letters, entry)))
-            .Where(one => one.Score > 0)
-            .OrderByDescending(one => one.Score)
-            .Select(one => one.Entry);
-        var found = letters.Length > 1 ? things(letters).ToArray() : [];
+            .Select(entry => (Entry: entry, Score: ScoreOf(typed, entry)))
+            .Where(match => match.Score > 0)
+            .OrderByDescending(match => match.Score)
+            .Select(match => match.Entry);
+        var found = typed.Length > 1 ? findTargets(typed).ToArray() : [];
         _found = [.. found, .. names];
         if (_found.Count == 0)
         {
             var near = NearestName.FindAll(
-                letters, _all.Select(entry => entry.Name));
+                typed, _all.Select(entry => entry.Name));
             _found = [.. _all.Where(entry => near.Contains(entry.Name))];
         }
     }
 
-    private static int ScoreOf(string letters, PaletteEntry entry) => Math.Max(
-        Fuzzy.Score(letters, entry.Name),
-        letters.Length > 2 && entry.Synonyms.Split(' ').Any(word =>
-            word.StartsWith(letters, StringComparison.OrdinalIgnoreCase)) ? 2_000 : 0);
+    private static int ScoreOf(string typed, PaletteEntry entry) => Math.Max(
+        Fuzzy.Score(typed, entry.Name),
+        typed.Length > 2 && entry.Synonyms.Split(' ').Any(word =>
+            word.StartsWith(typed, StringComparison.OrdinalIgnoreCase)) ? 2_000 : 0);
 }
 
 internal sealed record HelpLine(string Keys, string Text) : Choice
@@ -234,17 +234,17 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all) : Chooser
 
         var chaos = ActionsOf(app);
         context.Check(chaos);
-        var signs = Signs.Select(one => $"{context.Sources.Theme.MarkOf(one.Tone)} {one.Word}");
+        var signs = Signs.Select(sign => $"{context.Sources.Theme.MarkOf(sign.Tone)} {sign.Word}");
         HelpLine[] lines =
         [
-            .. Section("THIS PANE", LinesOf(pane.Bindings.Where(one => !one.IsRare))),
+            .. Section("THIS PANE", LinesOf(pane.Bindings.Where(binding => !binding.IsRare))),
             .. Section("ACTIONS ON WHAT IS SELECTED", chaos),
-            .. Section("EVERYWHERE", LinesOf(context.Everywhere.Where(one => !one.IsRare))),
+            .. Section("EVERYWHERE", LinesOf(context.Everywhere.Where(binding => !binding.IsRare))),
             .. Section("YOUR KEYS", context.Facts.Keys
-                .Where(one => KeyMap.NameIn(one.Value) is null)
-                .Select(one =>
-                    new HelpLine(one.Key, one.Value) { Run = () => app.Press(one.Key) })),
-            .. Section("MORE", LinesOf(app.Bindings.Where(one => one.IsRare))),
+                .Where(pair => KeyMap.NameIn(pair.Value) is null)
+                .Select(pair =>
+                    new HelpLine(pair.Key, pair.Value) { Run = () => app.Press(pair.Key) })),
+            .. Section("MORE", LinesOf(app.Bindings.Where(binding => binding.IsRare))),
             new("signs", string.Join("  ", signs)),
         ];
         return new($"help · {pane.Number} {pane.Title}", lines);

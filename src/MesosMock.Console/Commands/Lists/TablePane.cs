@@ -21,7 +21,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     public override int HiddenMarks => Model.HiddenMarks;
 
-    public override string Nothing => Model.Total > 0 ? NothingMatches : NothingThere;
+    public override string Placeholder => Model.Total > 0 ? NoMatchText : EmptyText;
 
     public override string? SelectedSelector =>
         Targets is not null && Model.TrySelected(out var row)
@@ -47,15 +47,15 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     };
 
     /// <summary>Describes rows that are missing in the list; empty if there are none.</summary>
-    protected virtual string Absent => "";
+    protected virtual string MissingRows => "";
 
     /// <summary>Number of new rows since the pane was paused; 0 if not counted.</summary>
     protected virtual long Newer => 0;
 
-    protected abstract string NothingThere { get; }
+    protected abstract string EmptyText { get; }
 
     /// <summary>Text of the list if no row matches the filter.</summary>
-    protected virtual string NothingMatches => "nothing matches the filter; Esc clears it";
+    protected virtual string NoMatchText => "nothing matches the filter; Esc clears it";
 
     private bool IsFollowing => Follows && Model.IsAtEnd;
 
@@ -86,7 +86,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         TableFilter<TRow>.Complete(Columns, Model.Query.Filter);
 
     public override void WriteNote(TextLine line) => TableNote.Write(
-        line, Model, Absent, _isPaused, IsFollowing, _isPaused ? Newer : 0);
+        line, Model, MissingRows, _isPaused, IsFollowing, _isPaused ? Newer : 0);
 
     public override void WriteDetailTitle(TextLine line)
     {
@@ -126,7 +126,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     {
         if (!IsPlain)
         {
-            Sort(Array.IndexOf([.. Columns.Select(one => one.Title)], Model.Heads[column].Title));
+            Sort(Array.IndexOf(
+                [.. Columns.Select(head => head.Title)], Model.ShownColumns[column].Title));
         }
     }
 
@@ -174,7 +175,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     /// <summary>What the linter has found about a row.</summary>
     protected virtual IEnumerable<Finding> FindingsOf(TRow row, ClusterView view) => [];
 
-    /// <summary>What has become of a row that has left the list.</summary>
+    /// <summary>The current version of a row that has left the list.</summary>
     protected virtual TRow FindNewest(TRow row) => row;
 
     /// <summary>The tone of a row that is in trouble; <see cref="Tone.Text"/> for others.</summary>
@@ -227,7 +228,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         {
             Model.HasLostMarks = false;
             context.Say("the marked rows are no longer listed; nothing was done", Tone.Lost);
-            context.IgnoreLetters();
+            context.IgnoreTyping();
         }
         else if (TargetKeys() is [_, ..] keys)
         {
@@ -271,7 +272,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     private KeyBinding[] CreateTargetBindings() =>
     [
-        new("explain", "e", "", "explains its state: action, fault, draw or call",
+        new("explain", "e", "", "shows the action, fault, ratio or call behind the state",
             OnRow((row, context) => Explain(row, View!, context))), // rows come with a snapshot
         new("repeat", ".", "", "repeats the last action on this row or the marked ones",
             OnTargets(Repeat)),
@@ -279,7 +280,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     private KeyBinding[] CreateListBindings() =>
     [
-        new("filter", "/", "filter", "shows only what matches: words, !word, column:word",
+        new("filter", "/", "filter", "filters the rows: words, !word, column:word",
             context => context.IsFiltering = true),
         new("mark", "Space", Targets is null ? "" : "mark", "marks the row", _ =>
         {
@@ -290,19 +291,19 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         new("sort", "s", "", "sorts by the next column",
             _ => Sort(
                 Model.Query.SortColumn + 1 == Columns.Count ? -1 : Model.Query.SortColumn + 1)),
-        new("detail", "d Enter", "", "makes the detail larger; again: smaller",
+        new("detail", "d Enter", "", "enlarges or shrinks the detail view",
             _ => IsDetailed = !IsDetailed),
         new("freeze", "p", "", "pauses the list, not the cluster", _ => _isPaused = !_isPaused),
         new("write", "w", "", "writes the shown or marked rows to a file: .csv or .jsonl",
             OnRow((_, context) => context.Open(TextOf(RowsToWrite()).FileFormOf(Title, context)))),
-        new("copy", "y", "", "copies the row, in a form to choose",
+        new("copy", "y", "", "copies the row, in a format that you choose",
             OnRow((_, context) => OpenCopyMenu(context))),
     ];
 
     private KeyBinding[] CreateRareBindings() =>
     [
         KeyBinding.Rare("unmark", "\\", "removes all marks", _ => Model.ClearMarks()),
-        KeyBinding.Rare("mark-range", "v", "marks all rows back to the one that was marked last",
+        KeyBinding.Rare("mark-range", "v", "marks all rows from the last marked row to here",
             _ => Model.MarkRange()),
         KeyBinding.Rare("reverse", "S", "reverses the order",
             _ => Model.Ask(Model.Query with { IsDescending = !Model.Query.IsDescending })),

@@ -5,10 +5,10 @@ namespace MesosMock.Console.Commands;
 internal static class TableNote
 {
     /// <summary>Why the oldest rows are missing.</summary>
-    public const string OlderAreGone = "older ones were dropped";
+    public const string OlderDropped = "older ones were dropped";
 
     // Minimum room to mention missing rows.
-    private const int AbsentRoomMin = 60;
+    private const int NoteRoomMin = 60;
     private const int FilterMin = 6;
 
     /// <summary>Writes the text. If the room is too small, the state is left out first and then the
@@ -26,7 +26,7 @@ internal static class TableNote
             ? line.AddCount(model.Total)
             : line.AddCount(count).Add(" of ").AddCount(model.Total);
         _ = model.IsKeeping ? line.Add(" · the selected row is no longer listed") : line;
-        _ = absent.Length > 0 && line.Room >= AbsentRoomMin ? line.Add(", ").Add(absent) : line;
+        _ = absent.Length > 0 && line.Room >= NoteRoomMin ? line.Add(", ").Add(absent) : line;
         _ = model.Marks > 0 ? line.Add(" · marks ").AddCount(model.Marks) : line;
 
         var state = isPaused

@@ -9,7 +9,7 @@ internal abstract class ListDialog : IDialog, ITableModel
 
     public abstract int Count { get; }
 
-    public IReadOnlyList<TableColumn> Heads => OneColumn;
+    public IReadOnlyList<TableColumn> ShownColumns => OneColumn;
 
     public TableQuery Query { get; } = new();
 
@@ -26,7 +26,7 @@ internal abstract class ListDialog : IDialog, ITableModel
     public virtual void Select(int place) =>
         Selected = Math.Clamp(place, 0, Math.Max(0, Count - 1));
 
-    public virtual void Settle() => Select(Selected);
+    public virtual void Synchronize() => Select(Selected);
 
     public void Write(int place, int column, TextLine line) => Write(place, line);
 

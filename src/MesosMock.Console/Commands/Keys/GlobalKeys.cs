@@ -19,28 +19,28 @@ internal static class GlobalKeys
     [
         new(Undo, "u", "undo", "undoes the last action, or heals its damage",
             context => context.Act(context.UndoLine)),
-        new(InForce, "F", "in force", "lists all that is in force, with a key to end each",
+        new(InForce, "F", "in force", "lists outages, faults and ratios, with a key to end each",
             InForceMenu.Open),
         new(Stories, "W", "stories", "shows what followed each action",
             context => context.Open(new StoriesPage(context))),
         new(Export, "E", "export", "writes the run, or the marked actions, as a test",
             _ => app.Commands.Run(ScenarioExport.Command)),
-        new("pause", ",", "pause", "pauses simulated time; again: resumes it",
+        new("pause", ",", "pause", "pauses or resumes simulated time",
             context => context.Act(IsPaused(context) ? "time resume" : "time pause")),
-        new("step", ";", "step", "pauses simulated time, and lets one second pass", Step),
-        new("master", "m", "master", "opens the menu of the master: failover",
+        new("step", ";", "step", "pauses simulated time, and advances it by one second", Step),
+        new("master", "m", "master", "opens the master menu: failover",
             context => context.Open(ChaosMenus.ForNoun("master", "master", context))),
-        new(Suggested, "A", "", "runs the action that is suggested after one without effect",
+        new(Suggested, "A", "", "runs the suggested action, after an action had no effect",
             context => context.RunSuggestion()),
-        new(Trial, "X", "", "tries the next of the failures that a framework should survive",
+        new(Trial, "X", "", "injects the next failure that a framework should survive",
             context => context.Trials.RunNext(context)),
-        new("time", "T", "", "opens the menu of time: next event, step, speed",
+        new("time", "T", "", "opens the time menu: next event, step, speed",
             context => context.Open(ChaosMenus.ForNoun("time", "time", context))),
         new("panic", "!", "", "heals all but permanent ratios, drains and deactivations",
             context => context.Act("panic")),
         new(Demo, "D", "", "starts the demo framework, if there is no framework yet",
             context => StartDemo(app, context)),
-        new("command", ": Ctrl-K Ctrl-P", "command", "finds commands and things: web-1, S2",
+        new("command", ": Ctrl-K Ctrl-P", "command", "runs or finds a command; finds web-1 or S2",
             _ => app.Commands.OpenPalette()),
         new(Help, "?", "help", "shows the keys", _ => app.OpenHelp()),
         new("quit", "q Ctrl-C", "quit", "ends the run; asks while frameworks are connected",
@@ -50,11 +50,11 @@ internal static class GlobalKeys
     private static KeyBinding[] OfPanes(ConsoleApp app) =>
     [
         new("back", "Esc", "", "goes back: detail, filter, marks, pane, zoom", _ => app.Back()),
-        new("next-pane", "Tab", "", "opens the next pane; 1 to 9 open each", _ => app.Step(1)),
-        new("zoom", "z", "", "gives the pane the whole terminal; again: as before",
+        new("next-pane", "Tab", "", "opens the next pane; 1 to 9 select one", _ => app.Step(1)),
+        new("zoom", "z", "", "maximizes or restores the pane",
             _ => app.Deck.IsZoomed = !app.Deck.IsZoomed),
         KeyBinding.Rare("previous-pane", "Shift-Tab", "opens the previous pane", _ => app.Step(-1)),
-        KeyBinding.Rare("last-pane", "Backspace", "goes back to the pane before, with its filter",
+        KeyBinding.Rare("last-pane", "Backspace", "returns to the last pane, with its filter",
             _ => app.ShowLastPane()),
         .. app.Deck.Panes.Select(pane => KeyBinding.Rare(
             $"pane-{pane.Number}", $"{pane.Number}", $"opens {pane.Title}", _ => app.Show(pane))),
@@ -62,13 +62,13 @@ internal static class GlobalKeys
 
     private static KeyBinding[] OfTerminal(ConsoleApp app) =>
     [
-        KeyBinding.Rare("mouse", "%", "gives the mouse to the terminal, to select text; and back",
+        KeyBinding.Rare("mouse", "%", "turns the mouse off or on; off lets you select text",
             _ => app.ToggleMouse()),
         KeyBinding.Rare("redraw", "Ctrl-L", "redraws the screen",
             context => context.Send(new Intent.Repaint())),
         KeyBinding.Rare("frame-times", "F12", "shows rendering times",
-            _ => app.ShowsFigures = !app.ShowsFigures),
-        KeyBinding.Rare("suspend", "Ctrl-Z", "twice: stops the process, and with it the master",
+            _ => app.ShowsFrameTimes = !app.ShowsFrameTimes),
+        KeyBinding.Rare("suspend", "Ctrl-Z", "pressed twice, suspends the process and the master",
             _ => app.AskToSuspend()),
     ];
 
@@ -86,7 +86,7 @@ internal static class GlobalKeys
 
     private static void StartDemo(ConsoleApp app, ConsoleContext context)
     {
-        // A slip of the finger must not disturb the framework under test.
+        // A mistyped key must not disturb the framework under test.
         if (context.View?.Frameworks.Count > 0)
         {
             context.Say("there is a framework already; :demo starts the demo beside it");

@@ -44,7 +44,7 @@ internal sealed class TableText<TRow>(
     {
         var what = rows.Count == 1 ? "1 row" : $"{rows.Count:N0} rows";
         var proposal = $"{title.ToLowerInvariant()}.csv";
-        const string Help = "the name ends in .csv, or in .jsonl for a JSON object a line";
+        const string Help = "a .csv file, or .jsonl for one JSON object per line";
         return new Form(
             $"write {what} into a file",
             [new FormField("file", Help, proposal)],

@@ -6,11 +6,11 @@ namespace MesosMock.Console.Commands;
 /// <param name="Keys">Its usual keys, with spaces between.</param>
 /// <param name="Word">Its word in the key bar; empty to be only in the help.</param>
 /// <param name="Help">What it does.</param>
-/// <param name="Run">Does it.</param>
+/// <param name="Run">Its handler.</param>
 internal sealed record KeyBinding(
     string Name, string Keys, string Word, string Help, Action<ConsoleContext> Run)
 {
-    /// <summary>Whether it means anything now. If not, its key goes to a later binding.</summary>
+    /// <summary>Whether it is enabled now. If not, its key goes to a later binding.</summary>
     public Func<bool> Applies { get; init; } = () => true;
 
     /// <summary>Whether the help lists it last, because few users need it.</summary>
@@ -43,7 +43,7 @@ internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured)
 {
     public const string Prefix = "key ";
 
-    /// <summary>The name that takes all meaning from a key.</summary>
+    /// <summary>The name that disables a key.</summary>
     public const string None = "none";
 
     /// <summary>The name in a line such as <c>key fail</c>; null for another line.</summary>
@@ -62,9 +62,10 @@ internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured)
     public KeyBinding? Find(string key, IReadOnlyList<KeyBinding> bindings)
     {
         var name = NameIn(configured.GetValueOrDefault(key));
-        return name == None || bindings.Any(one => one.Name == name)
-            ? bindings.FirstOrDefault(one => one.Name == name && one.Applies())
-            : bindings.FirstOrDefault(one => one.Keys.Split(' ').Contains(key) && one.Applies());
+        return name == None || bindings.Any(bound => bound.Name == name)
+            ? bindings.FirstOrDefault(bound => bound.Name == name && bound.Applies())
+            : bindings.FirstOrDefault(
+                bound => bound.Keys.Split(' ').Contains(key) && bound.Applies());
     }
 
     /// <summary>The keys that run a binding, the configured ones first; maybe none.</summary>
@@ -72,10 +73,11 @@ internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured)
     {
         bool IsTaken(string key) => configured.TryGetValue(key, out var line)
             && (NameIn(line) is not { } name || name == None
-                || bindings.Any(one => one.Name == name));
+                || bindings.Any(bound => bound.Name == name));
         return
         [
-            .. configured.Where(one => NameIn(one.Value) == binding.Name).Select(one => one.Key),
+            .. configured.Where(pair => NameIn(pair.Value) == binding.Name)
+                .Select(pair => pair.Key),
             .. binding.Keys.Split(' ').Where(key => !IsTaken(key)),
         ];
     }

@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The list of all that is in force. A letter ends an entry; a digit opens the other
+/// <summary>The menu of outages, faults and ratios. A letter ends an entry; a digit opens the other
 /// actions of a fault.</summary>
 internal static class InForceMenu
 {
@@ -33,7 +33,7 @@ internal static class InForceMenu
             {
                 Note = "disarmed",
             }))
-            .ToLookup(one => all.Any(item => item.Rule == one.Fault.Number), one => one.Entry);
+            .ToLookup(pair => all.Any(item => item.Rule == pair.Fault.Number), pair => pair.Entry);
         MenuEntry[] ends =
             [.. all.Zip(Letters, (item, letter) => EntryOf(item, letter, faults, context))];
         var more = all.Count > ends.Length ? $"the first {ends.Length} of {all.Count} · " : "";
@@ -53,7 +53,7 @@ internal static class InForceMenu
         return new(letter, InForceText.TitleOf(item), () => context.Act(item.EndLine))
         {
             Tone = InForceText.ToneOf(item),
-            LiveNote = () => context.View?.InForce.Any(one => one.EndLine == item.EndLine) == true
+            LiveNote = () => context.View?.InForce.Any(now => now.EndLine == item.EndLine) == true
                 ? InForceText.NoteOf(item, context.View)
                 : "has ended or changed",
             Help = fault is null
@@ -67,11 +67,11 @@ internal static class InForceMenu
     {
         MenuEntry[] entries =
         [
-            .. Verbs.Select(one =>
+            .. Verbs.Select(verb =>
             {
-                var info = ActionCatalogue.Infos.First(info => info.Name == $"fault {one.Verb}");
+                var info = ActionCatalogue.Infos.First(info => info.Name == $"fault {verb.Verb}");
                 var line = $"{info.Name} {fault.Number}";
-                return new MenuEntry(one.Letter, info.Title, () => context.Act(line))
+                return new MenuEntry(verb.Letter, info.Title, () => context.Act(line))
                 {
                     Help = info.Help,
                     Check = line,

@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>Rates how well typed letters match a name.</summary>
+/// <summary>Rates how well typed text matches a name.</summary>
 internal static class Fuzzy
 {
     private const int Exact = 10_000;
@@ -8,29 +8,29 @@ internal static class Fuzzy
     private const int WordStart = 80;
     private const int InRow = 40;
 
-    /// <summary>Rates a name: an exact match is best, then a prefix; 0 if the letters do not occur
-    /// in order.</summary>
-    public static int Score(string letters, string name)
+    /// <summary>Rates a name: an exact match is best, then a prefix; 0 if the characters do not
+    /// occur in order.</summary>
+    public static int Score(string typed, string name)
     {
-        if (letters.Length == 0)
+        if (typed.Length == 0)
         {
             return 1;
         }
 
-        if (name.StartsWith(letters, StringComparison.OrdinalIgnoreCase))
+        if (name.StartsWith(typed, StringComparison.OrdinalIgnoreCase))
         {
-            return (name.Length == letters.Length ? Exact : Prefix) - name.Length;
+            return (name.Length == typed.Length ? Exact : Prefix) - name.Length;
         }
 
         var (score, place, last) = (1_000 - name.Length, 0, -2);
-        foreach (var letter in letters)
+        foreach (var character in typed)
         {
-            if (letter == ' ')
+            if (character == ' ')
             {
                 continue;
             }
 
-            var found = Find(name, letter, place);
+            var found = Find(name, character, place);
             if (found < 0)
             {
                 return 0;
@@ -43,13 +43,13 @@ internal static class Fuzzy
         return Math.Max(1, score);
     }
 
-    /// <summary>Finds the next position of a letter, preferably at the start of a word.</summary>
-    private static int Find(string name, char letter, int from)
+    /// <summary>Finds the next position of a character, preferably at a word's start.</summary>
+    private static int Find(string name, char character, int from)
     {
         var first = -1;
         for (var i = from; i < name.Length; i++)
         {
-            if (char.ToLowerInvariant(name[i]) == char.ToLowerInvariant(letter))
+            if (char.ToLowerInvariant(name[i]) == char.ToLowerInvariant(character))
             {
                 if (i == from || IsStart(name, i))
                 {

@@ -1,7 +1,6 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The whole stories of all actions, the newest first. They go on while it is open.
-/// </summary>
+/// <summary>The whole stories of all actions, the newest first. They update live.</summary>
 internal sealed class StoriesPage(ConsoleContext context) : Page
 {
     private IReadOnlyList<ToneText> _lines = [];

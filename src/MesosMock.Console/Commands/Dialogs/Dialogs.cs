@@ -93,7 +93,7 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
         run ??= key is "Enter" or "Space" ? chosen.Enter ?? chosen.Run : null;
         if (run is null)
         {
-            return !KeyNames.IsLetter(key)
+            return !KeyNames.IsCharacter(key)
                 && Move(key switch { "Tab" => "Down", "Shift-Tab" => "Up", _ => key });
         }
 
@@ -117,11 +117,11 @@ internal sealed class Question(string title, string detail, Action accept) : IDi
     public bool IsFinal { get; init; }
 
     /// <summary>Keys that opened the question; pressed again, they accept.</summary>
-    public string[] Insists { get; init; } = [];
+    public string[] ConfirmKeys { get; init; } = [];
 
     public bool Press(string key, ConsoleContext context)
     {
-        if (key is "y" or "Y" || (key == "Enter" && !IsFinal) || Insists.Contains(key))
+        if (key is "y" or "Y" || (key == "Enter" && !IsFinal) || ConfirmKeys.Contains(key))
         {
             context.Close(this);
             accept();

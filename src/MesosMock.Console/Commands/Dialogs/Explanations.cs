@@ -4,7 +4,7 @@ namespace MesosMock.Console.Commands;
 internal static class Explanations
 {
     public static void OfTask(TaskView task, ClusterView view, ConsoleContext context) => Open(
-        TaskStory.Of(task, view, context.Sources.Journal),
+        TaskExplanation.Of(task, view, context.Sources.Journal),
         FindingText.About(task, view),
         view,
         context);

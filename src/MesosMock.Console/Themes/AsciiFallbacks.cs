@@ -4,7 +4,7 @@ using System.Text;
 namespace MesosMock.Console.Themes;
 
 /// <summary>ASCII replacements for the symbols of the console.</summary>
-internal static class AsciiTwins
+internal static class AsciiFallbacks
 {
     // Pairs of a symbol and its replacement.
     private const string Pairs =
@@ -12,7 +12,7 @@ internal static class AsciiTwins
         + "■#█#▉#▊#▋#▌=▍=▎-▏|▕|▓%▒:░.▁.▂.▃:▄:▅|▆|▇#"
         + "●+◐~✖x◌o▸>▾v▼v▲^▶>►>◀<◄<⟦[⟧]→>←<↑^↓v·.…~—-–-×x±~‖=Δd┃!✓+⇧^∞~≤<≥>Σs“\"”\"";
 
-    private static readonly Dictionary<char, char> Twins = Pairs.Chunk(2)
+    private static readonly Dictionary<char, char> Fallbacks = Pairs.Chunk(2)
         .ToDictionary(pair => pair[0], pair => pair[1]);
 
     /// <summary>Returns the replacement; a question mark for other characters.</summary>
@@ -24,6 +24,7 @@ internal static class AsciiTwins
             return ".:|#"[Math.Clamp((BitOperations.PopCount((uint)code & 255) - 1) / 2, 0, 3)];
         }
 
-        return code <= char.MaxValue && Twins.TryGetValue((char)code, out var twin) ? twin : '?';
+        return code <= char.MaxValue && Fallbacks.TryGetValue((char)code, out var ascii)
+            ? ascii : '?';
     }
 }

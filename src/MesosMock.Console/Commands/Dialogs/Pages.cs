@@ -94,7 +94,7 @@ internal sealed class TextPage(string title, string text) : Page
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("findings", "l", "evidence", "shows the linter's findings about it", context =>
+        new("findings", "l", "evidence", "shows the linter's findings about the object", context =>
         {
             context.Close(this);
             ShowFindings?.Invoke();
@@ -128,7 +128,7 @@ internal sealed class LogPage(ConsoleContext context) : Page
         base.Select(place);
     }
 
-    public override void Settle() => base.Select(_isFollowing ? Count : Selected);
+    public override void Synchronize() => base.Select(_isFollowing ? Count : Selected);
 
     public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {

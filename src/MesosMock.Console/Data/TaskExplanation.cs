@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Data;
 
-internal static class TaskStory
+internal static class TaskExplanation
 {
     public static (string Title, string Text) Of(
         TaskView task, ClusterView view, IClusterJournal? journal)
@@ -34,7 +34,7 @@ internal static class TaskStory
             $"role       {task.Role}",
             .. TaskFacts.RowsOf(task, view).SelectMany(row => row)
                 .Select(fact => $"{fact.Label,-9}  {fact.Value}"),
-            .. why.Split('\n').SkipWhile(one => one.Length > 0),
+            .. why.Split('\n').SkipWhile(text => text.Length > 0),
         ]);
         return (question, string.Join('\n', lines));
     }

@@ -6,7 +6,7 @@ namespace MesosMock.Console.Shell;
 
 /// <summary>Handles keys that the library would lose: a key right after Esc, and key codes of some
 /// terminals that would cause an error.</summary>
-internal static class OddKeys
+internal static class EscapeSequences
 {
     private const string End = "~";
 
@@ -16,9 +16,9 @@ internal static class OddKeys
     private static readonly int[] Known =
         [1, 2, 3, 4, 5, 6, 11, 12, 13, 14, 15, 17, 18, 19, 20, 21, 23, 24];
 
-    public static void Teach(IInputProcessor input)
+    public static void Register(IInputProcessor input)
     {
-        input.AnsiSequenceSwallowed += (_, text) => GiveBack(input, text);
+        input.AnsiSequenceSwallowed += (_, text) => RestoreKeys(input, text);
         foreach (var number in Enumerable.Range(0, 256).Except(Known))
         {
             input.GetParser().ExpectResponse(
@@ -32,7 +32,7 @@ internal static class OddKeys
 
     /// <summary>Restores the keys that were typed right after Esc, which the library took for an
     /// escape sequence.</summary>
-    private static void GiveBack(IInputProcessor input, string text)
+    private static void RestoreKeys(IInputProcessor input, string text)
     {
         if (text.Length < 2 || text[0] != '\e' || Beginnings.Contains(text[1]))
         {
@@ -40,14 +40,14 @@ internal static class OddKeys
         }
 
         input.RaiseKeyDownEvent(new Key(Key.Esc));
-        foreach (var letter in text[1..])
+        foreach (var character in text[1..])
         {
-            input.RaiseKeyDownEvent(letter switch
+            input.RaiseKeyDownEvent(character switch
             {
                 '\r' => new Key(Key.Enter),
                 '\t' => new Key(Key.Tab),
                 '\x7f' or '\b' => new Key(Key.Backspace),
-                _ => new Key(letter),
+                _ => new Key(character),
             });
         }
     }

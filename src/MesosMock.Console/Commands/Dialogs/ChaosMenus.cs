@@ -6,7 +6,7 @@ internal static class ChaosMenus
     private const string ForceName = "tasks force";
 
     // Presets for forms whose action has no default.
-    private static readonly Dictionary<string, string> Usual = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> FormDefaults = new(StringComparer.Ordinal)
     {
         ["time step"] = "1s",
         ["time speed"] = "10",
@@ -27,8 +27,7 @@ internal static class ChaosMenus
     // The states after these are under "more".
     private const int UsualStates = 8;
 
-    // These are under "more": they are rare, or only end what undo and the list of all that is in
-    // force end, too.
+    // These are under "more": they are rare, or undo and the "In force" menu do the same.
     private static readonly string[] RareActions =
     [
         "agents new-id", "agents deactivate", "agents reactivate", "agents remove",
@@ -62,19 +61,19 @@ internal static class ChaosMenus
     public static Menu ForStates(IReadOnlyList<TargetKey> ids, ConsoleContext context)
     {
         // If the action is missing from the catalogue, the cluster refuses the line with a reason.
-        var info = ActionCatalogue.Infos.FirstOrDefault(one => one.Name == ForceName)
+        var info = ActionCatalogue.Infos.FirstOrDefault(action => action.Name == ForceName)
             ?? new ActionInfo(ForceName, "force a state", "");
         var last = context.LastRequest is { Action.Name: ForceName } forced
             ? forced.Arguments.Split(' ')[0]
             : "";
-        last = States.Any(one => one.State == last) ? last : "FAILED";
+        last = States.Any(state => state.State == last) ? last : "FAILED";
         MenuEntry[] entries =
         [
-            .. States.Select(one => new MenuEntry(
-                one.Letter, one.State, () => context.Act(Force(one.State)))
+            .. States.Select(state => new MenuEntry(
+                state.Letter, state.State, () => context.Act(Force(state.State)))
             {
-                Check = ids.Count > ChecksMax ? "" : Force(one.State).Line,
-                Edit = () => context.Open(FormOf(info, "task", ids, context, one.State)),
+                Check = ids.Count > ChecksMax ? "" : Force(state.State).Line,
+                Edit = () => context.Open(FormOf(info, "task", ids, context, state.State)),
             }),
         ];
         context.Check(entries);
@@ -116,7 +115,7 @@ internal static class ChaosMenus
 
         var more = new MenuEntry(More, "more…", () => context.Open(whole))
         {
-            Help = string.Join(", ", entries[shown..].Select(one => $"{one.Letter} {one.Title}")),
+            Help = string.Join(", ", entries[shown..].Select(row => $"{row.Letter} {row.Title}")),
         };
         return new(title, note, [.. entries[..shown], more])
         {
@@ -142,7 +141,7 @@ internal static class ChaosMenus
         }
 
         var isFinal = info.Danger == Danger.Final;
-        var isFilledIn = info.AsksFirst || info.Parameters.Any(one => one.IsRequired);
+        var isFilledIn = info.AsksFirst || info.Parameters.Any(parameter => parameter.IsRequired);
         var asks = info.Name == ForceName || isFilledIn;
         var title = asks ? info.Title : info.Title.TrimEnd('…');
         return new(info.Key ?? ' ', title + (isFinal ? " !" : ""),
@@ -151,8 +150,9 @@ internal static class ChaosMenus
         {
             Help = info.Help,
             Note = string.Join(' ', info.Parameters
-                .Where(one => one.Default is not null && one.Type != ParameterType.Mode)
-                .Take(2).Select(one => $"{one.Name} {one.Default}")),
+                .Where(parameter => parameter.Default is not null
+                    && parameter.Type != ParameterType.Mode)
+                .Take(2).Select(parameter => $"{parameter.Name} {parameter.Default}")),
             Check = kind.Length == 0 ? info.Name
                 : ids.Count > ChecksMax ? "" : new ChaosRequest(info, kind, ids, "").Line,
             Tone = isFinal ? Tone.Danger : Tone.Text,
@@ -169,11 +169,12 @@ internal static class ChaosMenus
     {
         FormField[] fields =
         [
-            .. info.Parameters.Select((one, place) => new FormField(
-                one.Name.Length > 1 ? one.Name : one.Help,
-                one.Range is null ? one.Help : $"{one.Help}: {one.Range.Replace("|", " | ")}",
+            .. info.Parameters.Select((parameter, place) => new FormField(
+                parameter.Name.Length > 1 ? parameter.Name : parameter.Help,
+                parameter.Range is null ? parameter.Help
+                    : $"{parameter.Help}: {parameter.Range.Replace("|", " | ")}",
                 place == 0 && first.Length > 0 ? first
-                    : one.Default ?? Usual.GetValueOrDefault(info.Name, ""))),
+                    : parameter.Default ?? FormDefaults.GetValueOrDefault(info.Name, ""))),
         ];
         var title = kind.Length == 0 ? info.Title : $"{info.Title} · {Describe(kind, ids)}";
         return new Form(title, fields, filled =>
@@ -236,7 +237,7 @@ internal sealed record ChaosRequest(
     public string Subject => Targets.Count == 1
         ? $"on {Kind} {ShortId.Of(Targets[0].Id)}"
         : $"on {Targets.Count:N0} {Kind}s: "
-            + string.Join(", ", Targets.Take(NamesMax).Select(one => ShortId.Of(one.Id).ToString()))
+            + string.Join(", ", Targets.Take(NamesMax).Select(key => $"{ShortId.Of(key.Id)}"))
             + (Targets.Count > NamesMax ? ", …" : "");
 
     /// <summary>Whether the damage is permanent, so that Enter alone must not confirm it.</summary>
@@ -249,7 +250,7 @@ internal sealed record ChaosRequest(
     /// <summary>Selectors of the targets: one, or one per framework if frameworks must be
     /// named.</summary>
     public static string SelectorOf(string kind, IReadOnlyList<TargetKey> targets) =>
-        string.Join(' ', targets.GroupBy(one => one.Framework, one => one.Id)
+        string.Join(' ', targets.GroupBy(target => target.Framework, target => target.Id)
             .Select(group => $"{kind}({MatchesOf(group)})"));
 
     /// <summary>Quotes text unless it is plain, as IDs usually are.</summary>
@@ -260,6 +261,6 @@ internal sealed record ChaosRequest(
         ? string.Join(',', ids.Select(Quote))
         : string.Join(',', ids.Select(id => $"id={Quote(id)}")) + $",framework={Quote(ids.Key)}";
 
-    private static bool IsPlain(char letter) =>
-        char.IsLetterOrDigit(letter) || "-_.:/".Contains(letter);
+    private static bool IsPlain(char character) =>
+        char.IsLetterOrDigit(character) || "-_.:/".Contains(character);
 }

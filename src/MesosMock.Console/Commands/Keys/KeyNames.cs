@@ -49,7 +49,7 @@ internal static class KeyNames
             rest = rest[(dash + 1)..];
         }
 
-        return IsLetter(rest) ? Of(rest, control, alt, shift: false)
+        return IsCharacter(rest) ? Of(rest, control, alt, shift: false)
             : Others.GetValueOrDefault(rest) is { } other ? Of(other, control, alt, shift)
             : Named.FirstOrDefault(name => name.Equals(rest, StringComparison.OrdinalIgnoreCase))
                 is { } known
@@ -57,7 +57,7 @@ internal static class KeyNames
                 : null;
     }
 
-    /// <summary>Combines a key with its modifiers. Letters already include Shift.</summary>
+    /// <summary>Combines a key with its modifiers. Characters already include Shift.</summary>
     public static string Of(string name, bool control, bool alt, bool shift)
     {
         if (!control && !alt && !shift)
@@ -65,12 +65,12 @@ internal static class KeyNames
             return name;
         }
 
-        name = control && IsLetter(name) ? name.ToUpperInvariant() : name;
+        name = control && IsCharacter(name) ? name.ToUpperInvariant() : name;
         return $"{(control ? "Ctrl-" : "")}{(alt ? "Alt-" : "")}{(shift ? "Shift-" : "")}{name}";
     }
 
     /// <summary>Whether the key types a character into a text field.</summary>
-    public static bool IsLetter(string name) =>
+    public static bool IsCharacter(string name) =>
         Rune.DecodeFromUtf16(name, out var rune, out var length)
             == System.Buffers.OperationStatus.Done
         && length == name.Length && rune.Value != ' ' && !Rune.IsControl(rune);
