@@ -7,12 +7,11 @@ namespace MesosMock.Hosting;
 /// console on. The framework only knows what any client is told.
 /// </summary>
 internal sealed class DemoRun(
-    Settings settings, MasterServer server, ClientSetup setup, ILoggerFactory loggers)
+    Settings settings, LiveConfiguration live, ClientSetup setup, ILoggerFactory loggers)
     : IDisposable
 {
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _lock = new();
-    private LiveOptions _configured = LiveOptions.Of(settings.Cluster);
     private Task? _run;
 
     /// <summary>Starts the framework, unless it was started before.</summary>
@@ -22,20 +21,6 @@ internal sealed class DemoRun(
         {
             var token = _stop.Token;
             _run ??= Task.Run(() => RunAsync(token), token);
-        }
-    }
-
-    /// <summary>Applies a changed configuration, and keeps the rules for the demo's tasks.
-    /// </summary>
-    public Task ReconfigureAsync(LiveOptions options)
-    {
-        lock (_lock)
-        {
-            // The settings of a demo have these rules already.
-            _configured = options;
-            return server.ReconfigureAsync(_run is null || settings.IsDemo
-                ? options
-                : options with { TaskRules = [.. options.TaskRules, .. DemoCluster.Rules()] });
         }
     }
 
@@ -52,9 +37,9 @@ internal sealed class DemoRun(
         var log = new DemoLog(loggers.CreateLogger("MesosMock.Demo"));
         try
         {
-            await AddRulesAsync().ConfigureAwait(false);
-            await new DemoFramework(CreateOptions(), log.Note).RunAsync(cancellationToken)
-                .ConfigureAwait(false);
+            // The settings of a demo have these rules already.
+            await (settings.IsDemo ? Task.CompletedTask : live.AddAsync(DemoCluster.Rules()));
+            await new DemoFramework(CreateOptions(), log.Note).RunAsync(cancellationToken);
         }
         catch (Exception error) when (error is not OperationCanceledException)
         {
@@ -91,14 +76,6 @@ internal sealed class DemoRun(
             },
             Pace = settings.Server.Speed,
         };
-    }
-
-    private Task AddRulesAsync()
-    {
-        lock (_lock)
-        {
-            return settings.IsDemo ? Task.CompletedTask : ReconfigureAsync(_configured);
-        }
     }
 }
 

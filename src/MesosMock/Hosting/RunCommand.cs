@@ -110,8 +110,9 @@ internal static class RunCommand
         using var setup = new ClientSetup(options, server);
         using var announcement =
             new Announcement(settings with { Server = options }, server, setup, production);
-        using var demo = new DemoRun(settings, server, setup, loggers);
-        using var watcher = Watch(settings, ratios, demo, level, loggers, console is null);
+        var live = new LiveConfiguration(server, LiveOptions.Of(settings.Cluster));
+        using var demo = new DemoRun(settings, live, setup, loggers);
+        using var watcher = Watch(settings, ratios, live, level, loggers, console is null);
         announcement.WriteForScripts();
         server.BeginRecord();
         if (console is null)
@@ -199,7 +200,7 @@ internal static class RunCommand
     private static ConfigurationWatcher? Watch(
         Settings settings,
         RatioFile? ratios,
-        DemoRun demo,
+        LiveConfiguration live,
         LoggingLevelSwitch level,
         RunLoggers loggers,
         bool listens)
@@ -213,7 +214,7 @@ internal static class RunCommand
         var reload = new ConfigurationReload(settings, ratios, level, logger)
         {
             Read = read,
-            Reconfigure = demo.ReconfigureAsync,
+            Reconfigure = live.ApplyAsync,
         };
         return new(path, listens, TimeProvider.System, reload.ReloadAsync);
     }
