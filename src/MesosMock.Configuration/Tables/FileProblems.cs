@@ -16,8 +16,6 @@ internal class FileProblems(string? fileName, TomlDocument? document, bool hasCo
 
     public string? FileName => fileName;
 
-    public TomlDocument? Document => document;
-
     /// <summary>The problems, one line each, in the order of the file.</summary>
     public virtual IReadOnlyList<string> Problems => Describe([], 0);
 

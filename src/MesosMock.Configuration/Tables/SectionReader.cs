@@ -164,6 +164,8 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         }
     }
 
+    protected override string AsSubject(string key) => $"{key}:";
+
     private SectionReader Open(string path, TomlTable? child)
     {
         var reader = new SectionReader(report, path, child);

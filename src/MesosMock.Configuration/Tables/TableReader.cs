@@ -52,7 +52,7 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
     {
         if (Exists && Find(key) is null)
         {
-            Report(Span, $"{key}: is missing; allowed: {type.Text.Allowed}");
+            Report(Span, $"{AsSubject(key)} is missing; allowed: {type.Text.Allowed}");
         }
     }
 
@@ -63,7 +63,7 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
     {
         if (Find(key) is { } value and not (TomlTable or TomlUnreadable))
         {
-            Report(value.Span, $"{key}: is {value.TypeName}; allowed: {allowed}");
+            Report(value.Span, $"{AsSubject(key)} is {value.TypeName}; allowed: {allowed}");
         }
 
         return Find(key) as TomlTable;
@@ -84,6 +84,9 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
 
     protected TomlEntry? EntryOf(string key) =>
         table is not null && table.TryGet(key, out var entry) ? entry : null;
+
+    /// <summary>How a key begins the sentence of a message.</summary>
+    protected virtual string AsSubject(string key) => key;
 
     /// <summary>The value that a written one stands for; null after a reported mistake.</summary>
     protected virtual TomlValue? Resolve(

@@ -45,9 +45,8 @@ internal static class ClusterTables
         if (options.ChangedKeys is null)
         {
             yield return "";
-            yield return "# This mock does not send its configuration. Its settings of HTTP, TLS "
-                + "and";
-            yield return "# authentication are left out, and ignored lint rules without findings.";
+            yield return "# This mock does not send its configuration. Left out are its settings";
+            yield return "# of HTTP, TLS and authentication, and ignored rules without findings.";
         }
     }
 
@@ -68,24 +67,24 @@ internal static class ClusterTables
     private static IEnumerable<string> Of(FaultOptions fault) => Table(
         $"[[{Root}.fault]]",
         [
-            ("fault", Quote(fault.Fault)),
+            ("fault", ScenarioWriter.Quote(fault.Fault)),
             .. Changed(FaultReader.ReadKeys, fault, new() { Fault = "" }),
-            ("parameters", Inline(fault.Parameters, Quote)),
+            ("parameters", Inline(fault.Parameters, ScenarioWriter.Quote)),
         ]);
 
     private static IEnumerable<string> Of(TaskRuleOptions rule) => Table(
         $"[[{Root}.task_rule]]",
         [
-            ("match", Quote(rule.Match)),
+            ("match", ScenarioWriter.Quote(rule.Match)),
             .. Changed(TaskRuleReader.ReadKeys, rule, new() { Match = "" }),
             ("end", Inline(rule.End, TomlText.Format)),
-            ("reason", Inline(rule.Reason, Quote)),
+            ("reason", Inline(rule.Reason, ScenarioWriter.Quote)),
         ]);
 
     private static IEnumerable<string> Of(ExecutorRuleOptions rule) => Table(
         $"[[{Root}.executor_rule]]",
         [
-            ("match", Quote(rule.Match)),
+            ("match", ScenarioWriter.Quote(rule.Match)),
             .. Changed(ExecutorRuleReader.ReadKeys, rule, new() { Match = "" }),
         ]);
 
@@ -111,6 +110,4 @@ internal static class ClusterTables
         var keys = pairs.Select(pair => $"{TomlText.FormatKey(pair.Key)} = {format(pair.Value)}");
         return pairs.Count == 0 ? null : $"{{ {string.Join(", ", keys)} }}";
     }
-
-    private static string Quote(string text) => ScenarioWriter.Quote(text);
 }

@@ -211,11 +211,11 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         TomlValue?[] values = given is TomlArray { Items: [_, ..] items } ? [.. items] : [given];
         var needsFramework = step.Expression is not null;
         string[] lines =
-            [.. values.Select(value => ReadText(table, "do", value, Check)).OfType<string>()];
+            [.. values.Select(value => ReadText(table, "do", value, FindProblem)).OfType<string>()];
         _isDisturbed |= lines.Any(line => line != Step.Work);
         return step with { Lines = lines, NeedsFramework = needsFramework };
 
-        string? Check(string line)
+        string? FindProblem(string line)
         {
             if (line is Step.Work or Step.Restart)
             {

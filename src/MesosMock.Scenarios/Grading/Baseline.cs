@@ -89,8 +89,15 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
     {
         table.RefuseOthersThan(["verdict", "because"]);
         table.Require("verdict", Word);
-        var because = table.TryRead("because", OptionTypes.AnyText, out var text) ? text : "";
-        return table.TryRead("verdict", Word, out var word) ? new(word, because) : null;
+        var because = table.Find("because");
+        if (because is not (null or TomlString or TomlUnreadable))
+        {
+            table.Report("because", $"because is {because.TypeName}; allowed: a text");
+        }
+
+        return table.TryRead("verdict", Word, out var word)
+            ? new(word, (because as TomlString)?.Value ?? "")
+            : null;
     }
 
     /// <returns>Null for a result that needs no excuse.</returns>

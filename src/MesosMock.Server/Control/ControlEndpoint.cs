@@ -47,9 +47,9 @@ internal sealed class ControlEndpoint
 
     public async Task HandleAsync(HttpContext context)
     {
-        if (await AnswerAsync(context).ConfigureAwait(false) is { } answer)
+        if (await AnswerAsync(context) is { } answer)
         {
-            await answer.SendAsync(context).ConfigureAwait(false);
+            await answer.SendAsync(context);
         }
     }
 
@@ -98,7 +98,7 @@ internal sealed class ControlEndpoint
     {
         try
         {
-            return await handle(context).ConfigureAwait(false);
+            return await handle(context);
         }
         catch (Exception error) when (error is not OperationCanceledException
             && !context.Response.HasStarted)

@@ -36,7 +36,7 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
 
             // Only if the master shows these figures without authentication.
             ["figures"] = isAtMaster && !_options.Authentication.AuthenticatesReadOnly
-                ? await FiguresAsync().ConfigureAwait(false)
+                ? await FiguresAsync()
                 : "",
             ["control"] = isLive ? ControlRows() : "",
             ["reading"] = Rows(isAtMaster ? "" : master, isForReading: true),
@@ -50,7 +50,7 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
             context,
             StatusCodes.Status200OK,
             "text/html; charset=utf-8",
-            Encoding.UTF8.GetBytes(page)).ConfigureAwait(false);
+            Encoding.UTF8.GetBytes(page));
     }
 
     private string Url(HostString host) =>

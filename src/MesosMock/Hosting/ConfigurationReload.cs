@@ -44,7 +44,7 @@ internal sealed class ConfigurationReload(
             ratios.AsSaved(_rows), loaded.Rows, settings.Rows);
         if (changes.Live.Count > 0)
         {
-            await Reconfigure(LiveOptions.Of(changed.Cluster)).ConfigureAwait(false);
+            await Reconfigure(LiveOptions.Of(changed.Cluster));
         }
 
         // If the cluster failed to apply the changes, the next call tries again.

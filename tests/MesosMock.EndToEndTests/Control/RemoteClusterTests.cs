@@ -117,8 +117,8 @@ public sealed class RemoteClusterTests
         }
 
         await using var late = Looker.At(master.Port);
-        await late.UntilProblemAsync($"http://127.0.0.1:{master.Port} refuses: 16 consoles look "
-            + "on already; trying again in 1 s");
+        await late.UntilProblemAsync($"http://127.0.0.1:{master.Port} refuses: 16 consoles are "
+            + "attached already; trying again in 1 s");
         foreach (var looker in lookers)
         {
             await looker.DisposeAsync();

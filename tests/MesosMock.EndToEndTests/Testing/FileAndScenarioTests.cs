@@ -61,13 +61,15 @@ public sealed class FileAndScenarioTests : IDisposable
     {
         await using var cluster = await StartAsync(keys);
         await cluster.ExpectNoFindingsAsync("hint");
-        await RawConnection.AskAsync(
-            cluster.Url.Port, "POST", Subscriber.Path, """{"type":"KILL"}""", Subscriber.Json);
+        using var framework =
+            await Subscriber.SubscribeAsync(cluster.Url.Port, Subscriber.IdleInfo);
+        await framework.CallAsync("\"type\":\"REVIVE\"", Subscriber.Json);
 
         var error = await Record.ExceptionAsync(() => cluster.ExpectNoFindingsAsync());
 
         Assert.Equal(fails, error is not null);
-        Assert.True(error is null || error.Message.Contains("error CALL-"), error?.Message);
+        Assert.True(error is null
+            || error.Message.Contains("error CALL-STREAM-ID"), error?.Message);
     }
 
     [Fact]

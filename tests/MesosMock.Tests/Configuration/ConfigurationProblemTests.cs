@@ -349,8 +349,6 @@ public sealed class ConfigurationProblemTests
         }
     }
 
-    private static LoadedConfiguration Read(string text)
-    {
-        return ConfigurationLoader.Read("f.toml", Encoding.UTF8.GetBytes(text), []);
-    }
+    private static LoadedConfiguration Read(string text) =>
+        KeyLines.Check(ConfigurationLoader.Read("f.toml", Encoding.UTF8.GetBytes(text), []));
 }

@@ -123,7 +123,7 @@ public sealed class CheckTests
     [InlineData(Bug.IgnoresLost, "task-lost", "lost", "work-0 did not finish")]
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought", "lost", "did not finish")]
     [InlineData(Bug.NeedsOptionalFields, "update-sparse", "dead", "exited with code 1")]
-    [InlineData(Bug.GivesUpAtFailure, "task-failed", "pass", "said so by exit code 1")]
+    [InlineData(Bug.GivesUpAtFailure, "task-failed", "pass", "reported that by exit code 1")]
     [InlineData(Bug.GivesUpAtFailure, "update-twice", "n/a", "see task-failed")]
     [InlineData(Bug.IgnoresFailed, "task-failed", "weak", "that may be its policy")]
     [InlineData(Bug.HasNoFailoverTimeout, "stream-closed", "noisy", "SUB-NO-FAILOVER")]

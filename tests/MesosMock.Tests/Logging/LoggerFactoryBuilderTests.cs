@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Serilog.Core;
-using Serilog.Extensions.Logging;
 using Serilog.Events;
+using Serilog.Extensions.Logging;
 
 namespace MesosMock.Tests.Logging;
 

@@ -256,7 +256,7 @@ public sealed class ExportTests
             loaded.Rows.Select(row => (row.Path, row.Value))
                 .Except(report.Rows.Select(row => (row.Path, row.Value))).Select(row => row.Path)
                 .Order());
-        Assert.Contains(hasKeys ? string.Join(", ", named) : "has not told its config", text);
+        Assert.Contains(hasKeys ? string.Join(", ", named) : "does not send its config", text);
         Assert.DoesNotContain("\"secret\"", text);
         Assert.Equal(loaded.Rows.Count, report.Rows.Count);
         Assert.Equal(42UL, again.Scenario!.Server.Cluster.Seed);

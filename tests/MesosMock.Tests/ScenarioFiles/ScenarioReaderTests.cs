@@ -53,13 +53,13 @@ public sealed class ScenarioReaderTests
     [InlineData("{ do = 'panic', within = '2s' }", "within needs a when")]
     [InlineData("{ do = 'panic', after = 5 }", "needs a unit")]
     [InlineData("{ do = 'panic', after = '{level}s' }", "only known during the run")]
-    [InlineData("{ do = 'panic', id = 'agent' }", "ready-made")]
+    [InlineData("{ do = 'panic', id = 'agent' }", "is built in")]
     [InlineData("{ do = 'panic' }, { expect = 'steady' }", "before the first do")]
     [InlineData("{ wait = 'steady', late = '60s' }", "late does not go with wait")]
     [InlineData("{ expect = 'steady', late = '10s' }", "late must be longer than within")]
     [InlineData("{ expect = 'steady', otherwise = 'week' }", "weak")]
     [InlineData("{ expect = 'steady', since = 'x' }", "no earlier step")]
-    [InlineData("{ never = 'not steady' }", "cannot stand in a never")]
+    [InlineData("{ never = 'not steady' }", "cannot be used in a never")]
     [InlineData("{ do = 'panic', id = 'x' }, { never = 'call(KILL)', until = 'x' }", "no later")]
     [InlineData("{ expect = 'process(ENDED)' }", "process(EXITED)")]
     [InlineData("{ let = { n = 'task(*)' } }", "must be a count")]
@@ -77,7 +77,7 @@ public sealed class ScenarioReaderTests
             step = [{ do = "panic", after = "{{string.Concat(Enumerable.Repeat("{a}", 50_000))}}" }]
             """);
 
-        Assert.Contains("add over 100000 letters", Assert.Single(loaded.Problems));
+        Assert.Contains("add over 100000 characters", Assert.Single(loaded.Problems));
     }
 
     [Fact]

@@ -90,7 +90,7 @@ public sealed class ExportedBugTests
 
         var text = run.Export();
 
-        Assert.Contains("it should fail: lint error ACK-MISSING", text);
+        Assert.Contains("this scenario should fail: lint error ACK-MISSING", text);
         await AssertTellsApartAsync(text, Bug.NeverAcknowledges);
     }
 

@@ -30,7 +30,6 @@ internal sealed class FaultRule
             : null;
         Fault = definition.Create!(); // the catalogue sets it
         Fault.Rule = this;
-        AddedAt = simulator.Now;
         Invariant.Holds(TargetMode.TryParse(options.Mode, out _mode));
         Key = $"fault.{definition.Id}.{number}";
         _schedule = new(this);
@@ -51,8 +50,6 @@ internal sealed class FaultRule
 
     /// <summary>The rule's target; null for everything that its fault applies to.</summary>
     public Selector? Target { get; }
-
-    public Instant AddedAt { get; }
 
     public FaultState State { get; private set; } = FaultState.Disarmed;
 

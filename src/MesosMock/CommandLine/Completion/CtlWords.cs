@@ -1,4 +1,3 @@
-using MesosMock.Protocol.V1;
 using TaskState = MesosMock.Protocol.V1.TaskState;
 using MesosMock.Simulation.Emulation;
 
