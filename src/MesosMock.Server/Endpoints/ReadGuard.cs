@@ -110,27 +110,13 @@ internal static class CutResponse
     }
 
     /// <summary>Keeps what is written first, and takes no more than that.</summary>
-    private sealed class PrefixStream(int bytesMax) : Stream
+    private sealed class PrefixStream(int bytesMax) : SequentialStream(FileAccess.Write)
     {
         private readonly ArrayBufferWriter<byte> _written = new();
 
         public bool IsFull => _written.WrittenCount == bytesMax;
 
         public ReadOnlyMemory<byte> Written => _written.WrittenMemory;
-
-        public override bool CanRead => false;
-
-        public override bool CanSeek => false;
-
-        public override bool CanWrite => true;
-
-        public override long Length => throw new NotSupportedException();
-
-        public override long Position
-        {
-            get => throw new NotSupportedException();
-            set => throw new NotSupportedException();
-        }
 
         public override void Write(ReadOnlySpan<byte> buffer)
         {
@@ -140,9 +126,6 @@ internal static class CutResponse
                 throw new OperationCanceledException();
             }
         }
-
-        public override void Write(byte[] buffer, int offset, int count) =>
-            Write(buffer.AsSpan(offset, count));
 
         public override ValueTask WriteAsync(
             ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
@@ -157,17 +140,5 @@ internal static class CutResponse
             Write(buffer.AsSpan(offset, count));
             return Task.CompletedTask;
         }
-
-        public override void Flush()
-        {
-        }
-
-        public override int Read(byte[] buffer, int offset, int count) =>
-            throw new NotSupportedException();
-
-        public override long Seek(long offset, SeekOrigin origin) =>
-            throw new NotSupportedException();
-
-        public override void SetLength(long value) => throw new NotSupportedException();
     }
 }

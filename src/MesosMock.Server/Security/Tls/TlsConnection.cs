@@ -231,30 +231,14 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
     }
 
     /// <summary>What TLS reads from and writes to.</summary>
-    private sealed class SocketStream(TlsConnection connection, Stream input) : Stream
+    private sealed class SocketStream(TlsConnection connection, Stream input)
+        : SequentialStream(FileAccess.ReadWrite)
     {
-        public override bool CanRead => true;
-
-        public override bool CanWrite => true;
-
-        public override bool CanSeek => false;
-
-        public override long Length => throw new NotSupportedException();
-
-        public override long Position
-        {
-            get => throw new NotSupportedException();
-            set => throw new NotSupportedException();
-        }
-
         public override ValueTask<int> ReadAsync(
             Memory<byte> buffer, CancellationToken cancellationToken = default) =>
             input.ReadAsync(buffer, cancellationToken);
 
         public override void Write(ReadOnlySpan<byte> buffer) => connection.Send(buffer);
-
-        public override void Write(byte[] buffer, int offset, int count) =>
-            connection.Send(buffer.AsSpan(offset, count));
 
         public override ValueTask WriteAsync(
             ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
@@ -264,21 +248,9 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         }
 
         // After the handshake only the web server flushes: a pipe lets just one caller wait.
+        // Only then are writes synchronous, so Flush has nothing to do.
         public override Task FlushAsync(CancellationToken cancellationToken) => connection._isOpen
             ? Task.CompletedTask
             : connection.FlushAsync(cancellationToken).AsTask();
-
-        public override void Flush()
-        {
-            // Only writes after the handshake are synchronous; see above.
-        }
-
-        public override int Read(byte[] buffer, int offset, int count) =>
-            throw new NotSupportedException();
-
-        public override long Seek(long offset, SeekOrigin origin) =>
-            throw new NotSupportedException();
-
-        public override void SetLength(long value) => throw new NotSupportedException();
     }
 }
