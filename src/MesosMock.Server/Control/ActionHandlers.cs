@@ -8,15 +8,7 @@ internal sealed class ActionHandlers(EndpointServices services)
 {
     public static Task<ControlAnswer?> ListAsync(HttpContext context) =>
         Task.FromResult<ControlAnswer?>(ControlAnswer.Of(json =>
-        {
-            json.WriteStartArray("actions"u8);
-            foreach (var info in ActionCatalogue.Infos)
-            {
-                Write(info, json);
-            }
-
-            json.WriteEndArray();
-        }));
+            json.WriteObjects("actions", ActionCatalogue.Infos, info => Write(info, json))));
 
     public async Task<ControlAnswer?> ActAsync(HttpContext context)
     {
@@ -73,11 +65,10 @@ internal sealed class ActionHandlers(EndpointServices services)
         var forecasts = await services.Loop.ReadAsync(cluster => cluster.Predict(given));
         return ControlAnswer.Of(json =>
         {
-            ControlAnswer.WriteList(
-                json,
+            json.WriteStrings(
                 "reasons",
                 reasons.Zip(given, (reason, line) => services.ForbidAction(line) ?? reason));
-            ControlAnswer.WriteList(json, "forecasts", forecasts);
+            json.WriteStrings("forecasts", forecasts);
         });
     }
 
@@ -138,30 +129,22 @@ internal sealed class ActionHandlers(EndpointServices services)
         json.WriteNumber("seq"u8, result.Sequence);
         json.WriteString("action"u8, result.Line);
         json.WriteString("effect"u8, result.Effect);
-        json.WriteStartArray("touched"u8);
-        foreach (var target in result.Touched)
+        json.WriteObjects("touched", result.Touched, target =>
         {
-            json.WriteStartObject();
             json.WriteString("kind"u8, JournalJson.NameOf(target.Kind));
             json.WriteString("id"u8, target.Id);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
+        });
         json.WriteString("undo"u8, JournalJson.NameOf(result.Undo));
         json.WriteString("undo_action"u8, result.UndoAction);
     }
 
     private static void Write(ActionInfo info, Utf8JsonWriter json)
     {
-        json.WriteStartObject();
         json.WriteString("name"u8, info.Name);
         json.WriteString("title"u8, info.Title);
         json.WriteString("targets"u8, info.Targets is { } kind ? JournalJson.NameOf(kind) : null);
-        json.WriteStartArray("parameters"u8);
-        foreach (var parameter in info.Parameters)
+        json.WriteObjects("parameters", info.Parameters, parameter =>
         {
-            json.WriteStartObject();
             json.WriteString("name"u8, parameter.Name);
             json.WriteString(
                 "type"u8, JsonNamingPolicy.SnakeCaseLower.ConvertName($"{parameter.Type}"));
@@ -170,14 +153,10 @@ internal sealed class ActionHandlers(EndpointServices services)
             json.WriteBoolean("positional"u8, parameter.IsPositional);
             json.WriteBoolean("required"u8, parameter.IsRequired);
             json.WriteString("help"u8, parameter.Help);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
+        });
         json.WriteString("danger"u8, JournalJson.NameOf(info.Danger));
         json.WriteString("undo"u8, JournalJson.NameOf(info.Undo));
         json.WriteString("key"u8, info.Key?.ToString());
         json.WriteString("help"u8, info.Help);
-        json.WriteEndObject();
     }
 }

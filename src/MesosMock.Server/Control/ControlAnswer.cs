@@ -27,7 +27,7 @@ internal sealed record ControlAnswer(int Status, ReadOnlyMemory<byte> Body)
         json =>
         {
             json.WriteString("error"u8, error);
-            WriteList(json, "nearest", nearest ?? []);
+            json.WriteStrings("nearest", nearest ?? []);
         },
         status);
 
@@ -39,16 +39,5 @@ internal sealed record ControlAnswer(int Status, ReadOnlyMemory<byte> Body)
         // Browsers must not guess another type, which could let pages of other origins read this.
         context.Response.Headers.XContentTypeOptions = "nosniff";
         return PlainResponse.SendAsync(context, Status, MediaType.Json, Body);
-    }
-
-    public static void WriteList(Utf8JsonWriter json, string name, IEnumerable<string?> values)
-    {
-        json.WriteStartArray(name);
-        foreach (var value in values)
-        {
-            json.WriteStringValue(value);
-        }
-
-        json.WriteEndArray();
     }
 }

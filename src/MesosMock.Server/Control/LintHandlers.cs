@@ -13,23 +13,16 @@ internal sealed class LintHandlers(EndpointServices services)
         StatusCodes.Status409Conflict, "the linter is switched off: [lint] enabled");
 
     public static Task<ControlAnswer?> RulesAsync(HttpContext context) =>
-        Task.FromResult<ControlAnswer?>(ControlAnswer.Of(json =>
-        {
-            json.WriteStartArray("rules"u8);
-            foreach (var rule in LintCatalogue.All)
+        Task.FromResult<ControlAnswer?>(ControlAnswer.Of(
+            json => json.WriteObjects("rules", LintCatalogue.All, rule =>
             {
-                json.WriteStartObject();
                 json.WriteString("rule"u8, rule.Id);
                 json.WriteString("severity"u8, Severities.NameOf(rule.Severity));
                 json.WriteString("fires"u8, rule.Fires);
                 json.WriteString("spares"u8, rule.Spares);
                 json.WriteString("remedy"u8, rule.Remedy);
                 json.WriteString("source"u8, rule.Source);
-                json.WriteEndObject();
-            }
-
-            json.WriteEndArray();
-        }));
+            })));
 
     public async Task<ControlAnswer?> FindingsAsync(HttpContext context)
     {
@@ -46,13 +39,8 @@ internal sealed class LintHandlers(EndpointServices services)
 
         return ControlAnswer.Of(json =>
         {
-            json.WriteStartArray("findings"u8);
-            foreach (var finding in lint.Findings.Where(isWanted))
-            {
-                Write(finding, json);
-            }
-
-            json.WriteEndArray();
+            json.WriteObjects(
+                "findings", lint.Findings.Where(isWanted), finding => Write(finding, json));
             json.WriteNumber("dropped"u8, lint.Dropped);
         });
     }
@@ -75,7 +63,6 @@ internal sealed class LintHandlers(EndpointServices services)
 
     private void Write(Finding finding, Utf8JsonWriter json)
     {
-        json.WriteStartObject();
         json.WriteString("rule"u8, finding.Rule);
         json.WriteString("severity"u8, Severities.NameOf(finding.Severity));
         json.WriteString("framework"u8, finding.Framework);
@@ -87,13 +74,7 @@ internal sealed class LintHandlers(EndpointServices services)
         json.WriteString("first"u8, JournalJson.TimeOf(finding.First));
         json.WriteString("last"u8, JournalJson.TimeOf(finding.Last));
         json.WriteBoolean("ignored"u8, finding.IsIgnored);
-        json.WriteStartArray("evidence"u8);
-        foreach (var sequence in finding.Evidence)
-        {
-            json.WriteNumberValue(sequence);
-        }
-
-        json.WriteEndArray();
+        json.WriteNumbers("evidence", finding.Evidence);
         json.WriteStartArray("entries"u8);
         foreach (var sequence in finding.Evidence)
         {
@@ -105,6 +86,5 @@ internal sealed class LintHandlers(EndpointServices services)
         }
 
         json.WriteEndArray();
-        json.WriteEndObject();
     }
 }

@@ -160,20 +160,15 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         var after = Math.Max(query.After, journal.Last - EntriesMax);
         var entries = journal.Read(after, EntriesMax, JournalQuery.All);
         json.WriteNumber("last_event"u8, entries.Count > 0 ? entries[^1].Sequence : after);
-        json.WriteStartArray("events"u8);
-        foreach (var entry in entries.Where(IsRelevant).TakeLast(EventsMax))
+        json.WriteObjects("events", entries.Where(IsRelevant).TakeLast(EventsMax), entry =>
         {
-            json.WriteStartObject();
             json.WriteNumber("seq"u8, entry.Sequence);
             json.WriteString("time"u8, JournalJson.TimeOf(entry.Time));
             json.WriteString("kind"u8, JournalJson.NameOf(entry.Kind));
             json.WriteString("type"u8, entry.Type);
             json.WriteString("state"u8, entry.State);
             json.WriteString("text"u8, Clip(entry.Text));
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
+        });
     }
 
     private bool Has(string text) => text.Contains(query.Match, StringComparison.OrdinalIgnoreCase);
@@ -186,15 +181,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     {
         json.WriteStartObject(name);
         json.WriteNumber("total"u8, total);
-        json.WriteStartArray("items"u8);
-        foreach (var item in items)
-        {
-            json.WriteStartObject();
-            write(item);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
+        json.WriteObjects("items", items, write);
         json.WriteEndObject();
     }
 
@@ -241,7 +228,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     {
         json.WriteString("id"u8, framework.Id.Value);
         json.WriteString("name"u8, Clip(framework.Info.Name));
-        json.WriteString("state"u8, framework.IsConnected ? "connected" : "disconnected");
+        json.WriteString("state"u8, StateWriter.StateOf(framework));
         json.WriteNumber("tasks"u8, framework.LivingTasks);
         json.WriteNumber("offers"u8, framework.Offers.Count);
     }

@@ -11,24 +11,23 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
 
     public void Write(string part)
     {
-        json.WritePropertyName(part);
         switch (part)
         {
-            case "seed": json.WriteNumberValue(view.Options.Seed); break;
+            case "seed": json.WriteNumber(part, view.Options.Seed); break;
             case "clock": WriteClock(); break;
             case "ratios": WriteRatios(); break;
-            case "agents": WriteList(view.AllAgents, Write); break;
-            case "frameworks": WriteList(view.Frameworks, Write); break;
+            case "agents": WriteList(part, view.AllAgents, Write); break;
+            case "frameworks": WriteList(part, view.Frameworks, Write); break;
             case "tasks":
-                WriteList(view.Frameworks.SelectMany(FrameworkModel.TasksOf), Write);
+                WriteList(part, view.Frameworks.SelectMany(FrameworkModel.TasksOf), Write);
                 break;
             case "offers":
-                WriteList(view.Frameworks.SelectMany(framework => framework.Offers), Write);
+                WriteList(part, view.Frameworks.SelectMany(framework => framework.Offers), Write);
                 break;
-            case "faults": WriteList(view.Faults, Write); break;
-            case "messages": WriteList(view.HeldMessages, Write); break;
-            case "masters": WriteList(view.Master.All, Write); break;
-            default: WriteList(view.Waits, Write); break;
+            case "faults": WriteList(part, view.Faults, Write); break;
+            case "messages": WriteList(part, view.HeldMessages, Write); break;
+            case "masters": WriteList(part, view.Master.All, Write); break;
+            default: WriteList(part, view.Waits, Write); break;
         }
     }
 
@@ -53,18 +52,8 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
         json.WriteEndObject();
     }
 
-    private void WriteList<T>(IEnumerable<T> items, Action<T> write)
-    {
-        json.WriteStartArray();
-        foreach (var item in items.Skip(offset).Take(limit))
-        {
-            json.WriteStartObject();
-            write(item);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-    }
+    private void WriteList<T>(string name, IEnumerable<T> items, Action<T> write) =>
+        json.WriteObjects(name, items.Skip(offset).Take(limit), write);
 
     private void Write(MasterStatus master)
     {
@@ -73,19 +62,12 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
         json.WriteString("hostname"u8, master.Info.Hostname);
         json.WriteNumber("port"u8, master.Info.Port);
         json.WriteString("state"u8, JournalJson.NameOf(master.State));
-        if (master.Leader is { } leader)
-        {
-            json.WriteNumber("leader"u8, leader);
-        }
-        else
-        {
-            json.WriteNull("leader"u8);
-        }
+        json.WriteNumberOrNull("leader", master.Leader);
     }
 
     private void WriteClock()
     {
-        json.WriteStartObject();
+        json.WriteStartObject("clock"u8);
         json.WriteString("now"u8, JournalJson.TimeOf(view.Now));
         json.WriteNumber("speed"u8, view.Clock.Speed);
         json.WriteBoolean("paused"u8, view.Clock.IsPaused);
@@ -94,7 +76,7 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
 
     private void WriteRatios()
     {
-        json.WriteStartObject();
+        json.WriteStartObject("ratios"u8);
         foreach (var (name, value) in view.RatioValues)
         {
             if (value is RatioValue.Share share)
@@ -128,7 +110,7 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
         json.WriteString("name"u8, framework.Info.Name);
         json.WriteString("state"u8, StateOf(framework));
         json.WriteString("stream_id"u8, framework.StreamId);
-        ControlAnswer.WriteList(json, "roles", framework.Roles.Select(role => role.Role));
+        json.WriteStrings("roles", framework.Roles.Select(role => role.Role));
         json.WriteNumber("tasks"u8, framework.Tasks.Count);
         json.WriteNumber("unreachable_tasks"u8, framework.UnreachableTasks.Count);
         json.WriteNumber("completed_tasks"u8, framework.CompletedTasks.Count);

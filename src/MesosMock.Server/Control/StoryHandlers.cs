@@ -14,37 +14,18 @@ internal sealed class StoryHandlers(EndpointServices services)
         json.WriteString("time"u8, JournalJson.TimeOf(story.Time));
         json.WriteString("action"u8, story.Line);
         json.WriteString("effect"u8, story.Effect);
-        json.WriteStartArray("steps"u8);
-        foreach (var step in story.Steps)
+        json.WriteObjects("steps", story.Steps, step =>
         {
-            json.WriteStartObject();
             json.WriteNumber("after"u8, SecondsOf(step.After));
             json.WriteString("kind"u8, JournalJson.NameOf(step.Kind));
             json.WriteString("text"u8, step.Text);
             json.WriteBoolean("caused"u8, step.IsCaused);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
+        });
         json.WriteString("outcome"u8, JournalJson.NameOf(story.Outcome));
         json.WriteString("end"u8, story.End);
-        json.WritePropertyName("recovered_after"u8);
-        if (story.RecoveredAfter is { } time)
-        {
-            json.WriteNumberValue(SecondsOf(time));
-        }
-        else
-        {
-            json.WriteNullValue();
-        }
-
-        json.WriteStartArray("overlaps"u8);
-        foreach (var sequence in story.Overlaps)
-        {
-            json.WriteNumberValue(sequence);
-        }
-
-        json.WriteEndArray();
+        json.WriteNumberOrNull(
+            "recovered_after", story.RecoveredAfter is { } time ? SecondsOf(time) : null);
+        json.WriteNumbers("overlaps", story.Overlaps);
         json.WriteString("no_effect"u8, story.Suggestion?.Reason);
         json.WriteString("suggested_action"u8, story.Suggestion?.Line);
     }
@@ -69,18 +50,8 @@ internal sealed class StoryHandlers(EndpointServices services)
                     + "except those on time and on files");
         }
 
-        return ControlAnswer.Of(json =>
-        {
-            json.WriteStartArray("stories"u8);
-            foreach (var story in stories)
-            {
-                json.WriteStartObject();
-                Write(story, json);
-                json.WriteEndObject();
-            }
-
-            json.WriteEndArray();
-        });
+        return ControlAnswer.Of(
+            json => json.WriteObjects("stories", stories, story => Write(story, json)));
     }
 
     private static double SecondsOf(TimeSpan span) => Math.Round(span.TotalSeconds, 3);

@@ -71,7 +71,7 @@ internal sealed class WaitHandler(EndpointServices services)
                 json =>
                 {
                     json.WriteString("error"u8, "it did not hold in time");
-                    ControlAnswer.WriteList(json, "nearest", unmet);
+                    json.WriteStrings("nearest", unmet);
                     json.WriteBoolean("forgotten"u8, wait.Expression.IsForgotten);
                     json.WriteString("report"u8, report);
                 },
