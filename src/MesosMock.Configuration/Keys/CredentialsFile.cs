@@ -57,7 +57,7 @@ internal sealed class CredentialsFile
         try
         {
             var root = JsonElement.Parse(text);
-            if (Member(root, "credentials") is not { ValueKind: JsonValueKind.Array } list)
+            if (root.Find("credentials") is not { ValueKind: JsonValueKind.Array } list)
             {
                 Problems.Add($"has no list \"credentials\"; allowed: {JsonForm}");
                 return;
@@ -82,8 +82,8 @@ internal sealed class CredentialsFile
 
     private void ReadItem(JsonElement item, int number)
     {
-        if (Member(item, "principal") is { ValueKind: JsonValueKind.String } principal
-            && Member(item, "secret") is { ValueKind: JsonValueKind.String } secret)
+        if (item.Find("principal") is { ValueKind: JsonValueKind.String } principal
+            && item.Find("secret") is { ValueKind: JsonValueKind.String } secret)
         {
             Add(principal.ToString(), secret.ToString());
         }
@@ -92,11 +92,6 @@ internal sealed class CredentialsFile
             Problems.Add($"credential {number} needs the texts \"principal\" and \"secret\"");
         }
     }
-
-    private static JsonElement? Member(JsonElement json, string name) =>
-        json.ValueKind == JsonValueKind.Object && json.TryGetProperty(name, out var value)
-            ? value
-            : null;
 
     private void Add(string principal, string secret)
     {

@@ -51,10 +51,8 @@ internal sealed class ActionHandlers(EndpointServices services)
             return unreadable;
         }
 
-        if (!request.TryGetProperty("lines", out var lines)
-            || lines.ValueKind != JsonValueKind.Array
-            || lines.EnumerateArray().Any(
-                line => line.ValueKind != JsonValueKind.String))
+        if (request.Find("lines") is not { ValueKind: JsonValueKind.Array } lines
+            || lines.EnumerateArray().Any(line => line.Text() is null))
         {
             return ControlAnswer.BadRequest(
                 "\"lines\" must be a list of texts such as \"agents kill agent(S2)\"");
@@ -75,52 +73,36 @@ internal sealed class ActionHandlers(EndpointServices services)
     private static string? ReadLine(JsonElement request, out string line)
     {
         line = "";
-        if (!request.TryGetProperty("action", out var action)
-            || action.ValueKind != JsonValueKind.String)
+        if (request.Find("action")?.Text() is not { } action)
         {
             return "\"action\" must be a text such as \"agents kill agent(S2)\"";
         }
 
-        string? targets = null;
-        if (request.TryGetProperty("targets", out var given)
-            && given.ValueKind != JsonValueKind.Null)
+        var (targets, values) = (request.Find("targets"), request.Find("parameters"));
+        if (targets is { ValueKind: not JsonValueKind.String })
         {
-            if (given.ValueKind != JsonValueKind.String)
-            {
-                return "\"targets\" must be a selector such as \"agent(S2)\"";
-            }
+            return "\"targets\" must be a selector such as \"agent(S2)\"";
+        }
 
-            targets = given.GetString();
+        if (values is { ValueKind: not JsonValueKind.Object })
+        {
+            return "\"parameters\" must be an object";
         }
 
         var parameters = new List<KeyValuePair<string, string>>();
-        if (request.TryGetProperty("parameters", out var values)
-            && values.ValueKind != JsonValueKind.Null)
+        foreach (var parameter in values.GetValueOrDefault().MembersOf())
         {
-            if (values.ValueKind != JsonValueKind.Object)
+            var value = parameter.Value;
+            if (value.ValueKind is JsonValueKind.Object or JsonValueKind.Array
+                or JsonValueKind.Null)
             {
-                return "\"parameters\" must be an object";
+                return $"parameter \"{parameter.Name}\" must be a text, a number, or true or false";
             }
 
-            foreach (var parameter in values.EnumerateObject())
-            {
-                if (parameter.Value.ValueKind is JsonValueKind.Object or JsonValueKind.Array
-                    or JsonValueKind.Null)
-                {
-                    return $"parameter \"{parameter.Name}\" must be a text, a number, or true or "
-                        + "false";
-                }
-
-                parameters.Add(new(
-                    parameter.Name,
-                    parameter.Value.ValueKind == JsonValueKind.String
-                        ? parameter.Value.GetString() ?? ""
-                        : parameter.Value.GetRawText()));
-            }
+            parameters.Add(new(parameter.Name, value.Text() ?? value.GetRawText()));
         }
 
-        // Not null: ValueKind is String.
-        line = ActionRequest.ToLine(action.GetString()!, targets, parameters);
+        line = ActionRequest.ToLine(action, targets?.Text(), parameters);
         return null;
     }
 

@@ -21,16 +21,29 @@ internal sealed class StateHandlers(EndpointServices services)
     public async Task<ControlAnswer?> StateAsync(HttpContext context)
     {
         var query = RequestQuery.Of(context);
-        var after = 0L;
-        if ((Read(query, out var parts, out var offset, out var limit, out var nearest)
-            ?? ReadNumber(query, "after", ref after)) is { } problem)
+        var parts = query["only"] is { Length: > 0 } only
+            ? only.Split(',', StringSplitOptions.TrimEntries)
+            : Parts;
+        if (parts.FirstOrDefault(part => part != Overview && !Parts.Contains(part)) is { } stray)
         {
-            return ControlAnswer.BadRequest(problem, nearest);
+            return ControlAnswer.BadRequest(
+                $"\"{stray}\" is no part of the state; allowed: {string.Join(", ", Parts)}"
+                    + NearestName.Suggest(stray, Parts),
+                NearestName.FindAll(stray, Parts));
+        }
+
+        var (offset, limit, after) = (0, int.MaxValue, 0L);
+        var problem = ReadNumber(query, "offset", ref offset)
+            ?? ReadNumber(query, "limit", ref limit)
+            ?? ReadNumber(query, "after", ref after);
+        if (problem is not null)
+        {
+            return ControlAnswer.BadRequest(problem);
         }
 
         var overview =
             parts.Contains(Overview) ? new OverviewQuery(query["match"] ?? "", after) : null;
-        return await ShowAsync([.. Parts.Where(parts.Contains)], offset, limit, overview);
+        return await ShowAsync([.. Parts.Intersect(parts)], offset, limit, overview);
     }
 
     public Task<ControlAnswer?> FaultsAsync(HttpContext context) =>
@@ -53,28 +66,6 @@ internal sealed class StateHandlers(EndpointServices services)
                 new OverviewWriter(view, json, overview).Write(_run, services);
             }
         });
-    }
-
-    private static string? Read(
-        RequestQuery query,
-        out IReadOnlyCollection<string> parts,
-        out int offset,
-        out int limit,
-        out IReadOnlyList<string> nearest)
-    {
-        nearest = [];
-        (offset, limit) = (0, int.MaxValue);
-        parts = query["only"] is { Length: > 0 } only
-            ? only.Split(',', StringSplitOptions.TrimEntries)
-            : Parts;
-        if (parts.FirstOrDefault(part => part != Overview && !Parts.Contains(part)) is { } stray)
-        {
-            nearest = NearestName.FindAll(stray, Parts);
-            return $"\"{stray}\" is no part of the state; allowed: {string.Join(", ", Parts)}"
-                + NearestName.Suggest(stray, Parts);
-        }
-
-        return ReadNumber(query, "offset", ref offset) ?? ReadNumber(query, "limit", ref limit);
     }
 
     private static string? ReadNumber<T>(RequestQuery query, string name, ref T number)

@@ -36,8 +36,7 @@ internal sealed class WaitHandler(EndpointServices services)
             return LintHandlers.Off;
         }
 
-        var isFromEntry = Has(request, "after", out var entry)
-            && entry.ValueKind == JsonValueKind.Number;
+        var isFromEntry = request.Find("after")?.ValueKind == JsonValueKind.Number;
         return services.Waits.Add(expression, after, countsAllFindings: !isFromEntry) is { } wait
             ? await WaitAsync(context, wait, timeout, request.GetProperty("expr").ToString())
             : ControlAnswer.Refuse(
@@ -109,18 +108,18 @@ internal sealed class WaitHandler(EndpointServices services)
         expression = null;
         timeout = TimeoutDefault;
         after = null;
-        if (!request.TryGetProperty("expr", out var text)
-            || text.ValueKind != JsonValueKind.String)
+        if (request.Find("expr")?.Text() is not { } text)
         {
             return "\"expr\" must be a text such as \"count(task(state=RUNNING)) == 6\"";
         }
 
-        if (!WaitExpression.TryParse(text.GetString() ?? "", out expression, out var error))
+        if (!WaitExpression.TryParse(text, out expression, out var error))
         {
             return error;
         }
 
-        if (Has(request, "timeout", out var time) && !TryRead(time, out timeout))
+        // Generated clients send null for what is not set, which Find treats as missing.
+        if (request.Find("timeout") is { } time && !TryRead(time, out timeout))
         {
             return $"{time.GetRawText()} is no time to wait; allowed: "
                 + DurationText.DurationAllowed;
@@ -131,17 +130,13 @@ internal sealed class WaitHandler(EndpointServices services)
             return $"\"timeout\" is too long; allowed: up to {TimeoutMax.Days}d";
         }
 
-        if (Has(request, "after", out var last) && !TryReadEntry(last, out after))
+        if (request.Find("after") is { } last && !TryReadEntry(last, out after))
         {
             return $"\"after\" must be the number of an entry of the journal, or \"{LastAction}\"";
         }
 
         return null;
     }
-
-    // Generated clients send null for what is not set.
-    private static bool Has(JsonElement request, string name, out JsonElement value) =>
-        request.TryGetProperty(name, out value) && value.ValueKind != JsonValueKind.Null;
 
     private bool TryReadEntry(JsonElement entry, out long? after)
     {
