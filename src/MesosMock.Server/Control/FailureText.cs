@@ -110,10 +110,7 @@ internal static partial class FailureText
             }
         }
 
-        for (var i = 0; i < failed.Repeat.Count; i++)
-        {
-            Add(text, i == 0 ? "repeat" : "", failed.Repeat[i]);
-        }
+        AddLines(text, "repeat", failed.Repeat);
 
         // The journal is read after the state, and simulated time runs on in between.
         var told = state.Journal
@@ -123,7 +120,8 @@ internal static partial class FailureText
         AddState(text, state);
         foreach (var (status, output) in failed.Started)
         {
-            AddOutput(text, status, output);
+            var lines = output.TakeLast(OutputLinesMax).Select(line => $"| {line}");
+            AddLines(text, "started", lines.Prepend(status));
         }
 
         AddMessages(text, told);
@@ -142,12 +140,10 @@ internal static partial class FailureText
     private static void AddLast(
         StringBuilder text, string title, IEnumerable<ReportedEntry> entries)
     {
-        foreach (var (i, entry) in entries.TakeLast(OfOneKindMax).Index())
-        {
-            Add(text, i == 0 ? title : "", string.Create(
-                CultureInfo.InvariantCulture,
-                $"{entry.Time:HH:mm:ss.fff}  {ShortId.Shorten(entry.Text())}"));
-        }
+        var lines = entries.TakeLast(OfOneKindMax).Select(entry => string.Create(
+            CultureInfo.InvariantCulture,
+            $"{entry.Time:HH:mm:ss.fff}  {ShortId.Shorten(entry.Text())}"));
+        AddLines(text, title, lines);
     }
 
     private static void AddState(StringBuilder text, ReportedCluster state)
@@ -169,24 +165,11 @@ internal static partial class FailureText
                 rule => $"{rule.Number} {rule.Fault} {rule.State}, fired {rule.Fired}")));
         }
 
-        foreach (var (i, wait) in state.Waits.Take(WaitsMax).Index())
-        {
-            Add(text, i == 0 ? "waits" : "", ShortId.Shorten(wait));
-        }
-
+        AddLines(text, "waits", state.Waits.Take(WaitsMax).Select(ShortId.Shorten));
         Add(text, "clock", string.Create(
             CultureInfo.InvariantCulture,
             $"{state.Clock.Now:HH:mm:ss.fff} in simulated time, {state.Clock.Speed}x")
             + (state.Clock.Paused ? ", paused" : ""));
-    }
-
-    private static void AddOutput(StringBuilder text, string status, IReadOnlyList<string> output)
-    {
-        Add(text, "started", status);
-        foreach (var line in output.TakeLast(OutputLinesMax))
-        {
-            Add(text, "", $"| {line}");
-        }
     }
 
     private static void AddMessages(StringBuilder text, ReportedEntry[] told)
@@ -209,6 +192,15 @@ internal static partial class FailureText
         "event" => "<-",
         _ => "  ",
     };
+
+    /// <summary>Only the first line has the title.</summary>
+    private static void AddLines(StringBuilder text, string title, IEnumerable<string> lines)
+    {
+        foreach (var (i, line) in lines.Index())
+        {
+            Add(text, i == 0 ? title : "", line);
+        }
+    }
 
     private static void Add(StringBuilder text, string title, string content)
     {
