@@ -24,8 +24,7 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
 
     public async Task BrowseAsync(HttpContext context)
     {
-        var query = RequestQuery.Of(context);
-        if (query["path"] is not { Length: > 0 } path)
+        if (RequestQuery.Of(context)["path"] is not { Length: > 0 } path)
         {
             await Refuse(context, NoPath);
             return;
@@ -39,7 +38,7 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
 
         var files = await find(context);
         await (files.Browse(path) is { } entries
-            ? JsonResponse.SendAsync(context, query, (ref json) => Write(entries, ref json))
+            ? JsonResponse.SendObjectsAsync(context, entries, WriteMembers)
             : PlainResponse.SendEmpty(context, StatusCodes.Status404NotFound));
     }
 
@@ -81,10 +80,7 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
         }
 
         var files = await find(context);
-        await JsonResponse.SendAsync(
-            context,
-            RequestQuery.Of(context),
-            (ref json) => Json.Texts(files.Attached, ref json));
+        await JsonResponse.SendAsync(context, (ref json) => Json.Texts(files.Attached, ref json));
     }
 
     private bool IsForbidden(HttpContext context, string path) =>
@@ -123,33 +119,22 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
 
         var part = file.Read(
             Math.Max(offset, 0), offset < 0 ? 0 : length < 0 ? null : length);
-        return JsonResponse.SendAsync(context, query, (ref json) =>
+        return JsonResponse.SendObjectAsync(context, (ref json) =>
         {
-            json.StartObject();
             Json.Member("data"u8, Encoding.UTF8.GetString(part.Data), ref json);
             Json.Integer("offset"u8, offset < 0 ? part.Size : offset, ref json);
-            json.EndObject();
         });
     }
 
-    private static void Write(IReadOnlyList<FileEntry> entries, ref JsonOutput json)
+    private static void WriteMembers(FileEntry entry, ref JsonOutput json)
     {
-        json.StartArray();
-        foreach (var entry in entries)
-        {
-            json.Item();
-            json.StartObject();
-            Json.Member("gid"u8, FileEntry.Owner, ref json);
-            Json.Member("mode"u8, entry.Mode, ref json);
-            Json.Member("mtime"u8, (double)entry.Modified.ToUnixTimeSeconds(), ref json);
-            Json.Integer("nlink"u8, FileEntry.Links, ref json);
-            Json.Member("path"u8, entry.Path, ref json);
-            Json.Integer("size"u8, entry.Size, ref json);
-            Json.Member("uid"u8, FileEntry.Owner, ref json);
-            json.EndObject();
-        }
-
-        json.EndArray();
+        Json.Member("gid"u8, FileEntry.Owner, ref json);
+        Json.Member("mode"u8, entry.Mode, ref json);
+        Json.Member("mtime"u8, (double)entry.Modified.ToUnixTimeSeconds(), ref json);
+        Json.Integer("nlink"u8, FileEntry.Links, ref json);
+        Json.Member("path"u8, entry.Path, ref json);
+        Json.Integer("size"u8, entry.Size, ref json);
+        Json.Member("uid"u8, FileEntry.Owner, ref json);
     }
 
     private static string? ReadNumber(string? text, string name, out long number)

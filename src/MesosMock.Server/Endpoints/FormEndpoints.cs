@@ -78,20 +78,14 @@ internal sealed class WeightsEndpoint(OperatorRelay relay)
         ? relay.ShowAsync(context, CallType.GetWeights, Write)
         : relay.TakeAsync(context, Read);
 
-    private static void Write(Response response, ref JsonOutput json)
-    {
-        json.StartArray();
-        foreach (var info in response.GetWeights?.WeightInfos ?? default)
+    private static void Write(Response response, ref JsonOutput json) => JsonResponse.WriteObjects(
+        response.GetWeights?.WeightInfos ?? default,
+        static (info, ref json) =>
         {
-            json.Item();
-            json.StartObject();
             Json.Member("role"u8, info.Role, ref json);
             Json.Member("weight"u8, info.Weight, ref json);
-            json.EndObject();
-        }
-
-        json.EndArray();
-    }
+        },
+        ref json);
 
     private static Call? Read(string body, out string problem) =>
         FormJson.Read<UpdateWeightsCall>(

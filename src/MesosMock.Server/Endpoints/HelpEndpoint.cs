@@ -35,10 +35,9 @@ internal sealed class HelpEndpoint
     {
         var parts = RequestPath.Of(context)
             .Split('/', 3, StringSplitOptions.RemoveEmptyEntries);
-        var query = RequestQuery.Of(context);
-        if (parts.Length == 1 && query["format"] == "json")
+        if (parts.Length == 1 && RequestQuery.Of(context)["format"] == "json")
         {
-            return JsonResponse.SendAsync(context, query, WriteAll);
+            return JsonResponse.SendObjectAsync(context, WriteAll);
         }
 
         return Find(parts) is { } document
@@ -100,28 +99,21 @@ internal sealed class HelpEndpoint
 
     private void WriteAll(ref JsonOutput json)
     {
-        json.StartObject();
-        json.StartArray("processes"u8);
-        foreach (var (process, names) in _helps)
-        {
-            json.Item();
-            json.StartObject();
-            Json.Member("id"u8, process, ref json);
-            json.StartArray("endpoints"u8);
-            foreach (var (name, text) in names)
-            {
-                json.Item();
-                json.StartObject();
-                Json.Member("name"u8, name, ref json);
-                Json.Member("text"u8, text, ref json);
-                json.EndObject();
-            }
+        json.Name("processes"u8);
+        JsonResponse.WriteObjects(_helps, WriteProcess, ref json);
+    }
 
-            json.EndArray();
-            json.EndObject();
-        }
+    private static void WriteProcess(
+        KeyValuePair<string, SortedDictionary<string, string>> process, ref JsonOutput json)
+    {
+        Json.Member("id"u8, process.Key, ref json);
+        json.Name("endpoints"u8);
+        JsonResponse.WriteObjects(process.Value, WriteEndpoint, ref json);
+    }
 
-        json.EndArray();
-        json.EndObject();
+    private static void WriteEndpoint(KeyValuePair<string, string> endpoint, ref JsonOutput json)
+    {
+        Json.Member("name"u8, endpoint.Key, ref json);
+        Json.Member("text"u8, endpoint.Value, ref json);
     }
 }

@@ -28,24 +28,22 @@ internal sealed class FlagsEndpoint(EndpointServices services)
             return AccessGuard.ForbidAsync(context);
         }
 
-        return JsonResponse.SendAsync(context, RequestQuery.Of(context), (ref json) =>
-        {
-            json.StartObject();
-            json.Name("flags"u8);
-            Json.Texts(_flags, ref json);
-            json.EndObject();
-        });
+        return SendAsync(context, _flags);
     }
+
+    /// <summary>Answers with the flags of a master or an agent.</summary>
+    public static Task SendAsync(HttpContext context, IReadOnlyDictionary<string, string> flags) =>
+        JsonResponse.SendObjectAsync(context, (ref json) =>
+        {
+            json.Name("flags"u8);
+            Json.Texts(flags, ref json);
+        });
 
     /// <summary>The flags of a master, and its log file if there is one.</summary>
     public static SortedDictionary<string, string> Read(MasterServerOptions options)
     {
-        var flags = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (name, value) in MasterFlags.Of(options.Cluster))
-        {
-            flags.Add(name, value);
-        }
-
+        var flags = new SortedDictionary<string, string>(
+            MasterFlags.Of(options.Cluster).ToDictionary(), StringComparer.Ordinal);
         if (options.LogFile is { } log)
         {
             flags["external_log_file"] = log;
@@ -59,14 +57,12 @@ internal sealed class FlagsEndpoint(EndpointServices services)
 internal sealed class VersionEndpoint(string version)
 {
     public Task HandleAsync(HttpContext context) =>
-        JsonResponse.SendAsync(context, RequestQuery.Of(context), (ref json) =>
+        JsonResponse.SendObjectAsync(context, (ref json) =>
         {
-            json.StartObject();
             Json.Member("build_date"u8, MasterBuild.Date, ref json);
             Json.Member("build_time"u8, MasterBuild.Time, ref json);
             Json.Member("build_user"u8, MasterBuild.User, ref json);
             Json.Member("version"u8, version, ref json);
-            json.EndObject();
         });
 }
 
@@ -155,16 +151,12 @@ internal sealed class LoggingEndpoint(EndpointServices services)
 /// </summary>
 internal static class SystemStatsEndpoint
 {
-    public static Task HandleAsync(HttpContext context)
+    public static Task HandleAsync(HttpContext context) =>
+        JsonResponse.SendObjectAsync(context, WriteMembers);
+
+    private static void WriteMembers(ref JsonOutput json)
     {
         var host = HostProbe.Take();
-        return JsonResponse.SendAsync(
-            context, RequestQuery.Of(context), (ref json) => Write(host, ref json));
-    }
-
-    private static void Write(HostProbe host, ref JsonOutput json)
-    {
-        json.StartObject();
         if (host.Load is { } load)
         {
             Json.Member("avg_load_15min"u8, load.Minute15, ref json);
@@ -178,8 +170,6 @@ internal static class SystemStatsEndpoint
             Json.Integer("mem_free_bytes"u8, free, ref json);
             Json.Integer("mem_total_bytes"u8, total, ref json);
         }
-
-        json.EndObject();
     }
 }
 

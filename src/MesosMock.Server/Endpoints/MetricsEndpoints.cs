@@ -21,8 +21,7 @@ internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
             return;
         }
 
-        var query = RequestQuery.Of(context);
-        if (FindProblem(query) is { } problem)
+        if (FindProblem(context) is { } problem)
         {
             await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, problem);
             return;
@@ -31,9 +30,8 @@ internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
         var groups = ReadGuard.MetricsFor(
             context, await services.Loop.ReadAsync(cluster => cluster.Metrics));
         var all = groups.Concat(HostMetrics.Take());
-        await JsonStream.SendAsync(context, async (_, stream) =>
+        await JsonStream.SendObjectAsync(context, async (_, stream) =>
         {
-            stream.Write(static (ref json) => json.StartObject());
             foreach (var (prefix, name, value) in MetricGroup.Sort(all))
             {
                 stream.Write((ref json) =>
@@ -43,14 +41,13 @@ internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
                 });
                 await stream.FlushAsync();
             }
-
-            stream.Write(static (ref json) => json.EndObject());
         });
     }
 
     /// <summary>What is wrong with the timeout; null if nothing is.</summary>
-    public static string? FindProblem(RequestQuery query) =>
-        query["timeout"] is { } timeout && DurationWord.Read(timeout, out _) is { } problem
+    public static string? FindProblem(HttpContext context) =>
+        RequestQuery.Of(context)["timeout"] is { } timeout
+        && DurationWord.Read(timeout, out _) is { } problem
             ? $"Invalid timeout '{timeout}': {problem}.\n"
             : null;
 }

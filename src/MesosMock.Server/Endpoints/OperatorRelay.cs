@@ -40,8 +40,7 @@ internal sealed class OperatorRelay(EndpointServices services)
     {
         var reply = await AskAsync(context, new() { Type = type });
         await (reply.Content is ReplyContent.Operator { Response: var response }
-            ? JsonResponse.SendAsync(
-                context, RequestQuery.Of(context), (ref json) => write(response, ref json))
+            ? JsonResponse.SendAsync(context, (ref json) => write(response, ref json))
             : PlainResponse.SendText(context, reply.Status, reply.Body));
     }
 

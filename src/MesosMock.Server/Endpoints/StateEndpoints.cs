@@ -15,12 +15,7 @@ internal sealed class ViewEndpoint(EndpointServices services, ViewWriter write)
     public async Task HandleAsync(HttpContext context)
     {
         var view = _access.ViewFor(context, await services.Loop.TakeViewAsync());
-        await JsonStream.SendAsync(context, async (query, stream) =>
-        {
-            stream.Write(static (ref json) => json.StartObject());
-            await write(view, query, stream);
-            stream.Write(static (ref json) => json.EndObject());
-        });
+        await JsonStream.SendObjectAsync(context, (query, stream) => write(view, query, stream));
     }
 }
 
@@ -84,16 +79,8 @@ internal sealed class StateEndpoint(MasterServerOptions options)
             return;
         }
 
-        if (view.Options.Name is { } name)
-        {
-            Json.Member("cluster"u8, name, ref json);
-        }
-
-        if (options.LogFile is { } log)
-        {
-            Json.Member("external_log_file"u8, log, ref json);
-        }
-
+        Json.Optional("cluster"u8, view.Options.Name, ref json);
+        Json.Optional("external_log_file"u8, options.LogFile, ref json);
         json.Name("flags"u8);
         Json.Texts(_flags, ref json);
     }
@@ -123,10 +110,7 @@ internal static class StateSummaryEndpoint
         stream.Write((ref json) =>
         {
             Json.Member("hostname"u8, view.Master.Info.Hostname, ref json);
-            if (view.Options.Name is { } name)
-            {
-                Json.Member("cluster"u8, name, ref json);
-            }
+            Json.Optional("cluster"u8, view.Options.Name, ref json);
         });
         await stream.WriteViewsAsync(
             WireNames.Agents,
@@ -287,13 +271,14 @@ internal static class RolesEndpoint
         json.Name("limit"u8);
         Write(role.Quota.Limits.Select(it => (it.Key, it.Value.Value)), ref json);
         // src/master/master.cpp, RoleResourceBreakdown::consumedQuota.
-        Quantities(
+        ResourceSums.WriteQuantities(
             "consumed"u8, [.. role.Used.ToWire(), .. role.ReservedIdle.ToWire()], ref json);
         json.EndObject();
-        Quantities("resources"u8, [.. role.Used.ToWire(), .. role.Offered.ToWire()], ref json);
-        Quantities("allocated"u8, role.Used.ToWire(), ref json);
-        Quantities("offered"u8, role.Offered.ToWire(), ref json);
-        Quantities("reserved"u8, role.Reserved.ToWire(), ref json);
+        ResourceSums.WriteQuantities(
+            "resources"u8, [.. role.Used.ToWire(), .. role.Offered.ToWire()], ref json);
+        ResourceSums.WriteQuantities("allocated"u8, role.Used.ToWire(), ref json);
+        ResourceSums.WriteQuantities("offered"u8, role.Offered.ToWire(), ref json);
+        ResourceSums.WriteQuantities("reserved"u8, role.Reserved.ToWire(), ref json);
         Json.Strings("frameworks"u8, role.FrameworkIds.Select(id => id.Value), ref json);
         json.EndObject();
     }
@@ -309,14 +294,5 @@ internal static class RolesEndpoint
         }
 
         json.EndObject();
-    }
-
-    private static void Quantities(
-        ReadOnlySpan<byte> name,
-        Protocol.Repeated<Protocol.V1.Resource> resources,
-        ref JsonOutput json)
-    {
-        json.Name(name);
-        ResourceSums.WriteQuantities(resources, ref json);
     }
 }

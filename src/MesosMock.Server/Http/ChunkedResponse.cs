@@ -123,8 +123,9 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
 {
     private ItemPages Pages => field ??= new(pieces, [(byte)',']);
 
-    /// <summary>Answers a query with what a function writes.</summary>
-    public static Task SendAsync(HttpContext context, Func<RequestQuery, JsonStream, Task> write)
+    /// <summary>Answers a query with an object.</summary>
+    public static Task SendObjectAsync(
+        HttpContext context, Func<RequestQuery, JsonStream, Task> writeMembers)
     {
         var query = RequestQuery.Of(context);
         return ChunkedResponse.SendAsync(
@@ -133,7 +134,10 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
             async pieces =>
             {
                 JsonResponse.Begin(query, pieces.Buffer);
-                await write(query, new JsonStream(pieces));
+                var stream = new JsonStream(pieces);
+                stream.Write(static (ref json) => json.StartObject());
+                await writeMembers(query, stream);
+                stream.Write(static (ref json) => json.EndObject());
                 JsonResponse.End(query, pieces.Buffer);
             });
     }

@@ -17,8 +17,9 @@ internal static class JsonResponse
     public const string Callback = "jsonp";
 
     /// <summary>Answers 200 with a small value.</summary>
-    public static Task SendAsync(HttpContext context, RequestQuery query, JsonWriter write)
+    public static Task SendAsync(HttpContext context, JsonWriter write)
     {
+        var query = RequestQuery.Of(context);
         var body = new ArrayBufferWriter<byte>(1024);
         Begin(query, body);
         var json = new JsonOutput(body);
@@ -27,6 +28,36 @@ internal static class JsonResponse
         End(query, body);
         return PlainResponse.SendAsync(
             context, StatusCodes.Status200OK, ContentTypeOf(query), body.WrittenMemory);
+    }
+
+    /// <summary>Answers 200 with a small object.</summary>
+    public static Task SendObjectAsync(HttpContext context, JsonWriter writeMembers) =>
+        SendAsync(context, (ref json) =>
+        {
+            json.StartObject();
+            writeMembers(ref json);
+            json.EndObject();
+        });
+
+    /// <summary>Answers 200 with a short list of objects.</summary>
+    public static Task SendObjectsAsync<T>(
+        HttpContext context, IEnumerable<T> values, JsonWriter<T> writeMembers) =>
+        SendAsync(context, (ref json) => WriteObjects(values, writeMembers, ref json));
+
+    /// <summary>Writes a list with one object for each value.</summary>
+    public static void WriteObjects<T>(
+        IEnumerable<T> values, JsonWriter<T> writeMembers, ref JsonOutput json)
+    {
+        json.StartArray();
+        foreach (var value in values)
+        {
+            json.Item();
+            json.StartObject();
+            writeMembers(value, ref json);
+            json.EndObject();
+        }
+
+        json.EndArray();
     }
 
     public static string ContentTypeOf(RequestQuery query) =>

@@ -33,8 +33,8 @@ internal static class AgentEndpointTable
         new($"{Process}/api/v1/executor", ["POST"], "", _ => NotImplementedAsync),
         new($"{Process}/api/v1/resource_provider", ["POST"], "", _ => NotImplementedAsync),
         new($"{Process}/containerizer/debug", Any, "What the containerizer waits for: nothing.",
-            _ => context => JsonResponse.SendAsync(
-                context, RequestQuery.Of(context), WriteNothingPending)),
+            _ => context => JsonResponse.SendObjectAsync(
+                context, (ref json) => Json.Strings("pending"u8, [], ref json))),
         new($"{Process}/containers", Any, "The containers of executors.",
             services => new ContainersEndpoint(services).HandleAsync),
         new($"{Process}/flags", Any, "The flags that the agent was started with.",
@@ -65,13 +65,6 @@ internal static class AgentEndpointTable
         var reply = CallReply.NotImplemented();
         return PlainResponse.SendText(context, reply.Status, reply.Body);
     }
-
-    private static void WriteNothingPending(ref JsonOutput json)
-    {
-        json.StartObject();
-        Json.Strings("pending"u8, [], ref json);
-        json.EndObject();
-    }
 }
 
 /// <summary>Reads what the agent of a request knows.</summary>
@@ -92,13 +85,6 @@ internal sealed class AgentFlagsEndpoint(EndpointServices services)
     public async Task HandleAsync(HttpContext context)
     {
         var agent = await AgentReader.ReadAsync(services, context);
-        var flags = AgentFlags.Of(agent, services.Options.LogFile);
-        await JsonResponse.SendAsync(context, RequestQuery.Of(context), (ref json) =>
-        {
-            json.StartObject();
-            json.Name("flags"u8);
-            Json.Texts(flags, ref json);
-            json.EndObject();
-        });
+        await FlagsEndpoint.SendAsync(context, AgentFlags.Of(agent, services.Options.LogFile));
     }
 }

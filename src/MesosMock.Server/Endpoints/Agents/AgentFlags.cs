@@ -93,12 +93,8 @@ internal static class AgentFlags
     /// <param name="logFile">The file of its log; null if there is none.</param>
     public static IReadOnlyDictionary<string, string> Of(AgentProcessView process, string? logFile)
     {
-        var flags = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (name, value) in Defaults)
-        {
-            flags.Add(name, value);
-        }
-
+        var flags = new SortedDictionary<string, string>(
+            Defaults.ToDictionary(), StringComparer.Ordinal);
         var (agent, master) = (process.Agent, process.Options);
         var listener = process.Listener ?? new(agent.Ip, agent.Port);
         flags.Add("hostname", agent.Hostname);

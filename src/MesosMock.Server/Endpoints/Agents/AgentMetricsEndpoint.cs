@@ -8,24 +8,20 @@ internal sealed class AgentMetricsEndpoint(EndpointServices services)
 {
     public async Task HandleAsync(HttpContext context)
     {
-        var query = RequestQuery.Of(context);
-        if (MetricsSnapshotEndpoint.FindProblem(query) is { } problem)
+        if (MetricsSnapshotEndpoint.FindProblem(context) is { } problem)
         {
             await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, problem);
             return;
         }
 
         var agent = await AgentReader.ReadAsync(services, context);
-        await JsonResponse.SendAsync(context, query, (ref json) =>
+        await JsonResponse.SendObjectAsync(context, (ref json) =>
         {
-            json.StartObject();
             foreach (var (prefix, name, value) in MetricGroup.Sort(AgentMetrics.Of(agent)))
             {
                 json.Key(prefix, name);
                 json.Number(value);
             }
-
-            json.EndObject();
         });
     }
 }

@@ -9,11 +9,10 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
     public async Task HandleAsync(HttpContext context)
     {
         var agent = await AgentReader.ReadAsync(services, context);
-        await JsonStream.SendAsync(context, async (_, stream) =>
+        await JsonStream.SendObjectAsync(context, async (_, stream) =>
         {
             stream.Write((ref json) =>
             {
-                json.StartObject();
                 WriteAgent(agent, ref json);
                 WriteResources(agent, ref json);
                 WriteFlags(agent, ref json);
@@ -26,7 +25,6 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
                 "completed_frameworks",
                 agent.Frameworks.Where(framework => framework.IsCompleted),
                 AgentSideModel.Write);
-            stream.Write(static (ref json) => json.EndObject());
         });
     }
 
@@ -91,11 +89,7 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
             Json.Member("master_hostname"u8, process.Options.Hostname, ref json);
         }
 
-        if (services.Options.LogFile is { } log)
-        {
-            Json.Member("external_log_file"u8, log, ref json);
-        }
-
+        Json.Optional("external_log_file"u8, services.Options.LogFile, ref json);
         json.Name("flags"u8);
         Json.Texts(AgentFlags.Of(process, services.Options.LogFile), ref json);
     }
@@ -117,11 +111,7 @@ internal static class AgentSideModel
         Json.Member("failover_timeout"u8, info.FailoverTimeout, ref json);
         Json.Member("checkpoint"u8, info.Checkpoint, ref json);
         Json.Member("hostname"u8, info.Hostname, ref json);
-        if (info.Principal is { } principal)
-        {
-            Json.Member("principal"u8, principal, ref json);
-        }
-
+        Json.Optional("principal"u8, info.Principal, ref json);
         FrameworkModel.WriteRoles(info, ref json);
         Json.List(
             "executors"u8,
@@ -156,13 +146,7 @@ internal static class AgentSideModel
             Json.Member("role"u8, executor.Role, ref json);
         }
 
-        Json.Labels(executor.Info.Labels, ref json);
-        if (executor.Info.Type is { } type)
-        {
-            json.Name("type"u8);
-            json.Word(ExecutorInfoTypeCodec.Table.NameOf(type));
-        }
-
+        ExecutorModel.WriteLabelsAndType(executor.Info, ref json);
         var tasks = executor.Tasks;
         Json.List(
             "tasks"u8, [.. tasks.Where(task => task is { IsQueued: false, IsLive: true })],
@@ -194,11 +178,7 @@ internal static class AgentSideModel
             ExecutorModel.Write(command, ref json);
         }
 
-        if (task.ExecutorId is { } executor)
-        {
-            Json.Member("executor_id"u8, executor.Value, ref json);
-        }
-
+        Json.Optional("executor_id"u8, task.ExecutorId?.Value, ref json);
         Json.Message("discovery"u8, task.Info.Discovery, ref json);
         json.EndObject();
     }

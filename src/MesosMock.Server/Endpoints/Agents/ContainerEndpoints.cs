@@ -26,23 +26,12 @@ internal sealed class ContainersEndpoint(EndpointServices services)
             (container is null || usage.ContainerId == container)
             && (framework is null || usage.FrameworkId.Value == framework)
             && (executor is null || usage.Id.Value == executor));
-        await JsonResponse.SendAsync(context, query, (ref json) =>
+        await JsonResponse.SendObjectsAsync(context, wanted, (usage, ref json) =>
         {
-            json.StartArray();
-            foreach (var usage in wanted)
-            {
-                json.Item();
-                json.StartObject();
-                Json.Member("container_id"u8, usage.ContainerId, ref json);
-                ExecutorUsage.WriteNames(usage, ref json);
-                json.Name("statistics"u8);
-                SortedJson.Write(ExecutorUsage.Of(usage, agent.Now), ref json);
-                json.Name("status"u8);
-                SortedJson.Write(ExecutorUsage.StatusOf(usage), ref json);
-                json.EndObject();
-            }
-
-            json.EndArray();
+            Json.Member("container_id"u8, usage.ContainerId, ref json);
+            ExecutorUsage.WriteMembers(usage, agent.Now, ref json);
+            json.Name("status"u8);
+            SortedJson.Write(ExecutorUsage.StatusOf(usage), ref json);
         });
     }
 }
@@ -56,21 +45,10 @@ internal sealed class StatisticsEndpoint(EndpointServices services)
     public async Task HandleAsync(HttpContext context)
     {
         var agent = await AgentReader.ReadAsync(services, context);
-        await JsonResponse.SendAsync(context, RequestQuery.Of(context), (ref json) =>
-        {
-            json.StartArray();
-            foreach (var executor in ExecutorUsage.Running(agent))
-            {
-                json.Item();
-                json.StartObject();
-                ExecutorUsage.WriteNames(executor, ref json);
-                json.Name("statistics"u8);
-                SortedJson.Write(ExecutorUsage.Of(executor, agent.Now), ref json);
-                json.EndObject();
-            }
-
-            json.EndArray();
-        });
+        await JsonResponse.SendObjectsAsync(
+            context,
+            ExecutorUsage.Running(agent),
+            (executor, ref json) => ExecutorUsage.WriteMembers(executor, agent.Now, ref json));
     }
 }
 
@@ -89,13 +67,16 @@ internal static class ExecutorUsage
         agent.Frameworks.SelectMany(framework => framework.Executors)
             .Where(executor => executor.IsRunning);
 
-    /// <summary>Writes whose container it is; keys in alphabetical order.</summary>
-    public static void WriteNames(AgentExecutorView executor, ref JsonOutput json)
+    /// <summary>Writes whose container it is and what it uses; keys in alphabetical order.
+    /// </summary>
+    public static void WriteMembers(AgentExecutorView executor, Instant now, ref JsonOutput json)
     {
         Json.Member("executor_id"u8, executor.Id.Value, ref json);
         Json.Member("executor_name"u8, executor.Info.Name ?? "", ref json);
         Json.Member("framework_id"u8, executor.FrameworkId.Value, ref json);
         Json.Member("source"u8, executor.Info.Source ?? "", ref json);
+        json.Name("statistics"u8);
+        SortedJson.Write(Of(executor, now), ref json);
     }
 
     /// <summary>

@@ -94,7 +94,10 @@ internal static class AgentModel
             Json.Member("reregistered_time"u8, at.UnixSeconds, ref json);
         }
 
-        WriteResources(agent, view.Rights, ref json);
+        ResourceSums.Write("resources"u8, agent.Total.ToWire(), ref json);
+        ResourceSums.Write("used_resources"u8, agent.Used.ToWire(), ref json);
+        ResourceSums.Write("offered_resources"u8, agent.Offered.ToWire(), ref json);
+        WriteReservations(agent.Total, ref json, view.Rights);
         Json.Member("active"u8, agent.IsActive, ref json);
         Json.Member("deactivated"u8, agent.IsDeactivated, ref json);
         Json.Member("version"u8, view.Options.Version, ref json);
@@ -135,14 +138,6 @@ internal static class AgentModel
         }
 
         json.EndObject();
-    }
-
-    private static void WriteResources(AgentView agent, ViewRights rights, ref JsonOutput json)
-    {
-        ResourceSums.Write("resources"u8, agent.Total.ToWire(), ref json);
-        ResourceSums.Write("used_resources"u8, agent.Used.ToWire(), ref json);
-        ResourceSums.Write("offered_resources"u8, agent.Offered.ToWire(), ref json);
-        WriteReservations(agent.Total, ref json, rights);
     }
 
     /// <summary>Writes the sums of what is reserved, by role, and of the rest.</summary>

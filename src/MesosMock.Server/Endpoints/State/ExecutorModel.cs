@@ -21,34 +21,31 @@ internal static class ExecutorModel
             Json.Member("role"u8, executor.Role, ref json);
         }
 
-        Json.Labels(executor.Info.Labels, ref json);
-        if (executor.Info.Type is { } type)
+        WriteLabelsAndType(executor.Info, ref json);
+        Json.Member(WireNames.AgentId, executor.AgentId.Value, ref json);
+        json.EndObject();
+    }
+
+    public static void WriteLabelsAndType(ExecutorInfo info, ref JsonOutput json)
+    {
+        Json.Labels(info.Labels, ref json);
+        if (info.Type is { } type)
         {
             json.Name("type"u8);
             json.Word(ExecutorInfoTypeCodec.Table.NameOf(type));
         }
-
-        Json.Member(WireNames.AgentId, executor.AgentId.Value, ref json);
-        json.EndObject();
     }
 
     /// <summary>A default executor has no command, and shows an empty one.</summary>
     public static void Write(CommandInfo? command, ref JsonOutput json)
     {
         json.StartObject();
-        if (command is { } known)
+        if (command?.GivenShell is { } shell)
         {
-            if (known.GivenShell is { } shell)
-            {
-                Json.Member("shell"u8, shell, ref json);
-            }
-
-            if (known.Value is { } value)
-            {
-                Json.Member("value"u8, value, ref json);
-            }
+            Json.Member("shell"u8, shell, ref json);
         }
 
+        Json.Optional("value"u8, command?.Value, ref json);
         Json.Strings("argv"u8, command?.Arguments ?? default, ref json);
         Json.Message("environment"u8, command?.Environment, ref json);
         json.StartArray("uris"u8);

@@ -97,10 +97,7 @@ internal static class FrameworkModel
         Json.Member("registered_time"u8, framework.RegisteredAt.UnixSeconds, ref json);
         Json.Member(
             "unregistered_time"u8, framework.UnregisteredAt?.UnixSeconds ?? 0, ref json);
-        if (info.Principal is { } principal)
-        {
-            Json.Member("principal"u8, principal, ref json);
-        }
+        Json.Optional("principal"u8, info.Principal, ref json);
 
         var resources = new ResourceSums();
         resources.Add(framework.Used.ToWire());

@@ -23,6 +23,15 @@ internal static class Json
         json.Bool(value);
     }
 
+    /// <summary>Writes a member that is a text, if it is set.</summary>
+    public static void Optional(ReadOnlySpan<byte> name, string? value, ref JsonOutput json)
+    {
+        if (value is not null)
+        {
+            Member(name, value, ref json);
+        }
+    }
+
     public static void Integer(ReadOnlySpan<byte> name, long value, ref JsonOutput json)
     {
         json.Name(name);

@@ -72,7 +72,8 @@ internal sealed class ResourceSums
     }
 
     /// <summary>Writes a role's quantities: no zeros, and ranges and sets counted.</summary>
-    public static void WriteQuantities(Repeated<Resource> resources, ref JsonOutput json)
+    public static void WriteQuantities(
+        ReadOnlySpan<byte> name, Repeated<Resource> resources, ref JsonOutput json)
     {
         var sums = new SortedDictionary<string, long>(StringComparer.Ordinal);
         foreach (var resource in resources)
@@ -87,10 +88,10 @@ internal sealed class ResourceSums
             };
         }
 
-        json.StartObject();
-        foreach (var (name, thousandths) in sums.Where(sum => sum.Value != 0))
+        json.StartObject(name);
+        foreach (var (key, thousandths) in sums.Where(sum => sum.Value != 0))
         {
-            json.Key(name);
+            json.Key(key);
             json.Number(thousandths / 1000.0);
         }
 

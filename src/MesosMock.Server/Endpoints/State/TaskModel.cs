@@ -27,11 +27,7 @@ internal static class TaskModel
         WriteLimits(task.Info, ref json);
         Json.Member("role"u8, task.Role, ref json);
         Json.List("statuses"u8, statuses, Write, ref json);
-        if (task.User is { } user)
-        {
-            Json.Member("user"u8, user, ref json);
-        }
-
+        Json.Optional("user"u8, task.User, ref json);
         Json.Labels(task.Info.Labels, ref json);
         Json.Message("discovery"u8, task.Info.Discovery, ref json);
         Json.Message("container"u8, task.Info.Container, ref json);
@@ -104,10 +100,7 @@ internal static class TaskModel
             Json.Messages("ip_addresses"u8, network.IpAddresses, ref json);
         }
 
-        if (network.Name is { } name)
-        {
-            Json.Member("name"u8, name, ref json);
-        }
+        Json.Optional("name"u8, network.Name, ref json);
 
         if (!network.PortMappings.IsEmpty)
         {
