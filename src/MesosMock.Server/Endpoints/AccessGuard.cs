@@ -15,7 +15,7 @@ internal sealed class AccessGuard(EndpointServices services)
 
     /// <summary>Answers 403 in a master's words.</summary>
     public static Task ForbidAsync(HttpContext context) =>
-        PlainResponse.SendText(context, Authorizer.Forbidden.Status, Authorizer.Forbidden.Body);
+        PlainResponse.SendReply(context, Authorizer.Forbidden);
 
     /// <summary>Decides a request. A refusal is logged, since the caller is not told why.</summary>
     public bool Allows(HttpContext context, AclAction action, string? value = null)

@@ -43,7 +43,7 @@ internal sealed class CallReader(EndpointServices services)
         services.Traffic.End(context, null, streamId, refusal, null);
         services.Logger.RequestRefused(
             context.Request.Method, context.Request.Path, refusal.Status, refusal.Body);
-        return PlainResponse.SendText(context, refusal.Status, refusal.Body);
+        return PlainResponse.SendReply(context, refusal);
     }
 
     /// <summary>Parses and checks a body.</summary>

@@ -97,7 +97,7 @@ internal sealed class LoggingEndpoint(EndpointServices services)
         {
             var reply = await services.OperateAsync(call);
             await (reply.Status == StatusCodes.Status403Forbidden
-                ? PlainResponse.SendText(context, reply.Status, reply.Body)
+                ? PlainResponse.SendReply(context, reply)
                 : PlainResponse.SendEmpty(context, StatusCodes.Status200OK));
         }
     }

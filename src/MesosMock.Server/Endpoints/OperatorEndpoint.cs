@@ -1,4 +1,3 @@
-using System.Buffers;
 using MesosMock.Protocol.V1.Master;
 using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
@@ -115,7 +114,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
     private Task SendAsync(HttpContext context, Call call, CallReply reply, WireFormat format)
     {
         var asked = call.Type ?? CallType.Unknown;
-        Response? response = null;
+        var response = (reply.Content as ReplyContent.Operator)?.Response;
         switch (reply.Content)
         {
             case ReplyContent.View { Cluster: var current }:
@@ -130,19 +129,10 @@ internal sealed class OperatorEndpoint(EndpointServices services)
             case ReplyContent.Metrics { Groups: var current }:
                 var groups = ReadGuard.MetricsFor(context, current).Concat(HostMetrics.Take());
                 return SendAsync(context, asked, LargeAnswers.Metrics(groups), format);
-            case ReplyContent.Operator made:
-                response = made.Response;
-                break;
         }
 
-        if (response is null)
-        {
-            return PlainResponse.SendText(context, reply.Status, reply.Body);
-        }
-
-        var small = new ArrayBufferWriter<byte>();
-        WireCodec.Write(response, format, small);
-        return PlainResponse.SendAsync(
-            context, reply.Status, MediaType.Of(format), small.WrittenMemory);
+        return response is null
+            ? PlainResponse.SendReply(context, reply)
+            : PlainResponse.SendMessage(context, reply.Status, response, format);
     }
 }

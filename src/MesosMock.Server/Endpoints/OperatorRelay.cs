@@ -31,7 +31,7 @@ internal sealed class OperatorRelay(EndpointServices services)
             var reply = read(body, out var problem) is { } call
                 ? await AskAsync(context, call)
                 : CallReply.BadRequest(problem);
-            await PlainResponse.SendText(context, reply.Status, reply.Body);
+            await PlainResponse.SendReply(context, reply);
         }
     }
 
@@ -41,7 +41,7 @@ internal sealed class OperatorRelay(EndpointServices services)
         var reply = await AskAsync(context, new() { Type = type });
         await (reply.Content is ReplyContent.Operator { Response: var response }
             ? JsonResponse.SendAsync(context, (ref json) => write(response, ref json))
-            : PlainResponse.SendText(context, reply.Status, reply.Body));
+            : PlainResponse.SendReply(context, reply));
     }
 
     /// <summary>Reads a body as text; its content type does not matter.</summary>
@@ -58,8 +58,7 @@ internal sealed class OperatorRelay(EndpointServices services)
         }
         catch (Exception error) when (error is InvalidDataException or IOException)
         {
-            var refusal = RequestBodyReader.Refuse(context, error);
-            await PlainResponse.SendText(context, refusal.Status, refusal.Body);
+            await PlainResponse.SendReply(context, RequestBodyReader.Refuse(context, error));
             return null;
         }
     }

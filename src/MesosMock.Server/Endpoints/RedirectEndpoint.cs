@@ -20,11 +20,8 @@ internal sealed class RedirectEndpoint(EndpointServices services)
     private static readonly CallReply NoLeader =
         new(StatusCodes.Status503ServiceUnavailable, "No leader elected");
 
-    public Task HandleAsync(HttpContext context)
-    {
-        var reply = Redirect(context);
-        return PlainResponse.SendText(context, reply.Status, reply.Body);
-    }
+    public Task HandleAsync(HttpContext context) =>
+        PlainResponse.SendReply(context, Redirect(context));
 
     /// <summary>Sets the header <c>Location</c>, if the master knows a leader.</summary>
     /// <returns>The rest of the answer.</returns>

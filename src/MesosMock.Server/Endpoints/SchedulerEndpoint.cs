@@ -142,7 +142,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
     private Task AnswerAsync(HttpContext context, CallReply reply) =>
         reply.Content is ReplyContent.Spoilt spoilt
             ? CorruptedResponse.SendAsync(context, reply, spoilt, services.Streams.Time)
-            : PlainResponse.SendText(context, reply.Status, reply.Body);
+            : PlainResponse.SendReply(context, reply);
 
     private async Task RefuseAsync(HttpContext context, CallReply refusal)
     {

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.IO.Compression;
 using System.Text;
@@ -35,9 +36,18 @@ internal static class PlainResponse
             ? SendEmpty(context, status)
             : SendAsync(context, status, Text, Encoding.UTF8.GetBytes(text));
 
-    /// <summary>Answers with an HTML page, as proxies do and masters do not.</summary>
-    public static Task SendHtml(HttpContext context, int status, string page) =>
-        SendAsync(context, status, "text/html", Encoding.UTF8.GetBytes(page));
+    /// <summary>Answers with the status and the text of a reply.</summary>
+    public static Task SendReply(HttpContext context, CallReply reply) =>
+        SendText(context, reply.Status, reply.Body);
+
+    /// <summary>Answers with a small message of the v1 API.</summary>
+    public static Task SendMessage<T>(HttpContext context, int status, T message, WireFormat format)
+        where T : IWireMessage<T>
+    {
+        var body = new ArrayBufferWriter<byte>();
+        WireCodec.Write(message, format, body);
+        return SendAsync(context, status, MediaType.Of(format), body.WrittenMemory);
+    }
 
     /// <summary>404 in libprocess's words.</summary>
     public static Task SendNotFound(HttpContext context) =>
@@ -110,9 +120,11 @@ internal static class CorruptedResponse
                 Math.Ceiling(pause.TotalSeconds).ToString(CultureInfo.InvariantCulture);
         }
 
+        // Proxies answer with HTML, and masters do not.
         await (spoilt.IsHtml
-            ? PlainResponse.SendHtml(context, reply.Status, reply.Body)
-            : PlainResponse.SendText(context, reply.Status, reply.Body));
+            ? PlainResponse.SendAsync(
+                context, reply.Status, "text/html", Encoding.UTF8.GetBytes(reply.Body))
+            : PlainResponse.SendReply(context, reply));
     }
 
     /// <summary>Waits before an answer.</summary>

@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Text;
 using MesosMock.Protocol.V1.Agent;
 using Microsoft.AspNetCore.Http;
@@ -16,48 +15,38 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
 
     public async Task HandleAsync(HttpContext context)
     {
-        var (reply, response, format) = await AnswerAsync(context);
-        if (response is null)
-        {
-            await PlainResponse.SendText(context, reply.Status, reply.Body);
-            return;
-        }
-
-        var body = new ArrayBufferWriter<byte>();
-        WireCodec.Write(response, format, body);
-        await PlainResponse.SendAsync(
-            context, StatusCodes.Status200OK, MediaType.Of(format), body.WrittenMemory);
+        var accepted = AcceptedFormat.Of(context);
+        var (reply, response) = await AnswerAsync(context, accepted);
+        await (response is null
+            ? PlainResponse.SendReply(context, reply)
+            : PlainResponse.SendMessage(
+                context, reply.Status, response, accepted ?? WireFormat.Json));
     }
 
-    private async ValueTask<(CallReply Reply, Response? Response, WireFormat Format)> AnswerAsync(
-        HttpContext context)
+    private async ValueTask<(CallReply Reply, Response? Response)> AnswerAsync(
+        HttpContext context, WireFormat? accepted)
     {
-        var accepted = AcceptedFormat.Of(context);
         if ((RefuseContent(context.Request) ?? RefuseAccept(context.Request, accepted))
             is { } refusal)
         {
-            return (refusal, null, default);
+            return (refusal, null);
         }
 
         if (RequestHeader.ValueOf(context.Request.Headers.ContentType) == RecordIo)
         {
             // Only ATTACH_CONTAINER_INPUT comes like this.
-            return (CallReply.NotImplemented(), null, default);
+            return (CallReply.NotImplemented(), null);
         }
 
         var (call, problem) = await ReadAsync(context);
         if (call is null)
         {
-            return (problem, null, default);
+            return (problem, null);
         }
 
-        if (AgentCallRules.RefuseStream(call, isStream: accepted is null) is { } unfit)
-        {
-            return (unfit, null, default);
-        }
-
-        var (reply, response) = await new AgentAnswers(services, context).OfAsync(call);
-        return (reply, response, accepted ?? WireFormat.Json);
+        return AgentCallRules.RefuseStream(call, isStream: accepted is null) is { } unfit
+            ? (unfit, null)
+            : await new AgentAnswers(services, context).OfAsync(call);
     }
 
     private async ValueTask<(Call? Call, CallReply Refusal)> ReadAsync(HttpContext context)

@@ -60,11 +60,8 @@ internal static class AgentEndpointTable
             services.Options));
 
     /// <summary>Executors and resource providers are emulated and never call.</summary>
-    private static Task NotImplementedAsync(HttpContext context)
-    {
-        var reply = CallReply.NotImplemented();
-        return PlainResponse.SendText(context, reply.Status, reply.Body);
-    }
+    private static Task NotImplementedAsync(HttpContext context) =>
+        PlainResponse.SendReply(context, CallReply.NotImplemented());
 }
 
 /// <summary>Reads what the agent of a request knows.</summary>
