@@ -17,80 +17,56 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
         }
 
         var agent = await AgentReader.ReadAsync(services, context);
-        return call switch
+        var (reply, response) = call switch
         {
-            { Type: CallType.ListFiles, ListFiles: { } list } => List(agent, list),
-            { Type: CallType.ReadFile, ReadFile: { } read } => Read(agent, read),
-            _ => Answer(call, agent) is { } response
-                ? (CallReply.Done, response)
+            { Type: CallType.ListFiles, ListFiles: { } list } => List(FilesOf(agent), list),
+            { Type: CallType.ReadFile, ReadFile: { } read } => Read(FilesOf(agent), read),
+            _ => Answer(call, agent) is { } answer
+                ? (CallReply.Done, answer)
                 : (CallReply.NotImplemented(), null),
         };
+
+        // The type of a response has the name of its call.
+        return response is null
+            ? (reply, null)
+            : (reply, response with { Type = Enum.Parse<ResponseType>($"{call.Type}") });
     }
 
     private Response? Answer(Call call, AgentProcessView agent) => call.Type switch
     {
-        CallType.GetHealth => new()
-        {
-            Type = ResponseType.GetHealth,
-            GetHealth = new() { Healthy = true },
-        },
+        CallType.GetHealth => new() { GetHealth = new() { Healthy = true } },
         CallType.GetFlags => new()
         {
-            Type = ResponseType.GetFlags,
             GetFlags = new()
             {
                 Flags = [.. AgentFlags.Of(agent, services.Options.LogFile)
                     .Select(flag => new Flag { Name = flag.Key, Value = flag.Value })],
             },
         },
-        CallType.GetVersion => new()
-        {
-            Type = ResponseType.GetVersion,
-            GetVersion = new() { VersionInfo = MasterBuild.Of(services.Version) },
-        },
+        CallType.GetVersion =>
+            new() { GetVersion = new() { VersionInfo = MasterBuild.Of(services.Version) } },
         CallType.GetMetrics => new()
         {
-            Type = ResponseType.GetMetrics,
             GetMetrics = new()
             {
                 Metrics = [.. MetricGroup.Sort(AgentMetrics.Of(agent)).Select(metric =>
                     new Metric { Name = metric.Prefix + metric.Name, Value = metric.Value })],
             },
         },
-        CallType.GetLoggingLevel => new()
-        {
-            Type = ResponseType.GetLoggingLevel,
-            GetLoggingLevel = new() { Level = agent.LoggingLevel },
-        },
+        CallType.GetLoggingLevel =>
+            new() { GetLoggingLevel = new() { Level = agent.LoggingLevel } },
         CallType.GetContainers => new()
         {
-            Type = ResponseType.GetContainers,
-            GetContainers = AgentMessages.Containers(
-                agent, call.GetContainers?.ShowNested == true),
+            GetContainers = AgentMessages.Containers(agent, call.GetContainers?.ShowNested == true),
         },
-        CallType.GetAgent => new()
-        {
-            Type = ResponseType.GetAgent,
-            GetAgent = AgentMessages.Agent(agent),
-        },
+        CallType.GetAgent => new() { GetAgent = AgentMessages.Agent(agent) },
         CallType.GetOperations => new()
         {
-            Type = ResponseType.GetOperations,
             GetOperations = new() { Operations = OperatorAnswers.OperationsOf(agent.Agent) },
         },
-        CallType.GetResourceProviders => new()
-        {
-            Type = ResponseType.GetResourceProviders,
-            GetResourceProviders = new(),
-        },
-        _ => AnswerState(call, agent),
-    };
-
-    private static Response? AnswerState(Call call, AgentProcessView agent) => call.Type switch
-    {
+        CallType.GetResourceProviders => new() { GetResourceProviders = new() },
         CallType.GetState => new()
         {
-            Type = ResponseType.GetState,
             GetState = new()
             {
                 GetTasks = AgentMessages.Tasks(agent),
@@ -98,45 +74,27 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
                 GetFrameworks = AgentMessages.Frameworks(agent),
             },
         },
-        CallType.GetTasks => new()
-        {
-            Type = ResponseType.GetTasks,
-            GetTasks = AgentMessages.Tasks(agent),
-        },
-        CallType.GetExecutors => new()
-        {
-            Type = ResponseType.GetExecutors,
-            GetExecutors = AgentMessages.Executors(agent),
-        },
-        CallType.GetFrameworks => new()
-        {
-            Type = ResponseType.GetFrameworks,
-            GetFrameworks = AgentMessages.Frameworks(agent),
-        },
+        CallType.GetTasks => new() { GetTasks = AgentMessages.Tasks(agent) },
+        CallType.GetExecutors => new() { GetExecutors = AgentMessages.Executors(agent) },
+        CallType.GetFrameworks => new() { GetFrameworks = AgentMessages.Frameworks(agent) },
         _ => null,
     };
 
-    private (CallReply Reply, Response? Response) List(
-        AgentProcessView agent, ListFilesCall call) =>
-        new FileCalls(new SandboxFiles(agent, services.Options)).List(call.Path) is { } found
-            ? (CallReply.Done, new()
-            {
-                Type = ResponseType.ListFiles,
-                ListFiles = new() { FileInfos = found },
-            })
+    private FileCalls FilesOf(AgentProcessView agent) =>
+        new(new SandboxFiles(agent, services.Options));
+
+    private static (CallReply, Response?) List(FileCalls files, ListFilesCall call) =>
+        files.List(call.Path) is { } found
+            ? (CallReply.Done, new() { ListFiles = new() { FileInfos = found } })
             : (CallReply.NotFound(""), null);
 
-    private (CallReply Reply, Response? Response) Read(AgentProcessView agent, ReadFileCall call)
-    {
-        var files = new FileCalls(new SandboxFiles(agent, services.Options));
-        return files.Read(call.Path, call.Offset, call.Length, out var part) is { } refusal
+    private static (CallReply, Response?) Read(FileCalls files, ReadFileCall call) =>
+        files.Read(call.Path, call.Offset, call.Length, out var part) is { } refusal
             ? (refusal, null)
             : (CallReply.Done, new()
             {
-                Type = ResponseType.ReadFile,
                 ReadFile = new() { Size = (ulong)part.Size, Data = new(part.Data) },
             });
-    }
 
     /// <summary>All processes of the mock have one level.</summary>
     private ValueTask<CallReply> SetLevelAsync(SetLoggingLevelCall set) =>
