@@ -14,16 +14,7 @@ internal static class EndpointTable
     /// <summary>The endpoints that a master has.</summary>
     public static readonly IReadOnlyList<EndpointRow> OfMaster =
     [
-        new("/files/browse", Any, "Lists a directory: parameter path.",
-            services => new FilesEndpoint(services).BrowseAsync),
-        new("/files/debug", Any, "The virtual paths and where they are.",
-            services => new FilesEndpoint(services).DebugAsync),
-        new("/files/download", Any, "A whole file: parameter path.",
-            services => new FilesEndpoint(services).DownloadAsync),
-        new("/files/read", Any, "A part of a file: parameters path, offset, length.",
-            services => new FilesEndpoint(services).ReadAsync),
-        new("/logging/toggle", Any, "The level of the log: parameters level, duration.",
-            services => new LoggingEndpoint(services).HandleAsync) { ChangesByGet = true },
+        .. Shared(services => new FilesEndpoint(services)),
         new("/master/api/v1/scheduler", [Post], "The v1 API for schedulers.",
             services => new SchedulerEndpoint(services).HandleAsync) { IsBrief = true },
         new("/master/api/v1", [Post], "The v1 API for operators.",
@@ -113,6 +104,21 @@ internal static class EndpointTable
     /// <summary>Creates the endpoints of a listener for the control API and its page.</summary>
     public static EndpointMap CreateControl(EndpointServices services) =>
         new([Control, ControlPage], services);
+
+    /// <summary>The endpoints for files and the log's level, which agents have, too.</summary>
+    public static EndpointRow[] Shared(Func<EndpointServices, FilesEndpoint> filesOf) =>
+    [
+        new("/files/browse", Any, "Lists a directory: parameter path.",
+            services => filesOf(services).BrowseAsync),
+        new("/files/debug", Any, "The virtual paths and where they are.",
+            services => filesOf(services).DebugAsync),
+        new("/files/download", Any, "A whole file: parameter path.",
+            services => filesOf(services).DownloadAsync),
+        new("/files/read", Any, "A part of a file: parameters path, offset, length.",
+            services => filesOf(services).ReadAsync),
+        new("/logging/toggle", Any, "The level of the log: parameters level, duration.",
+            services => new LoggingEndpoint(services).HandleAsync) { ChangesByGet = true },
+    ];
 
     /// <summary>An endpoint that only turns posted bodies into calls.</summary>
     private static EndpointRow Form(string path, string help, CallOfBody read) =>

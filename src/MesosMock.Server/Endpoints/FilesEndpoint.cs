@@ -3,6 +3,7 @@ using System.Text;
 using MesosMock.Protocol.V1.Master;
 using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Extensions;
 
 namespace MesosMock.Server.Endpoints;
 
@@ -165,22 +166,13 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
         response.Headers.ContentDisposition = $"attachment; filename={found.Name}";
 
         // A log may grow while it is sent. Only its length at the start is sent.
-        var left = file.Length;
-        response.ContentLength = left;
-        var buffer = new byte[64 * 1024];
-        while (left > 0)
+        var length = file.Length;
+        response.ContentLength = length;
+        await StreamCopyOperation.CopyToAsync(
+            file, response.Body, length, bufferSize: 64 * 1024, context.RequestAborted);
+        if (file.Position < length)
         {
-            var count = await file
-                .ReadAsync(
-                    buffer.AsMemory(0, (int)Math.Min(left, buffer.Length)), context.RequestAborted);
-            if (count == 0)
-            {
-                context.Abort();
-                return;
-            }
-
-            left -= count;
-            await response.Body.WriteAsync(buffer.AsMemory(0, count), context.RequestAborted);
+            context.Abort();
         }
     }
 

@@ -11,9 +11,6 @@ internal sealed class VirtualFiles : IFiles
 {
     public const string MasterLog = "/master/log";
 
-    // src/files/files.cpp, FilesProcess::_read: 16 pages.
-    private const long PartMax = 16 * 4096;
-
     private readonly SortedDictionary<string, string> _attached = new(StringComparer.Ordinal);
 
     /// <summary>The attached virtual paths, with their real paths.</summary>
@@ -55,11 +52,9 @@ internal sealed class VirtualFiles : IFiles
         return false;
     }
 
-    /// <inheritdoc/>
     public FoundFile? Find(string path) =>
         TryResolve(path, out var real) ? new RealFile(real) : null;
 
-    /// <inheritdoc/>
     public IReadOnlyList<FileEntry>? Browse(string virtualPath)
     {
         if (!TryResolve(virtualPath, out var path))
@@ -77,28 +72,6 @@ internal sealed class VirtualFiles : IFiles
                     .OrderBy(info => info.Name, StringComparer.Ordinal)
                     .Select(info => Describe(virtualPath.TrimEnd('/'), info)),
             ];
-    }
-
-    /// <summary>Reads a part of a file.</summary>
-    /// <param name="path">Its real path.</param>
-    /// <param name="offset">The first byte to read.</param>
-    /// <param name="length">The number of bytes; null for all. At most 16 pages.</param>
-    public static FilePart Read(string path, long offset, long? length)
-    {
-        using var file = new FileStream(
-            path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-        return Read(file, offset, length);
-    }
-
-    /// <summary>Reads a part of an open file.</summary>
-    public static FilePart Read(Stream file, long offset, long? length)
-    {
-        var size = file.Length;
-        var count = Math.Min(Math.Min(length ?? PartMax, PartMax), Math.Max(size - offset, 0));
-        var data = new byte[count];
-        file.Position = Math.Min(offset, size);
-        file.ReadAtLeast(data, data.Length, throwOnEndOfStream: false);
-        return new(size, data);
     }
 
     private static string? Below(string root, string rest)
@@ -174,13 +147,23 @@ internal interface IFiles
 /// <param name="IsDirectory">Whether it is a directory, which cannot be read.</param>
 internal abstract record FoundFile(string Name, bool IsDirectory)
 {
+    // src/files/files.cpp, FilesProcess::_read: 16 pages.
+    private const long PartMax = 16 * 4096;
+
     public abstract Stream Open();
 
-    /// <summary>Reads a part; see <see cref="VirtualFiles.Read(string, long, long?)"/>.</summary>
+    /// <summary>Reads a part.</summary>
+    /// <param name="offset">The first byte to read.</param>
+    /// <param name="length">The number of bytes; null for all. At most 16 pages.</param>
     public FilePart Read(long offset, long? length)
     {
         using var file = Open();
-        return VirtualFiles.Read(file, offset, length);
+        var size = file.Length;
+        var count = Math.Min(Math.Min(length ?? PartMax, PartMax), Math.Max(size - offset, 0));
+        var data = new byte[count];
+        file.Position = Math.Min(offset, size);
+        file.ReadAtLeast(data, data.Length, throwOnEndOfStream: false);
+        return new(size, data);
     }
 }
 

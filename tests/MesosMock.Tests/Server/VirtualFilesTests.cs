@@ -56,7 +56,7 @@ public sealed class VirtualFilesTests : IDisposable
         var path = _folder.PathOf("long");
         File.WriteAllBytes(path, new byte[100_000]);
 
-        var part = VirtualFiles.Read(path, 10, null);
+        var part = new RealFile(path).Read(10, null);
 
         Assert.Equal((100_000, 65_536), (part.Size, part.Data.Length));
     }

@@ -16,16 +16,7 @@ internal static class AgentEndpointTable
 
     private static readonly IReadOnlyList<EndpointRow> Rows =
     [
-        new("/files/browse", Any, "Lists a directory: parameter path.",
-            services => FilesOf(services).BrowseAsync),
-        new("/files/debug", Any, "The virtual paths and where they are.",
-            services => FilesOf(services).DebugAsync),
-        new("/files/download", Any, "A whole file: parameter path.",
-            services => FilesOf(services).DownloadAsync),
-        new("/files/read", Any, "A part of a file: parameters path, offset, length.",
-            services => FilesOf(services).ReadAsync),
-        new("/logging/toggle", Any, "The level of the log: parameters level, duration.",
-            services => new LoggingEndpoint(services).HandleAsync) { ChangesByGet = true },
+        .. EndpointTable.Shared(FilesOf),
         new("/metrics/snapshot", Any, "An agent's metrics.",
             services => new AgentMetricsEndpoint(services).HandleAsync),
         new($"{Process}/api/v1", ["POST"], "The v1 API for operators.",

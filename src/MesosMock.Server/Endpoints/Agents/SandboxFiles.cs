@@ -40,10 +40,8 @@ internal sealed class SandboxFiles : IFiles
         }
     }
 
-    /// <inheritdoc/>
     public IReadOnlyDictionary<string, string> Attached => _attached;
 
-    /// <inheritdoc/>
     public IReadOnlyList<FileEntry>? Browse(string virtualPath)
     {
         var path = virtualPath.TrimEnd('/');
@@ -57,7 +55,6 @@ internal sealed class SandboxFiles : IFiles
             : null;
     }
 
-    /// <inheritdoc/>
     public FoundFile? Find(string path)
     {
         if (!TryResolve(path.TrimEnd('/'), out var sandbox, out var rest))
