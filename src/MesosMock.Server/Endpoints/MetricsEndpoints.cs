@@ -130,8 +130,12 @@ internal sealed record HostProbe(
 
     public static HostProbe Take()
     {
-        var memory = ReadMemory();
-        return new(ReadLoad(), Environment.ProcessorCount, memory?.Total, memory?.Free);
+        var memory = File.Exists(MemoryFile) ? File.ReadAllLines(MemoryFile) : null;
+        return new(
+            ReadLoad(),
+            Environment.ProcessorCount,
+            BytesOf("MemTotal:", memory),
+            BytesOf("MemFree:", memory));
     }
 
     private static (double Minute1, double Minute5, double Minute15)? ReadLoad()
@@ -145,30 +149,10 @@ internal sealed record HostProbe(
         return (Number(fields[0]), Number(fields[1]), Number(fields[2]));
     }
 
-    private static (long Total, long Free)? ReadMemory()
-    {
-        if (!File.Exists(MemoryFile))
-        {
-            return null;
-        }
-
-        var (total, free) = (0L, 0L);
-        foreach (var line in File.ReadLines(MemoryFile))
-        {
-            var fields = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-            switch (fields[0])
-            {
-                case "MemTotal:":
-                    total = (long)Number(fields[1]) * 1024;
-                    break;
-                case "MemFree:":
-                    free = (long)Number(fields[1]) * 1024;
-                    break;
-            }
-        }
-
-        return (total, free);
-    }
+    private static long? BytesOf(string name, string[]? lines) => lines
+        ?.Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+        .Where(fields => fields[0] == name)
+        .Sum(fields => (long)Number(fields[1]) * 1024);
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 }

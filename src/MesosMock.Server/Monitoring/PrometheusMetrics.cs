@@ -21,12 +21,7 @@ internal static class ClusterMetrics
             latency.Bounds,
             latency.Counts,
             latency.SumSeconds);
-        WriteTasks(figures, text);
-        WriteRest(figures, text);
-    }
 
-    private static void WriteTasks(ClusterFigures figures, PrometheusText text)
-    {
         text.Metric("mesosmock_tasks", "Tasks that live or are unreachable, by state.");
         text.Samples("state", figures.Tasks);
 
@@ -35,10 +30,7 @@ internal static class ClusterMetrics
 
         text.Metric(
             "mesosmock_tasks_launched_total", "Tasks that were launched.", figures.TasksLaunched);
-    }
 
-    private static void WriteRest(ClusterFigures figures, PrometheusText text)
-    {
         text.Metric("mesosmock_agents", "Agents, by what the master takes them for.");
         text.Samples("status", figures.Agents);
 

@@ -40,9 +40,7 @@ internal static class AgentMessages
         DrainConfig = agent.Drain is { } drain
             ? new()
             {
-                MaxGracePeriod = drain.MaxGracePeriod is { } grace
-                    ? new DurationInfo(grace.Ticks * 100)
-                    : null,
+                MaxGracePeriod = drain.MaxGracePeriod?.ToDurationInfo(),
                 MarkGone = drain.MarkGone,
             }
             : null,

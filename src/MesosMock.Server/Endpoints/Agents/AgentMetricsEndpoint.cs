@@ -59,6 +59,7 @@ internal static class AgentMetrics
             .Where(executor => !executor.IsCompleted).ToArray();
         var states = executors.SelectMany(executor => executor.Tasks)
             .Where(task => task.IsLive).ToLookup(task => task.State);
+        var (total, used) = (agent.Agent.Total, agent.Used);
         (string Name, double Value)[] values =
         [
             ("uptime_secs", (agent.Now - agent.StartedAt).TotalSeconds),
@@ -75,7 +76,8 @@ internal static class AgentMetrics
             .. EndStates.Select(
                 metric => (metric.Name, (double)agent.Ends.GetValueOrDefault(metric.State))),
             .. Zeros.Select(name => (name, 0.0)),
-            .. ResourceMetrics(agent.Agent.Total, agent.Used),
+            .. ResourceMetrics("", total.NonRevocable, used.NonRevocable),
+            .. ResourceMetrics("_revocable", total.Revocable, used.Revocable),
         ];
         return values
             .Select(metric => MetricGroup.Of(WireNames.AgentMetrics + metric.Name, metric.Value))
@@ -118,13 +120,6 @@ internal static class AgentMetrics
     private static bool IsRegistering(AgentExecutorView executor) =>
         executor.IsRunning && executor.Tasks.Count > 0
         && executor.Tasks.All(task => task.IsQueued || task.HasEnded);
-
-    private static IEnumerable<(string Name, double Value)> ResourceMetrics(
-        ResourcesView total, ResourcesView used) =>
-    [
-        .. ResourceMetrics("", total.NonRevocable, used.NonRevocable),
-        .. ResourceMetrics("_revocable", total.Revocable, used.Revocable),
-    ];
 
     private static IEnumerable<(string Name, double Value)> ResourceMetrics(
         string kind, ResourcesView all, ResourcesView inUse)

@@ -99,7 +99,9 @@ internal static class ExecutorUsage
 
     public static ResourceStatistics Of(AgentExecutorView executor, Instant now)
     {
-        var limits = new ResourceTotals(AgentSideModel.AllocatedTo(executor));
+        var limits = AgentSideModel.AllocatedTo(executor).ToLookup(
+            resource => resource.Name, resource => resource.Scalar?.Value ?? 0);
+        var (cpus, mem) = (limits["cpus"].Sum(), limits["mem"].Sum());
         var seconds = executor.Tasks.Sum(task => BusySeconds(task, now));
         var used = executor.Tasks.Where(task => task is { IsQueued: false, IsLive: true })
             .Sum(task => task.MemoryShare * task.Task.Resources.Mem);
@@ -109,10 +111,10 @@ internal static class ExecutorUsage
             Processes = 1 + (uint)executor.Tasks.Count(task => task.IsLive),
             CpusUserTimeSecs = Math.Round(seconds * (1 - SystemShare), 2),
             CpusSystemTimeSecs = Math.Round(seconds * SystemShare, 2),
-            CpusLimit = limits.Cpus,
-            CpusSoftLimit = limits.Cpus,
-            MemLimitBytes = (ulong)(limits.Mem * Megabyte),
-            MemSoftLimitBytes = (ulong)(limits.Mem * Megabyte),
+            CpusLimit = cpus,
+            CpusSoftLimit = cpus,
+            MemLimitBytes = (ulong)(mem * Megabyte),
+            MemSoftLimitBytes = (ulong)(mem * Megabyte),
             MemTotalBytes = (ulong)(used * Megabyte),
             MemRssBytes = (ulong)(used * Megabyte),
         };
@@ -128,15 +130,5 @@ internal static class ExecutorUsage
 
         var end = task.HasEnded ? task.ReachedAt(task.State) ?? start : now;
         return Math.Max(0, (end - start).TotalSeconds) * task.CpuShare * task.Task.Resources.Cpus;
-    }
-
-    private readonly struct ResourceTotals(IEnumerable<Resource> resources)
-    {
-        private readonly ILookup<string, double> _amounts = resources.ToLookup(
-            resource => resource.Name, resource => resource.Scalar?.Value ?? 0);
-
-        public double Cpus => _amounts["cpus"].Sum();
-
-        public double Mem => _amounts["mem"].Sum();
     }
 }
