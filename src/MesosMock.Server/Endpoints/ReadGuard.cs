@@ -12,9 +12,8 @@ internal sealed class ReadGuard(EndpointServices services)
     /// <summary>Guards an endpoint, if it is one that is read.</summary>
     public RequestDelegate Guard(EndpointRow row, RequestDelegate answer) =>
         ReadEndpoints.OfPath(row.Path) is { } endpoint
-            ? context => services.Hub.AsksBeforeRead && IsRead(row, context.Request.Method)
-                ? AskAsync(context, endpoint, answer)
-                : answer(context)
+            ? context => AnswerAsync(
+                context, IsRead(row, context.Request.Method) ? endpoint : null, answer)
             : answer;
 
     /// <summary>Answers a request that only reads.</summary>

@@ -127,21 +127,15 @@ internal sealed class SubscriptionHandler(EndpointServices services)
     private async Task BreakOffAsync(
         HttpContext context, EventStream stream, RecordOutput output)
     {
-        var time = services.Streams.Time;
-        switch (stream.Cut)
+        if (stream.Cut == StreamCut.MidRecord)
         {
-            case StreamCut.Fin:
-                await BrokenConnection.CloseAsync(context, time);
-                break;
-            case StreamCut.MidRecord:
-                // The beginning of a record that never ends.
-                await output.WriteAsync("100\n{"u8);
-                await BrokenConnection.ResetAfterSendingAsync(context, time);
-                break;
-            default:
-                await BrokenConnection.ResetAfterSendingAsync(context, time);
-                break;
+            // The beginning of a record that never ends.
+            await output.WriteAsync("100\n{"u8);
         }
+
+        await (stream.Cut == StreamCut.Fin
+            ? BrokenConnection.CloseAsync(context, services.Streams.Time)
+            : BrokenConnection.ResetAfterSendingAsync(context, services.Streams.Time));
     }
 
     private void LogOpened(HttpContext context, EventStream stream, Func<string> textOfCall)

@@ -176,17 +176,9 @@ internal static class BrokenConnection
         if (transport is not null)
         {
             await transport.Transport.Output.CompleteAsync();
-            await Task.WhenAny(Task.Delay(CloseTimeout, time), WhenGoneAsync(context));
+            await CorruptedResponse.WaitAsync(context, CloseTimeout, time);
         }
 
         context.Abort();
-    }
-
-    private static async Task WhenGoneAsync(HttpContext context)
-    {
-        var gone = new TaskCompletionSource();
-        using var registration = context.RequestAborted.UnsafeRegister(
-            static gone => ((TaskCompletionSource)gone!).TrySetResult(), gone);
-        await gone.Task;
     }
 }

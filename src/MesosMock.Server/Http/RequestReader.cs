@@ -108,14 +108,8 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
         using var input = new MemoryStream(compressed.ToArray());
         using var gzip = new GZipStream(input, CompressionMode.Decompress);
         var body = RecordBuffer.Take();
-        while (true)
+        while (gzip.Read(body.GetSpan()) is > 0 and var read)
         {
-            var read = gzip.Read(body.GetSpan());
-            if (read == 0)
-            {
-                return body;
-            }
-
             body.Advance(read);
             if (body.Body.Length > bytesMax)
             {
@@ -123,6 +117,8 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
                 throw TooLarge(context);
             }
         }
+
+        return body;
     }
 }
 
@@ -225,15 +221,9 @@ internal static class QueryText
     {
         foreach (var token in text.Split(['&', ';'], StringSplitOptions.RemoveEmptyEntries))
         {
-            var equals = token.IndexOf('=', StringComparison.Ordinal);
-            var error = Decode(equals < 0 ? token : token[..equals], out var key);
-            if (error is not null)
-            {
-                return error;
-            }
-
-            error = Decode(equals < 0 ? "" : token[(equals + 1)..], out var value);
-            if (error is not null)
+            var parts = token.Split('=', 2);
+            var (key, value) = (parts[0], parts is [_, var given] ? given : "");
+            if ((Decode(ref key) ?? Decode(ref value)) is { } error)
             {
                 return error;
             }
@@ -244,9 +234,8 @@ internal static class QueryText
         return null;
     }
 
-    private static string? Decode(string text, out string decoded)
+    private static string? Decode(ref string text)
     {
-        decoded = text;
         if (text.AsSpan().IndexOfAny('%', '+') < 0)
         {
             return null;
@@ -275,7 +264,7 @@ internal static class QueryText
             i += 2;
         }
 
-        decoded = Encoding.UTF8.GetString(output, 0, length);
+        text = Encoding.UTF8.GetString(output, 0, length);
         return null;
     }
 }

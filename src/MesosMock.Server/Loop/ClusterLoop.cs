@@ -213,15 +213,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     private void CountTick(Instant now)
     {
         _ticks++;
-        if (_cluster.NextDue is { } due && due < now)
-        {
-            _lag = now - due;
-            _lagTotal += _lag;
-        }
-        else
-        {
-            _lag = TimeSpan.Zero;
-        }
+        _lag = _cluster.NextDue is { } due && due < now ? now - due : TimeSpan.Zero;
+        _lagTotal += _lag;
     }
 
     private CallReply Step(MailboxEntry? posted)

@@ -248,22 +248,15 @@ internal static class RecordSplitter
 
     /// <summary>The pieces in order; together they are the record.</summary>
     public static IEnumerable<ReadOnlyMemory<byte>> Split(
-        ReadOnlyMemory<byte> record, StreamShape shape, long number)
-    {
-        switch (shape.Split)
+        ReadOnlyMemory<byte> record, StreamShape shape, long number) => shape.Split switch
         {
-            case StreamSplit.Bytes:
-                return Every(record, _ => shape.PieceBytes);
-            case StreamSplit.Random:
-                return Every(record, place => 1 + (int)(Mix(number, place) % RandomPieceMax));
-            case StreamSplit.InsideLength:
-                return At(record, 1, record.Span.IndexOf((byte)'\n') + 1);
-            case StreamSplit.InsideUtf8:
-                return At(record, InsideCharacter(record.Span));
-            default:
-                return [record];
-        }
-    }
+            StreamSplit.Bytes => Every(record, _ => shape.PieceBytes),
+            StreamSplit.Random =>
+                Every(record, place => 1 + (int)(Mix(number, place) % RandomPieceMax)),
+            StreamSplit.InsideLength => At(record, 1, record.Span.IndexOf((byte)'\n') + 1),
+            StreamSplit.InsideUtf8 => At(record, InsideCharacter(record.Span)),
+            _ => [record],
+        };
 
     /// <summary>Evenly distributed bits from two numbers, the same in every run.</summary>
     public static ulong Mix(long one, long two)
@@ -346,11 +339,10 @@ internal static class RecordCorrupter
         {
             RecordDamageKind.WrongLength => Frame($"{body.Length + Excess}", body),
             RecordDamageKind.LengthNotDigits => Frame($"{body.Length}x", body),
-            RecordDamageKind.BrokenBody when isJson =>
-                Frame(body, With(body, body.Length - 1, NotJson)),
-            RecordDamageKind.BrokenBody => Frame(body, With(body, 0, NotUtf8)),
-            RecordDamageKind.BrokenText => Frame(body, With(body, at, NotUtf8)),
-            RecordDamageKind.BitFlip => Frame(body, With(body, at, (byte)(body[at] ^ 1))),
+            RecordDamageKind.BrokenBody when isJson => Replace(body, body.Length - 1, NotJson),
+            RecordDamageKind.BrokenBody => Replace(body, 0, NotUtf8),
+            RecordDamageKind.BrokenText => Replace(body, at, NotUtf8),
+            RecordDamageKind.BitFlip => Replace(body, at, (byte)(body[at] ^ 1)),
             RecordDamageKind.Truncated => Truncate(body, damage, at),
             RecordDamageKind.NullField when isJson => Insert(body, 1, NullJsonField),
             RecordDamageKind.NullField => Framed(body),
@@ -367,21 +359,17 @@ internal static class RecordCorrupter
         return record[..Math.Clamp(damage.Bytes ?? prefix + at, 1, record.Length - 1)];
     }
 
-    private static byte[] With(ReadOnlySpan<byte> body, int at, byte value)
+    private static byte[] Replace(ReadOnlySpan<byte> body, int at, byte value)
     {
         var copy = body.ToArray();
         copy[at] = value;
-        return copy;
+        return Framed(copy);
     }
 
     private static byte[] Insert(ReadOnlySpan<byte> body, int at, ReadOnlySpan<byte> what) =>
         Framed([.. body[..at], .. what, .. body[at..]]);
 
-    private static byte[] Framed(ReadOnlySpan<byte> body) => Frame(body, body);
-
-    /// <summary>The length is that of the original body.</summary>
-    private static byte[] Frame(ReadOnlySpan<byte> sound, ReadOnlySpan<byte> body) =>
-        Frame($"{sound.Length}", body);
+    private static byte[] Framed(ReadOnlySpan<byte> body) => Frame($"{body.Length}", body);
 
     private static byte[] Frame(string length, ReadOnlySpan<byte> body) =>
         [.. Encoding.ASCII.GetBytes(length), (byte)'\n', .. body];

@@ -16,6 +16,7 @@ internal sealed class RecordPieces : IChunkWriter
     private readonly ArrayBufferWriter<byte> _buffer = new();
     private readonly Func<ReadOnlyMemory<byte>, Task> _send;
     private readonly long _length;
+    private long _written;
 
     public RecordPieces(long length, Func<ReadOnlyMemory<byte>, Task> send)
     {
@@ -25,27 +26,27 @@ internal sealed class RecordPieces : IChunkWriter
 
     public IBufferWriter<byte> Buffer => _buffer;
 
-    /// <summary>The bytes that were passed on so far, including the length line.</summary>
-    public long Written { get; private set; }
-
     public ValueTask FlushAsync() =>
         _buffer.WrittenCount < PieceMax ? default : new(SendAsync());
 
     /// <summary>Passes on the rest.</summary>
+    /// <returns>The bytes of the record, including the length line.</returns>
     /// <exception cref="InvalidOperationException">The body has another length.</exception>
-    public async Task CompleteAsync()
+    public async Task<long> CompleteAsync()
     {
         await SendAsync();
-        if (Written != _length)
+        if (_written != _length)
         {
             // A client would misread the events that follow.
-            throw new InvalidOperationException($"{Written} bytes in a record of {_length}");
+            throw new InvalidOperationException($"{_written} bytes in a record of {_length}");
         }
+
+        return _written;
     }
 
     private async Task SendAsync()
     {
-        Written += _buffer.WrittenCount;
+        _written += _buffer.WrittenCount;
         await _send(_buffer.WrittenMemory);
         _buffer.ResetWrittenCount();
     }
@@ -98,7 +99,7 @@ internal sealed class SnapshotRecord(ClusterView cluster, WireFormat format)
         await LargeJsonWriter.WriteAsync(Head, _body, measured);
         var pieces = new RecordPieces(measured.Length, send);
         await LargeJsonWriter.WriteAsync(Head, _body, pieces);
-        return await EndAsync(pieces);
+        return await pieces.CompleteAsync();
     }
 
     private async Task<long> WriteProtobufAsync(Func<ReadOnlyMemory<byte>, Task> send)
@@ -107,12 +108,6 @@ internal sealed class SnapshotRecord(ClusterView cluster, WireFormat format)
         var length = await writer.MeasureAsync(Head, _body);
         var pieces = new RecordPieces(length, send);
         await writer.WriteAsync(Head, _body, pieces);
-        return await EndAsync(pieces);
-    }
-
-    private static async Task<long> EndAsync(RecordPieces pieces)
-    {
-        await pieces.CompleteAsync();
-        return pieces.Written;
+        return await pieces.CompleteAsync();
     }
 }

@@ -55,10 +55,7 @@ internal sealed class StreamHub(ILogger logger)
     public long EventsWaiting => _streams.Sum(stream => (long)stream.Value.EventsWaiting);
 
     /// <summary>The name of a stream's framework; null if there is none.</summary>
-    public string? FrameworkOf(string? streamId) =>
-        streamId is not null && _streams.TryGetValue(streamId, out var stream)
-            ? (stream as SchedulerStream)?.Framework
-            : null;
+    public string? FrameworkOf(string? streamId) => FindScheduler(streamId ?? "")?.Framework;
 
     /// <summary>Whether the socket of a scheduler's stream takes no more bytes.</summary>
     public bool IsStalled(string streamId) => FindScheduler(streamId)?.IsStalled == true;
@@ -96,8 +93,9 @@ internal sealed class StreamHub(ILogger logger)
                 stream.Send(send.Event);
                 Touch(stream);
                 break;
-            case Effect.Snapshot { StreamId: var streamId, Cluster: var cluster }:
-                Begin(streamId, cluster);
+            case Effect.Snapshot snapshot when Find(snapshot.StreamId) is OperatorStream watching:
+                watching.Begin(snapshot.Cluster);
+                Touch(watching);
                 break;
             case Effect.Publish { Event: var @event }:
                 Publish(new(@event));
@@ -123,10 +121,13 @@ internal sealed class StreamHub(ILogger logger)
                 logger.FaultHappened(fault.Rule, fault.FaultId, fault.Moment, fault.Subject);
                 break;
             case Effect.EndStream end:
-                End(end.StreamId);
+                Find(end.StreamId)?.Finish(StreamEnd.ByMaster);
+                break;
+            case Effect.Note { Level: NoteLevel.Warning } note:
+                logger.MasterWarns(note.Text);
                 break;
             case Effect.Note note:
-                Note(note);
+                logger.MasterNotes(note.Text);
                 break;
         }
     }
@@ -177,17 +178,9 @@ internal sealed class StreamHub(ILogger logger)
     }
 
     /// <summary>A client may be gone before the simulator knows.</summary>
-    private SchedulerStream? FindScheduler(string streamId) =>
-        _streams.GetValueOrDefault(streamId) as SchedulerStream;
+    private EventStream? Find(string streamId) => _streams.GetValueOrDefault(streamId);
 
-    private void Begin(string streamId, ClusterView cluster)
-    {
-        if (_streams.TryGetValue(streamId, out var stream) && stream is OperatorStream watching)
-        {
-            watching.Begin(cluster);
-            Touch(watching);
-        }
-    }
+    private SchedulerStream? FindScheduler(string streamId) => Find(streamId) as SchedulerStream;
 
     private void Publish(OperatorRecord record)
     {
@@ -195,26 +188,6 @@ internal sealed class StreamHub(ILogger logger)
         {
             watching.Publish(record);
             Touch(watching);
-        }
-    }
-
-    private void End(string streamId)
-    {
-        if (_streams.TryGetValue(streamId, out var stream))
-        {
-            stream.Finish(StreamEnd.ByMaster);
-        }
-    }
-
-    private void Note(Effect.Note note)
-    {
-        if (note.Level == NoteLevel.Warning)
-        {
-            logger.MasterWarns(note.Text);
-        }
-        else
-        {
-            logger.MasterNotes(note.Text);
         }
     }
 }
