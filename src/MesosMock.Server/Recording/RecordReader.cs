@@ -137,9 +137,7 @@ internal sealed class RecordReader : IDisposable
             Text(line, RecordJson.Digest),
             line.TryGetProperty(RecordJson.End, out _) ? null : CommandOf(line))
         {
-            FileFailure = line.TryGetProperty(RecordJson.FileFailure, out var failure)
-                ? failure.GetString()
-                : null,
+            FileFailure = OptionalText(line, RecordJson.FileFailure),
         };
     }
 
@@ -153,7 +151,7 @@ internal sealed class RecordReader : IDisposable
             nameof(Command.Scheduler) => new Command.Scheduler(
                 line.GetProperty(RecordJson.StreamId).GetString(), CallOf<Call>(line))
             {
-                Principal = PrincipalOf(line),
+                Principal = OptionalText(line, RecordJson.Principal),
             },
             nameof(Command.AtDeposed) => new Command.AtDeposed(
                 line.GetProperty(RecordJson.Master).GetInt32(),
@@ -162,28 +160,20 @@ internal sealed class RecordReader : IDisposable
             nameof(Command.Knock) => new Command.Knock(CallOf<Call>(line)),
             nameof(Command.Operator) => new Command.Operator(CallOf<Protocol.V1.Master.Call>(line))
             {
-                Principal = PrincipalOf(line),
+                Principal = OptionalText(line, RecordJson.Principal),
             },
             nameof(Command.Inherit) => new Command.Inherit(
                 CallOf<Protocol.V1.Master.GetStateResponse>(line)),
             nameof(Command.StreamClosed) =>
                 new Command.StreamClosed(Text(line, RecordJson.StreamId)),
-            _ => Other(name, line),
+            _ when typeof(Command).GetNestedType(name) is { } type =>
+                RecordedParts.Read<Command>(line.GetProperty(RecordJson.Parts), type),
+            _ => throw new FormatException($"\"{name}\" is no command"),
         };
     }
 
-    private static string? PrincipalOf(JsonElement line) =>
-        line.TryGetProperty(RecordJson.Principal, out var principal) ? principal.GetString() : null;
-
-    private static Command Other(string name, JsonElement line)
-    {
-        if (typeof(Command).GetNestedType(name) is not { } type)
-        {
-            throw new FormatException($"\"{name}\" is no command");
-        }
-
-        return RecordedParts.Read<Command>(line.GetProperty(RecordJson.Parts), type);
-    }
+    private static string? OptionalText(JsonElement line, string name) =>
+        line.Find(name)?.GetString();
 
     private static T CallOf<T>(JsonElement line)
         where T : class, IWireMessage<T>

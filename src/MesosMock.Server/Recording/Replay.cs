@@ -193,7 +193,7 @@ internal sealed class RunDigest : IDisposable
             case Effect.SendDamaged sent:
                 Text(sent.StreamId);
                 Message(sent.Event);
-                Json(sent.Damage, typeof(Simulation.Faults.RecordDamage));
+                Json(sent.Damage);
                 break;
             case Effect.Publish publish:
                 Message(publish.Event);
@@ -205,7 +205,7 @@ internal sealed class RunDigest : IDisposable
                 Number(snapshot.Cluster.CompletedFrameworks.Count);
                 break;
             default:
-                Json(effect, effect.GetType());
+                Json(effect);
                 break;
         }
 
@@ -225,14 +225,8 @@ internal sealed class RunDigest : IDisposable
             case ReplyContent.Operator { Response: var response }:
                 Message(response);
                 break;
-            case ReplyContent.Refusal refusal:
-                Json(refusal, typeof(ReplyContent.Refusal));
-                break;
-            case ReplyContent.Spoilt spoilt:
-                Json(spoilt, typeof(ReplyContent.Spoilt));
-                break;
-            case ReplyContent.CutShort cut:
-                Json(cut, typeof(ReplyContent.CutShort));
+            case ReplyContent.Refusal or ReplyContent.Spoilt or ReplyContent.CutShort:
+                Json(reply.Content);
                 break;
             case ReplyContent.Older { Cluster: var cluster }:
                 Number(cluster.AllAgents.Count);
@@ -248,10 +242,10 @@ internal sealed class RunDigest : IDisposable
     private void Message<T>(T message)
         where T : IWireMessage<T> => WireCodec.WriteAsGiven(message, _bytes);
 
-    private void Json(object value, Type type)
+    private void Json(object value)
     {
         using var writer = new Utf8JsonWriter(_bytes);
-        JsonSerializer.Serialize(writer, value, type, RecordContext.Default);
+        JsonSerializer.Serialize(writer, value, value.GetType(), RecordContext.Default);
     }
 
     private void Text(string text)
