@@ -1,7 +1,10 @@
 namespace MesosMock.Configuration;
 
 /// <summary>The differences between two versions of a configuration.</summary>
-internal sealed class ConfigurationChanges
+/// <param name="Live">Changes that apply now, such as <c>log.level: "info" -> "debug"</c>.</param>
+/// <param name="Restart">Changes that need a restart.</param>
+internal sealed record ConfigurationChanges(
+    IReadOnlyList<string> Live, IReadOnlyList<string> Restart)
 {
     // Tables whose keys can all change during a run, and single such keys of other tables.
     private static readonly string[] LiveTables =
@@ -20,15 +23,6 @@ internal sealed class ConfigurationChanges
     [
         "emulation.agent.delay_agent_registration",
     ];
-
-    private ConfigurationChanges(IReadOnlyList<string> live, IReadOnlyList<string> restart) =>
-        (Live, Restart) = (live, restart);
-
-    /// <summary>Changes that apply now, such as <c>log.level: "info" -> "debug"</c>.</summary>
-    public IReadOnlyList<string> Live { get; }
-
-    /// <summary>Changes that need a restart.</summary>
-    public IReadOnlyList<string> Restart { get; }
 
     /// <summary>Compares two versions.</summary>
     /// <param name="before">The previous version.</param>

@@ -23,7 +23,6 @@ public sealed class MockCluster : IAsyncDisposable
     internal static readonly TimeSpan PatienceDefault = TimeSpan.FromSeconds(10);
 
     private readonly MasterServer? _server;
-    private readonly Expectations _expectations;
     private ScenarioRunner? _runner;
     private bool _hasRunner;
 
@@ -34,7 +33,7 @@ public sealed class MockCluster : IAsyncDisposable
         MasterUrls = [url];
         _server = server;
         Control = control;
-        _expectations = expectations;
+        Expectations = expectations;
         Faults = new(control);
         Ratios = new(control);
         Time = new(control);
@@ -85,7 +84,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <summary>Events and calls that a fault holds.</summary>
     public MessageActions Messages { get; }
 
-    internal Expectations Expectations => _expectations;
+    internal Expectations Expectations { get; }
 
     private double Speed { get; init; } = 1;
 
@@ -254,7 +253,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <summary>Selects tasks.</summary>
     /// <param name="matches">IDs, names, or fields such as <c>state=RUNNING</c>. <c>*</c> and
     /// <c>?</c> are wildcards. Empty selects all.</param>
-    public TaskSelection Tasks(params string[] matches) => new(Control, _expectations, matches);
+    public TaskSelection Tasks(params string[] matches) => new(Control, Expectations, matches);
 
     /// <summary>Selects outstanding offers.</summary>
     /// <param name="matches">IDs or fields such as <c>agent=S1</c>. <c>*</c> and <c>?</c> are
@@ -360,7 +359,7 @@ public sealed class MockCluster : IAsyncDisposable
         TimeSpan? within = null,
         long? after = null,
         CancellationToken cancellationToken = default) =>
-        _expectations.HoldsAsync(expression, within, after, cancellationToken);
+        Expectations.HoldsAsync(expression, within, after, cancellationToken);
 
     /// <summary>Expects calls from a scheduler.</summary>
     /// <param name="type">For example <c>ACKNOWLEDGE</c>.</param>
@@ -382,7 +381,7 @@ public sealed class MockCluster : IAsyncDisposable
         TimeSpan? within = null,
         long? after = null,
         CancellationToken cancellationToken = default) =>
-        _expectations.HoldsAsync(
+        Expectations.HoldsAsync(
             $"call({type}{Fields(("task", task), ("agent", agent), ("framework", framework))})"
                 + $" >= {count}",
             within,
@@ -417,7 +416,7 @@ public sealed class MockCluster : IAsyncDisposable
             ("state", state is { } given ? EnumNames<TaskState>.Name(given) : null),
             ("reason", reason),
             ("framework", framework));
-        return _expectations.HoldsAsync(
+        return Expectations.HoldsAsync(
             $"event({type}{fields}) >= {count}", within, after, cancellationToken);
     }
 
@@ -435,7 +434,7 @@ public sealed class MockCluster : IAsyncDisposable
         TimeSpan during,
         long? after = null,
         CancellationToken cancellationToken = default) =>
-        _expectations.NeverHoldsAsync(expression, during, after, cancellationToken);
+        Expectations.NeverHoldsAsync(expression, during, after, cancellationToken);
 
     /// <summary>
     /// Expects the framework that subscribed first to be <c>steady</c>, as scenarios define it
@@ -450,7 +449,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// runs on it.</exception>
     public Task ExpectSteadyAsync(
         TimeSpan? within = null, CancellationToken cancellationToken = default) =>
-        _expectations.IsSteadyAsync(
+        Expectations.IsSteadyAsync(
             _runner ??= CreateRunner(new(null, null)), within, cancellationToken);
 
     /// <summary>
@@ -464,7 +463,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// </exception>
     public Task ExpectNoFindingsAsync(
         string severity = "warning", CancellationToken cancellationToken = default) =>
-        _expectations.HasNoFindingsAsync(severity, cancellationToken);
+        Expectations.HasNoFindingsAsync(severity, cancellationToken);
 
     /// <summary>Creates the one runner of scenarios that a mock can have.</summary>
     internal ScenarioRunner CreateRunner(RunPlan plan)
@@ -492,7 +491,7 @@ public sealed class MockCluster : IAsyncDisposable
         try
         {
             await Task.WhenAll(
-                _expectations.Frameworks.Select(started => started.DisposeAsync().AsTask()))
+                Expectations.Frameworks.Select(started => started.DisposeAsync().AsTask()))
                 .ConfigureAwait(false);
         }
         finally
@@ -541,7 +540,7 @@ public sealed class MockCluster : IAsyncDisposable
 
     internal RunningFramework Keep(RunningFramework framework)
     {
-        _expectations.Frameworks.Enqueue(framework);
+        Expectations.Frameworks.Enqueue(framework);
         return framework;
     }
 

@@ -9,7 +9,7 @@ namespace MesosMock.Configuration.Toml;
 /// this class checks duplicates: Tomlyn's own validation misses that <c>[a.b]</c> reopens a table
 /// that an item of <c>[[a]]</c> has defined.
 /// </summary>
-internal sealed class TomlReader
+internal sealed class TomlReader(string text)
 {
     // A text with more errors is not TOML at all.
     private const int MistakesMax = 200_000;
@@ -20,28 +20,18 @@ internal sealed class TomlReader
         MaxDepth = TomlDocument.DepthMax + 1,
     };
 
-    private readonly string _text;
     private readonly List<TomlMistake> _mistakes = [];
-    private readonly TomlTable _root;
+    private readonly TomlTable _root =
+        new(TomlTableOrigin.Header, default, new(TomlInsertionForm.LineBefore, text.Length, ""));
 
     // Tomlyn's offsets start after a byte order mark.
-    private readonly int _mark;
+    private readonly int _mark = text.StartsWith('\uFEFF') ? 1 : 0;
 
     // Offsets of the errors that Tomlyn found, in order.
     private int[] _broken = [];
 
     // Current nesting by headers, dots and braces.
     private int _depth;
-
-    private TomlReader(string text)
-    {
-        _text = text;
-        _mark = text.StartsWith('\uFEFF') ? 1 : 0;
-        _root = new(
-            TomlTableOrigin.Header,
-            default,
-            new(TomlInsertionForm.LineBefore, text.Length, ""));
-    }
 
     /// <summary>Parses a text as far as possible.</summary>
     public static (TomlTable Root, IReadOnlyList<TomlMistake> Mistakes) Read(string text)
@@ -53,7 +43,7 @@ internal sealed class TomlReader
 
     private void ReadDocument()
     {
-        if (TomlMistakes.FindOther(_text) is { } other)
+        if (TomlMistakes.FindOther(text) is { } other)
         {
             _mistakes.Add(other);
             return;
@@ -62,23 +52,23 @@ internal sealed class TomlReader
         DocumentSyntax document;
         try
         {
-            document = SyntaxParser.Parse(_text, Options, validate: false);
+            document = SyntaxParser.Parse(text, Options, validate: false);
         }
         catch (TomlException)
         {
             // Only thrown for too much nesting, without a position.
-            ComplainOfDepth(TomlMistakes.FirstTooDeep(_text));
+            ComplainOfDepth(TomlMistakes.FirstTooDeep(text));
             return;
         }
         catch (ArgumentOutOfRangeException)
         {
             // Tomlyn 2.11.1 fails to describe an error at the end of the text.
-            Complain(_text.Length, "the text ends within an escape");
+            Complain(text.Length, "the text ends within an escape");
             return;
         }
 
         _mistakes.AddRange(
-            TomlMistakes.Of(document.Diagnostics, _text, _mark).Take(MistakesMax));
+            TomlMistakes.Of(document.Diagnostics, text, _mark).Take(MistakesMax));
         _broken = [.. _mistakes.Select(mistake => mistake.Offset).Order()];
         foreach (var pair in document.KeyValues)
         {
@@ -254,7 +244,7 @@ internal sealed class TomlReader
 
         for (var i = 0; i < path.Count; i++)
         {
-            var dotted = i == 0 ? "" : _text[parts[0].Span.Start..parts[i - 1].Span.End] + ".";
+            var dotted = i == 0 ? "" : text[parts[0].Span.Start..parts[i - 1].Span.End] + ".";
             path[i].Insertion = new(form, value.Span.End, prefix + dotted);
         }
     }
@@ -277,12 +267,12 @@ internal sealed class TomlReader
             case StringValueSyntax scalar:
                 // Use \n for Windows line ends, too.
                 return new TomlString(
-                    _text.AsSpan(span.Start, span.End - span.Start).Contains("\r\n", default)
+                    text.AsSpan(span.Start, span.End - span.Start).Contains("\r\n", default)
                         ? scalar.Value!.Replace("\r\n", "\n", StringComparison.Ordinal)
                         : scalar.Value!, span);
             case IntegerValueSyntax scalar:
                 // Tomlyn turns 0x8000000000000000 and above into negative numbers.
-                if (scalar.Value < 0 && _text[span.Start] != '-')
+                if (scalar.Value < 0 && text[span.Start] != '-')
                 {
                     Complain(span.Start, TomlMistakes.TooLarge);
                     return new TomlUnreadable(span);
@@ -333,13 +323,13 @@ internal sealed class TomlReader
         var span = new TomlSpan(StartOf(part), EndOf(part));
         return part is StringValueSyntax quoted
             ? (quoted.Value!, span)
-            : (_text[span.Start..span.End], span);
+            : (text[span.Start..span.End], span);
     }
 
     private string IndentationOf(int start) =>
-        _text[StartOfLine(start)..start].TrimStart('\uFEFF');
+        text[StartOfLine(start)..start].TrimStart('\uFEFF');
 
-    private int StartOfLine(int offset) => _text.AsSpan(0, offset).LastIndexOf('\n') + 1;
+    private int StartOfLine(int offset) => text.AsSpan(0, offset).LastIndexOf('\n') + 1;
 
     private int StartOf(SyntaxNode node) => node.Span.Start.Offset + _mark;
 

@@ -12,7 +12,8 @@ namespace MesosMock.Server.Agents;
 /// The sockets of all agents, which one web server shares. They open and close while it runs, as
 /// agents start and stop.
 /// </summary>
-internal sealed class AgentListeners : IConnectionListenerFactory, IConnectionListener
+internal sealed class AgentListeners(ILogger logger)
+    : IConnectionListenerFactory, IConnectionListener
 {
     /// <summary>
     /// Connections that wait for the web server. Further ones wait in the system's own queue.
@@ -23,19 +24,11 @@ internal sealed class AgentListeners : IConnectionListenerFactory, IConnectionLi
     private readonly Channel<ConnectionContext> _accepted =
         Channel.CreateBounded<ConnectionContext>(AcceptedMax);
 
-    private readonly SocketConnectionContextFactory _connections;
-    private readonly ILogger _logger;
-
-    public AgentListeners(ILogger logger)
-    {
-        _logger = logger;
-        _connections = new(new(), logger);
-    }
+    private readonly SocketConnectionContextFactory _connections = new(new(), logger);
 
     /// <summary>The first address that could not be opened, and why; null if all could.</summary>
     public string? Problem { get; private set; }
 
-    /// <inheritdoc/>
     public EndPoint EndPoint { get; private set; } = new IPEndPoint(IPAddress.Loopback, 0);
 
     /// <summary>Opens or closes the socket of an agent.</summary>
@@ -55,12 +48,11 @@ internal sealed class AgentListeners : IConnectionListenerFactory, IConnectionLi
         {
             Problem ??= $"agent {change.AgentId} cannot listen on "
                 + $"{change.EndPoint.Ip}:{change.EndPoint.Port}: {error.Message}; see agent_port";
-            _logger.AgentCannotListen(
+            logger.AgentCannotListen(
                 change.AgentId, change.EndPoint.Ip, change.EndPoint.Port, error.Message);
         }
     }
 
-    /// <inheritdoc/>
     public ValueTask<IConnectionListener> BindAsync(
         EndPoint endpoint, CancellationToken cancellationToken = default)
     {
@@ -68,7 +60,6 @@ internal sealed class AgentListeners : IConnectionListenerFactory, IConnectionLi
         return new(this);
     }
 
-    /// <inheritdoc/>
     public async ValueTask<ConnectionContext?> AcceptAsync(
         CancellationToken cancellationToken = default)
     {
@@ -83,7 +74,6 @@ internal sealed class AgentListeners : IConnectionListenerFactory, IConnectionLi
         return null;
     }
 
-    /// <inheritdoc/>
     public ValueTask UnbindAsync(CancellationToken cancellationToken = default)
     {
         foreach (var endPoint in _open.Keys)
@@ -95,7 +85,6 @@ internal sealed class AgentListeners : IConnectionListenerFactory, IConnectionLi
         return default;
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await UnbindAsync().ConfigureAwait(false);

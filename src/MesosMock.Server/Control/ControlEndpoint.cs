@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.Control;
 
@@ -7,7 +6,7 @@ namespace MesosMock.Server.Control;
 /// The control API, <c>/mesosmock/v1</c> and below. A Mesos master does not have it. Web pages of
 /// other origins cannot use it.
 /// </summary>
-internal sealed class ControlEndpoint
+internal sealed class ControlEndpoint(EndpointServices services)
 {
     public const string Path = "/mesosmock/v1";
 
@@ -30,20 +29,11 @@ internal sealed class ControlEndpoint
         new("/openapi.json", HttpMethods.Get, _ => OpenApiDocument.SendAsync),
     ];
 
-    private readonly HostCheck _hosts;
-    private readonly ControlAccess _access;
-    private readonly ILogger _logger;
-    private readonly Dictionary<string, Dictionary<string, ControlHandler>> _routes;
-
-    public ControlEndpoint(EndpointServices services)
-    {
-        _hosts = services.Hosts;
-        _access = services.ControlAccess;
-        _logger = services.Logger;
-        _routes = Routes.GroupBy(route => route.Path).ToDictionary(
+    private readonly ControlAccess _access = services.ControlAccess;
+    private readonly Dictionary<string, Dictionary<string, ControlHandler>> _routes =
+        Routes.GroupBy(route => route.Path).ToDictionary(
             path => path.Key,
             path => path.ToDictionary(route => route.Method, route => route.Create(services)));
-    }
 
     public async Task HandleAsync(HttpContext context)
     {
@@ -57,7 +47,7 @@ internal sealed class ControlEndpoint
     private Task<ControlAnswer?> AnswerAsync(HttpContext context)
     {
         // With a token the name does not matter: a page from elsewhere does not know the token.
-        if (!_access.IsRequired && !_hosts.IsOwnHost(context))
+        if (!_access.IsRequired && !services.Hosts.IsOwnHost(context))
         {
             return Refuse(StatusCodes.Status403Forbidden, HostCheck.Refusal(context));
         }
@@ -104,7 +94,7 @@ internal sealed class ControlEndpoint
             && !context.Response.HasStarted)
         {
             // If the simulator failed, its loop has reported that, and the host ends the process.
-            _logger.ControlBroke(error, context.Request.Method, $"{context.Request.Path}");
+            services.Logger.ControlBroke(error, context.Request.Method, $"{context.Request.Path}");
             return ControlAnswer.Refuse(
                 StatusCodes.Status500InternalServerError,
                 $"a fault of the mock itself: {error.Message.ReplaceLineEndings(" ")}");

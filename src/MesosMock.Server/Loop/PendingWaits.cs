@@ -4,16 +4,13 @@ namespace MesosMock.Server.Loop;
 /// The expressions that clients wait for. Checked after each turn of the loop, so that short-lived
 /// states are not missed. Costs two comparisons while no client waits.
 /// </summary>
-internal sealed class PendingWaits
+internal sealed class PendingWaits(JournalStore journal)
 {
     /// <summary>The most waits at one time; further ones are refused.</summary>
     public const int WaitsMax = 1000;
 
     private readonly Lock _lock = new();
     private readonly List<PendingWait> _waits = [];
-    private readonly JournalStore _journal;
-
-    public PendingWaits(JournalStore journal) => _journal = journal;
 
     /// <summary>Is called with the cluster after each turn; null for no observer.</summary>
     public Action<Cluster>? Observer { get; set; }
@@ -28,15 +25,15 @@ internal sealed class PendingWaits
                 return null;
             }
 
-            var wait = new PendingWait(expression, Math.Max(0, after ?? _journal.Last))
+            var wait = new PendingWait(expression, Math.Max(0, after ?? journal.Last))
             {
                 NeedsFindings = countsAllFindings && expression.NeedsLinter,
             };
             _waits.Add(wait);
 
             // Watch first, so that no entry is missed; a wait ignores an entry that comes twice.
-            _journal.Watcher = Observe;
-            foreach (var entry in _journal.Read(wait.Seen, int.MaxValue, JournalQuery.All))
+            journal.Watcher = Observe;
+            foreach (var entry in journal.Read(wait.Seen, int.MaxValue, JournalQuery.All))
             {
                 wait.Observe(entry);
             }
@@ -52,7 +49,7 @@ internal sealed class PendingWaits
             _waits.Remove(wait);
             if (_waits.Count == 0)
             {
-                _journal.Watcher = null;
+                journal.Watcher = null;
             }
         }
     }
@@ -61,7 +58,7 @@ internal sealed class PendingWaits
     public void AfterTurn(Cluster cluster)
     {
         Observer?.Invoke(cluster);
-        if (_journal.Watcher is null)
+        if (journal.Watcher is null)
         {
             return;
         }
@@ -73,7 +70,7 @@ internal sealed class PendingWaits
                 wait.TakeFindings(cluster);
                 if (wait.Expression.IsMet(cluster))
                 {
-                    wait.Complete(_journal.Last);
+                    wait.Complete(journal.Last);
                 }
             }
         }

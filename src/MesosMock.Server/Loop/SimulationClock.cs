@@ -4,35 +4,27 @@ namespace MesosMock.Server.Loop;
 /// Simulated time: it starts at a given moment and runs <c>speed</c> times as fast as real time,
 /// unless it is paused. It never goes back, even if the computer's clock does.
 /// </summary>
-internal sealed class SimulationClock
+/// <param name="time">Real time.</param>
+/// <param name="start">The simulated moment at which this clock begins, which is now.</param>
+/// <param name="speed">Simulated seconds per real second; above 0.</param>
+internal sealed class SimulationClock(TimeProvider time, Instant start, double speed)
 {
-    private readonly TimeProvider _time;
-
     // Replaced as a whole, since other threads than the loop's runner read the time.
-    private volatile Reading _reading;
-
-    /// <summary>Starts a clock.</summary>
-    /// <param name="time">Real time.</param>
-    /// <param name="start">The simulated moment at which this clock begins, which is now.</param>
-    /// <param name="speed">Simulated seconds per real second; above 0.</param>
-    public SimulationClock(TimeProvider time, Instant start, double speed)
-    {
-        _time = time;
-        _reading = new(start, time.GetTimestamp(), new(speed, IsPaused: false));
-    }
+    private volatile Reading _reading =
+        new(start, time.GetTimestamp(), new(speed, IsPaused: false));
 
     public Instant Now => NowBy(_reading);
 
     /// <summary>Changes the speed, or pauses. Called by one thread at a time.</summary>
     public void Set(ClockState state) =>
-        _reading = new(NowBy(_reading), _time.GetTimestamp(), state);
+        _reading = new(NowBy(_reading), time.GetTimestamp(), state);
 
     /// <summary>Jumps forward. Called by one thread at a time.</summary>
     public void Skip(TimeSpan span) =>
-        _reading = new(NowBy(_reading) + span, _time.GetTimestamp(), _reading.State);
+        _reading = new(NowBy(_reading) + span, time.GetTimestamp(), _reading.State);
 
     /// <summary>A timer that follows this clock.</summary>
-    public WakeUp CreateWakeUp(Action tick) => new(_time, this, tick);
+    public WakeUp CreateWakeUp(Action tick) => new(time, this, tick);
 
     /// <summary>The real time until a simulated moment.</summary>
     /// <returns>Whole milliseconds, rounded up so that a timer never fires early; 0 if past. While
@@ -53,9 +45,9 @@ internal sealed class SimulationClock
             return reading.Moment;
         }
 
-        var elapsed = _time.GetElapsedTime(reading.Timestamp);
-        var speed = reading.State.Speed;
-        return reading.Moment + (speed == 1 ? elapsed : elapsed * speed);
+        var elapsed = time.GetElapsedTime(reading.Timestamp);
+        var factor = reading.State.Speed;
+        return reading.Moment + (factor == 1 ? elapsed : elapsed * factor);
     }
 
     /// <summary>The clock's time and state at its last change.</summary>
@@ -66,25 +58,16 @@ internal sealed class SimulationClock
 /// Wakes the loop when the simulator has something to do. Only the loop's current runner may call
 /// it; the timer's own thread only posts.
 /// </summary>
-internal sealed class WakeUp : IDisposable
+internal sealed class WakeUp(TimeProvider time, SimulationClock clock, Action tick) : IDisposable
 {
     /// <summary>The longest single wait of a timer; a longer one takes several.</summary>
     /// <value>Milliseconds: 30 days.</value>
     public const double DelayMax = 30d * 24 * 60 * 60 * 1000;
 
-    private readonly SimulationClock _clock;
-    private readonly ITimer _timer;
-    private Instant? _armedFor;
+    private readonly ITimer _timer = time.CreateTimer(
+        _ => tick(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
 
-    public WakeUp(TimeProvider time, SimulationClock clock, Action tick)
-    {
-        _clock = clock;
-        _timer = time.CreateTimer(
-            static tick => ((Action)tick!)(),
-            tick,
-            Timeout.InfiniteTimeSpan,
-            Timeout.InfiniteTimeSpan);
-    }
+    private Instant? _armedFor;
 
     /// <summary>
     /// Ensures a tick at a moment. An earlier tick stays armed: one wake-up too many is cheaper
@@ -95,7 +78,7 @@ internal sealed class WakeUp : IDisposable
         if (due is { } moment && (_armedFor is not { } armed || moment < armed))
         {
             _armedFor = moment;
-            _timer.Change(_clock.RealTimeUntil(moment), Timeout.InfiniteTimeSpan);
+            _timer.Change(clock.RealTimeUntil(moment), Timeout.InfiniteTimeSpan);
         }
     }
 

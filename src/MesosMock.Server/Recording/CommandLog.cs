@@ -25,13 +25,8 @@ internal sealed class CommandLog : IDisposable
     private Instant _now;
     private bool _isClosed;
 
-    /// <summary>Opens a log over a stream, which it owns.</summary>
-    public CommandLog(Stream file, ILogger logger)
-        : this(new LineFile(file, logger.RecordEnded))
-    {
-    }
-
-    private CommandLog(LineFile file)
+    /// <summary>Opens a log over a file, which it owns.</summary>
+    public CommandLog(LineFile file)
     {
         _file = file;
         _json = new Utf8JsonWriter(_line, LineOptions);

@@ -8,22 +8,16 @@ using JsonNode = System.Text.Json.Nodes.JsonNode;
 namespace MesosMock.Server.Recording;
 
 /// <summary>Reads what <see cref="CommandLog"/> wrote, line by line.</summary>
-internal sealed class RecordReader : IDisposable
+internal sealed class RecordReader(Stream file) : IDisposable
 {
     /// <summary>The longest line, in bytes. JSON makes a large call a few times larger.</summary>
     public const int LineMax = 256 << 20;
 
-    private readonly StreamReader _file;
-    private readonly Stream _bytes;
+    private readonly StreamReader _lines = new(
+        new LineLimitStream(file, LineMax), new UTF8Encoding(false, throwOnInvalidBytes: true));
+
     private int _number;
     private Instant _last;
-
-    public RecordReader(Stream file)
-    {
-        _file = new(
-            new LineLimitStream(file, LineMax), new UTF8Encoding(false, throwOnInvalidBytes: true));
-        _bytes = file;
-    }
 
     /// <summary>
     /// Whether a version of this program wrote the record that did other things with the same
@@ -79,18 +73,18 @@ internal sealed class RecordReader : IDisposable
         catch (JsonException)
         {
             // If the writing process was killed, at most the last line is incomplete.
-            return _file.Peek() < 0 ? null : throw new RecordException(_number, "it is not JSON");
+            return _lines.Peek() < 0 ? null : throw new RecordException(_number, "it is not JSON");
         }
     }
 
-    public void Dispose() => _file.Dispose();
+    public void Dispose() => _lines.Dispose();
 
     private string? ReadText()
     {
         _number++;
         try
         {
-            return _file.ReadLine();
+            return _lines.ReadLine();
         }
         catch (DecoderFallbackException error) when (IsAtEnd(error.BytesUnknown))
         {
@@ -109,7 +103,6 @@ internal sealed class RecordReader : IDisposable
 
     private bool IsAtEnd(byte[]? bytes)
     {
-        var file = _bytes;
         if (bytes is null || !file.CanSeek || file.Position < file.Length)
         {
             return false;

@@ -6,7 +6,7 @@ namespace MesosMock.Server.Security;
 /// Finds out who sent a request (3rdparty/libprocess/src/authenticator_manager.cpp, and
 /// src/authentication/http/combined_authenticator.cpp for several schemes).
 /// </summary>
-internal sealed class Authenticator
+internal sealed class Authenticator(AuthenticationOptions options, TimeProvider time)
 {
     private const string Unauthorized = "401 Unauthorized.";
 
@@ -15,25 +15,15 @@ internal sealed class Authenticator
         "The request's authenticated principal contains claims, but no value string. The master "
         + "currently requires that principals have a value";
 
-    private readonly AuthenticationOptions _options;
-    private readonly TimeProvider _time;
-    private readonly Dictionary<string, string> _secrets = [];
-
-    public Authenticator(AuthenticationOptions options, TimeProvider time)
-    {
-        (_options, _time) = (options, time);
-
-        // src/authentication/http/basic_authenticator_factory.cpp: the last secret counts.
-        foreach (var (principal, secret) in options.Credentials)
-        {
-            _secrets[principal] = secret;
-        }
-    }
+    // src/authentication/http/basic_authenticator_factory.cpp: the last secret counts.
+    private readonly Dictionary<string, string> _secrets = options.Credentials
+        .GroupBy(credential => credential.Key)
+        .ToDictionary(same => same.Key, same => same.Last().Value);
 
     public bool HasCredentials => _secrets.Count > 0;
 
     /// <summary>Whether anybody can authenticate, with a credential or a signed token.</summary>
-    public bool HasSecrets => HasCredentials || !_options.JwtSecretKey.IsEmpty;
+    public bool HasSecrets => HasCredentials || !options.JwtSecretKey.IsEmpty;
 
     /// <summary>Whether a request has any valid credential or token, expired or not.</summary>
     public bool Knows(HttpContext context) => HeaderOf(context) is { } header
@@ -47,7 +37,7 @@ internal sealed class Authenticator
     public AuthenticationFailure? Authenticate(
         HttpContext context, Realm realm, IReadOnlyList<ExpiredCredential> expired)
     {
-        var schemes = realm.SchemesIn(_options);
+        var schemes = realm.SchemesIn(options);
         if (schemes.Count == 0)
         {
             return null;
@@ -140,7 +130,7 @@ internal sealed class Authenticator
         }
 
         var error = JsonWebToken.Check(
-            header, _options.JwtSecretKey.Span, _time.GetUtcNow(), out var principal);
+            header, options.JwtSecretKey.Span, time.GetUtcNow(), out var principal);
         if (principal is not null && ExpiredCredential.Find(expired, principal) is not null)
         {
             error = "Invalid JWT: Token has expired";

@@ -17,7 +17,9 @@ namespace MesosMock.Server.Streams;
 /// means that it is exceeded. A client is cut if it is still behind when the next event or the end
 /// comes, so that one record always fits, however long.
 /// </remarks>
-internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
+internal abstract class EventStream(
+    string id, WireFormat format, RecordOutput output, StreamContext context)
+    : IThreadPoolWorkItem, IDisposable
 {
     /// <summary>
     /// Events that may wait for their encoding; with more the stream is cut. Reached only when the
@@ -42,9 +44,6 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     private readonly TaskCompletionSource<StreamEnd> _ended =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private readonly RecordOutput _output;
-    private readonly StreamContext _context;
-
     // Ends the wait for a slow client in a long record when the stream ends.
     private readonly TaskCompletionSource _finishing =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -64,19 +63,10 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     private ITimer? _release;
     private long _flushedAt;
 
-    protected EventStream(
-        string id, WireFormat format, RecordOutput output, StreamContext context)
-    {
-        Id = id;
-        Format = format;
-        _output = output;
-        _context = context;
-    }
-
     /// <summary>The stream's id in the simulator and in the log.</summary>
-    public string Id { get; }
+    public string Id => id;
 
-    public WireFormat Format { get; }
+    public WireFormat Format => format;
 
     public int EventsWaiting => _waiting.Count;
 
@@ -154,7 +144,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     public bool TryHold()
     {
         if (_waiting.Count >= EventsHeldMax
-            || _context.HoldClock.GetElapsedTime(Volatile.Read(ref _flushedAt)) > HoldTime)
+            || context.HoldClock.GetElapsedTime(Volatile.Read(ref _flushedAt)) > HoldTime)
         {
             return false;
         }
@@ -162,7 +152,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
         if (Interlocked.Exchange(ref _isReleaseSet, 1) == 0)
         {
             var never = Timeout.InfiniteTimeSpan;
-            _release ??= _context.HoldClock.CreateTimer(
+            _release ??= context.HoldClock.CreateTimer(
                 static stream => ((EventStream)stream!).Release(), this, never, never);
             _release.Change(HoldTime, never);
         }
@@ -212,7 +202,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
 
     /// <summary>Where the event that is sent now is kept; null if it is not kept.</summary>
     protected TrafficLog? TakeTraffic() =>
-        _context.Traffic.TryTakeEvent() ? _context.Traffic : null;
+        context.Traffic.TryTakeEvent() ? context.Traffic : null;
 
     /// <summary>Encodes a record and frames it as RecordIO.</summary>
     /// <param name="record">The record.</param>
@@ -234,7 +224,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
             throw new OperationCanceledException();
         }
 
-        var flush = _output.WriteAsync(piece.Span).AsTask();
+        var flush = output.WriteAsync(piece.Span).AsTask();
         if (!flush.IsCompleted && await Task.WhenAny(flush, _finishing.Task) != flush)
         {
             // The end of a stream does not wait for a client that is behind.
@@ -267,7 +257,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
         {
             Flush();
             Shape = change;
-            _shaped ??= new(_output, _context, Finish);
+            _shaped ??= new(output, context, Finish);
             _shaped.Change(change.Form);
             return null;
         }
@@ -330,7 +320,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     private void Report(Exception error)
     {
         // Kestrel does not throw for a client that is gone, so this is an error in our encoding.
-        _context.Fault.TrySetResult(error);
+        context.Fault.TrySetResult(error);
         Finish(StreamEnd.BehindBound);
     }
 
@@ -344,9 +334,9 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
             return;
         }
 
-        if (_context.Logger.IsEnabled(LogLevel.Trace))
+        if (context.Logger.IsEnabled(LogLevel.Trace))
         {
-            _context.Logger.EventSent(Id, TextOf(record));
+            context.Logger.EventSent(Id, TextOf(record));
         }
 
         var bytes = Encode(record, buffer);
@@ -368,7 +358,7 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
 
     private void Write(ReadOnlySpan<byte> record)
     {
-        _output.Write(record);
+        output.Write(record);
         _unsentBytes += record.Length;
         if (_unsentBytes >= UnsentBytesMax)
         {
@@ -384,8 +374,8 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
         }
 
         _unsentBytes = 0;
-        Volatile.Write(ref _flushedAt, _context.HoldClock.GetTimestamp());
-        var flush = _output.FlushAsync();
+        Volatile.Write(ref _flushedAt, context.HoldClock.GetTimestamp());
+        var flush = output.FlushAsync();
         if (flush.IsCompletedSuccessfully)
         {
             NoticeClosedClient(flush.Result);
@@ -408,8 +398,8 @@ internal abstract class EventStream : IThreadPoolWorkItem, IDisposable
     // sent. The simulator sends the first heartbeat, right after SUBSCRIBED.
     private void StartHeartbeats()
     {
-        var interval = _context.HeartbeatInterval;
-        _heartbeats ??= _context.Time.CreateTimer(
+        var interval = context.HeartbeatInterval;
+        _heartbeats ??= context.Time.CreateTimer(
             static stream => ((EventStream)stream!).Beat(), this, interval, interval);
     }
 

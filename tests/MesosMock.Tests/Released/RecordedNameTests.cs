@@ -1,6 +1,5 @@
 using System.Text;
 using MesosMock.Protocol.V1.Scheduler;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.Tests.Released;
 
@@ -17,7 +16,7 @@ public sealed class RecordedNameTests
             "{\"format\":2,\"start\":0,\"cluster\":{}}\n" + released));
         using var reader = new RecordReader(source);
         using var copy = new MemoryStream();
-        using var log = new CommandLog(copy, NullLogger.Instance);
+        using var log = new CommandLog(new LineFile(copy, Assert.Fail));
 
         _ = reader.ReadHeader();
         while (reader.ReadLine() is { Command: { } command } line)

@@ -132,7 +132,7 @@ public sealed class CommandLogTests
     private static JsonElement HeaderOf(ClusterOptions cluster)
     {
         using var file = new MemoryStream();
-        using var log = new CommandLog(file, NullLogger.Instance);
+        using var log = new CommandLog(new LineFile(file, Assert.Fail));
         log.WriteHeader(new MasterServerOptions { Cluster = cluster }, default(Instant));
         return JsonDocument.Parse(Encoding.UTF8.GetString(file.ToArray())).RootElement;
     }
