@@ -50,7 +50,7 @@ internal static class KestrelFactory
     {
         var kestrel = new KestrelServerOptions
         {
-            ApplicationServices = NoServices.Instance,
+            ApplicationServices = new NoServices(),
             AddServerHeader = false,
             AllowSynchronousIO = false,
         };
@@ -84,8 +84,6 @@ internal static class KestrelFactory
     /// <summary>Kestrel asks for services of its host; there is none.</summary>
     private sealed class NoServices : IServiceProvider
     {
-        public static readonly NoServices Instance = new();
-
         public object? GetService(Type serviceType) => null;
     }
 }

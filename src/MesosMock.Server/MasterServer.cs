@@ -51,15 +51,15 @@ public sealed class MasterServer : IAsyncDisposable
     public IReadOnlyList<IPEndPoint> EndPoints { get; }
 
     /// <summary>The scheme of its URLs: <c>http</c> or <c>https</c>.</summary>
-    public string Scheme => _web.Scheme;
+    public string Scheme => _services.Options.Tls.Scheme;
 
     /// <summary>
     /// The certificate of the authority that the mock made, as PEM; null if it made none.
     /// </summary>
-    public string? Authority => _web.Authority;
+    public string? Authority => _web.Tls?.Authority;
 
     /// <summary>A certificate that it accepts from clients; null if it asks for none.</summary>
-    public PemCertificate? ClientCertificate => _web.ClientCertificate;
+    public PemCertificate? ClientCertificate => _web.Tls?.ClientCertificate;
 
     /// <summary>Where the control API listens if it has its own listener; else null.</summary>
     public IPEndPoint? ControlEndPoint { get; private set; }
@@ -292,7 +292,7 @@ public sealed class MasterServer : IAsyncDisposable
 
     private void OnMastersChanged(IReadOnlyList<MasterStatus> masters, HttpFaults faults)
     {
-        _web.SetCertificateFlaw(faults.Certificates.LastOrDefault());
+        _web.Tls?.Certificates.Flaw = faults.Certificates.LastOrDefault();
         _zooKeeper?.Update(
         [
             .. from master in masters

@@ -13,36 +13,20 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     private static readonly TimeSpan StopPause = TimeSpan.FromMilliseconds(50);
 
     private readonly List<KestrelServer> _servers = [];
-    private readonly TlsServer? _tls = services.Options.Tls.IsEnabled
+
+    /// <summary>What all of them speak TLS with; null without TLS.</summary>
+    public TlsServer? Tls { get; } = services.Options.Tls.IsEnabled
         ? new(services.Options, services.Logger, services.Streams.Time)
         : null;
 
-    /// <summary>The scheme of their URLs.</summary>
-    public string Scheme => services.Options.Tls.Scheme;
-
-    /// <summary>
-    /// The certificate of the authority that issues theirs, as PEM; null without TLS, and with a
-    /// certificate of the user.
-    /// </summary>
-    public string? Authority => _tls?.Authority;
-
-    /// <summary>A certificate that they accept from clients; null if they ask for none.</summary>
-    public PemCertificate? ClientCertificate => _tls?.ClientCertificate;
-
-    /// <summary>
-    /// Gives new connections a flawed certificate, or a sound one again; open ones stay. Any thread
-    /// may call it, and it returns at once. Without TLS it does nothing.
-    /// </summary>
-    public void SetCertificateFlaw(CertificateFlaw flaw) => _tls?.Certificates.Flaw = flaw;
-
     /// <summary>Starts one that listens at a bound socket.</summary>
     public Task StartAsync(Socket socket, MasterApplication application) =>
-        StartAsync(KestrelFactory.Create(services.Options, socket, _tls, loggers), application);
+        StartAsync(KestrelFactory.Create(services.Options, socket, Tls, loggers), application);
 
     /// <summary>Starts the one of all agents.</summary>
     public Task StartAsync(AgentListeners agents, MasterApplication application) =>
         StartAsync(
-            KestrelFactory.CreateForAgents(services.Options, agents, _tls, loggers), application);
+            KestrelFactory.CreateForAgents(services.Options, agents, Tls, loggers), application);
 
     /// <summary>Closes all connections.</summary>
     public async Task StopAsync()

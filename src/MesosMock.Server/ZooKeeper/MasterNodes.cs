@@ -36,9 +36,7 @@ internal sealed partial class MasterNodes(
     /// </summary>
     public static string DataOf(MasterInfo master)
     {
-        var wire = new ArrayBufferWriter<byte>();
-        WireCodec.Write(master, WireFormat.Json, wire);
-        using var document = JsonDocument.Parse(wire.WrittenMemory);
+        using var document = JsonDocument.Parse(WireText.Of(master));
         var sorted = new ArrayBufferWriter<byte>();
         using (var json = new Utf8JsonWriter(
             sorted, new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping }))

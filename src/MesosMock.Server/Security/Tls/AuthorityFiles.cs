@@ -11,9 +11,9 @@ namespace MesosMock.Server.Security;
 /// </summary>
 /// <remarks>
 /// The file of the key has the certificate, too; the others are made from it. It is locked while
-/// this object lives, since mocks may start at the same moment.
+/// the files are used, since mocks may start at the same moment.
 /// </remarks>
-internal sealed class AuthorityFiles : IDisposable
+internal static class AuthorityFiles
 {
     private const string Extension = ".pem";
 
@@ -25,15 +25,6 @@ internal sealed class AuthorityFiles : IDisposable
 
     private static readonly TimeSpan LockTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LockPause = TimeSpan.FromMilliseconds(20);
-
-    private readonly string _path;
-    private readonly FileStream _keyFile;
-
-    private AuthorityFiles(string path, FileStream keyFile)
-    {
-        _path = path;
-        _keyFile = keyFile;
-    }
 
     /// <summary>For <c>mesosmock-ca.pem</c> it is <c>mesosmock-ca-key.pem</c>.</summary>
     public static string KeyFileOf(string path) =>
@@ -64,9 +55,10 @@ internal sealed class AuthorityFiles : IDisposable
                 ReadOwn(ClientFileOf(path));
             }
 
-            using var files = new AuthorityFiles(path, Lock(KeyFileOf(path)));
-            var authority = files.LoadAuthority();
-            var client = clientNames is null ? null : files.LoadClient(authority, clientNames);
+            using var keyFile = Lock(KeyFileOf(path));
+            var authority = LoadAuthority(path, keyFile);
+            var client =
+                clientNames is null ? null : LoadClient(ClientFileOf(path), authority, clientNames);
             return (authority, client);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -98,8 +90,6 @@ internal sealed class AuthorityFiles : IDisposable
             return $"the TLS authority cannot be kept in {path}: {error.Message}";
         }
     }
-
-    public void Dispose() => _keyFile.Dispose();
 
     /// <summary>The text of a file that a mock wrote; empty if there is none.</summary>
     /// <exception cref="IOException">Somebody else wrote it.</exception>
@@ -222,29 +212,29 @@ internal sealed class AuthorityFiles : IDisposable
         }
     }
 
-    private CertificateAuthority LoadAuthority()
+    private static CertificateAuthority LoadAuthority(string path, FileStream keyFile)
     {
-        var text = ReadOwn(_keyFile);
+        var text = ReadOwn(keyFile);
         var authority = text.Length == 0
-            ? CreateAuthority()
+            ? CreateAuthority(keyFile)
             : new(ReadWithKey(text) ?? throw new IOException(
-                $"{KeyFileOf(_path)} has no valid key; delete it to get a new authority"));
+                $"{KeyFileOf(path)} has no valid key; delete it to get a new authority"));
         var pem = CertificateAuthority.Export(authority.Certificate).Chain;
-        var written = ReadOwn(_path);
-        if (written.Length == 0 && File.Exists(_path))
+        var written = ReadOwn(path);
+        if (written.Length == 0 && File.Exists(path))
         {
             // The user has prepared it, maybe as a container's mount, which cannot be replaced.
-            File.WriteAllText(_path, pem);
+            File.WriteAllText(path, pem);
         }
         else if (written.ReplaceLineEndings("\n") != pem)
         {
-            Replace(_path, pem, isSecret: false);
+            Replace(path, pem, isSecret: false);
         }
 
         return authority;
     }
 
-    private CertificateAuthority CreateAuthority()
+    private static CertificateAuthority CreateAuthority(FileStream keyFile)
     {
         var authority = CertificateAuthority.Create();
         var pem = CertificateAuthority.Export(authority.Certificate);
@@ -252,26 +242,26 @@ internal sealed class AuthorityFiles : IDisposable
         {
             // An empty file may have been there, with another mode.
             File.SetUnixFileMode(
-                _keyFile.SafeFileHandle, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+                keyFile.SafeFileHandle, UnixFileMode.UserRead | UnixFileMode.UserWrite);
         }
 
         try
         {
-            _keyFile.Write(Encoding.ASCII.GetBytes(pem.Chain + pem.Key));
+            keyFile.Write(Encoding.ASCII.GetBytes(pem.Chain + pem.Key));
         }
         catch (Exception error) when (error is IOException or ArgumentOutOfRangeException)
         {
             // The next start takes an empty file, but not half a key.
-            _keyFile.SetLength(0);
+            keyFile.SetLength(0);
             throw new IOException(error.Message, error);
         }
 
         return authority;
     }
 
-    private X509Certificate2 LoadClient(CertificateAuthority authority, X509Extension names)
+    private static X509Certificate2 LoadClient(
+        string path, CertificateAuthority authority, X509Extension names)
     {
-        var path = ClientFileOf(_path);
         if (ReadWithKey(ReadOwn(path)) is { } kept
             && kept.Issuer == authority.Certificate.Subject
             && kept.NotAfter > DateTime.Now.AddDays(DaysLeftMin)

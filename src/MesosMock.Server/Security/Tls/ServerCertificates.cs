@@ -61,7 +61,7 @@ internal sealed class ServerCertificates
             options.ControlAddress?.ToString(), .. options.ControlHosts, cluster.AgentAdvertiseIp,
             .. cluster.AgentPort is null
                 ? []
-                : cluster.Agents.SelectMany(group => Words(group.AdvertiseIp ?? "")),
+                : cluster.Agents.SelectMany(group => AgentTexts.Split(group.AdvertiseIp ?? "")),
         ];
         return [.. hosts.OfType<string>().Distinct()];
     }
@@ -95,22 +95,19 @@ internal sealed class ServerCertificates
         }
     }
 
-    private static string[] Words(string text) =>
-        text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
-
     /// <summary>The host names of agents that listen, also of those that are added later.</summary>
     private static HashSet<string> AgentNamesOf(ClusterOptions cluster)
     {
-        const string Number = "{n}";
         var patterns = cluster.AgentPort is null
             ? []
-            : cluster.Agents.Append(new()).SelectMany(group => Words(group.Hostname)).Distinct();
+            : cluster.Agents.Append(new())
+                .SelectMany(group => AgentTexts.Split(group.Hostname)).Distinct();
         return new(
             from pattern in patterns
-            let isNumbered = pattern.Contains(Number, StringComparison.Ordinal)
+            let isNumbered = pattern.Contains(AgentTexts.Number, StringComparison.Ordinal)
             let last = isNumbered ? ClusterOptions.ListeningAgentsMax : 0
             from number in Enumerable.Range(0, last + 1)
-            select pattern.Replace(Number, $"{number}", StringComparison.Ordinal),
+            select pattern.Replace(AgentTexts.Number, $"{number}", StringComparison.Ordinal),
             StringComparer.OrdinalIgnoreCase);
     }
 
