@@ -1,6 +1,7 @@
 using System.Text;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
+using MesosMock.Simulation;
 
 namespace MesosMock.Configuration.Import;
 
@@ -107,8 +108,9 @@ internal sealed class ImportedFlags
     /// <summary>What the user should know, one line each.</summary>
     public IReadOnlyList<string> Notes => _notes;
 
+    // Old names of flags have the word that metrics still have.
     private static string NameOf(string name) => OldNames.GetValueOrDefault(name)
-        ?? name.Replace(WireNames.Agent, "agent", StringComparison.Ordinal);
+        ?? name.Replace(WireNames.AgentInMetrics, "agent", StringComparison.Ordinal);
 
     private static string PathOf(string value) =>
         value.StartsWith(Scheme, StringComparison.Ordinal) ? value[Scheme.Length..] : value;

@@ -1,5 +1,7 @@
+using System.Text;
 using System.Text.Json;
 using MesosMock.Protocol.V1.Master;
+using MesosMock.Simulation;
 
 namespace MesosMock.Configuration.Import;
 
@@ -68,9 +70,11 @@ internal sealed class SavedStateReader
     private const string GetAgents = "get_agents";
 
     // Facts about the master's process and build, and what is told by the lists as well.
-    private static readonly HashSet<string> Derived = new(
-        WireNames.AgentCounts, StringComparer.Ordinal)
+    private static readonly HashSet<string> Derived = new(StringComparer.Ordinal)
     {
+        Encoding.UTF8.GetString(WireNames.ActivatedAgents),
+        Encoding.UTF8.GetString(WireNames.DeactivatedAgents),
+        Encoding.UTF8.GetString(WireNames.UnreachableAgents),
         "git_sha", "git_branch", "git_tag", "build_date", "build_time", "build_user", "start_time",
         "elected_time", "id", "pid", "hostname", "capabilities", "leader", "leader_info", "log_dir",
         "external_log_file", "type", "executors", "staged_tasks", "started_tasks",

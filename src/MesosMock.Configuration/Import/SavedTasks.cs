@@ -3,6 +3,7 @@ using System.Text.Json;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Master;
+using MesosMock.Simulation;
 using MesosMock.Simulation.Master;
 
 namespace MesosMock.Configuration.Import;
@@ -21,6 +22,8 @@ internal sealed class SavedTasks(ImportNotes notes)
     public const int PartMax = 1000;
 
     private const int SharedMax = 10_000;
+
+    private static readonly string AgentIdKey = Encoding.UTF8.GetString(WireNames.AgentId);
 
     private readonly SavedResources _resources = new(notes, Noun, isForRun: true);
     private readonly Dictionary<string, object> _shared = [];
@@ -133,7 +136,7 @@ internal sealed class SavedTasks(ImportNotes notes)
 
         _executors.Add(new()
         {
-            AgentId = new(TextOf(executor, WireNames.AgentId)),
+            AgentId = new(TextOf(executor, AgentIdKey)),
             ExecutorInfo = new()
             {
                 ExecutorId = new(TextOf(executor, "executor_id")),
@@ -205,7 +208,7 @@ internal sealed class SavedTasks(ImportNotes notes)
         TaskId = new(TextOf(task, "id")),
         FrameworkId = new(TextOf(task, "framework_id")),
         ExecutorId = task.Find("executor_id")?.Text() is { Length: > 0 } id ? new(id) : null,
-        AgentId = new(TextOf(task, WireNames.AgentId)),
+        AgentId = new(TextOf(task, AgentIdKey)),
         State = TaskState.Running,
         Statuses = [.. task.Find("statuses")?.ItemsOf().TakeLast(1).Select(StatusOf) ?? []],
         User = task.Find("user")?.Text(),

@@ -12,7 +12,6 @@ public sealed partial class TidyTests
     private static readonly string[] FilesWithOldWords =
     [
         "src/MesosMock.Simulation/WireNames.cs", "src/MesosMock.Server/Common/WireText.cs",
-        "src/MesosMock.Configuration/Import/WireNames.cs",
     ];
 
     [Fact]
