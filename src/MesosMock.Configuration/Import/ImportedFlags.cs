@@ -1,5 +1,3 @@
-using System.Text;
-using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Simulation;
 
@@ -14,7 +12,6 @@ internal sealed class ImportedFlags
     /// <summary>The key that the quorum gives.</summary>
     public const string CountKey = "master.count";
 
-    private const string Scheme = NamedFile.Scheme;
     private const string TlsPrefix = "LIBPROCESS_SSL_";
 
     // With these the mock would take the place of a real master, or write where that one writes.
@@ -112,9 +109,6 @@ internal sealed class ImportedFlags
     private static string NameOf(string name) => OldNames.GetValueOrDefault(name)
         ?? name.Replace(WireNames.AgentInMetrics, "agent", StringComparison.Ordinal);
 
-    private static string PathOf(string value) =>
-        value.StartsWith(Scheme, StringComparison.Ordinal) ? value[Scheme.Length..] : value;
-
     private static string Shown(SavedFlag flag) =>
         flag.IsOfTls ? TlsPrefix + flag.Name.ToUpperInvariant() : flag.Name;
 
@@ -133,7 +127,7 @@ internal sealed class ImportedFlags
     /// <summary>The value of a flag, or the content of the file that it names.</summary>
     private static (string Text, string? Problem) ContentOf(SavedFlag flag, string keys)
     {
-        var path = PathOf(flag.Value);
+        var path = NamedFile.PathOf(flag.Value);
         if (path == flag.Value)
         {
             return (flag.Value, null);
@@ -198,7 +192,7 @@ internal sealed class ImportedFlags
 
     private void AddFile(SavedFlag flag, string key)
     {
-        var (value, path) = (flag.Value, PathOf(flag.Value));
+        var (value, path) = (flag.Value, NamedFile.PathOf(flag.Value));
         if (flag.Name == "acls" && AclsText.Is(value))
         {
             var json = AclsText.ToJson(value);
@@ -214,12 +208,9 @@ internal sealed class ImportedFlags
     private void AddDomain(SavedFlag flag)
     {
         var (json, problem) = ContentOf(
-            flag.Value.StartsWith('/') ? flag with { Value = Scheme + flag.Value } : flag,
+            flag.Value.StartsWith('/') ? flag with { Value = NamedFile.Scheme + flag.Value } : flag,
             "region and zone");
-        var domain = WireCodec.TryRead<DomainInfo>(
-            Encoding.UTF8.GetBytes(json), WireFormat.Json, out var info, out _)
-                ? info.FaultDomain
-                : null;
+        var domain = WireText.Read<DomainInfo>(json)?.FaultDomain;
         problem ??= domain is null ? "is not JSON with a fault_domain's region and zone" : null;
         Set(flag, "master.region", domain?.Region.Name ?? "", problem);
         Set(flag, "master.zone", domain?.Zone.Name ?? "", problem);

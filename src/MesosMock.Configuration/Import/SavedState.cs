@@ -186,23 +186,15 @@ internal sealed class SavedStateReader
             case "executors" when _tasks is not null:
                 _json.Each(_tasks.AddExecutor);
                 break;
-            case "tasks":
-                Notes.LeaveOut("task", _json.Count());
-                break;
             case "frameworks":
                 Notes.Add(
                     "framework",
                     "left out with its tasks, which --from-state starts --with-tasks",
                     _json.Count());
                 break;
-            case "completed_frameworks":
-                Notes.LeaveOut("completed framework", _json.Count());
-                break;
-            case "orphan_tasks" or "completed_tasks" or "unreachable_tasks" or "pending_tasks":
+            case "completed_frameworks" or "unregistered_frameworks" or "tasks" or "orphan_tasks"
+                or "completed_tasks" or "unreachable_tasks" or "pending_tasks":
                 Notes.LeaveOut(name[..^1].Replace('_', ' '), _json.Count());
-                break;
-            case "unregistered_frameworks":
-                Notes.LeaveOut("unregistered framework", _json.Count());
                 break;
             default:
                 if (!Derived.Contains(name))

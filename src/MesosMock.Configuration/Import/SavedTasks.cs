@@ -91,7 +91,8 @@ internal sealed class SavedTasks(ImportNotes notes)
             }
         });
         _frameworks.Add(members.TryGetValue("framework_info", out var info)
-            ? Read<FrameworkInfo>(info) ?? throw new FormatException("has a framework that is none")
+            ? WireText.Read<FrameworkInfo>(info.GetRawText())
+                ?? throw new FormatException("has a framework that is none")
             : InfoOf(members));
     }
 
@@ -111,7 +112,8 @@ internal sealed class SavedTasks(ImportNotes notes)
         }
 
         var read = task.Find("task_id") is null ? RecordOf(task)
-            : Read<TaskRecord>(task) ?? throw new FormatException("has a task that is none");
+            : WireText.Read<TaskRecord>(task.GetRawText())
+                ?? throw new FormatException("has a task that is none");
         NoteLeftOut(task, read);
         var resources = task.Find("resources") is { } given
             ? _resources.OfTask(given, task.Find("role")?.Text())
@@ -129,7 +131,7 @@ internal sealed class SavedTasks(ImportNotes notes)
     {
         if (executor.Find("executor_info") is not null)
         {
-            _executors.Add(Read<GetExecutorsResponseExecutor>(executor)
+            _executors.Add(WireText.Read<GetExecutorsResponseExecutor>(executor.GetRawText())
                 ?? throw new FormatException("has an executor that is none"));
             return;
         }
@@ -169,7 +171,6 @@ internal sealed class SavedTasks(ImportNotes notes)
 
     private FrameworkInfo InfoOf(Dictionary<string, JsonElement> members)
     {
-        var roles = Items("roles");
         return new()
         {
             Id = new(Text("id") ?? ""),
@@ -179,20 +180,19 @@ internal sealed class SavedTasks(ImportNotes notes)
             Hostname = Text("hostname"),
             WebuiUrl = Text("webui_url"),
             Role = Text("role") is { } role and not "*" ? role : null,
-            Roles = [.. roles],
-            FailoverTimeout = members.TryGetValue("failover_timeout", out var timeout)
-                && timeout.ValueKind == JsonValueKind.Number ? timeout.GetDouble() : 0,
-            Checkpoint = members.TryGetValue("checkpoint", out var checkpoint)
-                && checkpoint.ValueKind == JsonValueKind.True,
+            Roles = [.. Items("roles")],
+            FailoverTimeout = NumberOf(Member("failover_timeout")) ?? 0,
+            Checkpoint = Member("checkpoint")?.ValueKind == JsonValueKind.True,
             Capabilities = [.. Items("capabilities").Select(CapabilityOf)],
-            Labels = LabelsOf(members.TryGetValue("labels", out var labels) ? labels : null),
+            Labels = LabelsOf(Member("labels")),
         };
 
-        string? Text(string name) => members.TryGetValue(name, out var value) ? value.Text() : null;
+        JsonElement? Member(string name) => members.TryGetValue(name, out var value) ? value : null;
 
-        IEnumerable<string> Items(string name) => members.TryGetValue(name, out var list)
-            ? list.ItemsOf().Select(item => item.Text()).OfType<string>()
-            : [];
+        string? Text(string name) => Member(name)?.Text();
+
+        IEnumerable<string> Items(string name) =>
+            Member(name)?.ItemsOf().Select(item => item.Text()).OfType<string>() ?? [];
     }
 
     private static FrameworkInfoCapability CapabilityOf(string name) => new()
@@ -222,9 +222,7 @@ internal sealed class SavedTasks(ImportNotes notes)
     {
         TaskId = new(""),
         State = TaskState.Running,
-        Timestamp = status.Find("timestamp") is { ValueKind: JsonValueKind.Number } time
-            ? time.GetDouble()
-            : null,
+        Timestamp = NumberOf(status.Find("timestamp")),
         Healthy = status.Find("healthy") is { } healthy
             ? healthy.ValueKind == JsonValueKind.True
             : null,
@@ -233,6 +231,9 @@ internal sealed class SavedTasks(ImportNotes notes)
 
     private static string TextOf(JsonElement element, string name) =>
         element.Find(name)?.Text() ?? "";
+
+    private static double? NumberOf(JsonElement? value) =>
+        value is { ValueKind: JsonValueKind.Number } number ? number.GetDouble() : null;
 
     private Labels? LabelsOf(JsonElement? labels) => labels is not { } list ? null
         : Share<Labels>($$"""{"labels":{{list.GetRawText()}}}""", "labels");
@@ -250,8 +251,7 @@ internal sealed class SavedTasks(ImportNotes notes)
             return same;
         }
 
-        if (!WireCodec.TryRead<T>(
-            Encoding.UTF8.GetBytes(json), WireFormat.Json, out var read, out _))
+        if (WireText.Read<T>(json) is not { } read)
         {
             notes.LeaveOut(Noun, name);
             return null;
@@ -264,11 +264,4 @@ internal sealed class SavedTasks(ImportNotes notes)
 
         return read;
     }
-
-    private static T? Read<T>(JsonElement element)
-        where T : class, IWireMessage<T> =>
-        WireCodec.TryRead<T>(
-            Encoding.UTF8.GetBytes(element.GetRawText()), WireFormat.Json, out var read, out _)
-                ? read
-                : null;
 }

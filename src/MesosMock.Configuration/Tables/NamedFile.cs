@@ -37,9 +37,11 @@ internal sealed record NamedFile(string Path, string Text)
 
     /// <summary>The path that a key means: one in a file is relative to that file.</summary>
     public static string Resolve(SectionReader section, string key, string name) =>
-        System.IO.Path.Combine(
-            section.FolderOf(key),
-            name.StartsWith(Scheme, StringComparison.Ordinal) ? name[Scheme.Length..] : name);
+        System.IO.Path.Combine(section.FolderOf(key), PathOf(name));
+
+    /// <summary>A name without its <see cref="Scheme"/>.</summary>
+    public static string PathOf(string name) =>
+        name.StartsWith(Scheme, StringComparison.Ordinal) ? name[Scheme.Length..] : name;
 
     private static bool LooksLikePath(string name) =>
         name is ['/', ..] or ['.', '/', ..]

@@ -13,4 +13,11 @@ internal static class WireText
         WireCodec.Write(message, WireFormat.Json, buffer);
         return Encoding.UTF8.GetString(buffer.WrittenSpan);
     }
+
+    /// <summary>The message that a text in JSON holds; null if it holds none.</summary>
+    public static T? Read<T>(string json)
+        where T : class, IWireMessage<T> =>
+        WireCodec.TryRead<T>(Encoding.UTF8.GetBytes(json), WireFormat.Json, out var read, out _)
+            ? read
+            : null;
 }
