@@ -18,16 +18,8 @@ internal static class ExecutorRuleReader
             : OptionTypes.Duration.Format(value.Value),
     };
 
-    public static ExecutorRuleOptions Read(SectionReader section)
-    {
-        var match = section.ReadRequired("match", "all", Match);
-        if (!Selector.TryParse(match, out _, out var error))
-        {
-            section.Problem("match", error);
-        }
-
-        return ReadKeys(section, new() { Match = match });
-    }
+    public static ExecutorRuleOptions Read(SectionReader section) =>
+        ReadKeys(section, new() { Match = TaskRuleReader.ReadMatch(section, Match) });
 
     /// <summary>Reads the keys that have a default.</summary>
     public static ExecutorRuleOptions ReadKeys(SectionReader section, ExecutorRuleOptions rule) =>

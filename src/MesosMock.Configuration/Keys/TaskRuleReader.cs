@@ -23,13 +23,7 @@ internal static class TaskRuleReader
 
     public static TaskRuleOptions Read(SectionReader section)
     {
-        var match = section.ReadRequired("match", "all", Match);
-        if (!Selector.TryParse(match, out _, out var error))
-        {
-            section.Problem("match", error);
-        }
-
-        var rule = ReadKeys(section, new() { Match = match });
+        var rule = ReadKeys(section, new() { Match = ReadMatch(section, Match) });
         var ends = section.Section("end");
         var end = ends.ReadAll(0, OptionTypes.Ratio);
         EmulationReader.CheckSum(
@@ -45,6 +39,18 @@ internal static class TaskRuleReader
     {
         RunFor = section.Read("run_for", rule.RunFor, OptionTypes.DistributionOrOff),
     };
+
+    /// <summary>Reads the selector of a rule for tasks or executors.</summary>
+    public static string ReadMatch(SectionReader section, OptionType<string> type)
+    {
+        var match = section.ReadRequired("match", "all", type);
+        if (!Selector.TryParse(match, out _, out var error))
+        {
+            section.Problem("match", error);
+        }
+
+        return match;
+    }
 
     private static List<KeyValuePair<string, T>> ByState<T>(
         SectionReader section, IReadOnlyList<KeyValuePair<string, T>> entries)

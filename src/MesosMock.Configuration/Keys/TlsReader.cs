@@ -59,7 +59,11 @@ internal static class TlsReader
         };
         if (!isEnabled)
         {
-            WarnOfNoEffect(section, certFile, tls);
+            if (certFile is not null || tls.RequiresClientCertificate)
+            {
+                section.Warning($"has no effect without {Enabled} = true");
+            }
+
             return server;
         }
 
@@ -79,24 +83,20 @@ internal static class TlsReader
             return null;
         }
 
-        if (CiphersOf(text).Count > 0 && UnknownCiphers(text).All(IsWithoutEffect))
+        var known = TlsCiphers.All.Select(cipher => cipher.Name).ToArray();
+        if (NamesIn(text).Except(known).FirstOrDefault(HasEffect) is { } unknown)
         {
-            return null;
+            return $"unknown cipher \"{unknown}\""
+                + NearestName.Suggest(unknown, [Modern, Mesos, .. known]);
         }
 
-        return UnknownCiphers(text).FirstOrDefault(name => !IsWithoutEffect(name)) is { } unknown
-            ? $"unknown cipher \"{unknown}\"" + NearestName.Suggest(
-                unknown, [Modern, Mesos, .. TlsCiphers.All.Select(cipher => cipher.Name)])
-            : "has no cipher that a master can use";
+        return CiphersOf(text).Count > 0 ? null : "has no cipher that a master can use";
     }
 
-    private static IEnumerable<string> UnknownCiphers(string text) =>
-        NamesIn(text).Except(TlsCiphers.All.Select(cipher => cipher.Name));
-
-    // Lists of real masters have them; see TlsCiphers.OfMesos.
-    private static bool IsWithoutEffect(string cipher) =>
-        cipher.StartsWith("DHE-", StringComparison.Ordinal)
-        || cipher.Contains("RC4", StringComparison.Ordinal);
+    // Lists of real masters have ciphers without effect; see TlsCiphers.OfMesos.
+    private static bool HasEffect(string cipher) =>
+        !cipher.StartsWith("DHE-", StringComparison.Ordinal)
+        && !cipher.Contains("RC4", StringComparison.Ordinal);
 
     private static string[] NamesIn(string text) =>
         text.Split([':', ',', ' '], StringSplitOptions.RemoveEmptyEntries);
@@ -112,14 +112,6 @@ internal static class TlsReader
                select cipher.Suite,
         ],
     };
-
-    private static void WarnOfNoEffect(SectionReader section, string? certFile, TlsOptions tls)
-    {
-        if (certFile is not null || tls.RequiresClientCertificate)
-        {
-            section.Warning($"has no effect without {Enabled} = true");
-        }
-    }
 
     private static void Check(SectionReader section, TlsOptions tls)
     {

@@ -129,17 +129,14 @@ internal static class TomlEditor
     {
         var line = $"{insertion.Prefix}{TomlText.FormatKey(keys)} = {valueText}";
         var newline = NewlineOf(text);
-        switch (insertion.Form)
+        return insertion.Form switch
         {
-            case TomlInsertionForm.LineAfter:
-                return text.Insert(EndOfLine(text, insertion.Offset), newline + line);
-            case TomlInsertionForm.LineBefore:
-                return InsertBefore(text, insertion.Offset, line, newline);
-            case TomlInsertionForm.FirstInBraces:
-                return text.Insert(insertion.Offset, $" {line} ");
-            default:
-                return text.Insert(insertion.Offset, $", {line}");
-        }
+            TomlInsertionForm.LineAfter =>
+                text.Insert(EndOfLine(text, insertion.Offset), newline + line),
+            TomlInsertionForm.LineBefore => InsertBefore(text, insertion.Offset, line, newline),
+            TomlInsertionForm.FirstInBraces => text.Insert(insertion.Offset, $" {line} "),
+            _ => text.Insert(insertion.Offset, $", {line}"),
+        };
     }
 
     /// <summary>Adds the first root key above the first header and its comment.</summary>

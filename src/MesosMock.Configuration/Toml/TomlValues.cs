@@ -90,9 +90,9 @@ internal enum TomlTableOrigin
 internal sealed class TomlTable(TomlTableOrigin origin, TomlSpan span, TomlInsertion insertion)
     : TomlValue(span)
 {
-    private readonly Dictionary<string, TomlEntry> _byKey = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<string, TomlEntry> _byKey = [];
 
-    public List<TomlEntry> Entries { get; } = [];
+    public IReadOnlyList<TomlEntry> Entries => _byKey.Values;
 
     public TomlTableOrigin Origin { get; private set; } = origin;
 
@@ -105,16 +105,7 @@ internal sealed class TomlTable(TomlTableOrigin origin, TomlSpan span, TomlInser
         _byKey.TryGetValue(key, out entry);
 
     /// <summary>Adds a key, unless the name exists.</summary>
-    public bool TryAdd(TomlEntry entry)
-    {
-        if (!_byKey.TryAdd(entry.Key, entry))
-        {
-            return false;
-        }
-
-        Entries.Add(entry);
-        return true;
-    }
+    public bool TryAdd(TomlEntry entry) => _byKey.TryAdd(entry.Key, entry);
 
     /// <summary>Marks an implicit table as defined.</summary>
     public void Define(TomlTableOrigin origin, TomlSpan span, TomlInsertion insertion) =>
