@@ -41,11 +41,11 @@ internal sealed record ConfigurationChanges(
         List<string> restart = [];
         foreach (var path in was.Keys.Union(now.Keys))
         {
-            var (old, young) = (was.GetValueOrDefault(path), now.GetValueOrDefault(path));
-            if (old != young)
+            var (old, current) = (was.GetValueOrDefault(path), now.GetValueOrDefault(path));
+            if (old != current)
             {
-                (IsLive(path) || runs.GetValueOrDefault(path) == young ? live : restart).Add(
-                    $"{path}: {old.Value ?? "(not set)"} -> {young.Value ?? "(not set)"}");
+                (IsLive(path) || runs.GetValueOrDefault(path) == current ? live : restart).Add(
+                    $"{path}: {old.Value ?? "(not set)"} -> {current.Value ?? "(not set)"}");
             }
         }
 

@@ -221,26 +221,26 @@ public sealed class MockCluster : IAsyncDisposable
     public RunningFramework StartFramework(ProcessStartInfo start)
     {
         ArgumentNullException.ThrowIfNull(start);
-        var told = new FrameworkSettings(
+        var settings = new FrameworkSettings(
             [.. MasterUrls.Select(url => url.GetLeftPart(UriPartial.Authority))],
             Access.CaFile,
             Access.CertFile,
             Access.KeyFile);
-        start.Arguments = told.Fill(start.Arguments);
+        start.Arguments = settings.Fill(start.Arguments);
         for (var i = 0; i < start.ArgumentList.Count; i++)
         {
             // An argument with spaces may be a script, which has a {port} of its own.
             var word = start.ArgumentList[i];
             start.ArgumentList[i] =
-                word.Any(char.IsWhiteSpace) ? told.Fill(word) : told.FillWithAddress(word);
+                word.Any(char.IsWhiteSpace) ? settings.Fill(word) : settings.FillWithAddress(word);
         }
 
         foreach (var (name, value) in start.Environment.ToArray())
         {
-            start.Environment[name] = value is null ? null : told.Fill(value);
+            start.Environment[name] = value is null ? null : settings.Fill(value);
         }
 
-        return Keep(new(start, told));
+        return Keep(new(start, settings));
     }
 
     /// <summary>Selects agents.</summary>

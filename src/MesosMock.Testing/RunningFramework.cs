@@ -31,7 +31,7 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
     private string? _lastStatus;
 
     /// <summary>Starts a program.</summary>
-    internal RunningFramework(ProcessStartInfo start, FrameworkSettings told)
+    internal RunningFramework(ProcessStartInfo start, FrameworkSettings settings)
     {
         Name = Path.GetFileName(start.FileName);
         start.UseShellExecute = false;
@@ -40,7 +40,7 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         // setsid would turn a missing program into an exit code, but callers expect an exception.
         var path = FindExecutable(start.FileName);
         start.FileName = path ?? start.FileName;
-        _process = new(start, told, TimeProvider.System, new()
+        _process = new(start, settings, TimeProvider.System, new()
         {
             OnOutput = Append,
             MayHaveGroup = path is not null,

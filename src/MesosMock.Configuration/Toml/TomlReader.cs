@@ -57,13 +57,13 @@ internal sealed class TomlReader(string text)
         catch (TomlException)
         {
             // Only thrown for too much nesting, without a position.
-            ComplainOfDepth(TomlMistakes.FirstTooDeep(text));
+            ReportDepth(TomlMistakes.FirstTooDeep(text));
             return;
         }
         catch (ArgumentOutOfRangeException)
         {
             // Tomlyn 2.11.1 fails to describe an error at the end of the text.
-            Complain(text.Length, "the text ends within an escape");
+            Report(text.Length, "the text ends within an escape");
             return;
         }
 
@@ -104,7 +104,7 @@ internal sealed class TomlReader(string text)
         var parts = PartsOf(header.Name!);
         if (parts.Length > TomlDocument.DepthMax)
         {
-            ComplainOfDepth(StartOf(header.Name!));
+            ReportDepth(StartOf(header.Name!));
             return null;
         }
 
@@ -217,7 +217,7 @@ internal sealed class TomlReader(string text)
         var parts = PartsOf(pair.Key!);
         if (_depth + parts.Length > TomlDocument.DepthMax)
         {
-            ComplainOfDepth(StartOf(pair.Key!));
+            ReportDepth(StartOf(pair.Key!));
             return;
         }
 
@@ -238,7 +238,7 @@ internal sealed class TomlReader(string text)
         _depth -= parts.Length;
         if (!path[^1].TryAdd(new(key, span, value)))
         {
-            Complain(span.Start, $"the key \"{key}\" is set twice");
+            Report(span.Start, $"the key \"{key}\" is set twice");
             return;
         }
 
@@ -274,7 +274,7 @@ internal sealed class TomlReader(string text)
                 // Tomlyn turns 0x8000000000000000 and above into negative numbers.
                 if (scalar.Value < 0 && text[span.Start] != '-')
                 {
-                    Complain(span.Start, TomlMistakes.TooLarge);
+                    Report(span.Start, TomlMistakes.TooLarge);
                     return new TomlUnreadable(span);
                 }
 
@@ -338,14 +338,14 @@ internal sealed class TomlReader(string text)
 
     private TomlTable? Refuse(TomlEntry entry, TomlSpan place)
     {
-        Complain(
+        Report(
             place.Start,
             $"\"{entry.Key}\" is already {entry.Value.TypeName} and cannot be opened again");
         return null;
     }
 
-    private void ComplainOfDepth(int offset) => Complain(
+    private void ReportDepth(int offset) => Report(
         offset, $"values and tables are nested more than {TomlDocument.DepthMax} deep");
 
-    private void Complain(int offset, string message) => _mistakes.Add(new(offset, message));
+    private void Report(int offset, string message) => _mistakes.Add(new(offset, message));
 }

@@ -80,9 +80,9 @@ internal sealed class JournalHandlers(EndpointServices services)
     private async Task<bool> NextAsync(long after, CancellationToken stop)
     {
         using var both = CancellationTokenSource.CreateLinkedTokenSource(stop, services.Stopping);
-        var patience = Task.Delay(KeepAlive, services.Streams.Time, both.Token);
+        var timeout = Task.Delay(KeepAlive, services.Streams.Time, both.Token);
         var next = services.Journal.WaitAsync(after);
-        return await Task.WhenAny(next, patience) == next;
+        return await Task.WhenAny(next, timeout) == next;
     }
 
     private static async Task<bool> WriteAsync(

@@ -251,12 +251,12 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         // Before any effect or reply leaves the loop.
         _log?.Flush();
 
-        if (CarryOut())
+        if (ApplyEffects())
         {
             // After a jump in time, everything that was due on the way happens before the reply.
             now = _clock.Now;
             _cluster.AdvanceTo(now);
-            CarryOut();
+            ApplyEffects();
             _wakeUp.Disarm();
         }
 
@@ -282,7 +282,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             log.Write(now, command, _fileFailure);
         }
 
-        log.See(command, reply);
+        log.Digest(command, reply);
         return reply;
     }
 
@@ -297,14 +297,14 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         {
             _log?.Write(now, report);
             var reply = _cluster.Apply(report);
-            _log?.See(report, reply);
+            _log?.Digest(report, reply);
         }
 
         _log?.Flush();
     }
 
-    /// <summary>Carries out the effects; returns whether the clock was set.</summary>
-    private bool CarryOut()
+    /// <summary>Applies the effects; returns whether the clock was set.</summary>
+    private bool ApplyEffects()
     {
         var isClockSet = false;
         Masters.Update();
@@ -342,7 +342,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         {
             foreach (var effect in CollectionsMarshal.AsSpan(_effects)[before..])
             {
-                _log.See(effect);
+                _log.Digest(effect);
             }
         }
     }

@@ -37,12 +37,12 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, TimeProvider time
         }
 
         _isArmed = linter.IsWatching;
-        return linter.TakeNews() is { Count: > 0 } news ? Tell(news) : [];
+        return linter.TakeNews() is { Count: > 0 } news ? Report(news) : [];
     }
 
     public void Dispose() => _timer?.Dispose();
 
-    private List<Command.Report> Tell(IReadOnlyList<LintNews> news)
+    private List<Command.Report> Report(IReadOnlyList<LintNews> news)
     {
         var reports = new List<Command.Report>();
         foreach (var (finding, isRepetition) in news)

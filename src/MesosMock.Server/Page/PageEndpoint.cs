@@ -32,7 +32,7 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
             ["mode"] = isLive ? "live" : "still",
             ["version"] = WebUtility.HtmlEncode(services.Version),
             ["master"] = master,
-            ["notice"] = isLive ? "" : WhyStill(own),
+            ["notice"] = isLive ? "" : WhyNotLive(own),
 
             // Only if the master shows these figures without authentication.
             ["figures"] = isAtMaster && !_options.Authentication.AuthenticatesReadOnly
@@ -64,7 +64,7 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
         return new(hasOwnName && own.Host.Length > 0 ? own.Host : $"{address}", port);
     }
 
-    private string WhyStill(HostString own)
+    private string WhyNotLive(HostString own)
     {
         if (!_options.IsControlEnabled)
         {

@@ -82,7 +82,7 @@ internal sealed class CommandLog : IDisposable
         _file.Flush();
     }
 
-    public void See(Effect effect)
+    public void Digest(Effect effect)
     {
         lock (_gate)
         {
@@ -93,7 +93,7 @@ internal sealed class CommandLog : IDisposable
         }
     }
 
-    public void See(Command command, in CallReply reply)
+    public void Digest(Command command, in CallReply reply)
     {
         lock (_gate)
         {

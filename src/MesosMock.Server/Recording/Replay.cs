@@ -32,7 +32,7 @@ public static class Replay
         {
             var effectsBefore = last?.Effects ?? 0;
             cluster.AdvanceTo(line.At);
-            See(cluster, digest);
+            DigestEffects(cluster, digest);
             if (difference is null
                 && (digest.Effects != line.Effects || digest.Current != line.Digest))
             {
@@ -83,7 +83,7 @@ public static class Replay
         }
     }
 
-    private static void See(Cluster cluster, RunDigest digest)
+    private static void DigestEffects(Cluster cluster, RunDigest digest)
     {
         List<Effect> effects = [];
         cluster.TakeEffects(effects);

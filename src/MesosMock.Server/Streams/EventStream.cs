@@ -176,7 +176,7 @@ internal abstract class EventStream(
             {
                 if (Take(entry, buffer) is { IsCompleted: false } unwritten)
                 {
-                    _ = GoOnAfterAsync(unwritten);
+                    _ = ResumeAfterAsync(unwritten);
                     return;
                 }
 
@@ -244,7 +244,7 @@ internal abstract class EventStream(
 
     protected abstract object Heartbeat { get; }
 
-    private async Task GoOnAfterAsync(Task unwritten)
+    private async Task ResumeAfterAsync(Task unwritten)
     {
         await unwritten;
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: true);
@@ -400,10 +400,10 @@ internal abstract class EventStream(
     {
         var interval = context.HeartbeatInterval;
         _heartbeats ??= context.Time.CreateTimer(
-            static stream => ((EventStream)stream!).Beat(), this, interval, interval);
+            static stream => ((EventStream)stream!).SendHeartbeat(), this, interval, interval);
     }
 
-    private void Beat()
+    private void SendHeartbeat()
     {
         Enqueue(Heartbeat);
         PumpInPool();

@@ -82,7 +82,7 @@ internal sealed class ShapedOutput
                     Take(item);
                 }
 
-                if (!await GoOnAsync())
+                if (!await WriteNextAsync())
                 {
                     return;
                 }
@@ -96,7 +96,7 @@ internal sealed class ShapedOutput
     }
 
     /// <returns>Whether there is, or may be, more to do.</returns>
-    private async ValueTask<bool> GoOnAsync()
+    private async ValueTask<bool> WriteNextAsync()
     {
         if (!_due.TryPeek(out var next))
         {
@@ -331,7 +331,7 @@ internal static class RecordCorrupter
     private static readonly byte[] UnknownProtobufEvent = [0x08, 0x8F, 0x4E];
 
     /// <summary>Writes a corrupt record of a body, including the length line.</summary>
-    public static byte[] Spoil(ReadOnlySpan<byte> body, RecordDamage damage, WireFormat format)
+    public static byte[] Corrupt(ReadOnlySpan<byte> body, RecordDamage damage, WireFormat format)
     {
         var isJson = format == WireFormat.Json;
         var at = Math.Clamp((int)(damage.Place * body.Length), 0, Math.Max(0, body.Length - 1));

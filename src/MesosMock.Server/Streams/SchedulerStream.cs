@@ -56,7 +56,7 @@ internal sealed class SchedulerStream(
         var damaged = record as DamagedEvent;
         var frame = damaged is null
             ? buffer.Frame()
-            : RecordCorrupter.Spoil(buffer.Body, damaged.Damage, Format);
+            : RecordCorrupter.Corrupt(buffer.Body, damaged.Damage, Format);
         TakeTraffic()?.Add(RecordOf(EventOf(record)) with
         {
             Size = frame.Length,

@@ -9,8 +9,8 @@ namespace MesosMock.Server.ZooKeeper;
 /// no use after that, but its session may go on in another one.
 /// </summary>
 /// <param name="time">Real time.</param>
-/// <param name="patience">How long the server may take to accept the session.</param>
-internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan patience) : IDisposable
+/// <param name="connectTimeout">How long the server may take to accept the session.</param>
+internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTimeout) : IDisposable
 {
     /// <summary>The longest answer; ZooKeeper's own clients have about the same limit.</summary>
     public const int PacketBytesMax = 1 << 20;
@@ -25,7 +25,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan patience) 
     private const int BytesBeforeOwner = 44;
 
     private readonly Socket _socket = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-    private TimeSpan _timeout = patience;
+    private TimeSpan _timeout = connectTimeout;
     private bool _isAuthenticated;
     private int _xid;
 

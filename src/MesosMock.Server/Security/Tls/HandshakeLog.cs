@@ -14,7 +14,7 @@ internal sealed partial class HandshakeLog(
 
     private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
 
-    private readonly Dictionary<string, long> _toldAt = [];
+    private readonly Dictionary<string, long> _loggedAt = [];
 
     /// <summary>Some clients look at the certificate only after the handshake.</summary>
     public Refusal LeftUnused => Distrust(
@@ -66,16 +66,16 @@ internal sealed partial class HandshakeLog(
     }
 
     /// <summary>Logs a failed connection, unless its cause was logged a moment ago.</summary>
-    public void Tell(IPAddress peer, Refusal refusal)
+    public void Write(IPAddress peer, Refusal refusal)
     {
-        lock (_toldAt)
+        lock (_loggedAt)
         {
-            if (_toldAt.TryGetValue(refusal.Cause, out var at) && time.GetElapsedTime(at) < Pause)
+            if (_loggedAt.TryGetValue(refusal.Cause, out var at) && time.GetElapsedTime(at) < Pause)
             {
                 return;
             }
 
-            _toldAt[refusal.Cause] = time.GetTimestamp();
+            _loggedAt[refusal.Cause] = time.GetTimestamp();
         }
 
         ConnectionFailed(logger, peer, refusal.Cause, refusal.Remedy);

@@ -82,7 +82,7 @@ internal sealed class TlsServer
                 await http(connection).ConfigureAwait(false);
                 break;
             default:
-                _log.Tell(AddressOf(connection.RemoteEndPoint), HandshakeLog.PlainHttp);
+                _log.Write(AddressOf(connection.RemoteEndPoint), HandshakeLog.PlainHttp);
                 break;
         }
     }
@@ -132,7 +132,7 @@ internal sealed class TlsServer
             if (await ShakeHandsAsync(connection, tls.Ssl, stopping).ConfigureAwait(false)
                 is { } refusal)
             {
-                _log.Tell(peer, refusal);
+                _log.Write(peer, refusal);
                 return;
             }
 
@@ -146,7 +146,7 @@ internal sealed class TlsServer
             await http(connection).ConfigureAwait(false);
             if (tls.WasLeftUnused && _time.GetElapsedTime(start) < RefusalTimeMax)
             {
-                _log.Tell(peer, _log.LeftUnused);
+                _log.Write(peer, _log.LeftUnused);
             }
         }
         catch (OperationCanceledException)
