@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class AckMissing : AcknowledgementRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "ACK-MISSING",
         Severity = Severity.Warning,
@@ -13,8 +13,6 @@ internal sealed class AckMissing : AcknowledgementRule
         Remedy = "Acknowledge each update that has a uuid.",
         Source = HttpApi,
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Update | Traffic.Acknowledgement;
 

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class AckUnknown : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "ACK-UNKNOWN",
         Severity = Severity.Error,
@@ -16,8 +16,6 @@ internal sealed class AckUnknown : FrameworkRule
             + "uuid.",
         Source = "src/master/master.cpp, Master::acknowledge",
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Acknowledgement;
 

@@ -2,7 +2,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class CallDeaf : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private Repeats _refused;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "CALL-DEAF",
         Severity = Severity.Error,
@@ -12,10 +14,6 @@ internal sealed class CallDeaf : FrameworkRule
         Remedy = "Subscribe again at once after that 403.",
         Source = HttpApi,
     };
-
-    private Repeats _refused;
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Refusal;
 

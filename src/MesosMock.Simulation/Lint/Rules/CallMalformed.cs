@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class CallMalformed : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "CALL-MALFORMED",
         Severity = Severity.Error,
@@ -12,8 +12,6 @@ internal sealed class CallMalformed : FrameworkRule
         Remedy = "Correct the call as the message says.",
         Source = "src/master/http.cpp, Master::Http::scheduler",
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override void OnRequest(SeenRequest request)
     {

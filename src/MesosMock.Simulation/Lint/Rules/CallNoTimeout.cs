@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class CallNoTimeout : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "CALL-NO-TIMEOUT",
         Severity = Severity.Hint,
@@ -13,8 +13,6 @@ internal sealed class CallNoTimeout : FrameworkRule
         Remedy = "Time out calls, then reconcile the affected tasks.",
         Source = HttpApi,
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override void OnRequest(SeenRequest request)
     {

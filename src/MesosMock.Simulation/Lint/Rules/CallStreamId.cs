@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class CallStreamId : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "CALL-STREAM-ID",
         Severity = Severity.Error,
@@ -13,8 +13,6 @@ internal sealed class CallStreamId : FrameworkRule
             + "all other calls.",
         Source = HttpApi,
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Refusal;
 

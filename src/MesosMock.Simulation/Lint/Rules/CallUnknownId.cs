@@ -2,7 +2,11 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class CallUnknownId : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private static readonly TimeSpan Grace = Seconds(10);
+
+    private Repeats _refused;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "CALL-UNKNOWN-ID",
         Severity = Severity.Error,
@@ -11,12 +15,6 @@ internal sealed class CallUnknownId : FrameworkRule
         Remedy = "Subscribe first, and use the id from SUBSCRIBED.",
         Source = "src/master/http.cpp, Master::Http::scheduler",
     };
-
-    private static readonly TimeSpan Grace = Seconds(10);
-
-    private Repeats _refused;
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Refusal;
 

@@ -5,7 +5,11 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class EventFatal : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private readonly Dictionary<string, (TimeSpan First, TimeSpan Last, long Entry)> _kinds = [];
+    private readonly Dictionary<string, long> _fatal = [];
+    private readonly HashSet<string> _survived = [];
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "EVENT-FATAL",
         Severity = Severity.Error,
@@ -17,12 +21,6 @@ internal sealed class EventFatal : FrameworkRule
         Remedy = "Ignore unknown events and fields, and have a default for unknown states.",
         Source = "mesos/chronos#569",
     };
-
-    private readonly Dictionary<string, (TimeSpan First, TimeSpan Last, long Entry)> _kinds = [];
-    private readonly Dictionary<string, long> _fatal = [];
-    private readonly HashSet<string> _survived = [];
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Update | Traffic.OtherEvent;
 

@@ -2,7 +2,12 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class HbHasty : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private static readonly TimeSpan Tolerance = Seconds(0.25);
+
+    private (TimeSpan At, TimeSpan Silence, long Entry)? _last;
+    private TimeSpan _longestSilence;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "HB-HASTY",
         Severity = Severity.Warning,
@@ -13,13 +18,6 @@ internal sealed class HbHasty : FrameworkRule
         Remedy = "Wait for 5 missed heartbeats before you close a stream.",
         Source = HttpApi,
     };
-
-    private static readonly TimeSpan Tolerance = Seconds(0.25);
-
-    private (TimeSpan At, TimeSpan Silence, long Entry)? _last;
-    private TimeSpan _longestSilence;
-
-    public override LintRuleInfo Info => Definition;
 
     public override void OnSubscribed(SeenStream stream)
     {

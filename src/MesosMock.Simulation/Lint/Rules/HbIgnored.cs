@@ -2,7 +2,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class HbIgnored : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private (TimeSpan? Since, Severity Severity) _reported;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "HB-IGNORED",
         Severity = Severity.Error,
@@ -13,10 +15,6 @@ internal sealed class HbIgnored : FrameworkRule
             + "heartbeat_interval_seconds.",
         Source = HttpApi,
     };
-
-    private (TimeSpan? Since, Severity Severity) _reported;
-
-    public override LintRuleInfo Info => Definition;
 
     private TimeSpan Limit => (5 * Simulator.Options.HeartbeatInterval) + Seconds(5);
 

@@ -2,7 +2,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class KillEnded : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private readonly RecentMap<(long End, int Count)> _kills = new();
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "KILL-ENDED",
         Severity = Severity.Warning,
@@ -11,10 +13,6 @@ internal sealed class KillEnded : FrameworkRule
         Remedy = "Treat every terminal state, and TASK_UNKNOWN, as a successful KILL.",
         Source = "d2iq-archive/marathon#4039",
     };
-
-    private readonly RecentMap<(long End, int Count)> _kills = new();
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Kill;
 

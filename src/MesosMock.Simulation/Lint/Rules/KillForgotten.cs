@@ -4,7 +4,11 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class KillForgotten : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private static readonly TimeSpan Limit = Seconds(120);
+
+    private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _lost = [];
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "KILL-FORGOTTEN",
         Severity = Severity.Error,
@@ -13,12 +17,6 @@ internal sealed class KillForgotten : FrameworkRule
         Remedy = "Retry a KILL until you get a terminal state.",
         Source = "d2iq-archive/marathon#623",
     };
-
-    private static readonly TimeSpan Limit = Seconds(120);
-
-    private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _lost = [];
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Kill | Traffic.Reconcile;
 

@@ -4,7 +4,11 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class KillReconnected : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private readonly Dictionary<string, (TaskInfo Info, long Entry)> _killed = [];
+    private Dictionary<string, int>? _copies;
+    private int _running;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "KILL-RECONNECTED",
         Severity = Severity.Warning,
@@ -15,12 +19,6 @@ internal sealed class KillReconnected : FrameworkRule
         Remedy = "Tasks keep running while you are disconnected: reconcile and adopt them.",
         Source = HighAvailability,
     };
-
-    private readonly Dictionary<string, (TaskInfo Info, long Entry)> _killed = [];
-    private Dictionary<string, int>? _copies;
-    private int _running;
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Use | Traffic.Kill;
 

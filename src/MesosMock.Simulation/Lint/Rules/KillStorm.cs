@@ -4,7 +4,9 @@ internal sealed class KillStorm : FrameworkRule
 {
     private const int KillsMin = 10;
 
-    private static readonly LintRuleInfo Definition = new()
+    private readonly RecentMap<Repeats> _kills = new();
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "KILL-STORM",
         Severity = Severity.Warning,
@@ -13,10 +15,6 @@ internal sealed class KillStorm : FrameworkRule
         Remedy = "Wait for the update, and retry a KILL with backoff.",
         Source = "d2iq-archive/marathon#4039",
     };
-
-    private readonly RecentMap<Repeats> _kills = new();
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Kill;
 

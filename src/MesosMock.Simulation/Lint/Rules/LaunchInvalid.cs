@@ -4,17 +4,6 @@ internal sealed class LaunchInvalid : FrameworkRule
 {
     private const string TooFew = "more than available";
 
-    private static readonly LintRuleInfo Definition = new()
-    {
-        Id = "LAUNCH-INVALID",
-        Severity = Severity.Error,
-        Fires = "The master refuses a task with TASK_ERROR.",
-        Spares = "A TASK_ERROR from a ratio, an action or a fault; an id in use (LAUNCH-SAME-ID); "
-            + "too few resources because an executor has exited since the offer.",
-        Remedy = "Correct the TaskInfo as the message says.",
-        Source = MasterValidation,
-    };
-
     private static readonly (string Words, string Remedy)[] Remedies =
     [
         (TooFew, "Subtract each task from the offer before you place the next."),
@@ -25,7 +14,16 @@ internal sealed class LaunchInvalid : FrameworkRule
 
     private long _executorEnd;
 
-    public override LintRuleInfo Info => Definition;
+    public override LintRuleInfo Info => field ??= new()
+    {
+        Id = "LAUNCH-INVALID",
+        Severity = Severity.Error,
+        Fires = "The master refuses a task with TASK_ERROR.",
+        Spares = "A TASK_ERROR from a ratio, an action or a fault; an id in use (LAUNCH-SAME-ID); "
+            + "too few resources because an executor has exited since the offer.",
+        Remedy = "Correct the TaskInfo as the message says.",
+        Source = MasterValidation,
+    };
 
     public override Traffic Watches => Traffic.Use | Traffic.OtherEvent;
 

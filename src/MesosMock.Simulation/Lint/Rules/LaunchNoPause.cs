@@ -6,7 +6,9 @@ internal sealed class LaunchNoPause : FrameworkRule
 {
     private const int FailuresMin = 10;
 
-    private static readonly LintRuleInfo Definition = new()
+    private readonly RecentMap<Chain> _chains = new();
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "LAUNCH-NO-PAUSE",
         Severity = Severity.Warning,
@@ -16,10 +18,6 @@ internal sealed class LaunchNoPause : FrameworkRule
         Remedy = "Back off longer after each failure.",
         Source = "d2iq-archive/marathon#1504",
     };
-
-    private readonly RecentMap<Chain> _chains = new();
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Update;
 

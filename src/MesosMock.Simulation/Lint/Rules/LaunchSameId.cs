@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class LaunchSameId : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "LAUNCH-SAME-ID",
         Severity = Severity.Error,
@@ -14,8 +14,6 @@ internal sealed class LaunchSameId : FrameworkRule
         Remedy = "Give each launch a new task id, such as web-1.2.",
         Source = MasterValidation,
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Use;
 

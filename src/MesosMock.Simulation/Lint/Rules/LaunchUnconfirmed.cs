@@ -4,7 +4,12 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class LaunchUnconfirmed : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private static readonly TimeSpan Limit = Seconds(300);
+
+    private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _silent = [];
+    private TimeSpan _runningSince;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "LAUNCH-UNCONFIRMED",
         Severity = Severity.Warning,
@@ -13,13 +18,6 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
         Remedy = "Reconcile launches that get no update, and then launch again.",
         Source = Reconciliation,
     };
-
-    private static readonly TimeSpan Limit = Seconds(300);
-
-    private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _silent = [];
-    private TimeSpan _runningSince;
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches =>
         Traffic.Use | Traffic.Kill | Traffic.Reconcile | Traffic.Update;

@@ -7,7 +7,9 @@ internal sealed class OfferDeclineLoop : FrameworkRule
 {
     private const int DeclinesMin = 30;
 
-    private static readonly LintRuleInfo Definition = new()
+    private readonly Dictionary<AgentId, Repeats> _declines = [];
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "OFFER-DECLINE-LOOP",
         Severity = Severity.Warning,
@@ -16,10 +18,6 @@ internal sealed class OfferDeclineLoop : FrameworkRule
         Remedy = "Set refuse_seconds to about 60 and REVIVE when there is work, or SUPPRESS.",
         Source = HighAvailability,
     };
-
-    private readonly Dictionary<AgentId, Repeats> _declines = [];
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Use | Traffic.Decline;
 

@@ -2,7 +2,11 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class OfferHeld : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    // The numbers of the newest offers that were reported.
+    private long _hinted;
+    private long _warned;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "OFFER-HELD",
         Severity = Severity.Hint,
@@ -12,12 +16,6 @@ internal sealed class OfferHeld : FrameworkRule
         Remedy = "DECLINE unneeded offers, with a long refuse_seconds.",
         Source = HttpApi,
     };
-
-    // The numbers of the newest offers that were reported.
-    private long _hinted;
-    private long _warned;
-
-    public override LintRuleInfo Info => Definition;
 
     public override void OnSubscribed(SeenStream stream) => _hinted = _warned = -1;
 

@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class OfferMixed : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "OFFER-MIXED",
         Severity = Severity.Error,
@@ -11,8 +11,6 @@ internal sealed class OfferMixed : FrameworkRule
         Remedy = "Send one ACCEPT for each agent.",
         Source = MasterValidation,
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Use;
 

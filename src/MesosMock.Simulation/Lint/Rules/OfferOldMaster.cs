@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class OfferOldMaster : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "OFFER-OLD-MASTER",
         Severity = Severity.Error,
@@ -11,8 +11,6 @@ internal sealed class OfferOldMaster : FrameworkRule
         Remedy = "Drop all offers when SUBSCRIBED arrives.",
         Source = Reconciliation,
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Use;
 

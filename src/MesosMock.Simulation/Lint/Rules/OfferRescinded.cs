@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class OfferRescinded : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "OFFER-RESCINDED",
         Severity = Severity.Error,
@@ -12,8 +12,6 @@ internal sealed class OfferRescinded : FrameworkRule
         Remedy = "Forget an offer when its RESCIND arrives.",
         Source = HttpApi,
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Use;
 

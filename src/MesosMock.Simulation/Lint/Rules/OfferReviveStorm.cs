@@ -6,7 +6,9 @@ internal sealed class OfferReviveStorm : FrameworkRule
 {
     private const int RevivesMin = 30;
 
-    private static readonly LintRuleInfo Definition = new()
+    private Repeats _revives;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "OFFER-REVIVE-STORM",
         Severity = Severity.Warning,
@@ -15,10 +17,6 @@ internal sealed class OfferReviveStorm : FrameworkRule
         Remedy = "REVIVE once when work arrives, and then with backoff.",
         Source = HttpApi,
     };
-
-    private Repeats _revives;
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Use | Traffic.Revive;
 

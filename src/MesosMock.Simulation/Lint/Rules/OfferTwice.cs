@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class OfferTwice : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "OFFER-TWICE",
         Severity = Severity.Error,
@@ -11,8 +11,6 @@ internal sealed class OfferTwice : FrameworkRule
         Remedy = "Remove the offer from your list when you send the call.",
         Source = MasterValidation,
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Use;
 

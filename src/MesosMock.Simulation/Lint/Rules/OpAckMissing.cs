@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class OpAckMissing : AcknowledgementRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "OP-ACK-MISSING",
         Severity = Severity.Warning,
@@ -14,8 +14,6 @@ internal sealed class OpAckMissing : AcknowledgementRule
         Remedy = "Answer each such status with ACKNOWLEDGE_OPERATION_STATUS.",
         Source = HttpApi,
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.OtherEvent | Traffic.OperationAcknowledgement;
 

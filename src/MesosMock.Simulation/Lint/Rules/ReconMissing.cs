@@ -2,7 +2,11 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class ReconMissing : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private static readonly TimeSpan Limit = Seconds(120);
+
+    private bool _isOwed;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "RECON-MISSING",
         Severity = Severity.Warning,
@@ -12,12 +16,6 @@ internal sealed class ReconMissing : FrameworkRule
         Remedy = "Send RECONCILE after each SUBSCRIBED.",
         Source = Reconciliation,
     };
-
-    private static readonly TimeSpan Limit = Seconds(120);
-
-    private bool _isOwed;
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Reconcile;
 

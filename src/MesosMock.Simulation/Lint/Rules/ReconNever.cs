@@ -2,7 +2,10 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class ReconNever : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private TimeSpan _quietSince;
+    private TimeSpan _searchedAt;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "RECON-NEVER",
         Severity = Severity.Hint,
@@ -12,11 +15,6 @@ internal sealed class ReconNever : FrameworkRule
         Remedy = "Reconcile at least every 15 min.",
         Source = Reconciliation,
     };
-
-    private TimeSpan _quietSince;
-    private TimeSpan _searchedAt;
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Reconcile;
 

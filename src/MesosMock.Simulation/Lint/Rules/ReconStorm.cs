@@ -5,7 +5,9 @@ internal sealed class ReconStorm : FrameworkRule
     private const int CallsMin = 10;
     private const string All = "";
 
-    private static readonly LintRuleInfo Definition = new()
+    private readonly RecentMap<Repeats> _calls = new();
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "RECON-STORM",
         Severity = Severity.Warning,
@@ -15,10 +17,6 @@ internal sealed class ReconStorm : FrameworkRule
         Remedy = "After an answer, wait some minutes before you reconcile that task again.",
         Source = Reconciliation,
     };
-
-    private readonly RecentMap<Repeats> _calls = new();
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Reconcile;
 

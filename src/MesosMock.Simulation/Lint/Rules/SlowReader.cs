@@ -2,7 +2,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SlowReader : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private TimeSpan? _reported;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "SLOW-READER",
         Severity = Severity.Warning,
@@ -13,10 +15,6 @@ internal sealed class SlowReader : FrameworkRule
         Remedy = "Read the stream in one thread or task, and handle the events in another.",
         Source = "HubSpot/Singularity#1622",
     };
-
-    private TimeSpan? _reported;
-
-    public override LintRuleInfo Info => Definition;
 
     public override void OnTick(SeenStream stream)
     {

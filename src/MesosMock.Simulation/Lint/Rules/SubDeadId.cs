@@ -4,7 +4,9 @@ internal sealed class SubDeadId : AttemptRule
 {
     private const int RepeatsMin = 3;
 
-    private static readonly LintRuleInfo Definition = new()
+    private (string? Id, long Entry, int Repeats) _told;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "SUB-DEAD-ID",
         Severity = Severity.Error,
@@ -14,10 +16,6 @@ internal sealed class SubDeadId : AttemptRule
         Remedy = "Stop, or subscribe without an id as a new framework.",
         Source = "src/master/master.cpp, Master::subscribe",
     };
-
-    private (string? Id, long Entry, int Repeats) _told;
-
-    public override LintRuleInfo Info => Definition;
 
     public override void OnAttempt(Attempt attempt)
     {

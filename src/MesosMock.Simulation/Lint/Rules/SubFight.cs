@@ -2,7 +2,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SubFight : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private Repeats _returns;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "SUB-FIGHT",
         Severity = Severity.Error,
@@ -13,10 +15,6 @@ internal sealed class SubFight : FrameworkRule
         Remedy = "Step down after ERROR \"Framework failed over\".",
         Source = "src/master/master.cpp, Master::failoverFramework",
     };
-
-    private Repeats _returns;
-
-    public override LintRuleInfo Info => Definition;
 
     public override void OnSubscribed(SeenStream stream)
     {

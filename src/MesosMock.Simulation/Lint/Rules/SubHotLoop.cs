@@ -4,7 +4,10 @@ internal sealed class SubHotLoop : AttemptRule
 {
     private const int FailuresMin = 10;
 
-    private static readonly LintRuleInfo Definition = new()
+    private Repeats _failures;
+    private string? _id;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "SUB-HOT-LOOP",
         Severity = Severity.Warning,
@@ -13,11 +16,6 @@ internal sealed class SubHotLoop : AttemptRule
         Remedy = "Double the pause after each failure, up to 15 s, and add jitter.",
         Source = HttpApi,
     };
-
-    private Repeats _failures;
-    private string? _id;
-
-    public override LintRuleInfo Info => Definition;
 
     public override void OnAttempt(Attempt attempt)
     {

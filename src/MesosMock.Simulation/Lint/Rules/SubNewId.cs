@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SubNewId : AttemptRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "SUB-NEW-ID",
         Severity = Severity.Error,
@@ -13,8 +13,6 @@ internal sealed class SubNewId : AttemptRule
         Remedy = "Store the id of SUBSCRIBED, and send it as framework_id and framework_info.id.",
         Source = HighAvailability,
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override void OnAttempt(Attempt attempt)
     {

@@ -4,7 +4,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SubNoCheckpoint : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private readonly Dictionary<Agent, (int Tasks, long Entry)> _lost = [];
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "SUB-NO-CHECKPOINT",
         Severity = Severity.Hint,
@@ -13,10 +15,6 @@ internal sealed class SubNoCheckpoint : FrameworkRule
         Remedy = "Set checkpoint in the FrameworkInfo.",
         Source = "docs/agent-recovery.md",
     };
-
-    private readonly Dictionary<Agent, (int Tasks, long Entry)> _lost = [];
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Update;
 

@@ -2,7 +2,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SubNoFailover : AttemptRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private SeenStream? _reported;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "SUB-NO-FAILOVER",
         Severity = Severity.Warning,
@@ -12,10 +14,6 @@ internal sealed class SubNoFailover : AttemptRule
         Remedy = "Set failover_timeout to your longest expected outage, such as a week.",
         Source = HighAvailability,
     };
-
-    private SeenStream? _reported;
-
-    public override LintRuleInfo Info => Definition;
 
     public override void OnAttempt(Attempt attempt)
     {

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SubNotPartitionAware : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "SUB-NOT-PARTITION-AWARE",
         Severity = Severity.Hint,
@@ -13,8 +13,6 @@ internal sealed class SubNotPartitionAware : FrameworkRule
         Remedy = "Add the capability PARTITION_AWARE to learn whether a task may come back.",
         Source = HighAvailability,
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Update;
 

@@ -2,17 +2,6 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SubRefused : AttemptRule
 {
-    private static readonly LintRuleInfo Definition = new()
-    {
-        Id = "SUB-REFUSED",
-        Severity = Severity.Error,
-        Fires = "The master answers SUBSCRIBE with ERROR because of its content, such as the "
-            + "roles.",
-        Spares = "An ERROR from an action or a fault; a removed framework id.",
-        Remedy = "Correct the FrameworkInfo as the message says.",
-        Source = MasterValidation,
-    };
-
     private static readonly (string Words, string Remedy)[] Remedies =
     [
         ("Not authorized", "Use a principal and roles that the ACLs allow."),
@@ -22,7 +11,16 @@ internal sealed class SubRefused : AttemptRule
         ("principal", "Keep the principal of the first subscription."),
     ];
 
-    public override LintRuleInfo Info => Definition;
+    public override LintRuleInfo Info => field ??= new()
+    {
+        Id = "SUB-REFUSED",
+        Severity = Severity.Error,
+        Fires = "The master answers SUBSCRIBE with ERROR because of its content, such as the "
+            + "roles.",
+        Spares = "An ERROR from an action or a fault; a removed framework id.",
+        Remedy = "Correct the FrameworkInfo as the message says.",
+        Source = MasterValidation,
+    };
 
     public override void OnAttempt(Attempt attempt)
     {

@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SubStreamId : AttemptRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "SUB-STREAM-ID",
         Severity = Severity.Error,
@@ -11,8 +11,6 @@ internal sealed class SubStreamId : AttemptRule
         Remedy = "Send Mesos-Stream-Id with all calls except SUBSCRIBE.",
         Source = HttpApi,
     };
-
-    public override LintRuleInfo Info => Definition;
 
     public override void OnAttempt(Attempt attempt)
     {

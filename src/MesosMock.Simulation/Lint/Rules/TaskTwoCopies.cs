@@ -4,7 +4,10 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class TaskTwoCopies : FrameworkRule
 {
-    private static readonly LintRuleInfo Definition = new()
+    private readonly Dictionary<SeenTask, Return> _back = [];
+    private TimeSpan _searchedAt;
+
+    public override LintRuleInfo Info => field ??= new()
     {
         Id = "TASK-TWO-COPIES",
         Severity = Severity.Error,
@@ -14,11 +17,6 @@ internal sealed class TaskTwoCopies : FrameworkRule
         Remedy = "Keep one copy, and KILL the other.",
         Source = HighAvailability,
     };
-
-    private readonly Dictionary<SeenTask, Return> _back = [];
-    private TimeSpan _searchedAt;
-
-    public override LintRuleInfo Info => Definition;
 
     public override Traffic Watches => Traffic.Update;
 
