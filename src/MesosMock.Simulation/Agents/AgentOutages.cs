@@ -60,16 +60,8 @@ internal sealed class AgentOutages(Simulator simulator)
     /// <summary>Cancels what was to follow from the agent's outage.</summary>
     public void Forget(Agent agent)
     {
-        if (agent.Trouble?.Detection is { } detection)
-        {
-            simulator.Timers.Cancel(detection);
-        }
-
-        if (agent.Trouble?.Return is { } back)
-        {
-            simulator.Timers.Cancel(back);
-        }
-
+        simulator.Timers.Cancel(agent.Trouble?.Detection);
+        simulator.Timers.Cancel(agent.Trouble?.Return);
         agent.Trouble = null;
     }
 

@@ -282,14 +282,9 @@ internal sealed class Executors(Simulator simulator)
 
     public void Forget(Executor executor)
     {
-        foreach (var timer in (Timer?[])[executor.Shutdown, executor.Idle, executor.End])
-        {
-            if (timer is not null)
-            {
-                simulator.Timers.Cancel(timer);
-            }
-        }
-
+        simulator.Timers.Cancel(executor.Shutdown);
+        simulator.Timers.Cancel(executor.Idle);
+        simulator.Timers.Cancel(executor.End);
         if (executor.TasksOfAgent.Count > 0)
         {
             executor.Agent.ExitedExecutors[(executor.Framework, executor.Id)] = executor;

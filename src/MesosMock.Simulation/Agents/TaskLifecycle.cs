@@ -305,10 +305,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         task.Stage = TaskStage.Ended;
         simulator.Timers.Cancel(task.StageTimer);
         simulator.TaskChecks.Stop(task);
-        if (task.Kill is { } kill)
-        {
-            simulator.Timers.Cancel(kill);
-        }
+        simulator.Timers.Cancel(task.Kill);
     }
 
     private void Stage(ClusterTask task)

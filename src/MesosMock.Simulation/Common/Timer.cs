@@ -73,9 +73,9 @@ internal sealed class TimerQueue
     }
 
     /// <summary>Cancels a timer; has no effect on one that is not set.</summary>
-    public void Cancel(Timer timer)
+    public void Cancel(Timer? timer)
     {
-        if (!timer.IsWaiting)
+        if (timer is not { IsWaiting: true })
         {
             return;
         }

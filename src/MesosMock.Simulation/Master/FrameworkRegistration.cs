@@ -216,13 +216,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         CutOff(framework);
     }
 
-    public void StopWaitingFor(Framework framework)
-    {
-        if (framework.FailoverTimer is { } timer)
-        {
-            simulator.Timers.Cancel(timer);
-        }
-    }
+    public void StopWaitingFor(Framework framework) =>
+        simulator.Timers.Cancel(framework.FailoverTimer);
 
     /// <summary>TEARDOWN, an operator's teardown, or an expired failover timeout.</summary>
     public void Remove(Framework framework)

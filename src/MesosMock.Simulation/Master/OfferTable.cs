@@ -45,10 +45,7 @@ internal sealed class OfferTable(Simulator simulator)
         offer.Agent.Offers.Remove(offer);
         simulator.Metrics.Offer(offer.Role, offer.Resources, -1);
         OnChanged(offer.Framework, offer.Agent);
-        if (offer.Timeout is { } timeout)
-        {
-            simulator.Timers.Cancel(timeout);
-        }
+        simulator.Timers.Cancel(offer.Timeout);
     }
 
     public InverseOffer AddInverse(Framework framework, Agent agent)
@@ -84,10 +81,7 @@ internal sealed class OfferTable(Simulator simulator)
         offer.Framework.InverseOffers.Remove(offer.InFramework);
         offer.Agent.InverseOffers.Remove(offer.InAgent);
         OnChanged(offer.Framework, offer.Agent);
-        if (offer.Timeout is { } timeout)
-        {
-            simulator.Timers.Cancel(timeout);
-        }
+        simulator.Timers.Cancel(offer.Timeout);
     }
 
     private sealed class OfferTimeout(Offer offer) : Timer
