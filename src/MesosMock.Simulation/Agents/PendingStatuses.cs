@@ -57,7 +57,7 @@ internal sealed class PendingStatuses
 /// </summary>
 /// <param name="agent">The agent that reports it.</param>
 /// <param name="framework">Its framework; null for an operator's operation.</param>
-internal abstract class PendingStatus(Agent agent, Framework? framework) : Timer
+internal abstract class PendingStatus(Agent agent, Framework framework) : Timer
 {
     private FrameworkWait? _view;
     private TimeSpan _delay;
@@ -116,7 +116,7 @@ internal abstract class PendingStatus(Agent agent, Framework? framework) : Timer
             return;
         }
 
-        if (framework is { CanAnswer: true })
+        if (framework.CanAnswer)
         {
             simulator.PendingStatuses.OnSent(this, simulator.Now);
         }
@@ -157,15 +157,12 @@ internal sealed class OperationResendTimer(ClusterOperation operation)
     {
         simulator.Metrics.Count(MasterCounter.MessagesOperationStatusUpdate);
         operation.OnReported();
-        if (operation.Framework is { } framework)
-        {
-            simulator.Operations.SendStatus(framework, operation.LatestStatus);
-        }
+        simulator.Operations.SendStatus(operation.Framework, operation.LatestStatus);
     }
 
     protected override FrameworkWait MakeView()
     {
-        var framework = operation.Framework!; // an operator's is never listed
+        var framework = operation.Framework;
         return new(
             WaitKind.AcknowledgeOperationStatus, framework.Id, framework.Info.Name, Since)
         {

@@ -193,7 +193,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     public IEnumerable<Framework> Frameworks =>
         Tasks.Concat(TasksLostByMaster).Select(task => task.Framework)
             .Concat(Executors.Select(executor => executor.Framework))
-            .Concat(Operations.Select(operation => operation.Framework).OfType<Framework>());
+            .Concat(Operations.Select(operation => operation.Framework));
 
     public IEnumerable<ResourceSet> Used => UsedByRole.Select(used => used.Resources);
 

@@ -15,8 +15,7 @@ internal sealed class ClusterOperation
     /// <summary>The master's own key of the operation, as `Operation.uuid` carries it.</summary>
     public required Bytes Uuid { get; init; }
 
-    /// <summary>The framework that requested it; null for an operator's.</summary>
-    public required Framework? Framework { get; init; }
+    public required Framework Framework { get; init; }
 
     public required Agent Agent { get; init; }
 

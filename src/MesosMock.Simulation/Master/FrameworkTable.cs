@@ -30,6 +30,9 @@ internal sealed class FrameworkTable(int completedMax)
 
     public Framework? FindByStream(string streamId) => _byStream.GetValueOrDefault(streamId);
 
+    /// <summary>Whether this very record is listed, not a later one with the same id.</summary>
+    public bool IsKnown(Framework framework) => _known.Find(framework.Id) == framework;
+
     public bool WasRemoved(FrameworkId id) => _completedIds.Contains(id);
 
     public void Add(Framework framework)

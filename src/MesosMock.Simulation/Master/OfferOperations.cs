@@ -113,16 +113,13 @@ internal sealed class OfferOperations(Simulator simulator)
             Untrack(operation);
             simulator.Metrics.CountOperation(
                 operation.Info.Type ?? OfferOperationType.Unknown, state);
-            if (operation.Framework is { } framework)
+            SendStatus(operation.Framework, new()
             {
-                SendStatus(framework, new()
-                {
-                    OperationId = operation.Info.Id,
-                    State = state,
-                    Message = message,
-                    AgentId = agent.Id,
-                });
-            }
+                OperationId = operation.Info.Id,
+                State = state,
+                Message = message,
+                AgentId = agent.Id,
+            });
         }
     }
 
@@ -133,13 +130,8 @@ internal sealed class OfferOperations(Simulator simulator)
     {
         foreach (var operation in agent.Operations.ToArray())
         {
-            if (operation.Framework is not { } framework)
-            {
-                continue;
-            }
-
-            if (!simulator.FrameworkTable.TryFind(framework.Id, out var known)
-                || !ReferenceEquals(known, framework))
+            var framework = operation.Framework;
+            if (!simulator.FrameworkTable.IsKnown(framework))
             {
                 Forget(operation);
                 continue;
@@ -179,11 +171,7 @@ internal sealed class OfferOperations(Simulator simulator)
     /// <summary>Removes an operation from the master's list; its agent may still know it.</summary>
     private static void Untrack(ClusterOperation operation)
     {
-        if (operation.Framework is not { } framework)
-        {
-            return;
-        }
-
+        var framework = operation.Framework;
         framework.Operations.Remove(operation.Key);
         if (operation.Info.Id is { } id
             && framework.OperationsById.TryGetValue(id, out var newest)

@@ -95,10 +95,10 @@ internal sealed class TaskTable(Simulator simulator)
     /// task got its id after it was forgotten.
     /// </summary>
     public bool CanReturn(ClusterTask task) =>
-        simulator.FrameworkTable.TryFind(task.Framework.Id, out var known)
-        && ReferenceEquals(known, task.Framework)
+        simulator.FrameworkTable.IsKnown(task.Framework)
         && (task.Place != TaskPlace.Completed
-            || !(known.Tasks.Contains(task.Id) || known.UnreachableTasks.Contains(task.Id)));
+            || !(task.Framework.Tasks.Contains(task.Id)
+                || task.Framework.UnreachableTasks.Contains(task.Id)));
 
     public void Return(ClusterTask task, TaskStatusInfo status)
     {

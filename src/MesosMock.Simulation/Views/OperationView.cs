@@ -9,7 +9,7 @@ public sealed partial class OperationView
     internal OperationView(ClusterOperation operation)
     {
         Key = operation.Key;
-        FrameworkId = operation.Framework?.Id;
+        FrameworkId = operation.Framework.Id;
         AgentId = operation.Agent.Id;
         Info = operation.Info;
         LatestStatus = operation.LatestStatus;
