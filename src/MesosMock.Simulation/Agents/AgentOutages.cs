@@ -36,7 +36,7 @@ internal sealed class AgentOutages(Simulator simulator)
             Detection = LoseAfter(agent, detection, TaskStatusFactory.MissedPings),
             Return = returnAfter is { } span ? Set(new ReturnTimer(agent), span) : null,
         };
-        StopWaiting(agent);
+        simulator.PendingStatuses.RemoveAll(agent.Tasks, agent.Operations);
     }
 
     /// <summary>
@@ -135,10 +135,7 @@ internal sealed class AgentOutages(Simulator simulator)
             }
         }
 
-        foreach (var executor in agent.Executors.ToArray())
-        {
-            simulator.Executors.Forget(executor);
-        }
+        simulator.Executors.ForgetAll(agent.Executors);
     }
 
     /// <summary>During a partition, the master does not see the socket break.</summary>
@@ -152,20 +149,6 @@ internal sealed class AgentOutages(Simulator simulator)
         if (agent.IsReachable)
         {
             simulator.Agents.Losses.Disconnect(agent);
-        }
-    }
-
-    /// <summary>Acknowledgements of the agent's updates are lost from now on.</summary>
-    private void StopWaiting(Agent agent)
-    {
-        foreach (var task in agent.Tasks)
-        {
-            simulator.PendingStatuses.Remove(task.Updates?.Resend);
-        }
-
-        foreach (var operation in agent.Operations)
-        {
-            simulator.PendingStatuses.Remove(operation.Resend);
         }
     }
 

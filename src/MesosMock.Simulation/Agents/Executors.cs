@@ -298,6 +298,14 @@ internal sealed class Executors(Simulator simulator)
         }
     }
 
+    public void ForgetAll(IEnumerable<Executor> executors)
+    {
+        foreach (var executor in executors.ToArray())
+        {
+            Forget(executor);
+        }
+    }
+
     private void Begin(Executor executor, ClusterTask first, ExecutorPlan plan)
     {
         executor.Plan = plan;

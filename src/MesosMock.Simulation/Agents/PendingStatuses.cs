@@ -50,6 +50,20 @@ internal sealed class PendingStatuses
             status.PageSlot = default;
         }
     }
+
+    /// <summary>Stops waiting for acknowledgements that can no longer arrive.</summary>
+    public void RemoveAll(IEnumerable<ClusterTask> tasks, IEnumerable<ClusterOperation> operations)
+    {
+        foreach (var task in tasks)
+        {
+            Remove(task.Updates?.Resend);
+        }
+
+        foreach (var operation in operations)
+        {
+            Remove(operation.Resend);
+        }
+    }
 }
 
 /// <summary>

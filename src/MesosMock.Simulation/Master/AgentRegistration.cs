@@ -368,14 +368,8 @@ internal sealed class AgentRegistration(Simulator simulator)
             }
         }
 
-        foreach (var executor in agent.Executors.ToArray())
-        {
-            if (!simulator.FrameworkTable.TryFind(executor.Framework.Id, out var known)
-                || !ReferenceEquals(known, executor.Framework))
-            {
-                simulator.Executors.Forget(executor);
-            }
-        }
+        simulator.Executors.ForgetAll(agent.Executors.Where(
+            executor => !simulator.FrameworkTable.IsKnown(executor.Framework)));
     }
 
     /// <summary>

@@ -37,14 +37,8 @@ internal sealed class AgentRemoval(Simulator simulator)
             }
         }
 
-        foreach (var executor in agent.Executors.ToArray())
-        {
-            if (!executor.Framework.Info.Checkpoint)
-            {
-                simulator.Executors.Forget(executor);
-            }
-        }
-
+        simulator.Executors.ForgetAll(
+            agent.Executors.Where(executor => !executor.Framework.Info.Checkpoint));
         simulator.Operations.HoldAll(agent);
     }
 
@@ -247,11 +241,7 @@ internal sealed class AgentRemoval(Simulator simulator)
             simulator.StatusUpdateManager.Drop(task);
         }
 
-        foreach (var executor in agent.Executors.ToArray())
-        {
-            simulator.Executors.Forget(executor);
-        }
-
+        simulator.Executors.ForgetAll(agent.Executors);
         agent.TasksLostByMaster.Clear();
         simulator.Operations.DropAll(agent.Operations);
         agent.Drain = null;

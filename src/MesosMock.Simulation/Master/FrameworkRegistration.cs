@@ -235,11 +235,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
             RemoveTask(framework, task);
         }
 
-        foreach (var executor in framework.Executors.ToArray())
-        {
-            simulator.Executors.Forget(executor);
-        }
-
+        simulator.Executors.ForgetAll(framework.Executors);
         simulator.Operations.DropAll(framework.Operations);
         simulator.Maintenance.InverseOffers.ClearFilters(framework);
         foreach (var subscription in framework.Roles)
@@ -351,7 +347,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     {
         simulator.FrameworkTable.Bind(framework, streamId);
         framework.IsPhantom = simulator.InternalStreams.Contains(streamId);
-        StopWaitingForAnswers(framework);
+        simulator.PendingStatuses.RemoveAll(framework.Tasks, framework.Operations);
         StopWaitingFor(framework);
         framework.Metrics.CountCall(CallType.Subscribe);
         simulator.Metrics.CountCall(CallType.Subscribe);
@@ -385,32 +381,15 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         simulator.FrameworkTable.Bind(framework, null);
         simulator.Messages.OnDisconnected(framework);
         framework.DisconnectedAt = simulator.Now;
-        StopWaitingForAnswers(framework);
+        simulator.PendingStatuses.RemoveAll(framework.Tasks, framework.Operations);
         simulator.Offers.DiscardAll(framework);
-        foreach (var subscription in framework.Roles)
-        {
-            simulator.Allocator.Reconsider(subscription);
-        }
+        simulator.Allocator.Reconsider(framework);
 
         var timeout = framework.Info.FailoverTimeout;
         simulator.Timers.Set(
             framework.FailoverTimer ??= new(framework),
             timeout > 0 ? simulator.Now + TimeSpan.FromSeconds(Math.Min(timeout, 1e11))
                 : simulator.Now);
-    }
-
-    /// <summary>The scheduler that received these statuses is gone.</summary>
-    private void StopWaitingForAnswers(Framework framework)
-    {
-        foreach (var task in framework.Tasks)
-        {
-            simulator.PendingStatuses.Remove(task.Updates?.Resend);
-        }
-
-        foreach (var operation in framework.Operations)
-        {
-            simulator.PendingStatuses.Remove(operation.Resend);
-        }
     }
 
     private void RemoveTask(Framework framework, ClusterTask task)

@@ -155,10 +155,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             framework.OfferPause = null;
         }
 
-        foreach (var subscription in framework.Roles)
-        {
-            simulator.Allocator.Reconsider(subscription);
-        }
+        simulator.Allocator.Reconsider(framework);
     }
 
     protected override string SelectorNameOf(Framework target) =>

@@ -180,10 +180,7 @@ internal sealed class FaultRules(Simulator simulator)
     {
         foreach (var framework in simulator.FrameworkTable.Known)
         {
-            foreach (var subscription in framework.Roles)
-            {
-                simulator.Allocator.Reconsider(subscription);
-            }
+            simulator.Allocator.Reconsider(framework);
         }
     }
 

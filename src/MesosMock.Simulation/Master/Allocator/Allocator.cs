@@ -86,6 +86,14 @@ internal abstract class Allocator(Simulator simulator)
     /// <summary>A change to a role may allow new offers of every agent.</summary>
     public abstract void Reconsider(RoleSubscription subscription);
 
+    public void Reconsider(Framework framework)
+    {
+        foreach (var subscription in framework.Roles)
+        {
+            Reconsider(subscription);
+        }
+    }
+
     /// <summary>
     /// Allocates what changed. Ends with one OFFERS event per framework with new offers.
     /// </summary>
