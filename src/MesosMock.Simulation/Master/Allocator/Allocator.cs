@@ -245,11 +245,21 @@ internal abstract class Allocator(Simulator simulator)
     {
     }
 
-    /// <summary>Offers free resources and marks them as allocated.</summary>
-    protected void MakeOffer(RoleSubscription subscription, Agent agent, ResourceSet resources)
+    /// <summary>What an open subscription may be offered of an agent; null for nothing.</summary>
+    protected ResourceSet? FindOfferable(RoleSubscription subscription, Agent agent)
     {
-        Take(subscription.Framework, subscription.Role, agent, resources);
-        Announce(subscription, agent, resources);
+        if (!Eligibility.MaySee(subscription, agent, Simulator.Options)
+            || FaultInjector.Withholds(Simulator.Faults.Offers, subscription, agent))
+        {
+            return null;
+        }
+
+        var resources = Eligibility.Strip(
+            subscription, FreeOf(agent).AllocatableTo(subscription.Role));
+        return Policy.IsAllocatable(subscription, resources)
+            && subscription.Slots.Filter(agent)?.Blocks(resources) is not true
+            ? resources
+            : null;
     }
 
     /// <summary>Offers resources that are already marked as allocated.</summary>

@@ -159,19 +159,10 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
 
     private void Consider(RoleSubscription subscription, Agent agent)
     {
-        if (!Eligibility.IsOpen(subscription)
-            || !Eligibility.MaySee(subscription, agent, Simulator.Options)
-            || FaultInjector.Withholds(Simulator.Faults.Offers, subscription, agent))
+        if (Eligibility.IsOpen(subscription) && FindOfferable(subscription, agent) is { } resources)
         {
-            return;
-        }
-
-        var resources = Eligibility.Strip(
-            subscription, FreeOf(agent).AllocatableTo(subscription.Role));
-        if (Policy.IsAllocatable(subscription, resources)
-            && subscription.Slots.Filter(agent)?.Blocks(resources) is not true)
-        {
-            MakeOffer(subscription, agent, resources);
+            Take(subscription.Framework, subscription.Role, agent, resources);
+            Announce(subscription, agent, resources);
         }
     }
 

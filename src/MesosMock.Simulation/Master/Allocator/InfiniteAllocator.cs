@@ -138,18 +138,9 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
 
     private void Consider(RoleSubscription subscription, Agent agent)
     {
-        if (!Policy.Offers(agent)
-            || subscription.Slots.HasOffer(agent)
-            || !Eligibility.MaySee(subscription, agent, Simulator.Options)
-            || FaultInjector.Withholds(Simulator.Faults.Offers, subscription, agent))
-        {
-            return;
-        }
-
-        var resources = Eligibility.Strip(
-            subscription, FreeOf(agent).AllocatableTo(subscription.Role));
-        if (Policy.IsAllocatable(subscription, resources)
-            && subscription.Slots.Filter(agent)?.Blocks(resources) is not true)
+        if (Policy.Offers(agent)
+            && !subscription.Slots.HasOffer(agent)
+            && FindOfferable(subscription, agent) is { } resources)
         {
             subscription.Slots.SetOffer(agent, true);
             agent.Unallocated = agent.Unallocated.Subtract(HeldBack(resources));
