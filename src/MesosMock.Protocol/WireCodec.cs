@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
+using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
 
@@ -75,6 +76,14 @@ public static class WireCodec
         var isRead = T.TryReadProtobuf(ref input, out message);
         error = isRead ? default : WireError.BadProtobuf;
         return isRead;
+    }
+
+    internal static string ToJson<T>(T message)
+        where T : IWireMessage<T>
+    {
+        var json = new ArrayBufferWriter<byte>();
+        Write(message, WireFormat.Json, json);
+        return Encoding.UTF8.GetString(json.WrittenSpan);
     }
 
     /// <summary>Reads plain JSON; the lenient reader handles everything else.</summary>

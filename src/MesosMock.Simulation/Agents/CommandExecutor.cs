@@ -71,11 +71,6 @@ internal static class CommandExecutor
     private static string Cut(string text) =>
         text.Length > CommandLengthMax ? text[..CommandLengthCut] + "..." : text;
 
-    private static Resource Scalar(string name, long amount, string role) => new()
-    {
-        Name = name,
-        Type = ValueKind.Scalar,
-        Scalar = new(FixedPoint.ToDouble(amount)),
-        AllocationInfo = new() { Role = role },
-    };
+    private static Resource Scalar(string name, long amount, string role) =>
+        WireResources.Scalar(name, amount) with { AllocationInfo = new() { Role = role } };
 }

@@ -23,14 +23,7 @@ internal sealed record Quota(ResourceQuantities Guarantees, ResourceLimits Limit
     {
         Role = role,
         Guarantee =
-        [
-            .. Guarantees.Items.Select(item => new Resource
-            {
-                Name = item.Name,
-                Type = ValueKind.Scalar,
-                Scalar = ScalarOf(item),
-            }),
-        ],
+            [.. Guarantees.Items.Select(item => WireResources.Scalar(item.Name, item.Thousandths))],
     };
 
     public QuotaConfig ToConfig(string role) => new()

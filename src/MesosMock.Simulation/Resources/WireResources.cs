@@ -136,6 +136,13 @@ internal static class WireResources
         return new() { Range = [.. written] };
     }
 
+    public static Resource Scalar(string name, long thousandths) => new()
+    {
+        Name = name,
+        Type = ValueKind.Scalar,
+        Scalar = new(FixedPoint.ToDouble(thousandths)),
+    };
+
     /// <summary>The reservations of a resource in either format.</summary>
     private static Repeated<ResourceReservationInfo> ReservationsOf(Resource resource)
     {

@@ -1,5 +1,3 @@
-using System.Buffers;
-using System.Text;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
@@ -60,9 +58,9 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
         };
 
         // Any id is an object with the one member "value", as this one begins.
-        var start = JsonOf(new TaskId(Value))[..^1];
+        var start = WireCodec.ToJson(new TaskId(Value))[..^1];
         return $"perform action {NameOf(Action)} on object "
-            + $"{start},\"resource\":{JsonOf(resource)}}}";
+            + $"{start},\"resource\":{WireCodec.ToJson(resource)}}}";
     }
 
     /// <summary>
@@ -108,13 +106,5 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
         return action is AclAction.ReserveResources or AclAction.UnreserveResources
             ? name
             : name[..^1];
-    }
-
-    private static string JsonOf<T>(T message)
-        where T : IWireMessage<T>
-    {
-        var json = new ArrayBufferWriter<byte>();
-        WireCodec.Write(message, WireFormat.Json, json);
-        return Encoding.UTF8.GetString(json.WrittenSpan);
     }
 }

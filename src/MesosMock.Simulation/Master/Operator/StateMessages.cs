@@ -212,14 +212,7 @@ internal static class RoleMessage
             .. role.Used.Set.Add(role.Offered.Set).Quantities.Items
                 .Where(quantity => quantity.Name is ResourceKey.CpusName or ResourceKey.DiskName
                     or ResourceKey.GpusName or ResourceKey.MemName)
-                .Select(Write),
+                .Select(quantity => WireResources.Scalar(quantity.Name, quantity.Thousandths)),
         ],
-    };
-
-    private static Resource Write(ResourceQuantity quantity) => new()
-    {
-        Name = quantity.Name,
-        Type = ValueKind.Scalar,
-        Scalar = new(FixedPoint.ToDouble(quantity.Thousandths)),
     };
 }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Maintenance;
@@ -39,8 +38,8 @@ internal static class MaintenanceValidation
         {
             if (!seen.Contains(MachineKey.Of(id)))
             {
-                return $"Machine '{Print(id)}' is deactivated and cannot be removed from the "
-                    + "schedule";
+                return $"Machine '{WireCodec.ToJson(id)}' is deactivated and cannot be removed "
+                    + "from the schedule";
             }
         }
 
@@ -56,21 +55,15 @@ internal static class MaintenanceValidation
     {
         if (!plan.IsKnown(id))
         {
-            return $"Machine '{Print(id)}' is not part of a maintenance schedule";
+            return $"Machine '{WireCodec.ToJson(id)}' is not part of a maintenance schedule";
         }
 
         var mode = isDown
             ? "DOWN mode and cannot be brought up"
             : "DRAINING mode and cannot be brought down";
-        return plan.IsDown(id) == isDown ? null : $"Machine '{Print(id)}' is not in {mode}";
-    }
-
-    /// <summary>A machine id in JSON, as in these messages.</summary>
-    public static string Print(MachineId id)
-    {
-        var json = new System.Buffers.ArrayBufferWriter<byte>();
-        WireCodec.Write(id, WireFormat.Json, json);
-        return Encoding.UTF8.GetString(json.WrittenSpan);
+        return plan.IsDown(id) == isDown
+            ? null
+            : $"Machine '{WireCodec.ToJson(id)}' is not in {mode}";
     }
 
     private static string? Validate(Repeated<MachineId> ids, HashSet<MachineKey> seen)
@@ -90,7 +83,7 @@ internal static class MaintenanceValidation
 
             if (!seen.Add(key))
             {
-                return $"Machine '{Print(id)}' appears more than once in the schedule";
+                return $"Machine '{WireCodec.ToJson(id)}' appears more than once in the schedule";
             }
         }
 
