@@ -1,6 +1,4 @@
-using System.Buffers;
 using System.Globalization;
-using System.Text;
 using MesosMock.Protocol;
 
 namespace MesosMock.Simulation.Views;
@@ -62,57 +60,14 @@ public static class MasterFlags
             flags.Add(name, value);
         }
 
-        flags.Add("allocation_interval", DurationFlag.Print(options.AllocationInterval));
-        flags.Add("filter_gpu_resources", options.FilterGpuResources ? "true" : "false");
-        flags.Add("hostname", options.Hostname);
-        flags.Add("ip", options.Ip);
-        flags.Add("port", Print(options.Port));
-        flags.Add("max_completed_frameworks", Print(options.CompletedFrameworksMax));
-        flags.Add(
-            "max_completed_tasks_per_framework", Print(options.CompletedTasksPerFrameworkMax));
-        flags.Add("max_operator_event_stream_subscribers", Print(options.OperatorStreamsMax));
-        flags.Add(
-            "max_unreachable_tasks_per_framework",
-            Print(options.UnreachableTasksPerFrameworkMax));
-        if (FaultDomains.Of(options.Region, options.Zone) is { } domain)
+        foreach (var (name, value) in Configured(options))
         {
-            var json = new ArrayBufferWriter<byte>();
-            WireCodec.Write(domain, WireFormat.Json, json);
-            flags.Add("domain", Encoding.UTF8.GetString(json.WrittenSpan));
+            if (value is not null)
+            {
+                flags.Add(name, value);
+            }
         }
 
-        if (options.OfferTimeout is { } timeout)
-        {
-            flags.Add("offer_timeout", DurationFlag.Print(timeout));
-        }
-
-        flags.Add("root_submissions", options.AllowRootSubmissions ? "true" : "false");
-        if (options.FollowerPorts.Count > 0)
-        {
-            flags["registry"] = "replicated_log";
-            flags.Add("quorum", Print(((options.FollowerPorts.Count + 1) / 2) + 1));
-        }
-
-        if (options.Acls is { } acls)
-        {
-            flags.Add("acls", acls);
-        }
-
-        if (options.Roles.Count > 0)
-        {
-            flags.Add("roles", string.Join(',', options.Roles));
-        }
-
-        if (options.Name is { } cluster)
-        {
-            flags.Add("cluster", cluster);
-        }
-
-        flags.Add("agent_reregister_timeout", Print(options.AgentReregisterTimeout));
-        flags.Add("offer_constraints_re2_max_program_size", Print(options.RegexProgramSizeMax));
-        flags.Add(
-            "publish_per_framework_metrics", options.PublishPerFrameworkMetrics ? "true" : "false");
-        AddAllocation(flags, options);
         foreach (var (name, value) in options.HostFlags)
         {
             flags[name] = value;
@@ -128,28 +83,44 @@ public static class MasterFlags
     internal static string Print(KeyValuePair<string, double> weight) =>
         string.Create(CultureInfo.InvariantCulture, $"{weight.Key}={weight.Value}");
 
-    private static void AddAllocation(
-        SortedDictionary<string, string> flags, ClusterOptions options)
-    {
-        flags.Add(
-            "allocator_agent_recovery_factor",
-            options.AllocatorAgentRecoveryFactor.ToString(CultureInfo.InvariantCulture));
-        flags.Add("allocator_recovery_timeout", Print(options.AllocatorRecoveryTimeout));
-        flags.Add("min_allocatable_resources", options.MinAllocatableResources);
-        if (options.Weights.Count > 0)
-        {
-            flags.Add("weights", string.Join(',', options.Weights.Select(Print)));
-        }
+    /// <summary>The flags that follow from options; null for a flag that is not set.</summary>
+    private static (string Name, string? Value)[] Configured(ClusterOptions options) =>
+    [
+        ("acls", options.Acls),
+        ("agent_reregister_timeout", Print(options.AgentReregisterTimeout)),
+        ("allocation_interval", Print(options.AllocationInterval)),
+        ("allocator_agent_recovery_factor", Print(options.AllocatorAgentRecoveryFactor)),
+        ("allocator_recovery_timeout", Print(options.AllocatorRecoveryTimeout)),
+        ("cluster", options.Name),
+        ("domain", FaultDomains.Of(options.Region, options.Zone) is { } domain
+            ? WireCodec.ToJson(domain)
+            : null),
+        ("fair_sharing_excluded_resource_names", options.FairSharingExcludedResourceNames is []
+            ? null
+            : SetText.Print(options.FairSharingExcludedResourceNames)),
+        ("filter_gpu_resources", Print(options.FilterGpuResources)),
+        ("hostname", options.Hostname),
+        ("ip", options.Ip),
+        ("max_completed_frameworks", Print(options.CompletedFrameworksMax)),
+        ("max_completed_tasks_per_framework", Print(options.CompletedTasksPerFrameworkMax)),
+        ("max_operator_event_stream_subscribers", Print(options.OperatorStreamsMax)),
+        ("max_unreachable_tasks_per_framework", Print(options.UnreachableTasksPerFrameworkMax)),
+        ("min_allocatable_resources", options.MinAllocatableResources),
+        ("offer_constraints_re2_max_program_size", Print(options.RegexProgramSizeMax)),
+        ("offer_timeout", options.OfferTimeout is { } timeout ? Print(timeout) : null),
+        ("port", Print(options.Port)),
+        ("publish_per_framework_metrics", Print(options.PublishPerFrameworkMetrics)),
+        ("quorum", options.FollowerPorts is []
+            ? null
+            : Print(((options.FollowerPorts.Count + 1) / 2) + 1)),
+        ("roles", options.Roles is [] ? null : string.Join(',', options.Roles)),
+        ("root_submissions", Print(options.AllowRootSubmissions)),
+        ("weights", options.Weights is [] ? null : string.Join(',', options.Weights.Select(Print))),
+    ];
 
-        // This flag is a set, which a master prints in braces.
-        if (options.FairSharingExcludedResourceNames is { Count: > 0 } excluded)
-        {
-            var names = string.Join(", ", excluded.Distinct().Order(StringComparer.Ordinal));
-            flags.Add("fair_sharing_excluded_resource_names", $"{{ {names} }}");
-        }
-    }
+    private static string Print(double number) => number.ToString(CultureInfo.InvariantCulture);
 
-    private static string Print(int number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string Print(bool value) => value ? "true" : "false";
 }
 
 /// <summary>
