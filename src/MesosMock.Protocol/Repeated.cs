@@ -49,25 +49,7 @@ public readonly struct Repeated<T> : IReadOnlyList<T>, IEquatable<Repeated<T>>
     public ReadOnlySpan<T>.Enumerator GetEnumerator() => AsSpan().GetEnumerator();
 
     /// <inheritdoc/>
-    public bool Equals(Repeated<T> other)
-    {
-        if (Count != other.Count)
-        {
-            return false;
-        }
-
-        var mine = AsSpan();
-        var theirs = other.AsSpan();
-        for (var i = 0; i < mine.Length; i++)
-        {
-            if (!EqualityComparer<T>.Default.Equals(mine[i], theirs[i]))
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
+    public bool Equals(Repeated<T> other) => AsSpan().SequenceEqual(other.AsSpan(), comparer: null);
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => obj is Repeated<T> other && Equals(other);

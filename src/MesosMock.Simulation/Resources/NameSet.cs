@@ -55,21 +55,7 @@ internal sealed class NameSet : IEquatable<NameSet>
 
     public override string ToString() => $"{{{string.Join(", ", Items)}}}";
 
-    private bool Has(string name)
-    {
-        if (Count > FewNames)
-        {
-            return (table ??= new(Items, StringComparer.Ordinal)).Contains(name);
-        }
-
-        foreach (var item in Items)
-        {
-            if (item == name)
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
+    private bool Has(string name) => Count > FewNames
+        ? (table ??= new(Items, StringComparer.Ordinal)).Contains(name)
+        : Items.AsSpan().Contains(name);
 }

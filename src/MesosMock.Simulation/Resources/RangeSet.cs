@@ -1,4 +1,3 @@
-using System.Text;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Resources;
@@ -154,13 +153,8 @@ internal sealed class RangeSet : IEquatable<RangeSet>
     /// <summary>Mesos's print form: <c>[31000-31005, 31007-31007]</c>.</summary>
     public override string ToString()
     {
-        var text = new StringBuilder("[");
-        for (var i = 0; i < RangeCount; i++)
-        {
-            text.Append(i == 0 ? "" : ", ").Append(BeginOf(i)).Append('-').Append(EndOf(i));
-        }
-
-        return text.Append(']').ToString();
+        var ranges = Enumerable.Range(0, RangeCount).Select(i => $"{BeginOf(i)}-{EndOf(i)}");
+        return $"[{string.Join(", ", ranges)}]";
     }
 
     /// <summary>The first of these joined ranges that does not end before a number.</summary>

@@ -87,7 +87,6 @@ internal static class ResourcePrinter
         return text.Append(')').ToString();
     }
 
-
     private static string Print(Label label) =>
         label.Value is null ? label.Key : $"{label.Key}: {label.Value}";
 
@@ -147,25 +146,6 @@ internal static class StreamNumber
             return double.IsNaN(value) ? "nan" : value > 0 ? "inf" : "-inf";
         }
 
-        var scientific = value.ToString(
-            "E" + (precision - 1).ToString(CultureInfo.InvariantCulture),
-            CultureInfo.InvariantCulture);
-        var mark = scientific.IndexOf('E', StringComparison.Ordinal);
-        var exponent = int.Parse(scientific.AsSpan(mark + 1), NumberStyles.AllowLeadingSign,
-            CultureInfo.InvariantCulture);
-
-        if (exponent < -4 || exponent >= precision)
-        {
-            var sign = exponent < 0 ? '-' : '+';
-            return $"{WithoutTrailingZeros(scientific[..mark])}e{sign}{Math.Abs(exponent):00}";
-        }
-
-        var digits = (precision - 1 - exponent).ToString(CultureInfo.InvariantCulture);
-        return WithoutTrailingZeros(value.ToString("F" + digits, CultureInfo.InvariantCulture));
+        return value.ToString($"g{precision}", CultureInfo.InvariantCulture);
     }
-
-    private static string WithoutTrailingZeros(string number) =>
-        number.Contains('.', StringComparison.Ordinal)
-            ? number.TrimEnd('0').TrimEnd('.')
-            : number;
 }

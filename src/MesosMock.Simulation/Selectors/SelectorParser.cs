@@ -216,18 +216,8 @@ internal static class SelectorWriter
     }
 
     /// <summary>Formats a selector of single targets.</summary>
-    public static string Write(TargetKind kind, IEnumerable<string> names)
-    {
-        var text = new StringBuilder(SelectorParser.WordOf(kind));
-        var separator = ':';
-        foreach (var name in names)
-        {
-            text.Append(separator).Append(name);
-            separator = ',';
-        }
-
-        return separator == ':' ? text.Append(":*").ToString() : text.ToString();
-    }
+    public static string Write(TargetKind kind, IEnumerable<string> names) =>
+        $"{SelectorParser.WordOf(kind)}:{string.Join(',', names.DefaultIfEmpty("*"))}";
 
     /// <summary>Quotes a word if it contains a special character.</summary>
     public static string Quote(string text) =>

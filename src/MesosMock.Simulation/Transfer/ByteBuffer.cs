@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Text;
 
@@ -8,20 +9,20 @@ internal sealed class ByteBuffer
 {
     private const int VarintSizeMax = 10;
 
-    private byte[] _bytes = new byte[256];
+    private readonly ArrayBufferWriter<byte> _bytes = new();
 
-    public int Length { get; private set; }
+    public int Length => _bytes.WrittenCount;
 
-    public ReadOnlySpan<byte> Span => _bytes.AsSpan(0, Length);
+    public ReadOnlySpan<byte> Span => _bytes.WrittenSpan;
 
-    public ReadOnlyMemory<byte> Memory => _bytes.AsMemory(0, Length);
+    public ReadOnlyMemory<byte> Memory => _bytes.WrittenMemory;
 
-    public void Clear() => Length = 0;
+    public void Clear() => _bytes.ResetWrittenCount();
 
     /// <summary>Seven bits per byte, lowest first; small negative numbers are short.</summary>
     public void Add(long value)
     {
-        var room = Room(VarintSizeMax);
+        var room = _bytes.GetSpan(VarintSizeMax);
         var rest = (ulong)((value << 1) ^ (value >> 63));
         var count = 0;
         for (; rest >= 0x80; rest >>= 7)
@@ -30,41 +31,27 @@ internal sealed class ByteBuffer
         }
 
         room[count++] = (byte)rest;
-        Length += count;
+        _bytes.Advance(count);
     }
 
     public void AddFixed(int value)
     {
-        BinaryPrimitives.WriteInt32LittleEndian(Room(sizeof(int)), value);
-        Length += sizeof(int);
+        BinaryPrimitives.WriteInt32LittleEndian(_bytes.GetSpan(sizeof(int)), value);
+        _bytes.Advance(sizeof(int));
     }
 
     public void Add(double value)
     {
-        BinaryPrimitives.WriteDoubleLittleEndian(Room(sizeof(double)), value);
-        Length += sizeof(double);
+        BinaryPrimitives.WriteDoubleLittleEndian(_bytes.GetSpan(sizeof(double)), value);
+        _bytes.Advance(sizeof(double));
     }
 
-    public void Add(ReadOnlySpan<byte> bytes)
-    {
-        bytes.CopyTo(Room(bytes.Length));
-        Length += bytes.Length;
-    }
+    public void Add(ReadOnlySpan<byte> bytes) => _bytes.Write(bytes);
 
     /// <summary>Adds a text with its length before it.</summary>
     public void Add(string text)
     {
         Add((long)Encoding.UTF8.GetByteCount(text));
-        Length += Encoding.UTF8.GetBytes(text, Room(text.Length * 3));
-    }
-
-    private Span<byte> Room(int size)
-    {
-        if (_bytes.Length - Length < size)
-        {
-            Array.Resize(ref _bytes, Math.Max(_bytes.Length * 2, Length + size));
-        }
-
-        return _bytes.AsSpan(Length);
+        _bytes.Advance(Encoding.UTF8.GetBytes(text, _bytes.GetSpan(text.Length * 3)));
     }
 }

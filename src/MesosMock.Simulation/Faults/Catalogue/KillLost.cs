@@ -15,7 +15,7 @@ internal sealed class KillLost : UpdateFault, IKillFault
     private static readonly TypedParameter<AnswerKind> Answer = Parameter.Choice(
         "answer", AnswerKind.None, "With none, the KILL is lost; else only its update.");
 
-    private readonly ConditionalWeakTable<ClusterTask, Loss> _losses = [];
+    private readonly ConditionalWeakTable<ClusterTask, StrongBox<int>> _lostKills = [];
 
     public override FaultDefinition Definition => new()
     {
@@ -44,18 +44,18 @@ internal sealed class KillLost : UpdateFault, IKillFault
         TerminalUpdateLost,
     }
 
-    public override void Heal() => _losses.Clear();
+    public override void Heal() => _lostKills.Clear();
 
     public bool OnKill(ClusterTask task, KillCall call)
     {
-        if (!_losses.TryGetValue(task, out var loss))
+        if (!_lostKills.TryGetValue(task, out var count))
         {
             if (!Fires(FaultSubject.Of(task)))
             {
                 return false;
             }
 
-            _losses.Add(task, loss = new());
+            _lostKills.Add(task, count = new());
         }
 
         if (Value(Answer) == AnswerKind.TerminalUpdateLost)
@@ -63,7 +63,7 @@ internal sealed class KillLost : UpdateFault, IKillFault
             return false;
         }
 
-        return Value(Then) == ThenKind.Never || loss.Kills++ < Value(DropFirst);
+        return Value(Then) == ThenKind.Never || count.Value++ < Value(DropFirst);
     }
 
     protected override EventVerdict OnUpdate(
@@ -73,12 +73,7 @@ internal sealed class KillLost : UpdateFault, IKillFault
             && status.State.IsTerminal()
             && status.Reason != TaskStatusReason.Reconciliation
             && TaskOf(framework, status) is { } task
-            && _losses.TryGetValue(task, out _);
+            && _lostKills.TryGetValue(task, out _);
         return isLost ? EventVerdict.Drop : EventVerdict.Pass(message);
-    }
-
-    private sealed class Loss
-    {
-        public int Kills { get; set; }
     }
 }

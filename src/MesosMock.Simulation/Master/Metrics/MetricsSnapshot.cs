@@ -63,8 +63,6 @@ internal static class MetricNames
 {
     private const string Master = "master/";
 
-    private const string Hex = "0123456789ABCDEF";
-
     // libprocess src/http.cpp, http::encode: all but reserved and unsafe characters.
     private static readonly SearchValues<char> Plain = SearchValues.Create(
         [.. Enumerable.Range(0x20, 0x60).Select(unit => (char)unit)
@@ -105,14 +103,7 @@ internal static class MetricNames
         var encoded = new StringBuilder(text.Length);
         foreach (var unit in Encoding.UTF8.GetBytes(text))
         {
-            if (Plain.Contains((char)unit))
-            {
-                encoded.Append((char)unit);
-            }
-            else
-            {
-                encoded.Append('%').Append(Hex[unit >> 4]).Append(Hex[unit & 0xF]);
-            }
+            encoded.Append(Plain.Contains((char)unit) ? $"{(char)unit}" : $"%{unit:X2}");
         }
 
         return encoded.ToString();
