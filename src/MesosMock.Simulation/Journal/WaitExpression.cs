@@ -78,12 +78,20 @@ public sealed class WaitExpression
     public IReadOnlyList<string> Misses() => DescribeUnmet();
 }
 
-internal abstract class WaitNode
+internal abstract class WaitNode(params WaitNode[] parts)
 {
-    public abstract void Observe(in JournalEntry entry);
+    protected WaitNode[] Parts => parts;
+
+    public virtual void Observe(in JournalEntry entry)
+    {
+        foreach (var part in parts)
+        {
+            part.Observe(entry);
+        }
+    }
 
     /// <summary>Some entries are no longer in the journal.</summary>
-    public abstract void Miss();
+    public virtual void Miss() => Array.ForEach(parts, part => part.Miss());
 
     /// <summary>Whether the expression holds now.</summary>
     /// <returns>Null if that depends on entries that are no longer in the journal.</returns>
@@ -96,29 +104,13 @@ internal abstract class WaitNode
 /// <summary>Parts of which all must hold at the same time, or any one.</summary>
 /// <param name="parts">The parts.</param>
 /// <param name="isAny">Whether one is enough.</param>
-internal sealed class AllOf(IReadOnlyList<WaitNode> parts, bool isAny) : WaitNode
+internal sealed class AllOf(WaitNode[] parts, bool isAny) : WaitNode(parts)
 {
-    public override void Observe(in JournalEntry entry)
-    {
-        foreach (var part in parts)
-        {
-            part.Observe(entry);
-        }
-    }
-
-    public override void Miss()
-    {
-        foreach (var part in parts)
-        {
-            part.Miss();
-        }
-    }
-
     public override bool? IsMet(in WaitFacts facts)
     {
         // Every part is asked, so that each can describe what is missing.
         var (isDecided, isOpen) = (false, false);
-        foreach (var part in parts)
+        foreach (var part in Parts)
         {
             var isMet = part.IsMet(facts);
             isDecided |= isMet == isAny;
@@ -129,26 +121,22 @@ internal sealed class AllOf(IReadOnlyList<WaitNode> parts, bool isAny) : WaitNod
     }
 
     public override IEnumerable<string> DescribeUnmet() =>
-        isAny && parts.Any(part => !part.DescribeUnmet().Any())
+        isAny && Parts.Any(part => !part.DescribeUnmet().Any())
             ? []
-            : parts.SelectMany(part => part.DescribeUnmet());
+            : Parts.SelectMany(part => part.DescribeUnmet());
 }
 
 /// <summary>A condition that must not hold.</summary>
-internal sealed class NotOf(WaitNode part, string text) : WaitNode
+internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
 {
     private bool? _holds = false;
 
-    public override void Observe(in JournalEntry entry) => part.Observe(entry);
-
-    public override void Miss() => part.Miss();
-
-    public override bool? IsMet(in WaitFacts facts) => !(_holds = part.IsMet(facts));
+    public override bool? IsMet(in WaitFacts facts) => !(_holds = Parts[0].IsMet(facts));
 
     public override IEnumerable<string> DescribeUnmet() => _holds switch
     {
         true => [$"{text}: it does"],
-        null => part.DescribeUnmet(),
+        null => Parts[0].DescribeUnmet(),
         _ => [],
     };
 }
@@ -157,14 +145,6 @@ internal sealed class NotOf(WaitNode part, string text) : WaitNode
 internal sealed class CountCondition(Selector selector, Comparison comparison) : WaitNode
 {
     private int _last;
-
-    public override void Observe(in JournalEntry entry)
-    {
-    }
-
-    public override void Miss()
-    {
-    }
 
     public override bool? IsMet(in WaitFacts facts) =>
         comparison.Holds(_last = facts.Count(selector));

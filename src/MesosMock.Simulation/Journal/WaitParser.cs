@@ -76,7 +76,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         }
         while (TakeWord(word));
 
-        return parts.Count == 1 ? parts[0] : new AllOf(parts, isAny);
+        return parts.Count == 1 ? parts[0] : new AllOf([.. parts], isAny);
     }
 
     private WaitNode? ParseUnary()

@@ -31,14 +31,6 @@ internal abstract class StateCondition : WaitNode
     /// <summary>What was missing at the last evaluation; null if nothing was.</summary>
     protected string? Unmet { get; set; }
 
-    public sealed override void Observe(in JournalEntry entry)
-    {
-    }
-
-    public sealed override void Miss()
-    {
-    }
-
     public sealed override IEnumerable<string> DescribeUnmet() => Unmet is null ? [] : [Unmet];
 }
 
