@@ -120,13 +120,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
     private WaitNode? ParseFunction()
     {
-        var start = _at;
-        while (_at < text.Length && char.IsAsciiLetter(text[_at]))
-        {
-            _at++;
-        }
-
-        var name = text[start.._at];
+        var name = TakeWhile(char.IsAsciiLetter);
         if (!Functions.Contains(name))
         {
             return Fail(name.Length == 0
@@ -292,17 +286,8 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
         _at += sign.Length;
         SkipSpace();
-        var start = _at;
-        while (_at < text.Length && char.IsAsciiDigit(text[_at]))
-        {
-            _at++;
-        }
-
-        if (!int.TryParse(
-            text.AsSpan(start, _at - start),
-            NumberStyles.None,
-            CultureInfo.InvariantCulture,
-            out var number))
+        var digits = TakeWhile(char.IsAsciiDigit);
+        if (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
         {
             Fail($"{sign} needs a whole number");
             return false;
@@ -388,12 +373,17 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         return isThere;
     }
 
-    private void SkipSpace()
+    private void SkipSpace() => TakeWhile(char.IsWhiteSpace);
+
+    private string TakeWhile(Func<char, bool> isWanted)
     {
-        while (_at < text.Length && char.IsWhiteSpace(text[_at]))
+        var start = _at;
+        while (_at < text.Length && isWanted(text[_at]))
         {
             _at++;
         }
+
+        return text[start.._at];
     }
 
     private WaitNode? Fail(string error)
