@@ -149,33 +149,17 @@ public interface IJournal
 /// <summary>Formats journal entries as text, only when they are read.</summary>
 internal static class JournalTexts
 {
-    public static string Of(in JournalEntry entry)
+    public static string Of(in JournalEntry entry) => entry.Kind switch
     {
-        var parts = new List<string>();
-        switch (entry.Kind)
-        {
-            case JournalKind.Action or JournalKind.Note:
-                return entry.Detail ?? "";
-            case JournalKind.Lint:
-                return $"{entry.State} {entry.Type}: {entry.Detail}";
-            case JournalKind.Draw:
-                parts.Add(string.Create(
-                    CultureInfo.InvariantCulture, $"{entry.Type} drew {entry.Value:0.######}"));
-                break;
-            case JournalKind.Timer:
-                parts.Add($"timer {WordsOf(entry.Type)}");
-                break;
-            case JournalKind.Fault:
-                parts.Add($"fault {entry.Type}");
-                break;
-            default:
-                parts.Add(entry.Type);
-                break;
-        }
-
-        AddSubjects(entry, parts);
-        return string.Join(' ', parts);
-    }
+        JournalKind.Action or JournalKind.Note => entry.Detail ?? "",
+        JournalKind.Lint => $"{entry.State} {entry.Type}: {entry.Detail}",
+        JournalKind.Draw => string.Create(
+            CultureInfo.InvariantCulture,
+            $"{entry.Type} drew {entry.Value:0.######}{SubjectsOf(entry)}"),
+        JournalKind.Timer => $"timer {WordsOf(entry.Type)}{SubjectsOf(entry)}",
+        JournalKind.Fault => $"fault {entry.Type}{SubjectsOf(entry)}",
+        _ => entry.Type + SubjectsOf(entry),
+    };
 
     /// <summary>A timer's name in words: <c>offer timeout</c> for <c>OfferTimeout</c>.</summary>
     private static string WordsOf(string type)
@@ -186,29 +170,20 @@ internal static class JournalTexts
                 .ToLowerInvariant();
     }
 
-    private static void AddSubjects(in JournalEntry entry, List<string> parts)
+    /// <summary>What the entry is about, with a space before each part.</summary>
+    private static string SubjectsOf(in JournalEntry entry)
     {
-        if (entry.Count > 0)
-        {
-            parts.Add($"({entry.Count})");
-        }
-
-        foreach (var part in (string?[])[entry.Task, entry.State, entry.Reason, entry.Detail])
-        {
-            if (part is { Length: > 0 })
-            {
-                parts.Add(part);
-            }
-        }
-
-        if (entry.Agent is { } agent)
-        {
-            parts.Add($"on {agent}");
-        }
-
-        if (entry.Framework is { } framework)
-        {
-            parts.Add(entry.Kind == JournalKind.Call ? $"by {framework}" : $"of {framework}");
-        }
+        var preposition = entry.Kind == JournalKind.Call ? "by" : "of";
+        string?[] parts =
+        [
+            entry.Count > 0 ? $"({entry.Count})" : null,
+            entry.Task,
+            entry.State,
+            entry.Reason,
+            entry.Detail,
+            entry.Agent is { } agent ? $"on {agent}" : null,
+            entry.Framework is { } framework ? $"{preposition} {framework}" : null,
+        ];
+        return string.Concat(parts.Select(part => string.IsNullOrEmpty(part) ? "" : $" {part}"));
     }
 }
