@@ -93,25 +93,13 @@ public static partial class DurationText
     /// <returns>Whether it lies from 0 s to <see cref="Max"/>.</returns>
     public static bool TryFromSeconds(double seconds, out TimeSpan value, out string error)
     {
-        value = TimeSpan.Zero;
-        error = "";
-        if (double.IsNaN(seconds))
+        (value, error) = seconds switch
         {
-            error = "is not a number";
-        }
-        else if (seconds < 0)
-        {
-            error = "is negative";
-        }
-        else if (seconds > Max.TotalSeconds)
-        {
-            error = $"is longer than {Format(Max)}";
-        }
-        else
-        {
-            value = TimeSpan.FromTicks((long)Math.Round(seconds * TimeSpan.TicksPerSecond));
-        }
-
+            double.NaN => (TimeSpan.Zero, "is not a number"),
+            < 0 => (TimeSpan.Zero, "is negative"),
+            _ when seconds > Max.TotalSeconds => (TimeSpan.Zero, $"is longer than {Format(Max)}"),
+            _ => (TimeSpan.FromTicks((long)Math.Round(seconds * TimeSpan.TicksPerSecond)), ""),
+        };
         return error.Length == 0;
     }
 

@@ -120,17 +120,13 @@ internal static class ReservationValidation
                 + $" '{ResourcePrinter.Print(reservation.Labels)}' in 'Resource.reservations'";
     }
 
-    private static string? ValidateAbsenceOfOldFormat(Resource resource)
+    private static string? ValidateAbsenceOfOldFormat(Resource resource) => resource switch
     {
-        if (resource.Role is not null)
-        {
-            return "Invalid resource format: 'Resource.role' must not be set if"
-                + " there is more than one reservation in 'Resource.reservations'";
-        }
-
-        return resource.Reservation is null
-            ? null
-            : "Invalid resource format: 'Resource.reservation' must not be set if"
-                + " there is more than one reservation in 'Resource.reservations'";
-    }
+        { Role: not null } => "Invalid resource format: 'Resource.role' must not be set if"
+            + " there is more than one reservation in 'Resource.reservations'",
+        { Reservation: not null } =>
+            "Invalid resource format: 'Resource.reservation' must not be set if"
+            + " there is more than one reservation in 'Resource.reservations'",
+        _ => null,
+    };
 }

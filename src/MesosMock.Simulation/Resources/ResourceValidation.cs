@@ -37,32 +37,19 @@ internal static class ResourceValidation
             ?? (resource.Shared is null ? null : ValidateShared(resource));
     }
 
-    private static string? ValidateValue(Resource resource)
+    private static string? ValidateValue(Resource resource) => resource.Type switch
     {
-        var (scalar, ranges, set) = (resource.Scalar, resource.Ranges, resource.Set);
-        switch (resource.Type)
-        {
-            case ValueKind.Scalar:
-                return scalar is null || ranges is not null || set is not null
-                    ? "Invalid scalar resource"
-                    : ValidateScalar(scalar.Value.Value);
-
-            case ValueKind.Ranges:
-                return scalar is not null || ranges is null || set is not null
-                    ? "Invalid ranges resource"
-                    : ValidateRanges(ranges.Range);
-
-            case ValueKind.Set:
-                return scalar is not null || ranges is not null || set is null
-                    ? "Invalid set resource"
-                    : ValidateSet(set.Item);
-
-            default:
-                return Enum.IsDefined(resource.Type)
-                    ? "Unsupported resource type"
-                    : "Invalid resource type";
-        }
-    }
+        ValueKind.Scalar => resource is { Scalar: { } scalar, Ranges: null, Set: null }
+            ? ValidateScalar(scalar.Value)
+            : "Invalid scalar resource",
+        ValueKind.Ranges => resource is { Scalar: null, Ranges: { } ranges, Set: null }
+            ? ValidateRanges(ranges.Range)
+            : "Invalid ranges resource",
+        ValueKind.Set => resource is { Scalar: null, Ranges: null, Set: { } set }
+            ? ValidateSet(set.Item)
+            : "Invalid set resource",
+        _ => Enum.IsDefined(resource.Type) ? "Unsupported resource type" : "Invalid resource type",
+    };
 
     // Zero passes here: it is dropped wherever resources are counted.
     private static string? ValidateScalar(double value) =>
@@ -120,35 +107,20 @@ internal static class ResourceValidation
             ? null
             : "Invalid set resource: duplicated elements";
 
-    private static string? ValidateDisk(string name, ResourceDiskInfo disk)
+    private static string? ValidateDisk(string name, ResourceDiskInfo disk) => disk.Source switch
     {
-        if (name != ResourceKey.DiskName)
-        {
-            return $"DiskInfo should not be set for {name} resource";
-        }
+        _ when name != ResourceKey.DiskName => $"DiskInfo should not be set for {name} resource",
+        null or { Type: ResourceDiskInfoSourceType.Path or ResourceDiskInfoSourceType.Mount } =>
+            null,
+        { Type: not (ResourceDiskInfoSourceType.Block or ResourceDiskInfoSourceType.Raw) } =>
+            "Unsupported 'DiskInfo.Source.Type' in 'UNKNOWN'",
+        { Mount: not null } source => $"Mount should not be set for {TypeOf(source)} disk source",
+        { Path: not null } source => $"Path should not be set for {TypeOf(source)} disk source",
+        _ => null,
+    };
 
-        if (disk.Source is not { } source)
-        {
-            return null;
-        }
-
-        switch (source.Type)
-        {
-            case ResourceDiskInfoSourceType.Path or ResourceDiskInfoSourceType.Mount:
-                return null;
-
-            case ResourceDiskInfoSourceType.Block or ResourceDiskInfoSourceType.Raw:
-                var type = source.Type.ToString().ToUpperInvariant();
-                return source.Mount is not null
-                    ? $"Mount should not be set for {type} disk source"
-                    : source.Path is not null
-                        ? $"Path should not be set for {type} disk source"
-                        : null;
-
-            default:
-                return "Unsupported 'DiskInfo.Source.Type' in 'UNKNOWN'";
-        }
-    }
+    private static string TypeOf(ResourceDiskInfoSource source) =>
+        EnumNames<ResourceDiskInfoSourceType>.Name(source.Type);
 
     // Only persistent volumes can be shared.
     private static string? ValidateShared(Resource resource) =>

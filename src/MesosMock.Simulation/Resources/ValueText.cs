@@ -23,34 +23,17 @@ internal static class ValueText
     public static (Value? Value, string? Error) Parse(string text)
     {
         var compact = text.Replace(" ", "", StringComparison.Ordinal);
-        if (compact.Length == 0)
+        return compact switch
         {
-            return (null, "it is empty");
-        }
-
-        if (Brackets.Any(pair => !IsMatching(compact, pair.Open, pair.Close)))
-        {
-            return (null, "its brackets do not match");
-        }
-
-        if (compact[0] == '[')
-        {
-            return ParseRanges(compact);
-        }
-
-        if (compact.Contains('[', StringComparison.Ordinal))
-        {
-            return (null, "[ stands within it");
-        }
-
-        if (compact[0] == '{')
-        {
-            return (new() { Type = ValueKind.Set, Set = ParseSet(compact) }, null);
-        }
-
-        return compact.Contains('{', StringComparison.Ordinal)
-            ? (null, "{ stands within it")
-            : ParseScalarOrText(compact);
+            "" => (null, "it is empty"),
+            _ when Brackets.Any(pair => !IsMatching(compact, pair.Open, pair.Close)) =>
+                (null, "its brackets do not match"),
+            ['[', ..] => ParseRanges(compact),
+            _ when compact.Contains('[', StringComparison.Ordinal) => (null, "[ stands within it"),
+            ['{', ..] => (new() { Type = ValueKind.Set, Set = ParseSet(compact) }, null),
+            _ when compact.Contains('{', StringComparison.Ordinal) => (null, "{ stands within it"),
+            _ => ParseScalarOrText(compact),
+        };
     }
 
     private static (Value? Value, string? Error) ParseRanges(string text)

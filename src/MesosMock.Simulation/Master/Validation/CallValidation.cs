@@ -24,17 +24,13 @@ public static class CallValidation
     public static string? Validate(Call call, string? principal = null)
     {
         ArgumentNullException.ThrowIfNull(call);
-        if (call.Type is not { } type)
+        return call switch
         {
-            return Missing("type");
-        }
-
-        if (type == CallType.Subscribe)
-        {
-            return ValidateSubscribe(call, principal);
-        }
-
-        return call.FrameworkId is null ? Missing("framework_id") : ValidateBody(call, type);
+            { Type: null } => Missing("type"),
+            { Type: CallType.Subscribe } => ValidateSubscribe(call, principal),
+            { FrameworkId: null } => Missing("framework_id"),
+            _ => ValidateBody(call),
+        };
     }
 
     private static string? ValidateSubscribe(Call call, string? principal)
@@ -56,7 +52,7 @@ public static class CallValidation
             : null;
     }
 
-    private static string? ValidateBody(Call call, CallType type) => type switch
+    private static string? ValidateBody(Call call) => call.Type switch
     {
         CallType.Accept => Require(call.Accept, "accept"),
         CallType.Decline => Require(call.Decline, "decline"),
@@ -69,7 +65,9 @@ public static class CallValidation
         CallType.Acknowledge => call.Acknowledge is { } acknowledge
             ? ValidateUuid(acknowledge.Uuid)
             : Missing("acknowledge"),
-        CallType.AcknowledgeOperationStatus => ValidateAcknowledgeOperationStatus(call),
+        CallType.AcknowledgeOperationStatus => call.AcknowledgeOperationStatus is { } status
+            ? ValidateUuid(status.Uuid) ?? (status.AgentId is null ? Missing("agent_id") : null)
+            : Missing("acknowledge_operation_status"),
         CallType.Reconcile => Require(call.Reconcile, "reconcile"),
         CallType.ReconcileOperations =>
             Require(call.ReconcileOperations, "reconcile_operations"),
@@ -80,17 +78,6 @@ public static class CallValidation
         // TEARDOWN, REVIVE, SUPPRESS and UNKNOWN need no body.
         _ => null,
     };
-
-    private static string? ValidateAcknowledgeOperationStatus(Call call)
-    {
-        if (call.AcknowledgeOperationStatus is not { } acknowledge)
-        {
-            return Missing("acknowledge_operation_status");
-        }
-
-        return ValidateUuid(acknowledge.Uuid)
-            ?? (acknowledge.AgentId is null ? Missing("agent_id") : null);
-    }
 
     private static string? ValidateUpdateFramework(Call call)
     {

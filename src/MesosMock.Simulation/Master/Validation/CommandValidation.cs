@@ -15,31 +15,22 @@ internal static class CommandValidation
             ? $"{owner} `CommandInfo` is invalid: {error}"
             : null;
 
-    private static string? Validate(CommandEnvironmentVariable variable)
+    private static string? Validate(CommandEnvironmentVariable variable) => variable switch
     {
-        var name = variable.Name;
-        switch (variable.Type)
-        {
-            case CommandEnvironmentVariableType.Secret:
-                return variable.Secret is null
-                    ? $"Environment variable '{name}' of type 'SECRET' must have a secret set"
-                    : variable.Value is not null
-                        ? $"Environment variable '{name}' of type 'SECRET' must not have a"
-                            + " value set"
-                        : ValidateSecretOf(name, variable.Secret);
-
-            case CommandEnvironmentVariableType.Value:
-                return variable.Value is null
-                    ? $"Environment variable '{name}' of type 'VALUE' must have a value set"
-                    : variable.Secret is not null
-                        ? $"Environment variable '{name}' of type 'VALUE' must not have a"
-                            + " secret set"
-                        : null;
-
-            default:
-                return "Environment variable of type 'UNKNOWN' is not allowed";
-        }
-    }
+        { Type: CommandEnvironmentVariableType.Secret, Secret: null } =>
+            $"Environment variable '{variable.Name}' of type 'SECRET' must have a secret set",
+        { Type: CommandEnvironmentVariableType.Secret, Value: not null } =>
+            $"Environment variable '{variable.Name}' of type 'SECRET' must not have a value set",
+        { Type: CommandEnvironmentVariableType.Secret, Secret: { } secret } =>
+            ValidateSecretOf(variable.Name, secret),
+        { Type: not CommandEnvironmentVariableType.Value } =>
+            "Environment variable of type 'UNKNOWN' is not allowed",
+        { Value: null } =>
+            $"Environment variable '{variable.Name}' of type 'VALUE' must have a value set",
+        { Secret: not null } =>
+            $"Environment variable '{variable.Name}' of type 'VALUE' must not have a secret set",
+        _ => null,
+    };
 
     private static string? ValidateSecretOf(string name, Secret secret)
     {

@@ -34,16 +34,10 @@ internal static class MaintenanceValidation
             }
         }
 
-        foreach (var id in down)
-        {
-            if (!seen.Contains(MachineKey.Of(id)))
-            {
-                return $"Machine '{WireCodec.ToJson(id)}' is deactivated and cannot be removed "
-                    + "from the schedule";
-            }
-        }
-
-        return null;
+        return Errors.First(down, id => seen.Contains(MachineKey.Of(id))
+            ? null
+            : $"Machine '{WireCodec.ToJson(id)}' is deactivated and cannot be removed from the "
+                + "schedule");
     }
 
     /// <summary>Checks the form of a list of machines that are to go down or to come up.</summary>
@@ -66,29 +60,15 @@ internal static class MaintenanceValidation
             : $"Machine '{WireCodec.ToJson(id)}' is not in {mode}";
     }
 
-    private static string? Validate(Repeated<MachineId> ids, HashSet<MachineKey> seen)
-    {
-        foreach (var id in ids)
+    private static string? Validate(Repeated<MachineId> ids, HashSet<MachineKey> seen) =>
+        Errors.First(ids, id => MachineKey.Of(id) switch
         {
-            var key = MachineKey.Of(id);
-            if (key is { Hostname: "", Ip: "" })
-            {
-                return "Both 'hostname' and 'ip' for a machine are empty";
-            }
-
-            if (key.Ip.Length > 0 && !IsAddress(key.Ip))
-            {
-                return $"Failed to parse IPv4: {key.Ip}";
-            }
-
-            if (!seen.Add(key))
-            {
-                return $"Machine '{WireCodec.ToJson(id)}' appears more than once in the schedule";
-            }
-        }
-
-        return null;
-    }
+            { Hostname: "", Ip: "" } => "Both 'hostname' and 'ip' for a machine are empty",
+            { Ip: not "" and var ip } when !IsAddress(ip) => $"Failed to parse IPv4: {ip}",
+            var key when !seen.Add(key) =>
+                $"Machine '{WireCodec.ToJson(id)}' appears more than once in the schedule",
+            _ => null,
+        });
 
     /// <summary>Four decimal numbers without leading zeros, as inet_pton reads them.</summary>
     private static bool IsAddress(string text)

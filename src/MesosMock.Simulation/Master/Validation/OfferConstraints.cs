@@ -123,22 +123,15 @@ internal sealed class AttributeConstraintMatcher
     private static string? PatternOf(AttributeConstraintPredicate predicate) =>
         predicate.TextMatches?.Regex ?? predicate.TextNotMatches?.Regex;
 
-    private static string? ValidateSelector(AttributeConstraintSelector selector)
+    private static string? ValidateSelector(AttributeConstraintSelector selector) => selector switch
     {
-        if (selector.AttributeName is not null)
-        {
-            return null;
-        }
-
-        return selector.PseudoattributeType switch
-        {
-            null => "Exactly one of 'AttributeConstraint::Selector::name' or"
-                + " 'AttributeConstraint::Selector::pseudoattribute_type' must be set",
-            AttributeConstraintSelectorPseudoattributeType.Unknown =>
-                "Unknown pseudoattribute type",
-            _ => null,
-        };
-    }
+        { AttributeName: not null } => null,
+        { PseudoattributeType: null } => "Exactly one of 'AttributeConstraint::Selector::name' or"
+            + " 'AttributeConstraint::Selector::pseudoattribute_type' must be set",
+        { PseudoattributeType: AttributeConstraintSelectorPseudoattributeType.Unknown } =>
+            "Unknown pseudoattribute type",
+        _ => null,
+    };
 
     private static bool HasPredicate(AttributeConstraintPredicate predicate) =>
         predicate.Exists is not null || predicate.NotExists is not null

@@ -45,27 +45,16 @@ internal static class QuotaValidation
     }
 
     /// <summary>Checks the older form.</summary>
-    public static string? Validate(QuotaRequest request)
+    public static string? Validate(QuotaRequest request) => request switch
     {
-        if (ResourceValidation.Validate(request.Guarantee) is { } shape)
-        {
-            return $"QuotaInfo with invalid resource: {shape}";
-        }
-
-        if (request.Role is not { } role)
-        {
-            return "QuotaInfo must specify a role";
-        }
-
-        if (RoleValidation.Validate(role) is { } invalid)
-        {
-            return $"QuotaInfo with invalid role: {invalid}";
-        }
-
-        return request.Guarantee.IsEmpty
-            ? "QuotaInfo with empty 'guarantee'"
-            : ValidateGuarantee(request);
-    }
+        _ when ResourceValidation.Validate(request.Guarantee) is { } shape =>
+            $"QuotaInfo with invalid resource: {shape}",
+        { Role: null } => "QuotaInfo must specify a role",
+        _ when RoleValidation.Validate(request.Role) is { } invalid =>
+            $"QuotaInfo with invalid role: {invalid}",
+        { Guarantee.IsEmpty: true } => "QuotaInfo with empty 'guarantee'",
+        _ => ValidateGuarantee(request),
+    };
 
     /// <summary>
     /// A role's guarantees must not exceed those of its parent role. Nested roles never have a

@@ -212,39 +212,24 @@ internal static class ResourceRules
     private static string? ValidateDisk(RequestedResource resource) => resource.Key.Disk switch
     {
         null => null,
-        { Persistence: { } persistence } disk =>
-            ValidatePersistence(resource.Key, disk, persistence.Id),
+        { Persistence: { } persistence } => ValidatePersistence(resource.Key, persistence.Id),
         { Volume: not null } => "Non-persistent volume not supported",
         { Source: null } => "DiskInfo is set but empty",
         _ => null,
     };
 
-    private static string? ValidatePersistence(ResourceKey key, ResourceDiskInfo disk, string id)
+    private static string? ValidatePersistence(ResourceKey key, string id) => key switch
     {
-        if (key.Details.IsRevocable)
-        {
-            return "Persistent volumes cannot be created from revocable resources";
-        }
-
-        if (key.IsUnreserved)
-        {
-            return "Persistent volumes cannot be created from unreserved resources";
-        }
-
-        if (disk.Volume is null)
-        {
-            return "Expecting 'volume' to be set for persistent volume";
-        }
-
-        if (disk.Volume.HostPath is not null)
-        {
-            return "Expecting 'host_path' to be unset for persistent volume";
-        }
-
-        return IdValidation.Validate(id) is { } error
-            ? $"Invalid persistence ID for persistent volume: {error}"
-            : null;
-    }
+        { Details.IsRevocable: true } =>
+            "Persistent volumes cannot be created from revocable resources",
+        { IsUnreserved: true } => "Persistent volumes cannot be created from unreserved resources",
+        { Disk.Volume: null } => "Expecting 'volume' to be set for persistent volume",
+        { Disk.Volume.HostPath: not null } =>
+            "Expecting 'host_path' to be unset for persistent volume",
+        _ when IdValidation.Validate(id) is { } error =>
+            $"Invalid persistence ID for persistent volume: {error}",
+        _ => null,
+    };
 
     private static string? ValidateReservation(RequestedResource resource) =>
         resource.Key.IsDynamicallyReserved && resource.Key.Details.IsRevocable

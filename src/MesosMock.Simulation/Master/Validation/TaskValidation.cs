@@ -19,8 +19,7 @@ internal static class TaskValidation
     /// <summary>Checks everything except the executor; for tasks of groups, too.</summary>
     public static string? ValidateTask(TaskInfo task, ITaskValidationContext context) =>
         ValidateIds(task, context)
-        ?? ValidateTimes(task)
-        ?? ValidateChecks(task)
+        ?? ValidateTimesAndChecks(task)
         ?? (task.Resources.IsEmpty ? "Task uses no resources" : null)
         ?? ResourceRules.ValidateUse(task.Resources, context.Role, "Task")
         ?? CommandValidation.Validate(task.Command, "Task's")
@@ -50,30 +49,18 @@ internal static class TaskValidation
                 + $" {context.AgentId.Value} is expected";
     }
 
-    private static string? ValidateTimes(TaskInfo task)
+    private static string? ValidateTimesAndChecks(TaskInfo task) => task switch
     {
-        if (task.KillPolicy?.GracePeriod?.Nanoseconds < 0)
-        {
-            return "Task's 'kill_policy.grace_period' must be non-negative";
-        }
-
-        return task.MaxCompletionTime?.Nanoseconds < 0
-            ? "Task's `max_completion_time` must be non-negative"
-            : null;
-    }
-
-    private static string? ValidateChecks(TaskInfo task)
-    {
-        if (task.Check is { } check && CheckValidation.Validate(check) is { } checkError)
-        {
-            return $"Task uses invalid check: {checkError}";
-        }
-
-        return task.HealthCheck is { } healthCheck
-            && CheckValidation.Validate(healthCheck) is { } error
-            ? $"Task uses invalid health check: {error}"
-            : null;
-    }
+        { KillPolicy.GracePeriod.Nanoseconds: < 0 } =>
+            "Task's 'kill_policy.grace_period' must be non-negative",
+        { MaxCompletionTime.Nanoseconds: < 0 } =>
+            "Task's `max_completion_time` must be non-negative",
+        { Check: { } check } when CheckValidation.Validate(check) is { } error =>
+            $"Task uses invalid check: {error}",
+        { HealthCheck: { } check } when CheckValidation.Validate(check) is { } error =>
+            $"Task uses invalid health check: {error}",
+        _ => null,
+    };
 
     private static string? ValidateExecutor(TaskInfo task, ITaskValidationContext context)
     {
@@ -182,42 +169,27 @@ internal static class TaskLimitsValidation
         return limit;
     }
 
-    private static string? ValidateCpus(double? limit, ResourceSet resources)
-    {
-        if (limit is null)
+    private static string? ValidateCpus(double? limit, ResourceSet resources) =>
+        (limit, resources.Scalar(ResourceKey.CpusName)) switch
         {
-            return null;
-        }
-
-        if (resources.Scalar(ResourceKey.CpusName) is not { } requested)
-        {
-            return "When a CPU limit is specified, a CPU request must also be specified";
-        }
-
-        return limit < FixedPoint.ToDouble(requested)
-            ? "The cpu limit must be greater than or equal to the cpu request"
-            : null;
-    }
+            (not null, null) =>
+                "When a CPU limit is specified, a CPU request must also be specified",
+            ({ } cpus, { } requested) when cpus < FixedPoint.ToDouble(requested) =>
+                "The cpu limit must be greater than or equal to the cpu request",
+            _ => null,
+        };
 
     // Mesos compares whole megabytes without a sign, so a limit of -1 or less is a huge one.
-    private static string? ValidateMem(double? limit, ResourceSet resources)
-    {
-        if (limit is null)
+    private static string? ValidateMem(double? limit, ResourceSet resources) =>
+        (limit, resources.Scalar(ResourceKey.MemName)) switch
         {
-            return null;
-        }
-
-        if (resources.Scalar(ResourceKey.MemName) is not { } requested)
-        {
-            return "When a memory limit is specified, a memory request must also be specified";
-        }
-
-        return double.IsFinite(limit.Value)
-            && limit > -1
-            && Math.Truncate(limit.Value) < requested / FixedPoint.One
-            ? "The memory limit must be greater than or equal to the memory request"
-            : null;
-    }
+            (not null, null) =>
+                "When a memory limit is specified, a memory request must also be specified",
+            ({ } mem and > -1, { } requested)
+                when Math.Truncate(mem) < requested / FixedPoint.One =>
+                "The memory limit must be greater than or equal to the memory request",
+            _ => null,
+        };
 }
 
 /// <summary>What the simulator knows when a task is launched on accepted offers.</summary>

@@ -1,3 +1,4 @@
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
@@ -11,15 +12,9 @@ internal static class VolumeValidation
     public static string? Validate(OfferOperationCreate create, OperationValidationContext context)
     {
         var volumes = RequestedResource.Read(create.Volumes, context.OfferRole);
-        if ((ResourceRules.Validate(create.Volumes, context.OfferRole)
-            ?? ResourceRules.ValidateSingleProvider(volumes)) is { } error)
+        if (ValidateVolumes(create.Volumes, volumes, context.OfferRole) is { } error)
         {
-            return $"Invalid resources: {error}";
-        }
-
-        if (ResourceRules.ValidatePersistentVolumes(volumes) is { } volumeError)
-        {
-            return $"Not a persistent volume: {volumeError}";
+            return error;
         }
 
         var together = context.Checkpointed.Add(ResourceSet.FromWire(create.Volumes));
@@ -47,15 +42,9 @@ internal static class VolumeValidation
         OfferOperationDestroy destroy, OperationValidationContext context)
     {
         var volumes = RequestedResource.Read(destroy.Volumes, offerRole: null);
-        if ((ResourceRules.Validate(destroy.Volumes, offerRole: null)
-            ?? ResourceRules.ValidateSingleProvider(volumes)) is { } error)
+        if (ValidateVolumes(destroy.Volumes, volumes, offerRole: null) is { } error)
         {
-            return $"Invalid resources: {error}";
-        }
-
-        if (ResourceRules.ValidatePersistentVolumes(volumes) is { } volumeError)
-        {
-            return $"Not a persistent volume: {volumeError}";
+            return error;
         }
 
         var wanted = volumes.Select(volume => ResourceSet.Of(volume.Item)).ToList();
@@ -66,6 +55,20 @@ internal static class VolumeValidation
 
         return context.Used.Any(used => wanted.Any(used.Contains))
             ? "Persistent volumes in use"
+            : null;
+    }
+
+    private static string? ValidateVolumes(
+        Repeated<Resource> sent, IReadOnlyList<RequestedResource> volumes, string? offerRole)
+    {
+        if ((ResourceRules.Validate(sent, offerRole)
+            ?? ResourceRules.ValidateSingleProvider(volumes)) is { } error)
+        {
+            return $"Invalid resources: {error}";
+        }
+
+        return ResourceRules.ValidatePersistentVolumes(volumes) is { } volumeError
+            ? $"Not a persistent volume: {volumeError}"
             : null;
     }
 
@@ -121,29 +124,19 @@ internal static class VolumeResizeValidation
 
         var volume = RequestedResource.Read(grow.Volume, context.OfferRole);
         var addition = RequestedResource.Read(grow.Addition, context.OfferRole);
-        if (addition.Item.Amount <= 0)
+        return volume.Key.Details switch
         {
-            return "The size of 'GrowVolume.addition' field must be greater than zero";
-        }
-
-        if (volume.Key.Details.ProviderId is not null)
-        {
-            return "Growing a volume from a resource provider is not supported";
-        }
-
-        if (ResourceRules.ValidatePersistentVolumes([volume]) is { } error)
-        {
-            return $"Invalid persistent volume in the 'GrowVolume.volume' field: {error}";
-        }
-
-        if (volume.Key.Details.IsShared)
-        {
-            return "Growing a shared persistent volume is not supported";
-        }
-
-        return CanMerge(volume, addition)
-            ? null
-            : "Incompatible resources in the 'GrowVolume.volume' and 'GrowVolume.addition' fields";
+            _ when addition.Item.Amount <= 0 =>
+                "The size of 'GrowVolume.addition' field must be greater than zero",
+            { ProviderId: not null } =>
+                "Growing a volume from a resource provider is not supported",
+            _ when ResourceRules.ValidatePersistentVolumes([volume]) is { } error =>
+                $"Invalid persistent volume in the 'GrowVolume.volume' field: {error}",
+            { IsShared: true } => "Growing a shared persistent volume is not supported",
+            _ when !CanMerge(volume, addition) => "Incompatible resources in the"
+                + " 'GrowVolume.volume' and 'GrowVolume.addition' fields",
+            _ => null,
+        };
     }
 
     public static string? Validate(
@@ -156,35 +149,21 @@ internal static class VolumeResizeValidation
 
         var volume = RequestedResource.Read(shrink.Volume, context.OfferRole);
         var subtract = FixedPoint.FromDouble(shrink.Subtract.Value);
-        if (subtract <= 0)
+        return volume.Key.Details switch
         {
-            return "Value of 'ShrinkVolume.subtract' must be greater than zero";
-        }
-
-        if (volume.Item.Amount <= subtract)
-        {
-            return "Value of 'ShrinkVolume.subtract' must be smaller than the size of"
-                + " 'ShrinkVolume.volume'";
-        }
-
-        if (volume.Key.Details.ProviderId is not null)
-        {
-            return "Shrinking a volume from a resource provider is not supported";
-        }
-
-        if (volume.Key.Disk?.Source?.Type == ResourceDiskInfoSourceType.Mount)
-        {
-            return "Shrinking a volume on a MOUNT disk is not supported";
-        }
-
-        if (ResourceRules.ValidatePersistentVolumes([volume]) is { } error)
-        {
-            return $"Invalid persistent volume in the 'ShrinkVolume.volume' field: {error}";
-        }
-
-        return volume.Key.Details.IsShared
-            ? "Shrinking a shared persistent volume is not supported"
-            : null;
+            _ when subtract <= 0 => "Value of 'ShrinkVolume.subtract' must be greater than zero",
+            _ when volume.Item.Amount <= subtract =>
+                "Value of 'ShrinkVolume.subtract' must be smaller than the size of"
+                + " 'ShrinkVolume.volume'",
+            { ProviderId: not null } =>
+                "Shrinking a volume from a resource provider is not supported",
+            { Disk.Source.Type: ResourceDiskInfoSourceType.Mount } =>
+                "Shrinking a volume on a MOUNT disk is not supported",
+            _ when ResourceRules.ValidatePersistentVolumes([volume]) is { } error =>
+                $"Invalid persistent volume in the 'ShrinkVolume.volume' field: {error}",
+            { IsShared: true } => "Shrinking a shared persistent volume is not supported",
+            _ => null,
+        };
     }
 
     // The disk below the volume must be able to merge with the addition.
@@ -202,60 +181,36 @@ internal static class VolumeResizeValidation
 internal static class DiskValidation
 {
     public static string? Validate(
-        OfferOperationCreateDisk create, OperationValidationContext context)
-    {
-        if (ValidateSource(create.Source, context.OfferRole) is { } error)
+        OfferOperationCreateDisk create, OperationValidationContext context) =>
+        ValidateSource(create.Source, context.OfferRole) ?? create.Source.Disk?.Source switch
         {
-            return error;
-        }
-
-        var source = create.Source.Disk?.Source;
-        if (source?.Type != ResourceDiskInfoSourceType.Raw)
-        {
-            return "'source' is not a RAW disk resource";
-        }
-
-        if (create.TargetType is not
-            (ResourceDiskInfoSourceType.Mount or ResourceDiskInfoSourceType.Block))
-        {
-            return "'target_type' is neither MOUNT or BLOCK";
-        }
-
-        return (source.Profile is not null, create.TargetProfile is not null) switch
-        {
-            (true, true) => "'target_profile' must not be set when 'source' has a profile",
-            (false, false) => "'target_profile' must be set when 'source' has no profile",
+            not { Type: ResourceDiskInfoSourceType.Raw } => "'source' is not a RAW disk resource",
+            _ when create.TargetType
+                is not (ResourceDiskInfoSourceType.Mount or ResourceDiskInfoSourceType.Block) =>
+                "'target_type' is neither MOUNT or BLOCK",
+            { Profile: not null } when create.TargetProfile is not null =>
+                "'target_profile' must not be set when 'source' has a profile",
+            { Profile: null } when create.TargetProfile is null =>
+                "'target_profile' must be set when 'source' has no profile",
             _ => null,
         };
-    }
 
     public static string? Validate(
-        OfferOperationDestroyDisk destroy, OperationValidationContext context)
-    {
-        if (ValidateSource(destroy.Source, context.OfferRole) is { } error)
+        OfferOperationDestroyDisk destroy, OperationValidationContext context) =>
+        ValidateSource(destroy.Source, context.OfferRole) ?? destroy.Source.Disk switch
         {
-            return error;
-        }
-
-        var source = destroy.Source.Disk?.Source;
-        if (source?.Type is not (ResourceDiskInfoSourceType.Mount
-            or ResourceDiskInfoSourceType.Block or ResourceDiskInfoSourceType.Raw))
-        {
-            return "'source' is neither a MOUNT, BLOCK or RAW disk resource";
-        }
-
-        if (source.Id is null)
-        {
-            return "'source' is not backed by a CSI volume";
-        }
-
-        return destroy.Source.Disk?.Persistence is null
-            ? null
-            : "A disk resource containing a persistent volume"
+            not
+            {
+                Source.Type: ResourceDiskInfoSourceType.Mount or ResourceDiskInfoSourceType.Block
+                    or ResourceDiskInfoSourceType.Raw,
+            } => "'source' is neither a MOUNT, BLOCK or RAW disk resource",
+            { Source.Id: null } => "'source' is not backed by a CSI volume",
+            { Persistence: not null } => "A disk resource containing a persistent volume"
                 + $" {RequestedResource.Read(destroy.Source, context.OfferRole)} cannot be"
                 + " destroyed directly. Please destroy the persistent volume first then destroy"
-                + " the disk resource";
-    }
+                + " the disk resource",
+            _ => null,
+        };
 
     private static string? ValidateSource(Resource source, string? offerRole)
     {
