@@ -8,17 +8,17 @@ internal sealed class SettingOverrides(Simulator simulator)
 {
     private EmulationValues _configured = new(simulator.Options.TaskState, simulator.Options.Agent);
     private readonly SortedDictionary<string, Temporary> _temporary = new(StringComparer.Ordinal);
-    private EmulationValues _lasting = new(simulator.Options.TaskState, simulator.Options.Agent);
 
     /// <summary>The settings that random draws are compared with.</summary>
     public EmulationValues InForce => new(simulator.Ratios, simulator.AgentRatios);
 
     /// <summary>The settings without temporary ones.</summary>
-    public EmulationValues Lasting => _lasting;
+    public EmulationValues Lasting { get; private set; } =
+        new(simulator.Options.TaskState, simulator.Options.Agent);
 
     /// <summary>Settings that were permanently changed from their configured value.</summary>
     public IEnumerable<EmulationSetting> PermanentlyChanged => EmulationSettings.All
-        .Where(key => key.Read(_lasting) != key.Read(_configured));
+        .Where(key => key.Read(Lasting) != key.Read(_configured));
 
     /// <summary>The temporary settings, and when they end.</summary>
     public IEnumerable<(EmulationSetting Key, Instant Until)> Temporaries =>
@@ -31,7 +31,7 @@ internal sealed class SettingOverrides(Simulator simulator)
 
     /// <summary>Whether the settings stay valid once the temporary ones have ended.</summary>
     public bool StaysValid(IReadOnlyList<(EmulationSetting Key, RatioValue Value)> changes) =>
-        changes.Aggregate(_lasting, (ratios, change) => change.Key.Write(ratios, change.Value))
+        changes.Aggregate(Lasting, (ratios, change) => change.Key.Write(ratios, change.Value))
             .IsValid;
 
     /// <summary>Changes settings; the changes must be valid.</summary>
@@ -50,7 +50,7 @@ internal sealed class SettingOverrides(Simulator simulator)
             }
             else
             {
-                _lasting = key.Write(_lasting, value);
+                Lasting = key.Write(Lasting, value);
             }
         }
 
@@ -69,23 +69,23 @@ internal sealed class SettingOverrides(Simulator simulator)
             var value = key.Read(configured);
             if (value == key.Read(_configured))
             {
-                lasting = key.Write(lasting, key.Read(_lasting));
+                lasting = key.Write(lasting, key.Read(Lasting));
             }
-            else if (value != key.Read(_lasting))
+            else if (value != key.Read(Lasting))
             {
                 // Not for a value that was saved from here: its temporary change continues.
                 EndOf(key);
             }
         }
 
-        (_configured, _lasting) = (configured, lasting.IsValid ? lasting : configured);
+        (_configured, Lasting) = (configured, lasting.IsValid ? lasting : configured);
         Apply();
     }
 
     public void Reset()
     {
         EndTemporaries();
-        _lasting = _configured;
+        Lasting = _configured;
         Apply();
     }
 
@@ -117,7 +117,7 @@ internal sealed class SettingOverrides(Simulator simulator)
     private void Apply()
     {
         var ratios = _temporary.Values.Aggregate(
-            _lasting, (ratios, change) => change.Key.Write(ratios, change.Value));
+            Lasting, (ratios, change) => change.Key.Write(ratios, change.Value));
         if (!ratios.IsValid)
         {
             EndTemporaries();

@@ -9,7 +9,6 @@ namespace MesosMock.Simulation.Journal;
 /// </summary>
 internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
 {
-    private long _sequence;
     private Timer? _fired;
 
     private long Cause
@@ -21,7 +20,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
     public bool IsKept => journal is not null;
 
     /// <summary>The number of the newest entry.</summary>
-    public long Last => _sequence;
+    public long Last { get; private set; }
 
     /// <summary>A timer fires; it is journalled as soon as it has an effect.</summary>
     public void BeginTimer(Timer timer)
@@ -155,7 +154,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
 
     private long Append(in JournalEntry entry)
     {
-        var sequence = ++_sequence;
+        var sequence = ++Last;
         var numbered = entry with { Sequence = sequence, Time = simulator.Now, Cause = Cause };
         journal?.Add(numbered);
         if (simulator.Stories.IsOn)

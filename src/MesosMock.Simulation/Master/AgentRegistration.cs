@@ -8,9 +8,7 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class AgentRegistration(Simulator simulator)
 {
-    private readonly AgentRemoval _losses = new(simulator);
-
-    public AgentRemoval Losses => _losses;
+    public AgentRemoval Losses { get; } = new(simulator);
 
     /// <summary>Adds an agent to a group; hostnames are numbered across all agents.</summary>
     public Agent Add(AgentGroupOptions group)
@@ -34,7 +32,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         if (former.IsRegistered)
         {
             simulator.Metrics.Count(MasterCounter.AgentRemovalsReasonRegistered);
-            _losses.Remove(former, "a new agent registered at the same address");
+            Losses.Remove(former, "a new agent registered at the same address");
         }
 
         former.IsReplaced = true;
@@ -125,7 +123,7 @@ internal sealed class AgentRegistration(Simulator simulator)
     {
         simulator.Metrics.Count(MasterCounter.MessagesUnregisterAgent);
         simulator.Metrics.Count(MasterCounter.AgentRemovalsReasonUnregistered);
-        _losses.Remove(agent, "the agent unregistered");
+        Losses.Remove(agent, "the agent unregistered");
     }
 
     private void PublishAdded(Agent agent) =>
@@ -138,11 +136,11 @@ internal sealed class AgentRegistration(Simulator simulator)
         {
             case Command.BreakAgent { AgentId: var id }
                 when Find(id) is { IsConnected: true } agent:
-                _losses.Disconnect(agent);
+                Losses.Disconnect(agent);
                 break;
             case Command.LoseAgent { AgentId: var id, Message: var message }
                 when Find(id) is { IsRegistered: true } agent:
-                _losses.MarkUnreachable(agent, message);
+                Losses.MarkUnreachable(agent, message);
                 break;
             case Command.ReturnAgent { AgentId: var id } when Find(id) is { } agent:
                 Return(agent);
@@ -152,7 +150,7 @@ internal sealed class AgentRegistration(Simulator simulator)
                 Unregister(agent);
                 break;
             case Command.MarkAgentGone { AgentId: var id } when Find(id) is { } agent:
-                _losses.MarkGone(agent);
+                Losses.MarkGone(agent);
                 break;
             case Command.DrainAgent drain when Find(drain.AgentId) is { IsPresent: true } agent:
                 BeginDrain(agent, drain.MaxGracePeriod, drain.MarkGone);
@@ -189,7 +187,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         simulator.Note(agent, "is drained");
         if (drain.MarkGone)
         {
-            _losses.MarkGone(agent);
+            Losses.MarkGone(agent);
         }
     }
 

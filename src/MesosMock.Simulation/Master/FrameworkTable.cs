@@ -6,13 +6,12 @@ namespace MesosMock.Simulation.Master;
 /// <summary>The frameworks that a master knows, and removed ones that it remembers.</summary>
 internal sealed class FrameworkTable(int completedMax)
 {
-    private readonly LinkedDictionary<FrameworkId, Framework> _known = new();
     private readonly Dictionary<string, Framework> _byStream = [];
     private readonly Dictionary<FrameworkId, Framework> _unrecovered = [];
     private readonly Queue<Framework> _completed = new();
     private readonly HashSet<FrameworkId> _completedIds = [];
 
-    public LinkedDictionary<FrameworkId, Framework> Known => _known;
+    public LinkedDictionary<FrameworkId, Framework> Known { get; } = new();
 
     /// <summary>
     /// Frameworks of an earlier master that this one has not recovered. Their agents have not
@@ -26,18 +25,18 @@ internal sealed class FrameworkTable(int completedMax)
     public long Seen { get; private set; }
 
     public bool TryFind(FrameworkId id, [NotNullWhen(true)] out Framework? framework) =>
-        _known.TryGet(id, out framework);
+        Known.TryGet(id, out framework);
 
     public Framework? FindByStream(string streamId) => _byStream.GetValueOrDefault(streamId);
 
     /// <summary>Whether this very record is listed, not a later one with the same id.</summary>
-    public bool IsKnown(Framework framework) => _known.Find(framework.Id) == framework;
+    public bool IsKnown(Framework framework) => Known.Find(framework.Id) == framework;
 
     public bool WasRemoved(FrameworkId id) => _completedIds.Contains(id);
 
     public void Add(Framework framework)
     {
-        _known.Add(framework.Id, framework);
+        Known.Add(framework.Id, framework);
         Seen++;
     }
 
@@ -59,7 +58,7 @@ internal sealed class FrameworkTable(int completedMax)
     public void Forget(Framework framework)
     {
         Bind(framework, null);
-        _known.Remove(framework.Id);
+        Known.Remove(framework.Id);
         _unrecovered.Remove(framework.Id);
     }
 
@@ -75,7 +74,7 @@ internal sealed class FrameworkTable(int completedMax)
     {
         if (_unrecovered.Remove(id, out var framework))
         {
-            _known.Add(id, framework);
+            Known.Add(id, framework);
         }
 
         return framework;
@@ -91,7 +90,7 @@ internal sealed class FrameworkTable(int completedMax)
     public void Complete(Framework framework)
     {
         Bind(framework, null);
-        _known.Remove(framework.Id);
+        Known.Remove(framework.Id);
         if (completedMax == 0)
         {
             return;

@@ -24,12 +24,9 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
     private readonly ResourceItem[] items;
 
-    // All are computed on first use. A second computation gives the same result, so concurrent
-    // readers of a published snapshot do no harm.
+    // This and some properties are computed on first use. A second computation gives the same
+    // result, so concurrent readers of a published snapshot do no harm.
     private int hash;
-    private ResourceQuantities? quantities;
-    private ResourceSet? limited;
-    private ResourceSet? inOfferOrder;
 
     private ResourceSet(ResourceItem[] items) => this.items = items;
 
@@ -59,7 +56,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     /// The part that exists only once, whatever the capacity: names such as ports, disks that are
     /// taken whole, and what a role has reserved.
     /// </summary>
-    public ResourceSet Limited => limited ??= Where(static (key, _) => IsLimited(key));
+    public ResourceSet Limited => field ??= Where(static (key, _) => IsLimited(key));
 
     /// <summary>The rest: unreserved amounts.</summary>
     public ResourceSet Unlimited => Where(static (key, _) => !IsLimited(key));
@@ -68,10 +65,10 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     /// In the order of offers: unreserved amounts are last (src/master/allocator/mesos/
     /// hierarchical.cpp, <c>toOffer</c> in __generateOffers).
     /// </summary>
-    public ResourceSet InOfferOrder => inOfferOrder ??= ToOfferOrder();
+    public ResourceSet InOfferOrder => field ??= ToOfferOrder();
 
     /// <summary>Scalar amounts by name, over all items of that name.</summary>
-    public ResourceQuantities Quantities => quantities ??= ResourceQuantities.From(items);
+    public ResourceQuantities Quantities => field ??= ResourceQuantities.From(items);
 
     /// <summary>Adds the items one after the other; drops empty ones.</summary>
     public static ResourceSet Of(params IEnumerable<ResourceItem> items) =>

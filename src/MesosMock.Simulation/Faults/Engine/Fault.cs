@@ -9,15 +9,9 @@ internal abstract class Fault
     private readonly Dictionary<FaultParameter, object?> _values =
         new(ReferenceEqualityComparer.Instance);
 
-    private FaultRule? _rule;
-
     public abstract FaultDefinition Definition { get; }
 
-    public FaultRule Rule
-    {
-        get => _rule!; // set as soon as both are made
-        set => _rule = value;
-    }
+    public FaultRule Rule { get; set; } = null!; // set as soon as both are made
 
     protected Simulator Simulator => Rule.Simulator;
 

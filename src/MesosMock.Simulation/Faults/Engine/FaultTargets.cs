@@ -145,16 +145,14 @@ public enum FaultTargetKind
 /// </summary>
 internal sealed class ReplacementTasks
 {
-    private ImmutableHashSet<(FrameworkId Framework, string Name)> _lines = [];
-
     /// <summary>The names, sorted and without duplicates.</summary>
     public IReadOnlyList<string> Names =>
-        [.. _lines.Select(line => line.Name).Distinct().Order(StringComparer.Ordinal)];
+        [.. Lines.Select(line => line.Name).Distinct().Order(StringComparer.Ordinal)];
 
     /// <summary>The frameworks and names that identify them; never changes.</summary>
-    public ImmutableHashSet<(FrameworkId Framework, string Name)> Lines => _lines;
+    public ImmutableHashSet<(FrameworkId Framework, string Name)> Lines { get; private set; } = [];
 
-    public bool Include(ClusterTask task) => _lines.Contains(LineOf(task));
+    public bool Include(ClusterTask task) => Lines.Contains(LineOf(task));
 
     /// <summary>Adds more tasks; those that were added before stay.</summary>
     public void Add(IEnumerable<ClusterTask> tasks)
@@ -168,7 +166,7 @@ internal sealed class ReplacementTasks
                 framework.Tasks.Where(task => !followed.Contains(task)).Select(LineOf));
         }
 
-        _lines = _lines.Union(lines);
+        Lines = Lines.Union(lines);
     }
 
     private static bool IsNamed(ClusterTask task) =>
