@@ -7,22 +7,16 @@ namespace MesosMock.Protocol.Generator.Schema;
 /// (<c>message</c>, or <c>value</c> for those that become structs) and enums; the indented
 /// lines below each are its fields or members. Text after <c>--</c> is documentation.
 /// </summary>
-internal sealed class PackageParser
+internal sealed class PackageParser(string file)
 {
     private const string DocMark = "--";
 
     private static readonly char[] Blanks = [' '];
 
-    private readonly string file;
     private readonly WirePackage package = new();
     private WireType? type;
     private string pendingDoc = "";
     private int line;
-
-    private PackageParser(string file)
-    {
-        this.file = file;
-    }
 
     /// <summary>Reads a file; throws <see cref="SchemaException"/> on the first error.</summary>
     public static WirePackage Parse(string file, string text)

@@ -133,10 +133,5 @@ internal sealed class WireEnumMember
 }
 
 /// <summary>The table cannot be read; the message says where and why.</summary>
-internal sealed class SchemaException : Exception
-{
-    public SchemaException(string file, int line, string problem)
-        : base($"{file}:{line}: {problem}")
-    {
-    }
-}
+internal sealed class SchemaException(string file, int line, string problem)
+    : Exception($"{file}:{line}: {problem}");

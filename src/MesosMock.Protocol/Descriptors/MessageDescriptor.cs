@@ -1,26 +1,20 @@
 namespace MesosMock.Protocol.Descriptors;
 
 /// <summary>One message of the field table, for code that works on any message.</summary>
-internal sealed class MessageDescriptor
+internal sealed class MessageDescriptor(string name, FieldDescriptor[] fields)
 {
-    private readonly Dictionary<string, FieldDescriptor> byName;
-
-    public MessageDescriptor(string name, FieldDescriptor[] fields)
-    {
-        Name = name;
-        Fields = fields;
-        FieldsByNumber = [.. fields.OrderBy(item => item.Number)];
-        byName = fields.ToDictionary(item => item.Name, StringComparer.Ordinal);
-    }
+    private readonly Dictionary<string, FieldDescriptor> byName =
+        fields.ToDictionary(item => item.Name, StringComparer.Ordinal);
 
     /// <summary>The full name, package included.</summary>
-    public string Name { get; }
+    public string Name { get; } = name;
 
     /// <summary>The fields in declaration order, which is the order of JSON.</summary>
-    public IReadOnlyList<FieldDescriptor> Fields { get; }
+    public IReadOnlyList<FieldDescriptor> Fields { get; } = fields;
 
     /// <summary>The fields in the order of protobuf.</summary>
-    public IReadOnlyList<FieldDescriptor> FieldsByNumber { get; }
+    public IReadOnlyList<FieldDescriptor> FieldsByNumber { get; } =
+        [.. fields.OrderBy(item => item.Number)];
 
     /// <summary>Finds a field by its exact wire name.</summary>
     public FieldDescriptor? Find(string name) => byName.GetValueOrDefault(name);

@@ -8,18 +8,13 @@ namespace MesosMock.Protocol.Json;
 /// 3rdparty/stout/include/stout/json.hpp (JSON::parse). It accepts the same texts and reports the
 /// same errors.
 /// </summary>
-internal ref struct LenientParser
+internal ref struct LenientParser(ReadOnlySpan<byte> input)
 {
     /// <summary>json.hpp: STOUT_JSON_MAX_DEPTH.</summary>
     public const int DepthMax = 200;
 
-    private TextCursor cursor;
+    private TextCursor cursor = new(input);
     private bool isOutOfRange;
-
-    private LenientParser(ReadOnlySpan<byte> text)
-    {
-        cursor = new TextCursor(text);
-    }
 
     /// <summary>Parses a whole text.</summary>
     /// <returns>Null and the tree, or the error.</returns>

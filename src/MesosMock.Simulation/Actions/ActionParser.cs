@@ -4,29 +4,20 @@ using System.Text;
 namespace MesosMock.Simulation.Actions;
 
 /// <summary>Parses one line of the action language.</summary>
-internal sealed class ActionLineParser
+internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<string> words, int start)
 {
     private const string Option = "--";
 
     private static readonly SearchValues<char> KeyCharacters = SearchValues.Create(
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-");
 
-    private readonly ClusterAction _action;
-    private readonly IReadOnlyList<string> _words;
     private readonly List<Selector> _selectors = [];
     private readonly ActionArguments _arguments = new();
     private readonly List<KeyValuePair<string, string>> _pairs = [];
-    private int _at;
+    private int _at = start;
     private int _positionals;
 
-    private ActionLineParser(ClusterAction action, IReadOnlyList<string> words, int start)
-    {
-        _action = action;
-        _words = words;
-        _at = start;
-    }
-
-    private ActionInfo Info => _action.Info;
+    private ActionInfo Info => action.Info;
 
     /// <summary>Parses a line.</summary>
     /// <param name="line">For example <c>agents kill agent(S2)</c>.</param>
@@ -51,9 +42,9 @@ internal sealed class ActionLineParser
 
     private ActionRefusal? ReadWords()
     {
-        while (_at < _words.Count)
+        while (_at < words.Count)
         {
-            if (ReadWord(_words[_at++]) is { } refusal)
+            if (ReadWord(words[_at++]) is { } refusal)
             {
                 return refusal;
             }
@@ -69,9 +60,9 @@ internal sealed class ActionLineParser
             return ReadOption(word[Option.Length..]);
         }
 
-        if (Find(word) is { Name: "for" } && _at < _words.Count)
+        if (Find(word) is { Name: "for" } && _at < words.Count)
         {
-            return Set(word, _words[_at++]);
+            return Set(word, words[_at++]);
         }
 
         if (Info.Targets is not null && SelectorParser.IsMeant(word))
@@ -107,8 +98,8 @@ internal sealed class ActionLineParser
             return UnknownParameter(word);
         }
 
-        return _at < _words.Count
-            ? Set(word, _words[_at++])
+        return _at < words.Count
+            ? Set(word, words[_at++])
             : ActionRefusal.Bad($"--{word} needs a value");
     }
 
@@ -141,8 +132,8 @@ internal sealed class ActionLineParser
             return Set(open.Name, word);
         }
 
-        var rest = string.Join(' ', _words.Skip(_at - 1));
-        _at = _words.Count;
+        var rest = string.Join(' ', words.Skip(_at - 1));
+        _at = words.Count;
         return Set(open.Name, rest);
     }
 
@@ -220,7 +211,7 @@ internal sealed class ActionLineParser
             Invariant.Holds(TargetMode.TryParse(text, out mode)); // checked when it was read
         }
 
-        parsed = new(_action, _selectors, mode, _arguments, _pairs);
+        parsed = new(action, _selectors, mode, _arguments, _pairs);
         return null;
     }
 

@@ -4,28 +4,20 @@ namespace MesosMock.Simulation.Agents;
 /// Gives agents the addresses that they listen on and tell others (src/slave/main.cpp;
 /// 3rdparty/libprocess/src/process.cpp, initialize).
 /// </summary>
-internal sealed class AgentAddresses
+internal sealed class AgentAddresses(ClusterOptions options)
 {
     private const int PortMax = 65535;
 
-    private readonly ClusterOptions _options;
-    private readonly HashSet<(string Ip, int Port)> _taken = [];
+    // No agent gets the master's own port.
+    private readonly HashSet<(string Ip, int Port)> _taken =
+        options.AgentPort is null ? [] : [(options.AgentIp, options.Port)];
+
     private readonly Dictionary<(string Ip, int First), int> _next = [];
     private int _given;
 
-    public AgentAddresses(ClusterOptions options)
-    {
-        _options = options;
-        if (options.AgentPort is not null)
-        {
-            // No agent gets the master's own port.
-            _taken.Add((options.AgentIp, options.Port));
-        }
-    }
-
     /// <summary>Why there cannot be more agents; null if there can.</summary>
     public string? RefuseMore(int count) =>
-        _options.AgentPort is not null && _given + count > ClusterOptions.ListeningAgentsMax
+        options.AgentPort is not null && _given + count > ClusterOptions.ListeningAgentsMax
             ? $"agent_port is for at most {ClusterOptions.ListeningAgentsMax} agents"
             : null;
 
@@ -35,14 +27,14 @@ internal sealed class AgentAddresses
     public AgentAddress Take(AgentGroupOptions group, int index)
     {
         _given++;
-        var listens = _options.AgentPort is not null;
-        var ip = group.Ip ?? (listens ? _options.AgentIp : null);
-        var port = group.Port ?? _options.AgentPort ?? AgentGroupOptions.PortDefault;
+        var listens = options.AgentPort is not null;
+        var ip = group.Ip ?? (listens ? options.AgentIp : null);
+        var port = group.Port ?? options.AgentPort ?? AgentGroupOptions.PortDefault;
         var listener = ip is null
             ? new AgentEndPoint(OwnIpOf(index), port)
             : new(ip, NextPort(ip, port));
         var shownIp = group.AdvertiseIp
-            ?? (listens && group.Ip is null ? _options.AgentAdvertiseIp : null);
+            ?? (listens && group.Ip is null ? options.AgentAdvertiseIp : null);
         var first = group.AdvertisePort ?? port;
         var shownPort = ip is null
             ? shownIp is null ? first : NextPort(shownIp, first)

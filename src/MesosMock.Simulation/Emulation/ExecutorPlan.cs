@@ -28,20 +28,10 @@ internal sealed record ExecutorPlan
 /// Finds the plan of an executor at its launch: the first rule that matches its first task, then
 /// the labels of both.
 /// </summary>
-internal sealed class ExecutorRules
+internal sealed class ExecutorRules(ClusterOptions options)
 {
-    private readonly List<(Selector Match, ExecutorRuleOptions Rule)> _rules = [];
-    private readonly bool _readsLabels;
-
-    public ExecutorRules(ClusterOptions options)
-    {
-        _readsLabels = options.AllowTaskDirectives;
-        foreach (var rule in options.ExecutorRules)
-        {
-            Invariant.Holds(Selector.TryParse(rule.Match, out var selector, out _));
-            _rules.Add((selector!, rule)); // parsed above
-        }
-    }
+    private readonly List<(Selector Match, ExecutorRuleOptions Rule)> _rules =
+        [.. options.ExecutorRules.Select(rule => (Selector.Of(rule.Match), rule))];
 
     /// <summary>The plan of an executor.</summary>
     /// <param name="executor">A custom or default executor.</param>
@@ -52,7 +42,7 @@ internal sealed class ExecutorRules
         var plan = _rules.Find(rule => rule.Match.Matches(first)).Rule is { } rule
             ? PlanOf(rule, executor, first)
             : new() { IdleTimeout = UsualIdleTimeout(executor, first) };
-        if (_readsLabels)
+        if (options.AllowTaskDirectives)
         {
             plan = ExecutorDirectives.Read(executor, first, plan, simulator);
         }

@@ -63,26 +63,16 @@ internal sealed record TaskPlan
 /// <summary>
 /// Finds the plan of a task at its launch: the first rule that matches, then its labels.
 /// </summary>
-internal sealed class TaskRules
+internal sealed class TaskRules(ClusterOptions options)
 {
-    private readonly List<(Selector Match, TaskPlan Plan)> _rules = [];
-    private readonly bool _readsLabels;
-
-    public TaskRules(ClusterOptions options)
-    {
-        _readsLabels = options.AllowTaskDirectives;
-        foreach (var rule in options.TaskRules)
-        {
-            Invariant.Holds(Selector.TryParse(rule.Match, out var selector, out _));
-            _rules.Add((selector!, PlanOf(rule))); // parsed above
-        }
-    }
+    private readonly List<(Selector Match, TaskPlan Plan)> _rules =
+        [.. options.TaskRules.Select(rule => (Selector.Of(rule.Match), PlanOf(rule)))];
 
     /// <summary>Gives a task that was just launched its plan, if there is one.</summary>
     public void Apply(ClusterTask task, Simulator simulator)
     {
         task.Plan = _rules.Find(rule => rule.Match.Matches(task)).Plan;
-        if (_readsLabels)
+        if (options.AllowTaskDirectives)
         {
             task.Plan = TaskDirectives.Read(task, task.Plan, simulator);
         }

@@ -4,41 +4,25 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>An outstanding offer: one agent, one role of one framework.</summary>
-internal sealed class Offer
+internal sealed class Offer(
+    IdGenerator ids, RoleSubscription subscription, Agent agent, ResourceSet resources)
 {
-    private readonly IdGenerator _ids;
-
-    public Offer(
-        IdGenerator ids,
-        RoleSubscription subscription,
-        Agent agent,
-        ResourceSet resources)
-    {
-        _ids = ids;
-        Number = ids.NewOfferNumber();
-        Subscription = subscription;
-        Agent = agent;
-        Resources = resources;
-        ExecutorIds = ExecutorsOf(subscription.Framework, agent);
-        Unavailability = agent.Unavailability;
-    }
-
-    public long Number { get; }
+    public long Number { get; } = ids.NewOfferNumber();
 
     public required Time.Instant MadeAt { get; init; }
 
     /// <summary>Created on every call, because few of the many offers need it twice.</summary>
-    public OfferId Id => _ids.OfferIdOf(Number);
+    public OfferId Id => ids.OfferIdOf(Number);
 
-    public RoleSubscription Subscription { get; }
+    public RoleSubscription Subscription { get; } = subscription;
 
     public Framework Framework => Subscription.Framework;
 
     public string Role => Subscription.Role;
 
-    public Agent Agent { get; }
+    public Agent Agent { get; } = agent;
 
-    public ResourceSet Resources { get; }
+    public ResourceSet Resources { get; } = resources;
 
     /// <summary>
     /// Whether the offer's framework accepted it and uses something that exists only once.
@@ -46,10 +30,10 @@ internal sealed class Offer
     public bool IsClaimed { get; set; }
 
     /// <summary>The framework's executors on the agent when the offer was made.</summary>
-    public Repeated<ExecutorId> ExecutorIds { get; }
+    public Repeated<ExecutorId> ExecutorIds { get; } = ExecutorsOf(subscription.Framework, agent);
 
     /// <summary>The maintenance that was announced then; null if none was.</summary>
-    public Unavailability? Unavailability { get; }
+    public Unavailability? Unavailability { get; } = agent.Unavailability;
 
     public OfferView View => field ??= new(this);
 
@@ -85,36 +69,26 @@ internal sealed class Offer
 /// <summary>
 /// A request to a framework to release an agent before maintenance of its machine.
 /// </summary>
-internal sealed class InverseOffer
+internal sealed class InverseOffer(long number, OfferId id, Framework framework, Agent agent)
 {
-    public InverseOffer(long number, OfferId id, Framework framework, Agent agent)
-    {
-        Number = number;
-        Id = id;
-        Framework = framework;
-        Agent = agent;
-        Unavailability = agent.Unavailability!; // others get no inverse offers
-        InFramework = new(this);
-        InAgent = new(this);
-    }
-
-    public long Number { get; }
+    public long Number => number;
 
     public required Time.Instant MadeAt { get; init; }
 
-    public OfferId Id { get; }
+    public OfferId Id => id;
 
-    public Framework Framework { get; }
+    public Framework Framework => framework;
 
-    public Agent Agent { get; }
+    public Agent Agent { get; } = agent;
 
-    public Unavailability Unavailability { get; }
+    // Other agents get no inverse offers.
+    public Unavailability Unavailability { get; } = agent.Unavailability!;
 
     public InverseOfferView View => field ??= new(this);
 
-    public LinkedListNode<InverseOffer> InFramework { get; }
+    public LinkedListNode<InverseOffer> InFramework => field ??= new(this);
 
-    public LinkedListNode<InverseOffer> InAgent { get; }
+    public LinkedListNode<InverseOffer> InAgent => field ??= new(this);
 
     public Timer? Timeout { get; set; }
 }

@@ -99,6 +99,13 @@ public sealed class Selector
     /// <summary>The form with a colon, which needs no quotes in a shell.</summary>
     public override string ToString() => SelectorWriter.Write(this);
 
+    /// <summary>Parses a selector that was checked before.</summary>
+    internal static Selector Of(string text)
+    {
+        Invariant.Holds(TryParse(text, out var selector, out _));
+        return selector!; // parsed above
+    }
+
     /// <summary>
     /// Whether the selector names exactly one target of a kind, without wildcards.
     /// </summary>

@@ -6,20 +6,13 @@ namespace MesosMock.Simulation.Master;
 /// The allocator's metrics by role: shares, quotas and their consumption
 /// (src/master/allocator/mesos/metrics.cpp, sorter/drf/metrics.cpp).
 /// </summary>
-internal sealed class RoleMetrics
+internal sealed class RoleMetrics(Simulator simulator)
 {
-    private readonly Simulator _simulator;
-    private readonly RoleHoldings _holdings;
+    private readonly RoleHoldings _holdings = simulator.Metrics.RoleHoldings;
     private readonly Dictionary<string, long> _capacity = new(StringComparer.Ordinal);
 
     private readonly SortedDictionary<string, SortedDictionary<string, long>> _consumed =
         new(StringComparer.Ordinal);
-
-    private RoleMetrics(Simulator simulator)
-    {
-        _simulator = simulator;
-        _holdings = simulator.Metrics.RoleHoldings;
-    }
 
     public static IEnumerable<(string Name, double Value)> Of(Simulator simulator)
     {
@@ -30,7 +23,7 @@ internal sealed class RoleMetrics
 
     private void Gather()
     {
-        foreach (var agent in _simulator.AgentTable.All)
+        foreach (var agent in simulator.AgentTable.All)
         {
             if (!agent.IsRegistered)
             {
@@ -77,7 +70,7 @@ internal sealed class RoleMetrics
     }
 
     private IEnumerable<(string Name, double Value)> Shares() =>
-        from role in _simulator.FrameworkTable.Known
+        from role in simulator.FrameworkTable.Known
             .SelectMany(framework => framework.Roles.Select(subscription => subscription.Role))
             .Concat(_holdings.Roles)
             .Distinct(StringComparer.Ordinal)
@@ -88,11 +81,11 @@ internal sealed class RoleMetrics
             .Where(held => _capacity.GetValueOrDefault(held.Key) > 0)
             .Select(held => (double)held.Value / _capacity[held.Key])
             .DefaultIfEmpty(0)
-            .Max() / _simulator.Roles.WeightOf(role);
+            .Max() / simulator.Roles.WeightOf(role);
 
     private IEnumerable<(string Name, double Value)> Quotas()
     {
-        foreach (var (role, quota) in _simulator.Roles.Quotas)
+        foreach (var (role, quota) in simulator.Roles.Quotas)
         {
             foreach (var guarantee in quota.Guarantees.Items)
             {

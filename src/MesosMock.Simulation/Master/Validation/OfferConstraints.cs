@@ -72,21 +72,15 @@ internal sealed class OfferConstraintsFilter
 /// <summary>
 /// One compiled attribute constraint: which property of the agent it tests, and how.
 /// </summary>
-internal sealed class AttributeConstraintMatcher
+/// <param name="constraint">A valid constraint.</param>
+internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
 {
-    private readonly AttributeConstraintSelector selector;
-    private readonly AttributeConstraintPredicate predicate;
+    private readonly AttributeConstraintSelector selector = constraint.Selector;
+    private readonly AttributeConstraintPredicate predicate = constraint.Predicate;
 
     // Set exactly for the two predicates with a pattern.
-    private readonly Regex? regex;
-
-    /// <param name="constraint">A valid constraint.</param>
-    public AttributeConstraintMatcher(AttributeConstraint constraint)
-    {
-        selector = constraint.Selector;
-        predicate = constraint.Predicate;
-        regex = PatternOf(predicate) is { } pattern ? ConstraintRegex.Compile(pattern) : null;
-    }
+    private readonly Regex? regex =
+        PatternOf(constraint.Predicate) is { } pattern ? ConstraintRegex.Compile(pattern) : null;
 
     public static string? Validate(AttributeConstraint constraint, int regexSizeMax) =>
         ValidateSelector(constraint.Selector)
