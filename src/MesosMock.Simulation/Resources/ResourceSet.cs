@@ -257,10 +257,6 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         return true;
     }
 
-    /// <summary>Adds a reservation on top of each item's stack.</summary>
-    public ResourceSet PushReservation(ResourceReservationInfo reservation) =>
-        Select(key => key.With(key.Reservations.Add(reservation)));
-
     /// <summary>Takes the innermost reservation off each item; unreserved items stay.</summary>
     public ResourceSet PopReservation() =>
         Select(key => key.With([.. key.Reservations.SkipLast(1)]));

@@ -18,8 +18,6 @@ internal sealed class HeldMessages(Simulator simulator)
 
     public ViewList<HeldMessageView> Views => _held.Views;
 
-    public IEnumerable<HeldMessage> All => _held;
-
     /// <summary>The number of the next message.</summary>
     public int NextNumber => _last + 1;
 
