@@ -59,13 +59,7 @@ public sealed class Cluster
     public int Count(Selector selector)
     {
         ArgumentNullException.ThrowIfNull(selector);
-        return selector.Kind switch
-        {
-            TargetKind.Agent => _simulator.Targets.Agents(selector).Count,
-            TargetKind.Task => _simulator.Targets.Tasks(selector).Count,
-            TargetKind.Offer => _simulator.Targets.Offers(selector).Count,
-            _ => _simulator.Targets.Frameworks(selector).Count,
-        };
+        return _simulator.Targets.Find(selector.Kind, selector).Count;
     }
 
     internal Simulator Simulator => _simulator;

@@ -236,7 +236,7 @@ internal sealed class Simulator
         {
             framework.Metrics.CountEvent(message.Type ?? EventType.Unknown);
             Metrics.CountEvent(message.Type ?? EventType.Unknown);
-            if (InternalStreams.TryReceive(stream, framework, message))
+            if (InternalStreams.TryReceive(stream, message))
             {
                 return;
             }

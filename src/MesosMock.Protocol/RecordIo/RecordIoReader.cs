@@ -81,12 +81,7 @@ public sealed class RecordIoReader
         var text = pending.AsSpan(start, end - start);
         var lineEnd = text.IndexOf((byte)'\n');
         var digits = lineEnd < 0 ? text : text[..lineEnd];
-        if (Error is not null || IsBad(digits, isComplete: lineEnd >= 0))
-        {
-            return false;
-        }
-
-        if (lineEnd < 0)
+        if (Error is not null || IsBad(digits, isComplete: lineEnd >= 0) || lineEnd < 0)
         {
             return false;
         }

@@ -123,16 +123,10 @@ internal sealed class ActionContext(
         var key = (kind, string.Join(' ', line.Selectors));
         if (known is null || !known.TryGetValue(key, out var result))
         {
-            Func<Selector, IReadOnlyList<object>> find = kind switch
-            {
-                TargetKind.Agent => simulator.Targets.Agents,
-                TargetKind.Task => simulator.Targets.Tasks,
-                TargetKind.Offer => simulator.Targets.Offers,
-                _ => simulator.Targets.Frameworks,
-            };
+            IReadOnlyList<object> Select(Selector one) => simulator.Targets.Find(kind, one);
             var all = line.Selectors.Count == 1
-                ? (IReadOnlyList<T>)find(line.Selectors[0])
-                : [.. line.Selectors.SelectMany(find).Distinct().Cast<T>()];
+                ? (IReadOnlyList<T>)Select(line.Selectors[0])
+                : [.. line.Selectors.SelectMany(Select).Distinct().Cast<T>()];
             result = (all, all.Count > 0 ? null : NothingFound(kind));
             known?.Add(key, result);
         }

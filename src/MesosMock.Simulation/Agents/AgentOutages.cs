@@ -55,8 +55,6 @@ internal sealed class AgentOutages(Simulator simulator)
     public void Reconfigure(Agent agent, AgentStart start, TimeSpan down) =>
         GoDown(agent, AgentOutageKind.Restarting, new StartTimer(agent, start), down);
 
-    public void Heal(Agent agent) => simulator.Agents.Return(agent);
-
     /// <summary>Cancels what was to follow from the agent's outage.</summary>
     public void Forget(Agent agent)
     {

@@ -64,10 +64,10 @@ internal sealed class AgentCounters(Instant startedAt)
     public long Updates { get; private set; }
 
     /// <summary>Executors that ended, those of command tasks included.</summary>
-    public long ExecutorsEnded { get; private set; }
+    public long ExecutorsEnded { get; set; }
 
     /// <summary>Executors that a QoS controller ended, those of command tasks included.</summary>
-    public long ExecutorsPreempted { get; private set; }
+    public long ExecutorsPreempted { get; set; }
 
     /// <summary>Containers that were launched; the fetcher runs for each, with URIs or not.
     /// </summary>
@@ -78,10 +78,6 @@ internal sealed class AgentCounters(Instant startedAt)
 
     /// <summary>Tasks that reached a terminal state.</summary>
     public IReadOnlyDictionary<TaskState, long> Ends => _ends;
-
-    public void CountExecutor() => ExecutorsEnded++;
-
-    public void CountPreemption() => ExecutorsPreempted++;
 
     /// <summary>
     /// Counts the containers that a task needs to start: its executor's unless that has one, and in
@@ -108,7 +104,7 @@ internal sealed class AgentCounters(Instant startedAt)
             _ends[state] = _ends.GetValueOrDefault(state) + 1;
             if (task.Executor is null)
             {
-                CountExecutor();
+                ExecutorsEnded++;
             }
         }
     }

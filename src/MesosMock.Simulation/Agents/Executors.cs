@@ -294,7 +294,7 @@ internal sealed class Executors(Simulator simulator)
         executor.Agent.TasksLostByMaster.RemoveAll(task => task.Executor == executor);
         if (executor.Agent.Executors.Remove((executor.Framework.Id, executor.Id)))
         {
-            executor.Agent.Counters?.CountExecutor();
+            executor.Agent.Counters?.ExecutorsEnded += 1;
         }
     }
 

@@ -56,7 +56,7 @@ internal sealed class Oversubscription(Simulator simulator)
     {
         foreach (var container in FindSurplus(agent, revocable).ToArray())
         {
-            agent.Counters?.CountPreemption();
+            agent.Counters?.ExecutorsPreempted += 1;
             foreach (var task in container)
             {
                 Preempt(task);

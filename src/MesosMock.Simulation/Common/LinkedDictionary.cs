@@ -8,7 +8,8 @@ namespace MesosMock.Simulation.Common;
 /// may be removed during enumeration; to remove others, enumerate a copy.
 /// </summary>
 /// <param name="owner">Notified of every change; null for none.</param>
-internal sealed class LinkedDictionary<TKey, TValue>(IHasView? owner = null) : IEnumerable<TValue>
+internal sealed class LinkedDictionary<TKey, TValue>(IHasView? owner = null)
+    : IReadOnlyCollection<TValue>
     where TKey : notnull
 {
     private readonly Dictionary<TKey, LinkedListNode<TValue>> _nodes = [];

@@ -78,17 +78,16 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
 
     /// <summary>Creates a list of snapshots.</summary>
     /// <param name="entities">The objects in their order.</param>
-    /// <param name="count">How many there are.</param>
     /// <param name="view">Returns the snapshot of an object.</param>
     internal static ViewList<T> Of<TEntity>(
-        IEnumerable<TEntity> entities, int count, Func<TEntity, T> view)
+        IReadOnlyCollection<TEntity> entities, Func<TEntity, T> view)
     {
-        if (count == 0)
+        if (entities.Count == 0)
         {
             return default;
         }
 
-        var views = new T[count];
+        var views = new T[entities.Count];
         var place = 0;
         foreach (var entity in entities)
         {

@@ -153,7 +153,8 @@ internal static class NormalDistribution
             sum += term;
         }
 
-        return 0.5 + (sum * Density(value));
+        var density = DensityAtZero * Math.Exp(-value * value / 2);
+        return 0.5 + (sum * density);
     }
 
     /// <summary>The value that a share of <paramref name="share"/> lies below.</summary>
@@ -178,10 +179,5 @@ internal static class NormalDistribution
         }
 
         return (low + high) / 2;
-    }
-
-    private static double Density(double value)
-    {
-        return DensityAtZero * Math.Exp(-value * value / 2);
     }
 }

@@ -12,7 +12,6 @@ namespace MesosMock.Simulation.Emulation;
 /// <param name="memory">Wanted memory, in thousandths of MB; 0 for all there is.</param>
 /// <param name="simulator">The simulator.</param>
 internal sealed class BackgroundFramework(string name, long cpus, long memory, Simulator simulator)
-    : IInternalScheduler
 {
     // As long as a well-behaved framework refuses offers that it cannot use.
     private const double RefuseSeconds = 60;
@@ -52,7 +51,8 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
         }
     }
 
-    public void Receive(Framework framework, Event message)
+    /// <summary>Keeps an event for later: it must not react during this call.</summary>
+    public void Receive(Event message)
     {
         if (message.Offers is not null || message.Update is not null || message.Failure is not null)
         {

@@ -38,9 +38,6 @@ internal abstract class LintRule
     protected static string Text(TimeSpan span) => SpanText.Rough(span);
 
     protected static string Short(string id) => $"{ShortId.Of(id)}";
-
-    protected static string Count(long count, string noun) =>
-        count == 1 ? $"1 {noun}" : $"{count} {noun}s";
 }
 
 /// <summary>

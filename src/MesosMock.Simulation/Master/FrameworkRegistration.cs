@@ -30,14 +30,9 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         var subscribe = call.Subscribe!; // validated before it got here
         var info = subscribe.FrameworkInfo;
         var id = info.Id is { Value.Length: > 0 } given ? given : (FrameworkId?)null;
-        if (id is null)
-        {
-            simulator.Metrics.Count(MasterCounter.MessagesRegisterFramework);
-        }
-        else
-        {
-            simulator.Metrics.Count(MasterCounter.MessagesReregisterFramework);
-        }
+        simulator.Metrics.Count(id is null
+            ? MasterCounter.MessagesRegisterFramework
+            : MasterCounter.MessagesReregisterFramework);
 
         var refusal = SubscriptionRules.Refuse(
             simulator, info, subscribe.SuppressedRoles, subscribe.OfferConstraints);
@@ -62,11 +57,11 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         }
         else if (known is null)
         {
-            Register(streamId, id, call);
+            Register(streamId, id, subscribe);
         }
         else
         {
-            Resubscribe(known, streamId, call);
+            Resubscribe(known, streamId, subscribe);
         }
     }
 
@@ -279,9 +274,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     /// Registers a framework. One with an id that this master does not know is first added as
     /// recovered, and then connected (src/master/master.cpp, Master::_subscribe, recoverFramework).
     /// </summary>
-    private void Register(string streamId, FrameworkId? adopted, Call call)
+    private void Register(string streamId, FrameworkId? adopted, SubscribeCall subscribe)
     {
-        var subscribe = call.Subscribe!; // validated before it got here
         var id = adopted ?? NewId();
         var framework = new Framework(id, subscribe.FrameworkInfo with { Id = id }, default)
         {
@@ -311,9 +305,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     /// A known framework resubscribes, or a second client takes its place: user and checkpoint
     /// stay, everything else is taken from this SUBSCRIBE.
     /// </summary>
-    private void Resubscribe(Framework framework, string streamId, Call call)
+    private void Resubscribe(Framework framework, string streamId, SubscribeCall subscribe)
     {
-        var subscribe = call.Subscribe!; // validated before it got here
         var wasConnected = framework.IsConnected;
         framework.Update(FrameworkUpdateValidation.PreserveImmutableFields(
             framework.Info, subscribe.FrameworkInfo));

@@ -65,6 +65,15 @@ internal sealed class TargetFinder(Simulator simulator)
         return [.. simulator.FrameworkTable.Known.Where(selector.Matches)];
     }
 
+    /// <summary>The selected targets of a kind; frameworks if there is no kind.</summary>
+    public IReadOnlyList<object> Find(TargetKind? kind, Selector selector) => kind switch
+    {
+        TargetKind.Agent => Agents(selector),
+        TargetKind.Task => Tasks(selector),
+        TargetKind.Offer => Offers(selector),
+        _ => Frameworks(selector),
+    };
+
     /// <summary>The names of all targets, for suggestions.</summary>
     public IEnumerable<string> NamesOf(TargetKind kind) => kind switch
     {

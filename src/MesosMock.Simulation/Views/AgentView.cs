@@ -34,11 +34,10 @@ public sealed partial class AgentView : HolderView
         Executors = new([.. agent.Executors.Where(executor => executor.IsTracked)
             .Select(executor => executor.View)]);
         Operations = ViewList<OperationView>.Of(
-            agent.Operations, agent.Operations.Count, static operation => operation.View);
-        Offers = ViewList<OfferView>.Of(
-            agent.Offers, agent.Offers.Count, static offer => offer.View);
+            agent.Operations, static operation => operation.View);
+        Offers = ViewList<OfferView>.Of(agent.Offers, static offer => offer.View);
         InverseOffers = ViewList<InverseOfferView>.Of(
-            agent.InverseOffers, agent.InverseOffers.Count, static offer => offer.View);
+            agent.InverseOffers, static offer => offer.View);
     }
 
     /// <summary>What the agent registered with: hostname, port, resources, and so on.</summary>

@@ -25,13 +25,9 @@ public sealed partial class ClusterView
         AgentRatios = simulator.AgentRatios;
         AllAgents = simulator.AgentTable.Views;
         Frameworks = ViewList<FrameworkView>.Of(
-            simulator.FrameworkTable.Known,
-            simulator.FrameworkTable.Known.Count,
-            static framework => framework.View);
+            simulator.FrameworkTable.Known, static framework => framework.View);
         CompletedFrameworks = ViewList<FrameworkView>.Of(
-            simulator.FrameworkTable.Completed,
-            simulator.FrameworkTable.Completed.Count,
-            static framework => framework.View);
+            simulator.FrameworkTable.Completed, static framework => framework.View);
         (UsedCpus, UsedMem) = (simulator.Metrics.Used.Of("cpus"), simulator.Metrics.Used.Of("mem"));
         OperatorStreams = simulator.OperatorSubscribers.Count;
         Clock = simulator.Clock;

@@ -33,12 +33,12 @@ public sealed partial class FrameworkView : HolderView
         UnreachableTasks = framework.UnreachableTasks.Views;
         CompletedTasks = framework.CompletedTasks.Views;
         Executors = ViewList<ExecutorView>.Of(
-            framework.Executors, framework.Executors.Count, static executor => executor.View);
+            framework.Executors, static executor => executor.View);
         Operations = ViewList<OperationView>.Of(
-            framework.Operations, framework.Operations.Count, static operation => operation.View);
+            framework.Operations, static operation => operation.View);
         Offers = framework.Offers.Views;
         InverseOffers = ViewList<InverseOfferView>.Of(
-            framework.InverseOffers, framework.InverseOffers.Count, static offer => offer.View);
+            framework.InverseOffers, static offer => offer.View);
     }
 
     /// <summary>The framework's id.</summary>

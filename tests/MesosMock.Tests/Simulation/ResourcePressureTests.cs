@@ -46,7 +46,7 @@ public sealed class ResourcePressureTests
         cluster.Advance(200);
 
         Assert.Empty(framework.Rescinded);
-        Assert.Equal(1, cluster.Simulator.FrameworkTable.Known.Count);
+        Assert.Single(cluster.Simulator.FrameworkTable.Known);
     }
 
     [Fact]

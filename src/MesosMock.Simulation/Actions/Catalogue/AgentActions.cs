@@ -283,7 +283,7 @@ internal sealed class AgentAction(ActionInfo info)
             var left = FaultsOf(context).Heal(agents.Select(FaultSubject.Of));
             foreach (var agent in agents.Where(agent => !agent.IsReachable))
             {
-                context.Simulator.AgentOutages.Heal(agent);
+                context.Simulator.Agents.Return(agent);
             }
 
             return $"healed{left}";
@@ -406,7 +406,8 @@ internal static class AgentParameters
 
     public static TimeSpan DetectionOf(ActionContext context) =>
         context.Arguments.OptionalDuration(Detect.Name)
-        ?? Sample(context, context.Simulator.AgentRatios.DelayAgentDetected, "agent_detected");
+        ?? context.Simulator.AgentRatios.DelayAgentDetected.Sample(
+            context.Simulator.Random.Uniform("agent_detected", 0, context.Occurrence));
 
     /// <summary>The detection time, or null if it is random.</summary>
     public static TimeSpan? DetectionIfCertain(ActionContext context) =>
@@ -414,10 +415,6 @@ internal static class AgentParameters
         ?? (context.Simulator.AgentRatios.DelayAgentDetected is { IsConstant: true } always
             ? always.Sample(0)
             : null);
-
-    private static TimeSpan Sample(
-        ActionContext context, DurationDistribution delay, string rule) =>
-        delay.Sample(context.Simulator.Random.Uniform(rule, 0, context.Occurrence));
 }
 
 /// <summary>Describes what will happen to the tasks of failing agents.</summary>

@@ -202,7 +202,7 @@ internal sealed class PanicAction : ClusterAction
             .Where(agent => agent.IsPresent && !agent.IsReachable).ToArray();
         foreach (var agent in unreachable)
         {
-            simulator.AgentOutages.Heal(agent);
+            simulator.Agents.Return(agent);
         }
 
         var withheld = simulator.AgentTable.All.Where(agent => agent.IsWithheld).ToArray();

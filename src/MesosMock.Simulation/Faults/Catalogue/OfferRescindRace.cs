@@ -65,8 +65,7 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
         }
         else if (Simulator.Offers.TryFind(offer.Id, out _))
         {
-            Simulator.Offers.Remove(offer);
-            Simulator.Allocator.Recover(offer, offer.Resources, null);
+            Simulator.Offers.Discard(offer);
         }
     }
 }

@@ -12,7 +12,7 @@ internal abstract class AgentFault : Fault, IActiveFault
             // Nothing to heal if the outage is over or the agent is gone permanently.
             if (agent is { IsPresent: true, Trouble: not null })
             {
-                Simulator.AgentOutages.Heal(agent);
+                Simulator.Agents.Return(agent);
             }
         }
 

@@ -32,7 +32,7 @@ internal abstract class Fault
     {
         if (!_values.TryGetValue(parameter, out var value))
         {
-            _values[parameter] = value = new FaultValues(Rule.Options).Get(parameter);
+            _values[parameter] = value = parameter.ValueIn(Rule.Options);
         }
 
         return (T)value!; // only null where T allows it

@@ -86,21 +86,12 @@ internal sealed record TypedParameter<T>(
 {
     public override string? Check(string text) =>
         Values.Read(text, out _) is { } error ? Values.Explain(error, text) : null;
-}
 
-/// <summary>The parameters that a rule gives its fault; already checked.</summary>
-internal sealed class FaultValues(FaultOptions options)
-{
-    /// <summary>The value of a parameter, or its default.</summary>
-    public T Get<T>(TypedParameter<T> parameter)
+    /// <summary>The value that checked options give it, or else its default.</summary>
+    public T ValueIn(FaultOptions options)
     {
-        var text = parameter.Default;
-        foreach (var (name, given) in options.Parameters)
-        {
-            text = name == parameter.Name ? given : text;
-        }
-
-        Invariant.Holds(parameter.Values.Read(text, out var value) is null);
+        var text = options.Parameters.LastOrDefault(given => given.Key == Name).Value ?? Default;
+        Invariant.Holds(Values.Read(text, out var value) is null);
         return value;
     }
 }

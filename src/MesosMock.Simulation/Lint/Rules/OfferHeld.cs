@@ -56,7 +56,7 @@ internal sealed class OfferHeld : FrameworkRule
         if (count > 0)
         {
             var age = Text(Framework.Since(oldest.At));
-            Report(new("", $"{Name} has held {Count(count, "offer")} for {age}", oldest.Entry)
+            Report(new("", $"{Name} has held {Counts.Of(count, "offer")} for {age}", oldest.Entry)
             {
                 Severity = severity,
             });

@@ -27,7 +27,7 @@ internal sealed class SubNewId : AttemptRule
             Report(new(
                 old.Id.Value,
                 $"{Name} came back without its id: nobody looks after "
-                    + $"{Count(old.Record.TaskCounts.Living, "task")} of {old.Id.Value}",
+                    + $"{Counts.Of(old.Record.TaskCounts.Living, "task")} of {old.Id.Value}",
                 last.SubscribedEntry,
                 last.EndEntry,
                 attempt.Entry));

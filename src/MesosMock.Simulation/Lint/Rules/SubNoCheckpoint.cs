@@ -42,7 +42,8 @@ internal sealed class SubNoCheckpoint : FrameworkRule
             if (agent.IsConnected)
             {
                 var name = Short(agent.Id.Value);
-                Report(name, $"the restart of {name} cost {Name} {Count(tasks, "task")}", entry);
+                var cost = Counts.Of(tasks, "task");
+                Report(name, $"the restart of {name} cost {Name} {cost}", entry);
             }
         }
     }

@@ -30,8 +30,8 @@ internal sealed class SubNoFailover : AttemptRule
         _reported = last;
         Report(new(
             "",
-            $"a broken connection killed {Count(last.RunningAtEnd, "task")} of {Name}, since its "
-                + "failover_timeout is 0",
+            $"a broken connection killed {Counts.Of(last.RunningAtEnd, "task")} of {Name}, "
+            + "since its failover_timeout is 0",
             last.EndEntry,
             attempt.Entry));
     }

@@ -46,14 +46,9 @@ internal static class AcceptHandler
                 continue;
             }
 
-            if (LaunchedTasks.Of(operation).IsEmpty)
-            {
-                simulator.Metrics.Count(MasterCounter.MessagesDeclineOffers);
-            }
-            else
-            {
-                simulator.Metrics.Count(MasterCounter.MessagesLaunchTasks);
-            }
+            simulator.Metrics.Count(LaunchedTasks.Of(operation).IsEmpty
+                ? MasterCounter.MessagesDeclineOffers
+                : MasterCounter.MessagesLaunchTasks);
         }
     }
 
@@ -102,18 +97,16 @@ internal static class AcceptHandler
     {
         var tasks = LaunchedTasks.Of(operation);
         TaskErrors.NoteInvalid(tasks.AsSpan(), malformed, simulator);
-        switch (operation.Type)
+        if (operation.Type is OfferOperationType.Launch or OfferOperationType.LaunchGroup)
         {
-            case OfferOperationType.Launch:
-                TaskErrors.Send(tasks, TaskStatusReason.TaskInvalid, malformed, grant, simulator);
-                break;
-            case OfferOperationType.LaunchGroup:
-                TaskErrors.Send(
-                    tasks, TaskStatusReason.TaskGroupInvalid, malformed, grant, simulator);
-                break;
-            default:
-                simulator.Operations.Refuse(grant.Framework, operation, malformed);
-                break;
+            var reason = operation.Type == OfferOperationType.Launch
+                ? TaskStatusReason.TaskInvalid
+                : TaskStatusReason.TaskGroupInvalid;
+            TaskErrors.Send(tasks, reason, malformed, grant, simulator);
+        }
+        else
+        {
+            simulator.Operations.Refuse(grant.Framework, operation, malformed);
         }
     }
 
