@@ -241,6 +241,11 @@ internal sealed record EmulationValues(TaskStateOptions Tasks, AgentEmulationOpt
 
     public bool IsValid => FitsInOne(Tasks.EndRatioSum) && FitsInOne(Agents.RatioSum);
 
+    public EmulationValues With(IEnumerable<SettingValue> changes) =>
+        changes.Aggregate(this, (values, change) => change.Key.Write(values, change.Value));
+
     /// <summary>Whether a sum of ratios that exclude each other is valid: at most 1.</summary>
     public static bool FitsInOne(double sum) => sum <= 1 + Tolerance;
 }
+
+internal readonly record struct SettingValue(EmulationSetting Key, RatioValue Value);

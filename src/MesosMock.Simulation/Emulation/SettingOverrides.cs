@@ -22,29 +22,19 @@ internal sealed class SettingOverrides(Simulator simulator)
 
     /// <summary>The temporary settings, and when they end.</summary>
     public IEnumerable<(EmulationSetting Key, Instant Until)> Temporaries =>
-        _temporary.Values.Select(change => (change.Key, change.Due));
-
-    /// <summary>The settings after some changes; temporary ones with the same names end.</summary>
-    public EmulationValues Preview(
-        IReadOnlyList<(EmulationSetting Key, RatioValue Value)> changes) =>
-        changes.Aggregate(InForce, (ratios, change) => change.Key.Write(ratios, change.Value));
-
-    /// <summary>Whether the settings stay valid once the temporary ones have ended.</summary>
-    public bool StaysValid(IReadOnlyList<(EmulationSetting Key, RatioValue Value)> changes) =>
-        changes.Aggregate(Lasting, (ratios, change) => change.Key.Write(ratios, change.Value))
-            .IsValid;
+        _temporary.Values.Select(timer => (timer.Change.Key, timer.Due));
 
     /// <summary>Changes settings; the changes must be valid.</summary>
     /// <param name="changes">The changes.</param>
     /// <param name="span">How long they apply; null for permanently.</param>
-    public void Set(IReadOnlyList<(EmulationSetting Key, RatioValue Value)> changes, TimeSpan? span)
+    public void Set(IReadOnlyList<SettingValue> changes, TimeSpan? span)
     {
         foreach (var (key, value) in changes)
         {
             EndOf(key);
             if (span is { } time)
             {
-                var temporary = new Temporary(key, value);
+                var temporary = new Temporary(new(key, value));
                 _temporary.Add(key.Name, temporary);
                 simulator.Timers.Set(temporary, simulator.Now + time);
             }
@@ -116,8 +106,7 @@ internal sealed class SettingOverrides(Simulator simulator)
     /// </summary>
     private void Apply()
     {
-        var ratios = _temporary.Values.Aggregate(
-            Lasting, (ratios, change) => change.Key.Write(ratios, change.Value));
+        var ratios = Lasting.With(_temporary.Values.Select(temporary => temporary.Change));
         if (!ratios.IsValid)
         {
             EndTemporaries();
@@ -128,15 +117,13 @@ internal sealed class SettingOverrides(Simulator simulator)
         simulator.AgentRatios = ratios.Agents;
     }
 
-    private sealed class Temporary(EmulationSetting key, RatioValue value) : Timer
+    private sealed class Temporary(SettingValue change) : Timer
     {
-        public EmulationSetting Key => key;
-
-        public RatioValue Value => value;
+        public SettingValue Change => change;
 
         public override void Fire(Simulator simulator)
         {
-            simulator.SettingOverrides.EndOf(key);
+            simulator.SettingOverrides.EndOf(change.Key);
             simulator.SettingOverrides.Apply();
         }
     }

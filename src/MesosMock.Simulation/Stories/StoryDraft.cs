@@ -51,7 +51,7 @@ internal sealed class StoryDraft(ActionStory head)
     public bool ForbidsCopies { get; set; }
 
     /// <summary>The ratios that it has set, with their values.</summary>
-    public IReadOnlyList<(EmulationSetting Key, RatioValue Value)> Ratios { get; init; } = [];
+    public IReadOnlyList<SettingValue> Ratios { get; init; } = [];
 
     /// <summary>Whether what the frameworks do now belongs to it.</summary>
     public bool IsFollowed { get; private set; }

@@ -49,15 +49,11 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     }
 
     /// <summary>Whether a ratio still has the value that an action gave it.</summary>
-    public static bool IsInEffect(
-        (EmulationSetting Key, RatioValue Value) ratio, Simulator simulator) =>
+    public static bool IsInEffect(SettingValue ratio, Simulator simulator) =>
         ratio.Key.Read(simulator.SettingOverrides.InForce) == ratio.Value;
 
     private static string? FindDelay(
-        IReadOnlyList<FaultRule> rules,
-        Agent? agent,
-        (EmulationSetting Key, RatioValue Value)[] ratios,
-        Simulator simulator) =>
+        IReadOnlyList<FaultRule> rules, Agent? agent, SettingValue[] ratios, Simulator simulator) =>
         rules.FirstOrDefault(rule => rule is { IsOver: false, Fired: 0 }) is { } rule
             ? $"fault {rule.Number} has not fired yet"
         : agent is { Trouble.Detection.IsWaiting: true, IsPartitioned: true }
@@ -65,12 +61,12 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         : ratios.Any(ratio => IsInEffect(ratio, simulator)) ? "nothing was hit yet"
         : null;
 
-    private (EmulationSetting Key, RatioValue Value)[] FindRatios() => action.Action is SetRatios
+    private SettingValue[] FindRatios() => action.Action is SetRatios
         ?
         [
             .. action.Pairs.Select(pair => EmulationSettings.Find(pair.Key))
                 .OfType<EmulationSetting>()
-                .Select(key => (key, Value: key.Read(simulator.SettingOverrides.InForce)))
+                .Select(key => new SettingValue(key, key.Read(simulator.SettingOverrides.InForce)))
                 .Where(ratio => ratio.Value is RatioValue.Share { Value: > 0 }),
         ]
         : [];
@@ -90,7 +86,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     }
 
     /// <summary>Ratios decide how tasks end by themselves, and services never do.</summary>
-    private Suggestion? SuggestForRatio((EmulationSetting Key, RatioValue Value)[] ratios)
+    private Suggestion? SuggestForRatio(SettingValue[] ratios)
     {
         var values = simulator.SettingOverrides.InForce;
         if (ratios.Select(ratio => ratio.Key)

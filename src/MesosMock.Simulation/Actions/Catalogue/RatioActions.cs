@@ -88,7 +88,7 @@ internal sealed class SetRatios : ClusterAction
 
     public override ActionOutcome Run(ActionContext context)
     {
-        var changes = new List<(EmulationSetting Key, RatioValue Value)>();
+        var changes = new List<SettingValue>();
         foreach (var (written, text) in context.Line.Pairs)
         {
             if (Read(written, text, changes) is { } refusal)
@@ -127,8 +127,7 @@ internal sealed class SetRatios : ClusterAction
 
     /// <summary>If a line only ends a temporary value, that value with the time that it had left;
     /// else null.</summary>
-    private static string? FindInterrupted(
-        List<(EmulationSetting Key, RatioValue Value)> changes, Simulator simulator)
+    private static string? FindInterrupted(List<SettingValue> changes, Simulator simulator)
     {
         var overrides = simulator.SettingOverrides;
         return changes is [var (key, value)] && key.Read(overrides.Lasting).Equals(value)
@@ -144,18 +143,14 @@ internal sealed class SetRatios : ClusterAction
     /// already permanent, to limit a trial in time, it restores the value after that time.
     /// </summary>
     private static EmulationValues Former(
-        EmulationValues lasting,
-        List<(EmulationSetting Key, RatioValue Value)> changes,
-        List<(EmulationSetting Key, RatioValue Value)> then) => changes.Zip(then)
-        .Where(pair => pair.First.Key.Read(lasting).Equals(pair.First.Value))
-        .Aggregate(
-            lasting, (ratios, pair) => pair.Second.Key.Write(ratios, pair.Second.Value));
+        EmulationValues lasting, List<SettingValue> changes, List<SettingValue> then) =>
+        lasting.With(changes.Zip(then)
+            .Where(pair => pair.First.Key.Read(lasting).Equals(pair.First.Value))
+            .Select(pair => pair.Second));
 
     /// <summary>The value to return to; the current one may only be a trial.</summary>
     private static ActionRefusal? ReadThen(
-        ActionContext context,
-        List<(EmulationSetting Key, RatioValue Value)> changes,
-        out List<(EmulationSetting Key, RatioValue Value)> then)
+        ActionContext context, List<SettingValue> changes, out List<SettingValue> then)
     {
         then = [];
         if (context.Arguments.Text(Then) is not { } text)
@@ -179,8 +174,7 @@ internal sealed class SetRatios : ClusterAction
         return Check(context.Simulator.SettingOverrides, then, null);
     }
 
-    private static ActionRefusal? Read(
-        string written, string text, List<(EmulationSetting Key, RatioValue Value)> changes)
+    private static ActionRefusal? Read(string written, string text, List<SettingValue> changes)
     {
         if (EmulationSettings.Find(written) is not { } key)
         {
@@ -204,22 +198,20 @@ internal sealed class SetRatios : ClusterAction
             return ActionRefusal.Bad($"{key.Name} is given more than once");
         }
 
-        changes.Add((key, value));
+        changes.Add(new(key, value));
         return null;
     }
 
     private static ActionRefusal? Check(
-        SettingOverrides overrides,
-        List<(EmulationSetting Key, RatioValue Value)> changes,
-        TimeSpan? span)
+        SettingOverrides overrides, List<SettingValue> changes, TimeSpan? span)
     {
         if (changes.Count == 0)
         {
             return ActionRefusal.Bad("ratio set needs KEY=VALUE such as task_failed=0.2");
         }
 
-        var preview = overrides.Preview(changes);
-        if (preview.IsValid && (span is not null || overrides.StaysValid(changes)))
+        var preview = overrides.InForce.With(changes);
+        if (preview.IsValid && (span is not null || overrides.Lasting.With(changes).IsValid))
         {
             return null;
         }
