@@ -14,9 +14,9 @@ internal sealed class ActionRunner(Simulator simulator)
     /// <summary>Runs a line, or returns why it is refused.</summary>
     public CallReply Act(string line)
     {
-        if (ActionLineParser.Parse(line, out var parsed) is { } senseless)
+        if (ActionLineParser.Parse(line, out var parsed) is { } invalid)
         {
-            return Refuse(senseless);
+            return Refuse(invalid);
         }
 
         line = ActionFormatter.Of(parsed!); // not refused, so parsed
@@ -64,8 +64,8 @@ internal sealed class ActionRunner(Simulator simulator)
 
     /// <summary>Runs a line as a part of another action.</summary>
     public ActionOutcome Run(string line, long sequence) =>
-        ActionLineParser.Parse(line, out var parsed) is { } senseless
-            ? senseless
+        ActionLineParser.Parse(line, out var parsed) is { } invalid
+            ? invalid
             : Run(parsed!, sequence); // not refused, so parsed
 
     private IReadOnlyList<string?> Ask(

@@ -66,14 +66,14 @@ public static class NearestName
     /// Edit distance: characters to insert, remove, replace, or swap with their neighbour. Ignores
     /// case.
     /// </summary>
-    private static int Distance(string candidate, string two, int tooFar)
+    private static int Distance(string given, string name, int tooFar)
     {
-        if (Math.Abs(candidate.Length - two.Length) >= tooFar)
+        if (Math.Abs(given.Length - name.Length) >= tooFar)
         {
             return tooFar;
         }
 
-        var (first, second) = (candidate.ToLowerInvariant(), two.ToLowerInvariant());
+        var (first, second) = (given.ToLowerInvariant(), name.ToLowerInvariant());
         var rows = new int[first.Length + 1, second.Length + 1];
         for (var i = 0; i <= first.Length; i++)
         {

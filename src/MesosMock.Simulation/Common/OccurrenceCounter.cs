@@ -14,10 +14,10 @@ internal sealed class OccurrenceCounter
     /// <summary>The number of this launch: 0 for the first under its id.</summary>
     public long Next(ulong subject)
     {
-        if (_counts.TryGetValue(subject, out var lived))
+        if (_counts.TryGetValue(subject, out var count))
         {
-            _counts[subject] = lived + 1;
-            return lived;
+            _counts[subject] = count + 1;
+            return count;
         }
 
         if (_oldestFirst.Count == SubjectsMax)

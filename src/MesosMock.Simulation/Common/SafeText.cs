@@ -42,7 +42,7 @@ internal static class SafeText
                 continue;
             }
 
-            _ = Rune.IsControl(rune) || IsTurn(rune.Value) ? safe.Append(Removed)
+            _ = Rune.IsControl(rune) || IsDirectionMark(rune.Value) ? safe.Append(Removed)
                 : rune.Value is >= FirstFlag and <= LastFlag
                     ? safe.Append((char)('A' + rune.Value - FirstFlag))
                 : Rune.GetUnicodeCategory(rune) == UnicodeCategory.Format ? safe
@@ -55,7 +55,7 @@ internal static class SafeText
         code is 0xFE0E or 0xFE0F or (>= 0x1F3FB and <= 0x1F3FF);
 
     /// <summary>Characters that change the writing direction.</summary>
-    private static bool IsTurn(int code) =>
+    private static bool IsDirectionMark(int code) =>
         code is 0x200E or 0x200F or 0x061C
             or (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069);
 }

@@ -157,7 +157,7 @@ public sealed class Selector
             || (streamId is not null && MatchesName(streamId, null, null)))
         && Fields.All(field => SelectorMatcher.Matches(framework, field));
 
-    private bool MatchesName(string? condition, string? two, string? three)
+    private bool MatchesName(string? first, string? second, string? third)
     {
         if (Names.IsEmpty)
         {
@@ -166,13 +166,13 @@ public sealed class Selector
 
         if (_exact is not null)
         {
-            return _exact.Contains(condition ?? "") || _exact.Contains(two ?? "")
-                || _exact.Contains(three ?? "");
+            return _exact.Contains(first ?? "") || _exact.Contains(second ?? "")
+                || _exact.Contains(third ?? "");
         }
 
         foreach (var name in Names)
         {
-            if (name.Matches(condition) || name.Matches(two) || name.Matches(three))
+            if (name.Matches(first) || name.Matches(second) || name.Matches(third))
             {
                 return true;
             }

@@ -165,11 +165,11 @@ internal static class SelectorMatcher
         Any(condition, id.Value, Suffix(id.Value)) || Any(condition, hostname, null, true);
 
     private static bool Any(
-        FieldCondition condition, string? subscription, string? two = null, bool ignoreCase = false)
+        FieldCondition condition, string? text, string? alias = null, bool ignoreCase = false)
     {
         foreach (var glob in condition.Globs)
         {
-            if (glob.Matches(subscription, ignoreCase) || glob.Matches(two, ignoreCase))
+            if (glob.Matches(text, ignoreCase) || glob.Matches(alias, ignoreCase))
             {
                 return true;
             }

@@ -138,7 +138,7 @@ internal abstract class ViewCodec
         where T : class, IWireMessage<T>
     {
         Begin(name);
-        return Carry(value);
+        return CopyMessage(value);
     }
 
     /// <summary>A wire message; null without one.</summary>
@@ -146,7 +146,7 @@ internal abstract class ViewCodec
         where T : class, IWireMessage<T>
     {
         Begin(name);
-        return Flag(value is not null) ? Carry(value) : null;
+        return Flag(value is not null) ? CopyMessage(value) : null;
     }
 
     /// <summary>Wire messages.</summary>
@@ -161,7 +161,7 @@ internal abstract class ViewCodec
         {
             for (var i = 0; i < count; i++)
             {
-                _ = Carry(source[i]);
+                _ = CopyMessage(source[i]);
             }
 
             return source;
@@ -170,7 +170,7 @@ internal abstract class ViewCodec
         var read = new List<T>();
         for (var i = 0; i < count; i++)
         {
-            read.Add(Carry<T>(default));
+            read.Add(CopyMessage<T>(default));
         }
 
         return [.. read];
@@ -318,7 +318,7 @@ internal abstract class ViewCodec
         return Unsafe.BitCast<int, T>(number);
     }
 
-    private T Carry<T>(T? value)
+    private T CopyMessage<T>(T? value)
         where T : IWireMessage<T>
     {
         if (IsReading)

@@ -5,7 +5,7 @@ internal sealed class OfferDrought : Fault, IActiveFault, IOfferFault
     private static readonly TypedParameter<DurationDistribution?> For = Parameter.DurationOrNever(
         "for", "10m", "How long there are no offers.");
 
-    private readonly HashSet<Framework> _starved = [];
+    private readonly HashSet<Framework> _withheld = [];
 
     public override FaultDefinition Definition => new()
     {
@@ -23,26 +23,26 @@ internal sealed class OfferDrought : Fault, IActiveFault, IOfferFault
 
     public override void Heal()
     {
-        _starved.Clear();
+        _withheld.Clear();
         Simulator.Faults.ReconsiderOffers();
     }
 
     public bool CanAct(in FaultSubject target) =>
-        target.Framework is { } framework && !_starved.Contains(framework);
+        target.Framework is { } framework && !_withheld.Contains(framework);
 
     public void Act(in FaultSubject target)
     {
         var framework = target.Framework!; // set for this target kind
-        _starved.Add(framework);
+        _withheld.Add(framework);
         After(DrawOrNever(For, target), () => EndDrought(framework));
     }
 
     public bool Withholds(RoleSubscription subscription, Agent agent) =>
-        _starved.Contains(subscription.Framework);
+        _withheld.Contains(subscription.Framework);
 
     private void EndDrought(Framework framework)
     {
-        _starved.Remove(framework);
+        _withheld.Remove(framework);
         Simulator.Faults.ReconsiderOffers();
     }
 }

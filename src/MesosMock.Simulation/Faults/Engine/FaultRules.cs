@@ -152,16 +152,16 @@ internal sealed class FaultRules(Simulator simulator)
         TaskStages = Alive(TaskStages, changed);
         Offers = Alive(Offers, changed);
         Streams = Alive(Streams, changed);
-        var wereDoors = Subscribes is not null;
+        var hadSubscribes = Subscribes is not null;
         Subscribes = Alive(Subscribes, changed);
-        if (wereDoors != Subscribes is not null)
+        if (hadSubscribes != Subscribes is not null)
         {
             simulator.Emit(new Effect.AskBeforeSubscribe(Subscribes is not null));
         }
 
-        var wereReads = Reads is not null;
+        var hadReads = Reads is not null;
         Reads = Alive(Reads, changed);
-        if (wereReads != Reads is not null)
+        if (hadReads != Reads is not null)
         {
             simulator.Emit(new Effect.AskBeforeRead(Reads is not null));
         }

@@ -17,7 +17,7 @@ internal static class AcceptHandler
         if ((OfferList.Read(call.OfferIds, framework, simulator, offers)
             ?? OfferList.FindLost(call.Operations, offers, simulator)) is { } invalid)
         {
-            InvalidOffers.Carry(call, invalid, framework, simulator);
+            InvalidOffers.Handle(call, invalid, framework, simulator);
             return;
         }
 
@@ -329,7 +329,7 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
 /// </summary>
 internal static class InvalidOffers
 {
-    public static void Carry(
+    public static void Handle(
         AcceptCall call, string invalid, Framework framework, Simulator simulator)
     {
         simulator.Warn(
