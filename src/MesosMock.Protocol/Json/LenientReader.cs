@@ -15,7 +15,6 @@ internal static class LenientReader
     /// <summary>In protobuf, a map entry adds a level of nesting that JSON does not have.</summary>
     private const int MessageDepthMax = LenientParser.DepthMax * 2;
 
-    /// <summary>Reads the message or reports the error.</summary>
     public static bool TryRead<T>(
         ReadOnlySpan<byte> body, [MaybeNullWhen(false)] out T message, out WireError error)
         where T : IWireMessage<T>

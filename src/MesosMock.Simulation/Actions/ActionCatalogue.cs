@@ -122,7 +122,6 @@ internal abstract class ClusterAction
     /// </summary>
     public virtual string? Foretell(ActionContext context) => null;
 
-    /// <summary>A required positional parameter.</summary>
     public static ActionParameter Required(string name, ParameterType type, string help) =>
         new(name, type, help) { IsPositional = true, IsRequired = true };
 }

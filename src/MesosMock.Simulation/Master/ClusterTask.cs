@@ -184,7 +184,6 @@ internal sealed class ClusterTask
 
     public IReadOnlyList<Timer> CheckTimers { get; set; } = [];
 
-    /// <summary>Whether the task's health checks fail.</summary>
     public bool FailsHealthChecks { get; set; }
 
     /// <summary>The result of its last health check; null before the first.</summary>

@@ -56,7 +56,6 @@ internal sealed class StoryDraft(ActionStory head)
     /// <summary>Whether what the frameworks do now belongs to it.</summary>
     public bool IsFollowed { get; private set; }
 
-    /// <summary>When it last had an effect.</summary>
     public Instant LastEffect { get; private set; }
 
     /// <summary>The newest entry of the journal while it was followed.</summary>

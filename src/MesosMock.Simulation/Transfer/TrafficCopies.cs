@@ -91,7 +91,6 @@ internal static class TrafficCopies
 /// <param name="Length">Bytes that follow.</param>
 internal readonly record struct TransferRecord(byte Kind, int Number, int Length)
 {
-    /// <summary>Bytes of a head.</summary>
     public const int HeadSize = 9;
 
     /// <summary>The names of a shape's properties in order; the number is the shape's.</summary>

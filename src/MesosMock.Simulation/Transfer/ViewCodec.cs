@@ -25,7 +25,6 @@ internal abstract class ViewCodec
 {
     private readonly ArrayBufferWriter<byte> _message = new();
 
-    /// <summary>Whether values are read.</summary>
     protected virtual bool IsReading => false;
 
     /// <summary>Whether values are written; if neither, they are only visited.</summary>
@@ -133,7 +132,6 @@ internal abstract class ViewCodec
         return IsReading ? block.ToArray() : value;
     }
 
-    /// <summary>A wire message.</summary>
     public T Message<T>(T? value, [CallerArgumentExpression(nameof(value))] string name = "")
         where T : class, IWireMessage<T>
     {
@@ -149,7 +147,6 @@ internal abstract class ViewCodec
         return Flag(value is not null) ? CopyMessage(value) : null;
     }
 
-    /// <summary>Wire messages.</summary>
     public Repeated<T> Messages<T>(
         Repeated<T>? value, [CallerArgumentExpression(nameof(value))] string name = "")
         where T : IWireMessage<T>
@@ -352,7 +349,6 @@ internal sealed class SharedObjects
     private readonly Stack<int> _free = [];
     private int _last;
 
-    /// <summary>The number of objects.</summary>
     public int Count => _objects.Count;
 
     /// <summary>Whether the reader has an object.</summary>

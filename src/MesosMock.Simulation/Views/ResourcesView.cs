@@ -7,7 +7,6 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ResourcesView
 {
-    /// <summary>No resources.</summary>
     internal static readonly ResourcesView Empty = new(ResourceSet.Empty);
 
     private Written? _written;

@@ -18,7 +18,6 @@ internal sealed class HeldMessages(Simulator simulator)
 
     public ViewList<HeldMessageView> Views => _held.Views;
 
-    /// <summary>The number of the next message.</summary>
     public int NextNumber => _last + 1;
 
     /// <summary>Finds a message by its number; null if it is not held.</summary>
@@ -141,7 +140,6 @@ internal sealed class HeldMessage(HeldMessageView view, Framework framework, Mes
 
     public Framework Framework => framework;
 
-    /// <summary>The fault that holds it.</summary>
     public MessageHeld Holder => holder;
 
     public PageSlot PageSlot { get; set; }

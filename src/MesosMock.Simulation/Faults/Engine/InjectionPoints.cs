@@ -114,7 +114,6 @@ internal interface IStreamFault
     {
     }
 
-    /// <summary>Called when a stream is closed.</summary>
     void OnStreamClosed(string streamId)
     {
     }

@@ -3,7 +3,6 @@ namespace MesosMock.Simulation.Faults;
 /// <summary>A fault that gives what is read of a master another form.</summary>
 internal abstract class ReadFault : Fault, IReadFault
 {
-    /// <summary>Which reads it happens to.</summary>
     protected static readonly TypedParameter<IReadOnlyList<string>> Endpoints =
         ReadEndpoints.Parameter(ofCluster: false);
 
