@@ -14,6 +14,10 @@ internal sealed class WatchedFramework
     private readonly FrameworkRule[] _rules;
     private readonly List<SeenStream> _streams = [];
 
+    // Most rules have nothing to say of most messages. Asking each rule every time makes a task's
+    // life in the simulator 6 to 8 % slower (benchmark TaskLife).
+    private readonly (Traffic Watches, FrameworkRule Rule)[] _watchers;
+
     // Since when nothing keeps it from acting on events; may lie ahead.
     private TimeSpan _unblockedSince;
 
@@ -23,6 +27,7 @@ internal sealed class WatchedFramework
         (Tasks, Offers) = (new(this), new(this));
         _rules = [.. LintCatalogue.Create<FrameworkRule>()];
         Array.ForEach(_rules, rule => rule.Framework = this);
+        _watchers = Array.ConvertAll(_rules, rule => (rule.Watches, rule));
     }
 
     /// <summary>The master's record: what is true, whatever the framework was told.</summary>
@@ -89,9 +94,9 @@ internal sealed class WatchedFramework
     public void OnCall(in SeenCall seen)
     {
         var kinds = seen.Kinds;
-        foreach (var rule in _rules)
+        foreach (var (watches, rule) in _watchers)
         {
-            if ((rule.Watches & kinds) != Traffic.None)
+            if ((watches & kinds) != Traffic.None)
             {
                 rule.OnCall(seen);
             }
@@ -113,9 +118,9 @@ internal sealed class WatchedFramework
     public void OnEvent(in SeenEvent seen)
     {
         var kind = seen.Kind;
-        foreach (var rule in _rules)
+        foreach (var (watches, rule) in _watchers)
         {
-            if ((rule.Watches & kind) != Traffic.None)
+            if ((watches & kind) != Traffic.None)
             {
                 rule.OnEvent(seen);
             }
