@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text;
+using MesosMock.Server.Common;
 
 namespace MesosMock.Hosting;
 
@@ -7,27 +8,8 @@ namespace MesosMock.Hosting;
 /// Standard output or standard error. The streams of .NET change the keyboard mode of the terminal
 /// at the first write, never restore it, and block if the terminal does not read.
 /// </summary>
-internal sealed class StandardStream : Stream
+internal sealed class StandardStream(int file, int patience) : SequentialStream(FileAccess.Write)
 {
-    private readonly int _file;
-    private readonly int _patience;
-
-    private StandardStream(int file, int patience) => (_file, _patience) = (file, patience);
-
-    public override bool CanRead => false;
-
-    public override bool CanSeek => false;
-
-    public override bool CanWrite => true;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position
-    {
-        get => throw new NotSupportedException();
-        set => throw new NotSupportedException();
-    }
-
     public static StreamWriter Output() => Open(1, -1, System.Console.OpenStandardOutput);
 
     /// <summary>Opens standard error.</summary>
@@ -44,20 +26,17 @@ internal sealed class StandardStream : Stream
             ? new CodePage()
             : null;
 
-    public override void Write(byte[] buffer, int offset, int count) =>
-        Write(buffer.AsSpan(offset, count));
-
     public override void Write(ReadOnlySpan<byte> buffer)
     {
         while (buffer.Length > 0)
         {
-            if (NativeTerminal.Wait(_file, NativeTerminal.PollOut, _patience) == 0)
+            if (NativeTerminal.Wait(file, NativeTerminal.PollOut, patience) == 0)
             {
                 return;
             }
 
             var count = NativeTerminal.Write(
-                _file, in MemoryMarshal.GetReference(buffer), buffer.Length);
+                file, in MemoryMarshal.GetReference(buffer), buffer.Length);
             if (count > 0)
             {
                 buffer = buffer[(int)count..];
@@ -70,17 +49,6 @@ internal sealed class StandardStream : Stream
             }
         }
     }
-
-    public override void Flush()
-    {
-    }
-
-    public override int Read(byte[] buffer, int offset, int count) =>
-        throw new NotSupportedException();
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
 
     private static StreamWriter Open(int file, int patience, Func<Stream> elsewhere) =>
         new(OperatingSystem.IsLinux() ? new StandardStream(file, patience) : elsewhere())
