@@ -48,15 +48,15 @@ public sealed class ManualTests : IDisposable
     [FactWith("bash", "curl")]
     public async Task A_saved_state_gives_a_configuration_and_a_cluster_with_its_tasks()
     {
-        var blocks = BlocksOf("docs/CONFIGURATION.md", count: 3);
+        var lines = BlocksOf("docs/CONFIGURATION.md", count: 1)[0].Split('\n');
         await using var original = await StartAsync("mesosmock demo");
         _ = await RunAsync(
             "mesosmock ctl wait 'count(task(state=RUNNING,name=web-*)) == 3' --timeout 120s",
             original.Port);
 
-        _ = await RunAsync(blocks[0], original.Port);
-        var agentsOnly = await StateOfAsync(blocks[1]);
-        var withTasks = await StateOfAsync(blocks[2]);
+        _ = await RunAsync(string.Join('\n', lines[..^1]), original.Port);
+        var agentsOnly = await StateOfAsync(lines[^1]);
+        var withTasks = await StateOfAsync($"{lines[^1]} --with-tasks");
 
         Assert.Equal(5, agentsOnly.GetProperty("slaves").GetArrayLength());
         Assert.Empty(agentsOnly.GetProperty("frameworks").EnumerateArray());
@@ -69,14 +69,14 @@ public sealed class ManualTests : IDisposable
     [FactWith("bash", "curl")]
     public async Task An_agent_answers_on_its_own_port()
     {
-        var blocks = BlocksOf("docs/CLIENTS.md", count: 2);
+        var blocks = BlocksOf("docs/CLIENTS.md", count: 1);
         await using var mock = await StartAsync(
             blocks[0].Replace("5051", "0", StringComparison.Ordinal));
         var agents = await RunAsync($"curl -fsS http://127.0.0.1:{Port}/slaves", mock.Port);
         var agent = JsonDocument.Parse(agents).RootElement.GetProperty("slaves")[0];
 
         var output = await RunAsync(
-            blocks[1].Replace("5051", Port, StringComparison.Ordinal),
+            $"curl -s http://127.0.0.1:{Port}/state http://127.0.0.1:{Port}/metrics/snapshot",
             agent.GetProperty("port").GetInt32());
 
         Assert.Contains($"\"id\":\"{agent.Text("id")}\"", output);
