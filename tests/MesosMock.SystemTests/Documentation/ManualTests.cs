@@ -86,14 +86,14 @@ public sealed class ManualTests : IDisposable
     [FactWith("tmux")]
     public async Task The_console_opens_on_the_demo_and_on_a_mock_in_another_process()
     {
-        var blocks = BlocksOf("docs/CONSOLE.md", count: 2);
+        var blocks = BlocksOf("docs/CONSOLE.md", count: 1);
         await using var demo = await TmuxScreen.OpenAsync();
         await using var remote = await TmuxScreen.OpenAsync();
 
-        await EnterAsync(demo, $"{blocks[0]} --port 0");
+        await EnterAsync(demo, "mesosmock demo --port 0");
         var port = (await demo.WaitForMatchAsync(@"MesosMock  http://127\.0\.0\.1:(\d+)\s"))
             .Groups[1].Value;
-        await EnterAsync(remote, blocks[1].Replace(Port, port, StringComparison.Ordinal));
+        await EnterAsync(remote, blocks[0].Replace(Port, port, StringComparison.Ordinal));
 
         await remote.WaitForAsync("1 framework");
         await remote.PressAsync("4");
