@@ -10,8 +10,8 @@ public static partial class FaultPage
         """
         # Faults
 
-        This page lists every fault, and how a framework survives it. Add a fault to a running
-        mock with `mesosmock ctl fault add ID`, or write a rule into the configuration file:
+        This page is [generated from the code](WRITING_A_FAULT.md). Add a fault to a running mock
+        with `mesosmock ctl fault add ID KEY=VALUE…`, or write a rule into the configuration file:
 
             [[fault]]
             fault = "update.duplicate"
@@ -41,7 +41,8 @@ public static partial class FaultPage
           `30%` it affects only that many targets.
         - The [seed](CONCEPTS.md#seeds) decides when a rule fires; call order and other rules don't.
         - A changed rule also applies to open streams.
-        - Healing ends a fault. An entry below says so if there is more to know.
+        - Healing stops a fault. *Healing* in an entry says what happens to the fault's effects.
+        - *To survive* ends with its sources: issues on GitHub, or files of Apache Mesos.
         - A task's *successors* are its framework's later tasks with the same name.
         - "(TASK_LOST)" after a state is what a framework without PARTITION_AWARE gets instead.
         - Parameters are listed with their defaults. A time is a duration or a distribution, in
@@ -49,18 +50,19 @@ public static partial class FaultPage
           means all. Task states and message types are written like `gone-by-operator`.
           `mesosmock help ID` lists all allowed values.
 
-        The page is generated from the code: see [Writing a fault](WRITING_A_FAULT.md).
-
         """;
 
     // Longer lists of values are task states or message types, which the introduction explains.
     private const int ValuesLengthMax = 120;
 
+    // A parameter that this many faults of a family have is described once, above them.
+    private const int SharingFaultsMin = 3;
+
     /// <summary>Writes the page.</summary>
     public static string Write() => Introduction.ReplaceLineEndings("\n") + string.Concat(
         from fault in FaultCatalogue.All
-        group EntryOf(fault) by FamilyOf(fault) into family
-        select $"\n## {family.Key}\n{string.Concat(family)}");
+        group fault by FamilyOf(fault) into family
+        select $"\n## {family.Key}\n\n{SectionOf([.. family])}");
 
     /// <summary>Wraps a paragraph or a list item of Markdown at 120 columns.</summary>
     internal static string Wrap(string text)
@@ -87,14 +89,36 @@ public static partial class FaultPage
         _ => "Other faults",
     };
 
-    private static string EntryOf(FaultDefinition fault) => $"\n### {fault.Id}\n"
-        + Wrap($"*{(fault.ActsByItself ? "Active" : "Passive")}, "
-            + $"on {TextTypes.WordOf(fault.Target)}s.* {fault.Does}"
+    /// <summary>The parameters that a family shares, and then its faults.</summary>
+    private static string SectionOf(FaultDefinition[] family)
+    {
+        var shared = family.SelectMany(fault => fault.Parameters).GroupBy(TextOf)
+            .Where(same => same.Count() >= SharingFaultsMin)
+            .ToDictionary(same => same.Key, same => same.First().Name);
+        return string.Concat(
+                shared.Select(pair => Wrap($"{TakersOf(pair.Value, family)} {pair.Key}") + "\n"))
+            + string.Concat(family.Select(fault => EntryOf(fault, shared.Keys)));
+    }
+
+    private static string TakersOf(string name, FaultDefinition[] family)
+    {
+        var others = string.Join(", ", family
+            .Where(fault => fault.Parameters.All(parameter => parameter.Name != name))
+            .Select(fault => fault.Id));
+        return others is "" ? "All these faults take" : $"All these faults except {others} take";
+    }
+
+    private static string EntryOf(FaultDefinition fault, IEnumerable<string> shared) =>
+        Wrap($"- **{fault.Id}** ({(fault.ActsByItself ? "active" : "passive")}, "
+            + $"on {TextTypes.WordOf(fault.Target)}s): {fault.Does}"
             + (fault.Heals == FaultCatalogue.OnlyStops ? "" : $" *Healing:* {fault.Heals}"))
-        + Wrap($"- **To survive:** {fault.Must} Seen in {string.Join("; ", fault.Evidence)}.")
-        + string.Concat(fault.Parameters.Select(parameter => Wrap(
-            $"- `{parameter.Name} = {(parameter.Default is "" ? "\"\"" : parameter.Default)}`"
-            + $"{ValuesOf(parameter)}: {parameter.Help}")));
+        + Wrap($"  - *To survive:* {fault.Must} ({string.Join("; ", fault.Evidence)})")
+        + string.Concat(
+            fault.Parameters.Select(TextOf).Except(shared).Select(text => Wrap($"  - {text}")));
+
+    private static string TextOf(FaultParameter parameter) =>
+        $"`{parameter.Name} = {(parameter.Default is "" ? "\"\"" : parameter.Default)}`"
+        + $"{ValuesOf(parameter)}: {parameter.Help}";
 
     /// <summary>The allowed values, unless the default and the introduction tell them.</summary>
     private static string ValuesOf(FaultParameter parameter) => parameter switch
