@@ -23,9 +23,9 @@ public sealed class LintPageTests
     }
 
     private static string EntryOf(LintRuleInfo rule) =>
-        FaultPage.Wrap($"- **{rule.Id}** ({Severities.NameOf(rule.Severity)}): {rule.Fires}")
-        + FaultPage.Wrap($"  - Not a finding: {rule.Spares}")
-        + FaultPage.Wrap($"  - Remedy: {rule.Remedy} ({rule.Source})");
+        FaultPage.Wrap($"- **{rule.Id}** ({Severities.NameOf(rule.Severity)}): {rule.Fires} "
+            + $"*Not a finding:* {rule.Spares}")
+        + FaultPage.Wrap($"  - *Remedy:* {rule.Remedy} ({rule.Source})");
 
     private static string FamilyOf(LintRuleInfo rule) => rule.Id.Split('-')[0] switch
     {
