@@ -46,7 +46,7 @@ internal abstract class CallFault : Fault, ICallFault
     /// </summary>
     private static TypedParameter<IReadOnlyList<CallType>> NamedCalls()
     {
-        var calls = Parameter.Choices<CallType>("call", "", "Which calls it happens to.");
+        var calls = Parameter.Choices<CallType>("call", "", "The call types to affect.");
         return calls with
         {
             Values = calls.Values with

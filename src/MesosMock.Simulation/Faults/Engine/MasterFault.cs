@@ -5,7 +5,7 @@ internal abstract class MasterFault : Fault, IActiveFault
 {
     protected static readonly TypedParameter<DurationDistribution?> DurationParameter =
         Parameter.DurationOrNever(
-            "lasts", "never", "When it ends each time that it fires; for a rule with every.");
+            "lasts", "never", "How long each firing lasts, in a rule with every.");
 
     private Action? _undo;
 

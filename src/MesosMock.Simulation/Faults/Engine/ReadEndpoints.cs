@@ -74,8 +74,8 @@ public static class ReadEndpoints
             Nearest = name.Nearest,
         };
         return new("endpoint", "words", "", names, ofCluster
-            ? "Which reads it happens to, of those that show the cluster."
-            : "Which reads it happens to.");
+            ? "The endpoints to affect, of those that show the cluster."
+            : "The endpoints to affect.");
     }
 
     /// <summary>Finds a name, also written as <c>/master/state</c> or <c>state.json</c>.</summary>
