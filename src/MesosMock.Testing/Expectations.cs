@@ -10,7 +10,7 @@ namespace MesosMock.Testing;
 /// <summary>Waits for what a test expects, and reports what happened instead.</summary>
 internal sealed class Expectations(ControlClient control, Uri url)
 {
-    private static readonly TimeSpan GraceToTell = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ReportTimeoutMin = TimeSpan.FromSeconds(5);
 
     private bool _hasBeenSteady;
 
@@ -89,13 +89,18 @@ internal sealed class Expectations(ControlClient control, Uri url)
             "steady",
             $"timeout = '{text}'\nstep = [{{ expect = 'steady', within = '{text}' }}]",
             ScenarioOverrides.None).Scenario
-            ?? throw new ArgumentOutOfRangeException(nameof(within));
+            ?? throw new ArgumentOutOfRangeException(nameof(within), "is not a valid timeout");
         scenario = scenario with { Assumptions = new() { FollowsGap = true } };
 
         // On the pool, so that the runner does not depend on the test runner's threads.
         var result = await Task.Run(() => runner.PlayAsync(scenario, cancellationToken))
             .ConfigureAwait(false);
         cancellationToken.ThrowIfCancellationRequested();
+        if (result.IsOwnFault)
+        {
+            throw new InvalidOperationException(result.AbortReason);
+        }
+
         if (result.Verdict != Verdict.Pass)
         {
             string[] reasons = result.Steps[0].Details is [_, _, ..] details
@@ -164,7 +169,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
         FailedExpectation failed, string? test, CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        stop.CancelAfter(Patience > GraceToTell ? Patience : GraceToTell);
+        stop.CancelAfter(Patience > ReportTimeoutMin ? Patience : ReportTimeoutMin);
         var state = await control.GetStateAsync(
             "seed,clock,agents,frameworks,tasks,faults,waits", cancellationToken: stop.Token)
             .ConfigureAwait(false);

@@ -187,7 +187,9 @@ public sealed class MockCluster : IAsyncDisposable
             Pace = Speed,
         };
         return Keep(new(
-            options.Name, (log, token) => new DemoFramework(options, log).RunAsync(token)));
+            options.Name,
+            (log, token) => new DemoFramework(options, log).RunAsync(token),
+            isOwn: true));
     }
 
     /// <summary>Starts a framework's program, in the folder of the test project.</summary>
@@ -470,8 +472,9 @@ public sealed class MockCluster : IAsyncDisposable
     {
         if (_server is null || Setup is null || _hasRunner)
         {
-            throw new InvalidOperationException(
-                "steady needs a cluster of MockCluster.StartAsync; in a scenario, use a step");
+            throw new InvalidOperationException(_hasRunner
+                ? "ExpectSteadyAsync cannot run in a scenario; add a step with expect = 'steady'"
+                : "ExpectSteadyAsync needs a cluster from MockCluster.StartAsync");
         }
 
         _hasRunner = true;

@@ -18,12 +18,16 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
     // Older lines are dropped.
     private const int LinesMax = 1000;
     private const int ReportedLinesMax = 20;
+    private const int LineLengthMax = 100_000;
+
+    private static readonly TimeSpan StopTimeMax = TimeSpan.FromSeconds(30);
 
     private readonly Lock _lock = new();
     private readonly Queue<string> _lines = new();
 
     // The unfinished line of standard output, and that of standard error.
     private readonly StringBuilder[] _rests = [new(), new()];
+    private readonly char[] _lastCharacters = new char[2];
     private readonly CancellationTokenSource _stop = new();
     private readonly ChildProcess? _process;
     private readonly Task<int>? _run;
@@ -55,7 +59,9 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
     /// <summary>Starts a framework in this process.</summary>
     /// <param name="name">Its name in reports.</param>
     /// <param name="run">Gets a log and a token. An exception counts as exit code 1.</param>
-    internal RunningFramework(string name, Func<Action<string>, CancellationToken, Task> run)
+    /// <param name="isOwn">Whether it is our code, whose exception the disposal throws.</param>
+    internal RunningFramework(
+        string name, Func<Action<string>, CancellationToken, Task> run, bool isOwn = false)
     {
         Name = name;
 
@@ -67,10 +73,12 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
                 await run(Add, _stop.Token).ConfigureAwait(false);
                 return 0;
             }
-            catch (Exception error) when (error is not OutOfMemoryException)
+            catch (Exception error) when (!isOwn)
             {
                 // The report of a failure shows it.
-                Append(_stop.IsCancellationRequested ? "" : $"{error}\n", isError: true);
+                var isStopped =
+                    error is OperationCanceledException && _stop.IsCancellationRequested;
+                Append(isStopped ? "" : $"{error}\n", isError: true);
                 return 1;
             }
         });
@@ -123,7 +131,8 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
             lock (_lock)
             {
                 return _disposal is not null ? null
-                    : _run is { IsCompleted: true } ? _run.Result
+                    : _run is { IsCompletedSuccessfully: true } ? _run.Result
+                    : _run is { IsCompleted: true } ? 1
                     : _process?.ExitCode;
             }
         }
@@ -157,8 +166,16 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         using (_stop)
         {
             await _stop.CancelAsync().ConfigureAwait(false);
-            await (_process?.KillAsync().AsTask() ?? _run ?? Task.CompletedTask)
-                .ConfigureAwait(false);
+            var end = _process?.KillAsync().AsTask() ?? _run ?? Task.CompletedTask;
+            try
+            {
+                await end.WaitAsync(StopTimeMax).ConfigureAwait(false);
+            }
+            catch (TimeoutException) when (!end.IsCompleted)
+            {
+                throw new TimeoutException($"{Name} did not stop within 30 s; a scheduler must "
+                    + "end when its token is cancelled");
+            }
         }
     }
 
@@ -166,15 +183,20 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
     {
         lock (_lock)
         {
-            var rest = _rests[isError ? 1 : 0];
-            var parts = text.Split('\n');
-            foreach (var end in parts[..^1])
+            var stream = isError ? 1 : 0;
+            var rest = _rests[stream];
+            foreach (var character in text)
             {
-                Add($"{rest}{end}".TrimEnd('\r'));
-                rest.Clear();
+                // A carriage return ends a line, too, and the next piece may have its line feed.
+                var isPair = character == '\n' && _lastCharacters[stream] == '\r';
+                _lastCharacters[stream] = character;
+                var isEnd = character is '\r' or '\n';
+                if (isEnd ? !isPair : rest.Append(character).Length == LineLengthMax)
+                {
+                    Add($"{rest}");
+                    rest.Clear();
+                }
             }
-
-            rest.Append(parts[^1]);
         }
     }
 

@@ -85,11 +85,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     /// <summary>Starts a program. One that cannot be started seems to exit at once.</summary>
     /// <param name="start">The program and its arguments.</param>
-    /// <param name="told">What it finds in its environment.</param>
+    /// <param name="settings">What it finds in its environment.</param>
     /// <param name="time">Real time.</param>
     /// <param name="options">Who gets its output, and how it is ended.</param>
     public ChildProcess(
-        ProcessStartInfo start, FrameworkSettings told, TimeProvider time, ChildOptions options)
+        ProcessStartInfo start, FrameworkSettings settings, TimeProvider time, ChildOptions options)
     {
         (_time, _onOutput) = (time, options.OnOutput);
 
@@ -105,7 +105,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         start.RedirectStandardInput = true;
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
-        foreach (var (name, value) in told.Variables)
+        foreach (var (name, value) in settings.Variables)
         {
             start.Environment[name] = value;
         }
@@ -126,6 +126,14 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             // The report shows it as the program's output.
             _output.Append(error.Message);
             StartError = error;
+        }
+
+        if (_hasGroup)
+        {
+            // The caller may start it again, and a second setsid would fork and exit.
+            start.FileName = start.ArgumentList[1];
+            start.ArgumentList.RemoveAt(0);
+            start.ArgumentList.RemoveAt(0);
         }
     }
 

@@ -109,7 +109,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         Scenario scenario, CancellationToken cancellationToken)
     {
         (_result, _standstill, _lastTurn) = (null, TimeSpan.Zero, _time.GetElapsedTime(_start));
-        _failedBeforeStandstill = [];
+        (_failedBeforeStandstill, _isInterrupted) = ([], cancellationToken.IsCancellationRequested);
         _interpreter = new(scenario, this, _server.Journal, _subject);
         using var ticks = new PeriodicTimer(TickInterval, _time);
         while (_result is null && !_server.Fault.IsCompleted)

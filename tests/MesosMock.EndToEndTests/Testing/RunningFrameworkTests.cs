@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Diagnostics;
 using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Testing;
@@ -47,6 +48,20 @@ public sealed class RunningFrameworkTests : IDisposable
         var error = Assert.Throws<Win32Exception>(() => cluster.StartFramework("./not-built"));
 
         Assert.Contains(Path.Combine("MesosMock.EndToEndTests", "not-built"), error.Message);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_program_can_be_started_twice_and_a_carriage_return_ends_its_lines()
+    {
+        await using var cluster = await StartAsync();
+        var start = new ProcessStartInfo("sh", ["-c", @"printf 'a\rb\r\n'; exec sleep 600"]);
+        await cluster.StartFramework(start).DisposeAsync();
+
+        var second = cluster.StartFramework(start);
+
+        await Patience.UntilAsync(
+            () => Task.FromResult(second.Output is ["a", "b"] ? null : "the lines are missing"));
+        Assert.Equal(("sh", "runs"), (second.Name, second.Status));
     }
 
     [Fact]
