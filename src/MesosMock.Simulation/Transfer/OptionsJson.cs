@@ -35,13 +35,28 @@ internal sealed partial class OptionsJson : JsonSerializerContext
         }
 
         // The mock may be older than the console, and lack some options.
-        var sent = JsonNode.Parse(text)!.AsObject(); // written above as an object
-        foreach (var (name, value) in JsonSerializer.SerializeToNode(released, type)!.AsObject())
-        {
-            sent.TryAdd(name, value?.DeepClone());
-        }
-
+        var sent = JsonNode.Parse(text);
+        Complete(sent, JsonSerializer.SerializeToNode(released, type));
         return sent.Deserialize(type)!; // an object is never read as null
+    }
+
+    private static void Complete(JsonNode? sent, JsonNode? defaults)
+    {
+        if ((sent, defaults) is (JsonObject options, JsonObject known))
+        {
+            foreach (var (name, value) in known)
+            {
+                options.TryAdd(name, value?.DeepClone());
+                Complete(options[name], value);
+            }
+        }
+        else if ((sent, defaults) is (JsonArray items, JsonArray others))
+        {
+            foreach (var (item, other) in items.Zip(others))
+            {
+                Complete(item, other);
+            }
+        }
     }
 }
 
