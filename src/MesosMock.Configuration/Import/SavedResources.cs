@@ -75,7 +75,7 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
                 out var resource,
                 out var error)
                     ? resource
-                    : throw new FormatException($"has a resource that is none: {error.Detail}"));
+                    : throw new FormatException($"has an invalid resource: {error.Detail}"));
         }
 
         return resources;

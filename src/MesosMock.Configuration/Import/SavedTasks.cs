@@ -92,7 +92,7 @@ internal sealed class SavedTasks(ImportNotes notes)
         });
         _frameworks.Add(members.TryGetValue("framework_info", out var info)
             ? WireText.Read<FrameworkInfo>(info.GetRawText())
-                ?? throw new FormatException("has a framework that is none")
+                ?? throw new FormatException("has an invalid framework")
             : InfoOf(members));
     }
 
@@ -113,7 +113,7 @@ internal sealed class SavedTasks(ImportNotes notes)
 
         var read = task.Find("task_id") is null ? RecordOf(task)
             : WireText.Read<TaskRecord>(task.GetRawText())
-                ?? throw new FormatException("has a task that is none");
+                ?? throw new FormatException("has an invalid task");
         NoteLeftOut(task, read);
         var resources = task.Find("resources") is { } given
             ? _resources.OfTask(given, task.Find("role")?.Text())
@@ -132,7 +132,7 @@ internal sealed class SavedTasks(ImportNotes notes)
         if (executor.Find("executor_info") is not null)
         {
             _executors.Add(WireText.Read<GetExecutorsResponseExecutor>(executor.GetRawText())
-                ?? throw new FormatException("has an executor that is none"));
+                ?? throw new FormatException("has an invalid executor"));
             return;
         }
 

@@ -121,7 +121,7 @@ internal sealed class WaitHandler(EndpointServices services)
         // Generated clients send null for what is not set, which Find treats as missing.
         if (request.Find("timeout") is { } time && !TryRead(time, out timeout))
         {
-            return $"{time.GetRawText()} is no time to wait; allowed: "
+            return $"{time.GetRawText()} is not a valid timeout; allowed: "
                 + DurationText.DurationAllowed;
         }
 

@@ -70,7 +70,7 @@ internal sealed class PendingStatuses
 /// Sends the status of a task or an operation, and again until its framework acknowledges it.
 /// </summary>
 /// <param name="agent">The agent that reports it.</param>
-/// <param name="framework">Its framework; null for an operator's operation.</param>
+/// <param name="framework">Its framework.</param>
 internal abstract class PendingStatus(Agent agent, Framework framework) : Timer
 {
     private FrameworkWait? _view;

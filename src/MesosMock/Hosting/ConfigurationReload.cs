@@ -54,14 +54,14 @@ internal sealed class ConfigurationReload(
             // If the change lowers the log level, it is still logged.
             var lower = changed.Log.Level < _level ? changed.Log.Level : _level;
             level.MinimumLevel = LevelConvert.ToSerilogLevel(lower);
-            Tell(news, loaded.Warnings);
+            LogChanges(news, loaded.Warnings);
         }
 
         _level = changed.Log.Level;
         level.MinimumLevel = LevelConvert.ToSerilogLevel(_level);
     }
 
-    private void Tell(ConfigurationChanges changes, IReadOnlyList<string> warnings)
+    private void LogChanges(ConfigurationChanges changes, IReadOnlyList<string> warnings)
     {
         foreach (var change in FirstOf(changes.Live))
         {

@@ -35,7 +35,7 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
     public void Refund(Framework framework, string role, ResourceQuantities quantities) =>
         ChangeAllocation(framework, role, quantities, -1);
 
-    /// <summary>The number of roles in use, including their parents.</summary>
+    /// <summary>The number of roles in use, with their parents; tests look for leaks.</summary>
     public int RoleCount => Count(_root);
 
     /// <summary>A role with a higher weight may have proportionally more than others.</summary>
