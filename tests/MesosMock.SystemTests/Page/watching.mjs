@@ -66,7 +66,7 @@ test("the worst findings are shown as text, and only when there are any", async 
 
   await sees(page, "#findings-count", "5 of 6");
   await sees(page, "#findings li", /LAUNCH-SAME-ID\s*error\s*<img src=y>·, \d time/);
-  await sees(page, "#findings li", /<img src=x> is in use\s*Give each launch an id/);
+  await sees(page, "#findings li", /<img src=x> is in use\s*Give each launch a new task id/);
   assert.equal(await page.locator("img").count(), 0);
   await assertAccessible(page);
   await assertFits(page);

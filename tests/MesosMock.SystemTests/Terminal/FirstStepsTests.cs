@@ -48,6 +48,6 @@ public sealed class FirstStepsTests
         await screen.WaitForPromptAsync();
         await screen.EnterAsync($"clear; PAGER=no-such-pager {MockProgram.Path} help limits");
 
-        _ = await screen.WaitForMatchAsync("\n +`?address space");
+        _ = await screen.WaitForMatchAsync("\n +connected `?mesosmock console");
     }
 }
