@@ -136,8 +136,10 @@ internal sealed class CheckJudge(
 
     private CheckResult JudgeExit(CheckResult plain) =>
         IsJob && check.MayGiveUp && Framework.ExitCode != 0
-            ? plain with { Sentence = "the job gave up, and reported that by exit code "
-                + $"{Framework.ExitCode}" }
+            ? plain with
+            {
+                Sentence = $"the job gave up, and reported that by exit code {Framework.ExitCode}",
+            }
             : Failed(plain, Damage.Dead, ExitOf(Framework)!); // it has exited
 
     /// <returns>Null if the step has nothing to tell.</returns>

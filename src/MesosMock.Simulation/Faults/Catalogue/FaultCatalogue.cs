@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Faults;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class FaultCatalogue
 {
-        /// <summary>The healing of a fault that just ends; the page does not repeat it.</summary>
+    /// <summary>The healing of a fault that just ends; the page does not repeat it.</summary>
     internal const string OnlyStops = "The fault ends.";
 
     private static readonly Dictionary<string, FaultDefinition> ById;
