@@ -97,7 +97,7 @@ internal sealed class ControlEndpoint(EndpointServices services)
             services.Logger.ControlBroke(error, context.Request.Method, $"{context.Request.Path}");
             return ControlAnswer.Refuse(
                 StatusCodes.Status500InternalServerError,
-                $"internal error in the mock: {error.Message.ReplaceLineEndings(" ")}");
+                $"a fault of the mock itself: {error.Message.ReplaceLineEndings(" ")}");
         }
     }
 }
