@@ -15,6 +15,9 @@ public sealed record FrameworkSettings(
         where setting.Value is not null
         select KeyValuePair.Create($"MESOSMOCK_{setting.Name.ToUpperInvariant()}", setting.Value);
 
+    /// <summary>What only some runs have, such as <c>state_dir</c>.</summary>
+    internal (string Name, string? Value)[] More { get; init; } = [];
+
     private (string Name, string? Value)[] Values =>
     [
         ("url", Masters[0]),
@@ -22,6 +25,7 @@ public sealed record FrameworkSettings(
         ("ca_file", CaFile),
         ("cert_file", CertFile),
         ("key_file", KeyFile ?? CertFile),
+        .. More,
     ];
 
     /// <summary>

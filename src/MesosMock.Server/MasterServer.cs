@@ -179,6 +179,9 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>Makes the loop take a turn, in which the cluster does what is due.</summary>
     public void Tick() => _services.Loop.Tick();
 
+    /// <summary>Stops or resumes the linter's clock. Call it within a turn.</summary>
+    internal void PauseLinter(bool isPaused) => _services.Loop.Lint?.IsPaused = isPaused;
+
     /// <summary>Ends all streams properly and closes all connections.</summary>
     public async Task StopAsync()
     {

@@ -96,7 +96,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
         var result = await Task.Run(() => runner.PlayAsync(scenario, cancellationToken))
             .ConfigureAwait(false);
         cancellationToken.ThrowIfCancellationRequested();
-        if (result.IsOwnFault)
+        if (result.IsInternalError)
         {
             throw new InvalidOperationException(result.AbortReason);
         }

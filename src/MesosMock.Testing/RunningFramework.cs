@@ -152,6 +152,9 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
 
     Task IFrameworkProcess.WaitAsync() => _process?.WaitAsync() ?? Task.CompletedTask;
 
+    bool IFrameworkProcess.TrySuspend(bool isSuspended) =>
+        _process?.TrySuspend(isSuspended) == true;
+
     ValueTask IFrameworkProcess.KillAsync() => DisposeAsync();
 
     private static string? FindExecutable(string name) => !OperatingSystem.IsWindows()

@@ -21,6 +21,9 @@ internal sealed record Assumptions
     /// <summary>What a batch job does without trouble; null while that is learned.</summary>
     public JobOutcome? Job { get; init; }
 
+    /// <summary>Whether its process is started again when it exits.</summary>
+    public bool IsSupervised { get; init; }
+
     /// <summary>Whether a failed <c>expect</c> ends the scenario, and an exit ends any wait.
     /// </summary>
     public bool EndsAtFailure { get; init; }
@@ -66,6 +69,9 @@ internal sealed record Problem(Damage Damage, string Text, bool IsFinal = false)
     /// <summary>Whether the right number of tasks runs, and only a little time is lacking.
     /// </summary>
     public bool IsPassing { get; init; }
+
+    /// <summary>The ids of the tasks that it is about, or how these begin.</summary>
+    public IReadOnlyList<string> Tasks { get; init; } = [];
 
     /// <summary>The first few names, with commas between them.</summary>
     public static string List(IReadOnlyList<string> names) =>

@@ -44,6 +44,7 @@ internal enum Verb
     Never,
     Let,
     Repeat,
+    Crash,
 }
 
 /// <summary>One step. Its texts still have their variables; the keys are in docs/SCENARIOS.md.
@@ -59,8 +60,12 @@ internal sealed record Step(string Number, int Line, Verb Verb)
     /// <summary>The line of a <c>do</c> that kills the framework and starts it again.</summary>
     public const string Restart = "restart";
 
+    /// <summary>The line of a <c>do</c> that suspends the framework's process.</summary>
+    public const string Pause = "pause";
+
     public static readonly TimeSpan WithinDefault = TimeSpan.FromSeconds(30);
 
+    /// <summary>The lines of <c>do</c> or <c>trigger</c>.</summary>
     public IReadOnlyList<string> Lines { get; init; } = [];
 
     /// <summary>The expression of its verb or of <c>when</c>; null for none.</summary>
@@ -85,6 +90,15 @@ internal sealed record Step(string Number, int Line, Verb Verb)
     public TimeSpan? Late { get; init; }
 
     public TimeSpan Hold { get; init; }
+
+    /// <summary>How long the process stays down or paused.</summary>
+    public TimeSpan Down { get; init; }
+
+    /// <summary>What must happen before a crash point counts; null for nothing.</summary>
+    public string? Following { get; init; }
+
+    /// <summary>Whether the scenario goes on if the step cannot be done.</summary>
+    public bool IsOptional { get; init; }
 
     public Verdict Otherwise { get; init; } = Verdict.Fail;
 

@@ -17,13 +17,14 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
     // In the order of the enum Verb.
     private static readonly (string Verb, string[] Keys)[] Verbs =
     [
-        ("do", ["when", "every", "times", "within", .. ForExpressions]),
+        ("do", ["when", "every", "times", "within", "down", "optional", .. ForExpressions]),
         ("wait", ["within", "hold", .. ForExpressions]),
         ("need", ["within", .. ForExpressions]),
         ("expect", ["within", "late", "hold", "otherwise", .. ForExpressions]),
         ("never", ["until", "otherwise", .. ForExpressions]),
         ("let", []),
         ("repeat", [StepKey]),
+        ("crash", ["trigger", "following", "down", "within", "optional", "because"]),
     ];
 
     private static readonly string[] AllKeys =
@@ -122,6 +123,8 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         At = table.ReadDuration("at"),
         Within = table.ReadDuration("within") ?? Step.WithinDefault,
         Late = table.ReadDuration("late"),
+        Down = table.ReadDuration("down") ?? TimeSpan.Zero,
+        IsOptional = table.TryRead("optional", OptionTypes.Boolean, out var isSet) && isSet,
         Hold = table.ReadDuration("hold") ?? TimeSpan.Zero,
         Every = table.HasUnit("every")
             && table.TryRead("every", OptionTypes.Distribution, out var every) ? every : null,
@@ -194,7 +197,9 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
 
     private Step ReadVerb(ScenarioTable table, Step step, string verb) => step.Verb switch
     {
-        Verb.Do => ReadLines(table, step with { Expression = ReadExpression(table, "when") }),
+        Verb.Do => CheckDown(table, ReadLines(
+            table, step with { Expression = ReadExpression(table, "when") }, verb)),
+        Verb.Crash => ReadCrash(table, step),
         Verb.Let => step with { Counts = [.. ReadCounts(table)], NeedsFramework = true },
         Verb.Repeat =>
             step with { Steps = ReadSteps(table, $"{step.Number}."), NeedsFramework = true },
@@ -205,22 +210,50 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         },
     };
 
-    private Step ReadLines(ScenarioTable table, Step step)
+    private static Step CheckDown(ScenarioTable table, Step step)
     {
-        var given = table.Find("do");
+        if (step.Lines.Contains(Step.Pause) && table.Find("down") is null)
+        {
+            table.Report("do", "pause needs its time, as in down = \"20s\"");
+        }
+        else if (table.Find("down") is not null && step.Lines.Count > 0
+            && !step.Lines.Any(line => line is Step.Restart or Step.Pause))
+        {
+            table.Report("down", "down needs restart or pause in a step with do");
+        }
+
+        return step;
+    }
+
+    private Step ReadCrash(ScenarioTable table, Step step)
+    {
+        var point = ReadExpression(table, "crash");
+        if (point is not null && !CrashPoint.IsValid(point))
+        {
+            table.Report("crash", "crash: must be one call or event, such as \"call(ACCEPT)\"");
+        }
+
+        step = step with { Expression = point, Following = ReadExpression(table, "following") };
+        (NeedsProcess, _isDisturbed) = (true, true);
+        return ReadLines(table, step, "trigger") with { NeedsFramework = true };
+    }
+
+    private Step ReadLines(ScenarioTable table, Step step, string key)
+    {
+        var given = table.Find(key);
         TomlValue?[] values = given is TomlArray { Items: [_, ..] items } ? [.. items] : [given];
         var needsFramework = step.Expression is not null;
         string[] lines =
-            [.. values.Select(value => ReadText(table, "do", value, FindProblem)).OfType<string>()];
+            [.. values.Select(value => ReadText(table, key, value, FindProblem)).OfType<string>()];
         _isDisturbed |= lines.Any(line => line != Step.Work);
         return step with { Lines = lines, NeedsFramework = needsFramework };
 
         string? FindProblem(string line)
         {
-            if (line is Step.Work or Step.Restart)
+            if (line is Step.Work or Step.Restart or Step.Pause)
             {
                 needsFramework = true;
-                NeedsProcess |= line == Step.Restart;
+                NeedsProcess |= line != Step.Work;
                 return values.Any(value => (value as TomlString)?.Value == line)
                     ? null
                     : $"{line} cannot come from a variable";

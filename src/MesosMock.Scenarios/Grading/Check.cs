@@ -8,10 +8,17 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="Steps">The steps between the first <c>steady</c> and the last.</param>
 internal sealed record Check(string Id, Profile Profile, string Description, CheckStep[] Steps)
 {
+    /// <summary>The name of its file, which its variants share.</summary>
+    public string Family { get; init; } = "";
+
     public Needs Needs { get; init; } = Needs.Tasks;
 
+    /// <summary>Whether it begins with the framework's start, and not when that is steady.
+    /// </summary>
+    public bool IsFromStart => Needs == Needs.Start;
+
     /// <summary>The time from its last step to the end of the failure.</summary>
-    public TimeSpan Trouble { get; init; }
+    public TimeSpan Lasts { get; init; }
 
     /// <summary>How long a careful framework waits on purpose before it recovers.</summary>
     public TimeSpan Grace { get; init; }
@@ -29,8 +36,25 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// null for the time that it took.</summary>
     public string? PassSentence { get; init; }
 
-    /// <summary>Whether it leaves the cluster with other agents than it had.</summary>
-    public bool ReplacesAgent { get; init; }
+    /// <summary>The checks from which the framework must recover, or this one does not apply.
+    /// </summary>
+    public IReadOnlyList<string> Requires { get; init; } = [];
+
+    /// <summary>A call that the framework must have made before; null for none.</summary>
+    public string? ShownBy { get; init; }
+
+    /// <summary>Whether a service must neither kill its tasks nor launch them again.</summary>
+    public bool KeepsTasks { get; init; }
+
+    /// <summary>Whether it destroys the data on an agent. A database may wait for a person then.
+    /// </summary>
+    public bool LosesVolumes { get; init; }
+
+    /// <summary>Whether it fails so many tasks that a long backoff afterwards is right.</summary>
+    public bool CausesBackoff { get; init; }
+
+    /// <summary>Roughly how long it takes with a correct framework, with its start.</summary>
+    public TimeSpan Estimate => TimeSpan.FromSeconds(12) + (Lasts > Grace ? Lasts : Grace);
 }
 
 internal enum Profile
@@ -54,7 +78,13 @@ internal enum Needs
     Service = 4 | Tasks,
 
     /// <summary>Its process can be killed, and its tasks outlive that.</summary>
-    Restart = 8 | Service,
+    Restart = 8 | Tasks,
+
+    /// <summary>Its process can be suspended.</summary>
+    Signals = 16 | Tasks,
+
+    /// <summary>It launches long-running tasks as soon as it starts.</summary>
+    Start = 32 | Service,
 }
 
 /// <summary>What must hold at the end of a check.</summary>

@@ -1,10 +1,10 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>All checks of <c>grade</c>. Each is a file <c>Checks/ID.toml</c>.</summary>
+/// <summary>All checks of <c>grade</c>. A file in <c>Checks</c> has one, or variants.</summary>
 internal static class CheckCatalogue
 {
     // In the order in which they run.
-    private static readonly string[] Ids =
+    private static readonly string[] Files =
     [
         "peace", "stream-closed", "stream-flaps", "stream-silent", "stream-one-way",
         "master-failover", "master-learns", "master-refuses", "scheduler-restart", "agent-returns",
@@ -12,17 +12,28 @@ internal static class CheckCatalogue
         "agent-black-hole", "half-the-agents", "task-failed", "task-lost", "task-rare-ends",
         "crash-loop", "launch-lost", "kill-lost", "update-twice", "update-lost", "update-sparse",
         "update-late", "update-storm", "unknown-event", "split-records", "offer-rescinded",
-        "offer-drought", "offer-share", "call-ambiguous",
+        "offer-drought", "offer-share", "offer-held", "call-ambiguous", "crash-start",
+        "crash-launch", "crash-acknowledge", "crash-subscription", "crash-kill", "crash-teardown",
+        "pending-offer", "pending-launch", "pending-update", "pending-return", "pending-kill",
+        "pending-two", "pending-replacement", "pending-revive", "pending-loss", "pending-flap",
+        "down-task-failed", "down-agent-gone", "down-agent-returns", "down-task-returns",
+        "down-failover", "down-refused", "down-paused", "away-handshake", "away-mute",
+        "away-agent-gone", "away-agent-missing",
 
         // After these the framework may be gone.
         "takeover", "id-removed",
     ];
 
-    public static IReadOnlyList<Check> All { get; } = Array.ConvertAll(Ids, CheckReader.Read);
+    public static IReadOnlyList<Check> All { get; } = [.. Files.SelectMany(CheckReader.Read)];
 
     /// <summary>It always runs first. Its findings are not held against other checks.</summary>
-    public static Check Peace { get; } = All.Single(check => check.Id == "peace");
+    public static Check Peace { get; } = Find("peace");
 
     /// <summary>It shows whether a framework has <see cref="Needs.Retry"/>.</summary>
-    public static Check TaskFailed { get; } = All.Single(check => check.Id == "task-failed");
+    public static Check TaskFailed { get; } = Find("task-failed");
+
+    /// <summary>It shows whether a framework survives a crash at all.</summary>
+    public static Check Restart { get; } = Find("scheduler-restart");
+
+    public static Check Find(string id) => All.Single(check => check.Id == id);
 }

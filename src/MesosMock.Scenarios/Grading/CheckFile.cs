@@ -13,23 +13,55 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     private const int HeartbeatsMissed = 5;
 
     // A framework that does not read heartbeat_interval_seconds waits for 5 times 15 s.
-    private static readonly TimeSpan DeafTime = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan FixedHeartbeatTimeout = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(5);
 
     /// <summary>Gives a framework that works on demand its work, once its API is surely up.
     /// </summary>
     public static CheckStep Work { get; } = new($"after = '1s', do = '{Step.Work}'");
 
+    /// <summary>A KILL for a task that has ended does no harm.</summary>
+    public static CheckStep NoKill { get; } = new(
+        "never = 'call(KILL) and event(UPDATE, framework={framework}, state=KILLED)', "
+            + "because = 'it killed a healthy task'");
+
+    public static CheckStep NoCopy { get; } = new(
+        "never = 'copies(task(framework={framework})) > 1', "
+            + "because = 'it launched work again that still ran'",
+        Damage.Twice);
+
+    /// <summary>Whether the scenario before it has just found the framework steady.</summary>
+    public bool IsSteady { get; init; }
+
     /// <summary>The steps before the trouble.</summary>
     public IReadOnlyList<CheckStep> Opening => facts.Kind switch
     {
-        _ when check == CheckCatalogue.Peace => [],
         FrameworkKind.Batch => OpeningOfJob(facts.NeedsWork),
+        _ when check == CheckCatalogue.Peace || check.IsFromStart || IsSteady => [],
         _ => [new("wait = 'steady', within = '60s', hold = '1s'")],
     };
 
-    public IReadOnlyList<CheckStep> Steps =>
-        [.. Opening, .. check.Steps.Where(step => step.Fits(facts)), .. Closing];
+    /// <summary>The steps up to the check's own verdict.</summary>
+    public IReadOnlyList<CheckStep> OwnSteps =>
+        [.. Opening, .. Guards, .. check.Steps.Where(step => step.Fits(facts)), .. Closing];
+
+    /// <summary>The last steps in <c>full</c>: a framework that sits still is steady, too.
+    /// </summary>
+    public IReadOnlyList<CheckStep> Liveness =>
+        plan.Profile != Profile.Full
+        || facts is not { Kind: FrameworkKind.Service, ReplacesTasks: true }
+        || check.Ending == Ending.Open || check == CheckCatalogue.TaskFailed
+            ? []
+            :
+            [
+                new("need = 'steady', within = '0s'"),
+                new("do = 'tasks force task(state=RUNNING,framework={framework}) FAILED "
+                    + "--mode one'"),
+                new("expect = 'steady', within = '{patience}'"
+                    + (check.CausesBackoff ? ", otherwise = 'weak'" : "")),
+            ];
+
+    public IReadOnlyList<CheckStep> Steps => [.. OwnSteps, .. Liveness];
 
     /// <summary>How long the framework may take to recover, from the end of the trouble.</summary>
     public TimeSpan Patience => Extra
@@ -41,18 +73,21 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     public TimeSpan Prompt => Extra + (plan.Patience / 4);
 
     /// <summary>The limits in the steps. <c>steady</c> holds only after a calm time.</summary>
-    public IEnumerable<(string Name, TimeSpan Value)> Variables
+    public IEnumerable<(string Name, string Value)> Variables
     {
         get
         {
             var noticed = (HeartbeatsMissed * plan.Server.Cluster.HeartbeatInterval) + Margin;
-            var deaf = noticed + Margin > DeafTime ? noticed + Margin : DeafTime;
-            return
+            var deaf = ((TimeSpan[])[noticed + Margin, FixedHeartbeatTimeout]).Max();
+            (string Name, TimeSpan Value)[] limits =
             [
                 ("prompt", Prompt + Steadiness.CalmTime),
                 ("patience", Patience + Steadiness.CalmTime),
                 ("noticed", noticed), ("deaf", deaf), ("silence", deaf + (2 * Margin)),
             ];
+            return limits.Select(limit => (limit.Name, DurationText.Format(limit.Value)))
+                .Append(("end", IsJob ? "FINISHED" : "FAILED"))
+                .Append(("tasks", $"{facts.Seen.Level}"));
         }
     }
 
@@ -60,22 +95,31 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     public bool IsImpatient => Patience - Extra < check.PatienceOfFull;
 
     /// <summary>Whether it is only weak to be still waiting at the end.</summary>
-    public bool MayWait => check.Ending == Ending.SteadyOrWaiting || IsImpatient;
+    public bool MayWait => check.Ending == Ending.SteadyOrWaiting || IsImpatient
+        || (check.LosesVolumes && facts.Seen.HasVolumes);
 
     private bool IsJob => facts.Kind == FrameworkKind.Batch;
 
     /// <summary>A job may be over before the trouble is, so that time is part of its limits.
     /// </summary>
     private TimeSpan Extra => check.Grace + (IsJob
-        ? check.Trouble + TimeSpan.FromSeconds(Math.Ceiling(facts.JobTime.TotalSeconds))
+        ? check.Lasts + TimeSpan.FromSeconds(Math.Ceiling(facts.JobTime.TotalSeconds))
         : TimeSpan.Zero);
+
+    /// <summary>Only a service surely has no reason of its own to launch or kill.</summary>
+    private CheckStep[] Guards =>
+        !check.KeepsTasks || facts.Kind != FrameworkKind.Service || facts.HasTimeLimit ? []
+
+        // The other containers of a pod must be killed when one of them fails.
+        : facts.Seen.HasPods && check.Needs.HasFlag(Needs.Retry) ? [NoCopy]
+        : [NoKill, NoCopy];
 
     private CheckStep[] Closing => check.Ending == Ending.Open
         ? []
         :
         [
-            new((check.Trouble > TimeSpan.Zero && !IsJob
-                    ? $"after = '{DurationText.Format(check.Trouble)}', "
+            new((check.Lasts > TimeSpan.Zero && !IsJob
+                    ? $"after = '{DurationText.Format(check.Lasts)}', "
                     : "")
                 + "expect = 'steady', within = '{prompt}', late = '{patience}'"
                 + (MayWait ? ", otherwise = 'weak'" : "")),
@@ -91,11 +135,11 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     /// <summary>The text of a scenario file, with those variables that its steps use.</summary>
     public static string Write(
-        IReadOnlyList<CheckStep> steps, IEnumerable<(string Name, TimeSpan Value)> variables)
+        IReadOnlyList<CheckStep> steps, IEnumerable<(string Name, string Value)> variables)
     {
         var used = steps.SelectMany(step => Template.NamesIn(step.Text)).ToHashSet();
         var values = variables.Where(limit => used.Contains(limit.Name))
-            .Select(limit => $"variables.{limit.Name} = '{DurationText.Format(limit.Value)}'\n");
+            .Select(limit => $"variables.{limit.Name} = '{limit.Value}'\n");
 
         // Each wait has a limit of its own, and so has the command of --work.
         return $"timeout = '24h'\n{string.Concat(values)}"

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>Turns what came of a check's scenario into its verdict.</summary>
@@ -5,12 +7,15 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="file">Its steps and limits.</param>
 /// <param name="facts">The framework.</param>
 /// <param name="result">What came of the steps.</param>
-internal sealed class CheckJudge(
+internal sealed partial class CheckJudge(
     Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
 {
     private bool IsJob => facts.Kind == FrameworkKind.Batch;
 
     private SeenFramework Framework => result.Framework;
+
+    /// <summary>The last step before those of the liveness probe.</summary>
+    private StepResult Closing => result.Steps[file.OwnSteps.Count - 1];
 
     private bool HasDied => Framework.HasExited && check.Ending != Ending.Open
         && (!IsJob || Framework.ExitCode != facts.Seen.ExitCode);
@@ -32,7 +37,7 @@ internal sealed class CheckJudge(
     {
         ProvenFinding[] findings = [.. FindingsOf(result)];
         var calm = Of(CheckCatalogue.Peace, result, findings);
-        if (facts.AbortReason is not { } trouble)
+        if (facts.AbortReason is not { } abortReason)
         {
             return ByFindings(calm, findings, Severity.Error)
                 ?? ByFindings(calm, findings, Severity.Warning)
@@ -40,9 +45,19 @@ internal sealed class CheckJudge(
         }
 
         return result.Framework.HasExited
-            ? Failed(calm, Damage.Dead, trouble)
-            : ByFindings(calm, findings, Severity.Error) ?? Unclear(calm, trouble);
+            ? Failed(calm, Damage.Dead, abortReason)
+            : ByFindings(calm, findings, Severity.Error) ?? Unclear(calm, abortReason);
     }
+
+    /// <summary>The verdict on a check whose framework did not get steady before it.</summary>
+    public static CheckResult OfFailedStart(Check check, ScenarioResult start) =>
+        Unclear(
+            Of(check, start, []),
+            $"the framework was not steady before the check: {WhyStopped(start)}"
+                + (StaleState.IsShownBy(start.Framework) ? $"; {StaleState.Advice}" : "")) with
+        {
+            HasFailedToStart = true,
+        };
 
     public CheckResult Judge()
     {
@@ -63,26 +78,48 @@ internal sealed class CheckJudge(
         var plain = Of(check, result, findings) with
         {
             HasRecovered = check.Ending != Ending.Open
-                && result.Steps[^1] is { Verdict: Verdict.Pass or Verdict.Weak, Problem: null },
+                && Closing is { Verdict: Verdict.Pass or Verdict.Weak, Problem: null },
         };
         if (result.Steps.Take(file.Opening.Count).Any(step => step.Verdict != Verdict.Pass))
         {
-            return Unclear(plain, "the framework was not steady before the check: "
-                + $"{WhyStopped(result)}");
+            return OfFailedStart(check, result);
         }
 
-        var steps = result.Steps.Zip(file.Steps).Select(pair => JudgeStep(plain, pair));
+        var steps = result.Steps.Zip(file.OwnSteps).Select(pair => JudgeStep(plain, pair));
         CheckResult?[] all =
         [
             HasDied ? JudgeExit(plain) : null, .. HasDied ? [] : steps,
-            ByFindings(plain, findings, Severity.Error),
-            ByFindings(plain, findings, Severity.Warning),
+            HasDied || !plain.HasRecovered ? null : JudgeLiveness(plain),
+            WithOwnAnswer(ByFindings(plain, findings, Severity.Error)),
+            WithOwnAnswer(ByFindings(plain, findings, Severity.Warning)),
         ];
 
         // What has failed stays failed, although the scenario could not go on.
         return all.OfType<CheckResult>()
             .MaxBy(judged => (judged.Verdict == Verdict.Fail, judged.Verdict, judged.Damage))
             ?? plain with { Sentence = DescribeRecovery() };
+    }
+
+    /// <summary>A finding must not hide that the framework has recovered.</summary>
+    private CheckResult? WithOwnAnswer(CheckResult? judged) => judged is { HasRecovered: true }
+        ? judged with { Sentence = $"{DescribeRecovery()}, but {judged.Sentence}" }
+        : judged;
+
+    /// <returns>Null if the framework has replaced the task, or was not asked to.</returns>
+    private CheckResult? JudgeLiveness(CheckResult plain)
+    {
+        if (file.Liveness is [] || result.Steps[^1] is not
+            { Verdict: Verdict.Weak or Verdict.Fail, Problem: { } problem } step)
+        {
+            return null;
+        }
+
+        var sentence = $"it seemed to have recovered, but then a task failed: {problem.Text}; "
+            + $"waited for {DurationText.Format(file.Patience)}";
+        plain = plain with { HasRecovered = false, HasFailedLiveness = true, IsAboutWork = true };
+        return step.Verdict == Verdict.Fail
+            ? Failed(plain, problem.Damage, sentence)
+            : Weak(plain, WeakReason.Other, $"{sentence}; that may be its backoff");
     }
 
     private static CheckResult Of(
@@ -93,6 +130,7 @@ internal sealed class CheckJudge(
             Evidence = result.Evidence,
             Findings = findings,
             Timeline = result.Timeline,
+            Played = result,
             ExitCode = result.Framework.ExitCode,
             Output = result.Framework.HasExited || result.HasNoFramework ? result.Output : [],
         };
@@ -109,7 +147,11 @@ internal sealed class CheckJudge(
 
         var sentence = $"{finding.Message} ({finding.Rule})"
             + (found.Length > 1 ? $", and {Counts.Of(found.Length - 1, "more finding")}" : "");
-        plain = plain with { Evidence = evidence.Count > 0 ? evidence : plain.Evidence };
+        plain = plain with
+        {
+            Evidence = evidence.Count > 0 ? evidence : plain.Evidence,
+            Rule = finding.Rule,
+        };
         return severity == Severity.Error
             ? Failed(plain, DamageOf(finding.Rule), sentence)
             : Weak(plain, WeakReason.Noisy, sentence);
@@ -117,7 +159,7 @@ internal sealed class CheckJudge(
 
     private static Damage DamageOf(string rule) => rule switch
     {
-        "SUB-NEW-ID" => Damage.Lost,
+        "SUB-NEW-ID" or "VOLUME-ABANDONED" => Damage.Lost,
         "TASK-TWO-COPIES" => Damage.Twice,
         _ => Damage.Wrong,
     };
@@ -152,20 +194,34 @@ internal sealed class CheckJudge(
         ({ Verdict: not Verdict.Weak }, _) when IsJob && Framework.HasExited
             && check.Ending != Ending.Open => JudgeEarlyEnd(plain),
         ({ Verdict: Verdict.NotApplicable } step, _) =>
-            plain with { Verdict = step.Verdict, Sentence = step.Because ?? "" },
+            plain with { Verdict = step.Verdict, Sentence = step.Because ?? step.Details[0] },
         ({ Verdict: Verdict.Broken }, _) =>
             Unclear(plain, $"the failure could not be injected: {WhyStopped(result)}"),
         ({ Verdict: Verdict.Fail } step, var source) =>
-            Failed(plain, source.Damage, Explain(step) + DescribeLaunches(source.Damage)),
+            Failed(plain, source.Damage, Explain(step) + DescribeLaunches(source.Damage)) with
+            {
+                HasReplacedHealthyTask = source == CheckFile.NoKill || source == CheckFile.NoCopy,
+            },
         ({ Step.Late: null } step, _) => Weak(plain, WeakReason.Other, Explain(step)),
         ({ Because: not null } step, _) => Weak(plain, WeakReason.Slow, Explain(step)),
         var (step, _) => Weak(
             plain,
             WeakReason.Slow,
-            $"{DescribeRecovery(step)}; prompt is {DurationText.Format(file.Prompt)}"),
+            $"{DescribeRecovery(step)}; the limit for a pass is "
+                + DurationText.Format(file.Prompt)),
     };
 
-    private static string Explain(StepResult step) => step.Because + step switch
+    /// <summary>An N in the sentence of a step stands for what its expression has counted.
+    /// </summary>
+    private static string? Reason(StepResult step) => step.Because?.Replace(
+        " N ",
+        $" {Counted().Match(string.Concat(step.Details)).Groups[1].Value} ",
+        StringComparison.Ordinal);
+
+    [GeneratedRegex(" came ([0-9]+) times")]
+    private static partial Regex Counted();
+
+    private static string Explain(StepResult step) => Reason(step) + step switch
     {
         { Step.Verb: Verb.Never } or { Step.Within.Ticks: 0 } => "",
         { Verdict: Verdict.Weak, Step.Late: not null } => $"; it took {Watch.Text(step.Duration)}",
@@ -176,12 +232,17 @@ internal sealed class CheckJudge(
     {
         var sentence = problem.Text
             + (problem.IsFinal ? "" : $"; waited for {DurationText.Format(file.Patience)}");
+        plain = plain with
+        {
+            IsAboutWork =
+                problem.Damage is Damage.Lost or Damage.Twice && (IsJob || !problem.IsFinal),
+        };
         if (problem is not { Damage: Damage.Lost, IsFinal: false })
         {
             return Failed(plain, problem.Damage, sentence);
         }
 
-        var isLast = result.Steps[^1].Problem is not null;
+        var isLast = Closing.Problem is not null;
         if (isLast && (file.MayWait || (IsJob && check.MayGiveUp)))
         {
             return Weak(plain, WeakReason.Other, sentence + (file.IsImpatient
@@ -189,13 +250,12 @@ internal sealed class CheckJudge(
                 : "; that may be its policy"));
         }
 
-        var lost = Failed(plain, Damage.Lost, $"{sentence}; {DescribeOffers()}");
-        return lost with { MayBeBackoff = true };
+        return Failed(plain, Damage.Lost, $"{sentence}; {DescribeOffers()}");
     }
 
     private CheckResult JudgeEarlyEnd(CheckResult plain) =>
         Framework.Job.CompareWith(facts.Seen.Job) is { } problem
-            ? Failed(plain, problem.Damage, problem.Text)
+            ? Failed(plain with { IsAboutWork = true }, problem.Damage, problem.Text)
             : plain with
             {
                 Verdict = Verdict.NotApplicable,
@@ -223,7 +283,8 @@ internal sealed class CheckJudge(
             return check.PassSentence + (ExitOf(Framework) is { } exit ? $"; {exit}" : "");
         }
 
-        if (check.PassSentence is { } note && !IsJob && !result.Timeline.Launches.Any())
+        if (check.PassSentence is { } note && !IsJob
+            && result.Timeline.Launches.Count() <= (file.Liveness is [] ? 0 : 1))
         {
             return note;
         }
@@ -231,8 +292,10 @@ internal sealed class CheckJudge(
         var subscription = result.Steps.FirstOrDefault(step =>
             step.Step.Expression?.StartsWith("event(SUBSCRIBED", StringComparison.Ordinal) == true);
         return subscription is null || IsJob
-            ? DescribeRecovery(result.Steps[^1])
-            : $"subscribed again after {Watch.Text(subscription.Duration)}";
+            ? DescribeRecovery(Closing)
+            : "subscribed again "
+                + $"{Watch.Text(subscription.Duration + (subscription.Step.After ?? default))} "
+                + "after the failure began";
     }
 
     private string DescribeRecovery(StepResult step)
@@ -244,12 +307,12 @@ internal sealed class CheckJudge(
             var began = result.Timeline.Marks.First(mark => mark.Text != Step.Work).At;
             var whole = result.Timeline.Seconds - began - calm.TotalSeconds;
             return $"its work was done {Watch.Text(TimeSpan.FromSeconds(Math.Max(0, whole)))} "
-                + "after the trouble began";
+                + "after the failure began";
         }
 
         var time = step.Duration - calm;
         return time.TotalSeconds < 0.5
-            ? "steady as soon as the trouble was over"
-            : $"steady {Watch.Text(time)} after the trouble";
+            ? "recovered as soon as the failure was over"
+            : $"recovered {Watch.Text(time)} after the failure";
     }
 }

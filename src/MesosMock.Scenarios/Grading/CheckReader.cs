@@ -3,13 +3,19 @@ namespace MesosMock.Scenarios.Grading;
 /// <summary>
 /// Reads a file of the folder <c>Checks</c>: a table <c>[check]</c> with the properties of
 /// <see cref="Check"/>, and the steps of a scenario. A step may also have <c>damage</c> and
-/// <c>only_for</c>. <see cref="CheckFile"/> adds the first and the last step, which wait for
-/// <c>steady</c>, and the values of variables such as <c>{patience}</c>.
+/// <c>only_for</c>. Each <c>[[variant]]</c> is a check of its own, whose <c>values</c> replace
+/// names in braces. <see cref="CheckFile"/> adds the steps that wait for <c>steady</c>, and the
+/// values of variables such as <c>{patience}</c>.
 /// </summary>
 internal static class CheckReader
 {
     private const string DamageKey = "damage";
     private const string OnlyForKey = "only_for";
+
+    private static readonly OptionType<string?> OptionalText = OptionTypes.OptionalText("a text");
+
+    public static readonly OptionType<IReadOnlyList<string>> Ids =
+        OptionTypes.List(OptionTypes.AnyText, "a list of names");
 
     private static readonly OptionType<Ending> Endings = OptionTypes.Choice(
         ("steady", Ending.Steady),
@@ -21,47 +27,41 @@ internal static class CheckReader
 
             // Only a service surely still runs, and has no reason of its own to launch or kill.
             ("service", facts => facts.Kind == FrameworkKind.Service),
+            ("batch", facts => facts.Kind == FrameworkKind.Batch),
+            ("volumes", facts => facts.Seen.HasVolumes),
+            ("no-volumes", facts => !facts.Seen.HasVolumes),
             ("partition-aware", facts => facts.IsPartitionAware),
+            ("restart", facts => facts.SurvivesRestart),
+            ("signals", facts => facts.FindUnmetNeed(Needs.Signals) is null),
             ("process", facts => facts.HasProcess),
             ("no-process", facts => !facts.HasProcess));
 
     /// <exception cref="InvalidOperationException">The file has a mistake.</exception>
-    public static Check Read(string id)
+    public static IReadOnlyList<Check> Read(string id) =>
+        ReadFile($"Checks/{id}.toml", (root, document) => Read(id, root, document));
+
+    /// <summary>Reads a TOML file that is built in.</summary>
+    /// <exception cref="InvalidOperationException">The file has a mistake.</exception>
+    public static T ReadFile<T>(string name, Func<SectionReader, TomlDocument, T> read)
     {
-        var name = $"Checks/{id}.toml";
         var document = TomlDocument.Read(
             TextFile.Decode(TextFile.ReadEmbedded(typeof(CheckReader), name)));
         var report = new ConfigurationReport(name, document, []);
         report.AddSyntaxErrors();
-        var root = new SectionReader(report, "", document.Root);
-        var table = root.Section("check");
-        var check = new Check(
-            id,
-            table.ReadRequired("profile", Profile.Standard, WordOf<Profile>()),
-            table.ReadRequired("description", "", OptionTypes.AnyText),
-            [.. root.Sections("step").Select(step => ReadStep(step, document))])
-        {
-            Needs = table.Read("needs", Needs.Tasks, WordOf<Needs>()),
-            Trouble = table.Read("trouble", TimeSpan.Zero, OptionTypes.Duration),
-            Grace = table.Read("grace", TimeSpan.Zero, OptionTypes.Duration),
-            PatienceOfFull = table.Read("patience_of_full", TimeSpan.Zero, OptionTypes.Duration),
-            Ending = table.Read("ending", Ending.Steady, Endings),
-            MayGiveUp = table.Read("may_give_up", false, OptionTypes.Boolean),
-            ReplacesAgent = table.Read("replaces_agent", false, OptionTypes.Boolean),
-            PassSentence = table.Read("if_passed", null, OptionTypes.OptionalText("a text")),
-        };
-        table.Finish();
-        root.RefuseOthersThan(["check", "step"]);
+        var content = read(new(report, "", document.Root), document);
         return report.Problems is [_, ..] problems
             ? throw new InvalidOperationException(string.Join("; ", problems))
-            : check;
+            : content;
     }
 
-    /// <summary>The other keys stay as they are written; the scenario's reader checks them.
-    /// </summary>
-    private static CheckStep ReadStep(TableReader step, TomlDocument document)
+    /// <summary>The keys of a scenario stay as they are written; its reader checks them.</summary>
+    /// <param name="step">The table of the step.</param>
+    /// <param name="document">Its file.</param>
+    /// <param name="others">Further keys that are none of a scenario.</param>
+    public static CheckStep ReadStep(
+        TableReader step, TomlDocument document, params string[] others)
     {
-        var keys = step.Keys.Except([DamageKey, OnlyForKey])
+        var keys = step.Keys.Except([DamageKey, OnlyForKey, .. others])
             .Select(key => $"{key} = {TextOf(step.Find(key)!)}"); // one of its keys
         return new(
             string.Join(", ", keys),
@@ -73,6 +73,52 @@ internal static class CheckReader
         string TextOf(TomlValue value) => value is TomlArray array
             ? $"[\n{string.Concat(array.Items.Select(item => $"    {TextOf(item)},\n"))}  ]"
             : document.Text[value.Span.Start..value.Span.End];
+    }
+
+    private static Check[] Read(string id, SectionReader root, TomlDocument document)
+    {
+        var table = root.Section("check");
+        var check = new Check(
+            id,
+            table.ReadRequired("profile", Profile.Standard, WordOf<Profile>()),
+            table.Read("description", "", OptionTypes.AnyText),
+            [.. root.Sections("step").Select(step => ReadStep(step, document))])
+        {
+            Needs = table.Read("needs", Needs.Tasks, WordOf<Needs>()),
+            Requires = table.Read("requires", [], Ids),
+            Lasts = table.Read("lasts", TimeSpan.Zero, OptionTypes.Duration),
+            Grace = table.Read("grace", TimeSpan.Zero, OptionTypes.Duration),
+            PatienceOfFull = table.Read("patience_of_full", TimeSpan.Zero, OptionTypes.Duration),
+            Ending = table.Read("ending", Ending.Steady, Endings),
+            MayGiveUp = table.Read("may_give_up", false, OptionTypes.Boolean),
+            Family = id,
+            KeepsTasks = table.Read("keeps_tasks", false, OptionTypes.Boolean),
+            LosesVolumes = table.Read("loses_volumes", false, OptionTypes.Boolean),
+            CausesBackoff = table.Read("causes_backoff", false, OptionTypes.Boolean),
+            PassSentence = table.Read("if_passed", null, OptionalText),
+        };
+        table.Finish();
+        root.RefuseOthersThan(["check", "step", "variant"]);
+        Check[] variants = [.. root.Sections("variant").Select(part => ReadVariant(part, check))];
+        return variants is [] ? [check] : variants;
+    }
+
+    private static Check ReadVariant(SectionReader variant, Check check)
+    {
+        variant.RefuseOthersThan(["id", "description", "requires", "shown_by", "values"]);
+        var values = variant.Table("values")?.Entries
+            .ToDictionary(entry => entry.Key, entry => TomlText.TextOf(entry.Value)) ?? [];
+        return check with
+        {
+            Id = variant.ReadRequired("id", "", OptionTypes.AnyText),
+            Description = variant.ReadRequired("description", "", OptionTypes.AnyText),
+            Requires = [.. variant.Read("requires", [], Ids), .. check.Requires],
+            ShownBy = variant.Read("shown_by", null, OptionalText),
+            Steps = Array.ConvertAll(check.Steps, step => step with
+            {
+                Text = Template.Fill(step.Text, values.GetValueOrDefault),
+            }),
+        };
     }
 
     private static OptionType<T> WordOf<T>()

@@ -17,11 +17,12 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
                 User = "",
                 Capabilities = [new() { Type = FrameworkInfoCapabilityType.PartitionAware }],
             },
-            null,
+            Level: 3,
             null)
         {
             HasProcess = true,
         },
+        ReplacesTasks = true,
     };
 
     /// <summary>Of a run that was interrupted before it knew the framework.</summary>
@@ -43,6 +44,19 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>The rules that it breaks without any trouble, and how badly.</summary>
     public IReadOnlyDictionary<string, Severity> RulesOfPeace { get; init; } =
         new Dictionary<string, Severity>();
+
+    /// <summary>The types of the calls that it made without any trouble.</summary>
+    public IReadOnlyList<string> Calls { get; init; } = [];
+
+    /// <summary>Whether it is known to replace a failed task.</summary>
+    public bool ReplacesTasks { get; init; }
+
+    /// <summary>Whether it is known to survive a restart of its process.</summary>
+    public bool SurvivesRestart { get; init; }
+
+    /// <summary>Whether it is known to kill healthy tasks without any trouble, as a cron with a
+    /// time limit does.</summary>
+    public bool HasTimeLimit { get; init; }
 
     public bool HasProcess => Seen.HasProcess;
 
@@ -69,7 +83,10 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
             "it ran no task; --work can give it some, and --config the agents that it needs",
         _ when needs.HasFlag(Needs.Service) && Kind != FrameworkKind.Service =>
             "the check needs long-running tasks",
-        Needs.Restart when !HasProcess => "its process was not started by mesosmock",
+        Needs.Restart or Needs.Signals when !HasProcess =>
+            "its process was not started by mesosmock",
+        Needs.Start when NeedsWork => "it launches nothing at its start",
+        Needs.Signals when OperatingSystem.IsWindows() => "Windows cannot suspend a process",
         Needs.Restart when Seen.Info?.FailoverTimeout is not > 0 => "its failover_timeout is 0",
         _ => null,
     };

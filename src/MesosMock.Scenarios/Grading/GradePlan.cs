@@ -26,6 +26,15 @@ internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check
 
     public bool HasWork { get; init; }
 
+    /// <summary>How many mocks and frameworks may run at one time.</summary>
+    public int Jobs { get; init; } = 1;
+
+    /// <summary>Whether the framework is started again when it exits.</summary>
+    public bool IsSupervised { get; init; }
+
+    /// <summary>Failures that need no second run.</summary>
+    public Baseline Known { get; init; } = Baseline.None;
+
     /// <summary>Whether somebody else starts the framework.</summary>
     public bool IsByHand { get; init; }
 }

@@ -101,7 +101,10 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteString("sentence", result.Sentence);
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
         json.WriteString("known", grade.Baseline.Excuse(result)?.Because);
-        json.WriteString("started_anew", result.Restart);
+        json.WriteString("repetition", result.Repetition);
+
+        // Format 1 has this field. Each check has a fresh start now, so it never has a reason.
+        json.WriteNull("started_anew");
         json.WriteString("again", TerminalLines.Join(grade.Again(result.Check)));
         json.Write("exit_code", result.ExitCode);
         json.Write("output", result.Output);
@@ -151,8 +154,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         string?[] notes =
         [
             known?.Text,
-            result.Restart is { } why ? "The mock and the framework were restarted first, "
-                + $"{why}." : null,
+            result.Repetition,
         ];
         return new(result.Check.Id, result.Verdict, word, result.Sentence)
         {

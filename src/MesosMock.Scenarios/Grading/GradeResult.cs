@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>What came of a grade: all that its reports are made of.</summary>
@@ -42,6 +44,11 @@ internal sealed record GradeResult(
         .Where(check => check.Check == CheckCatalogue.Peace && check.Verdict == Verdict.Broken))
         .Concat(Unplanned);
 
+    /// <summary>The same, with those of one cause together. Known failures stay apart.</summary>
+    public IEnumerable<IReadOnlyList<CheckResult>> Causes => Noteworthy
+        .GroupBy(check => Baseline.Excuse(check) is null ? check.Cause : check.Check.Id)
+        .Select(checks => (IReadOnlyList<CheckResult>)[.. checks]);
+
     /// <summary>The checks of the baseline that pass now.</summary>
     public IEnumerable<CheckResult> NowPassing =>
         Checks.Where(check => check.Verdict == Verdict.Pass && Baseline.Has(check.Check));
@@ -64,7 +71,7 @@ internal sealed record GradeResult(
 /// <param name="Check">The check.</param>
 /// <param name="Verdict">Its verdict; reports call <see cref="Verdict.Broken"/> unclear.</param>
 /// <param name="Sentence">Why, with names and times.</param>
-internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence)
+internal sealed partial record CheckResult(Check Check, Verdict Verdict, string Sentence)
 {
     public const string Unclear = "unclear";
 
@@ -79,14 +86,37 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
     /// <summary>Whether the framework was steady at its end.</summary>
     public bool HasRecovered { get; init; }
 
-    /// <summary>Whether a long pause before a launch would explain its verdict.</summary>
-    public bool MayBeBackoff { get; init; }
+    /// <summary>Whether it is unclear because the framework was not steady before.</summary>
+    public bool HasFailedToStart { get; init; }
 
-    /// <summary>Whether it was the first trouble that mock and framework had.</summary>
-    public bool IsOnFreshStart { get; init; }
+    /// <summary>Whether only the task that failed at its end showed the damage.</summary>
+    public bool HasFailedLiveness { get; init; }
 
-    /// <summary>Why they were started anew before it; null if they were not.</summary>
-    public string? Restart { get; init; }
+    /// <summary>Whether it has killed a healthy task, or launched it again.</summary>
+    public bool HasReplacedHealthyTask { get; init; }
+
+    /// <summary>The lint rule that has decided the verdict; null for none.</summary>
+    public string? Rule { get; init; }
+
+    /// <summary>Its scenario; null if none was played.</summary>
+    public ScenarioResult? Played { get; init; }
+
+    /// <summary>Whether a second run failed, too; null without one.</summary>
+    public bool? HasFailedAgain { get; init; }
+
+    public string? Repetition =>
+        HasFailedAgain is { } isSame ? $"It failed in {(isSame ? 2 : 1)} of 2 runs." : null;
+
+    /// <summary>Whether its only symptom is work that is missing or doubled.</summary>
+    public bool IsAboutWork { get; init; }
+
+    /// <summary>What the failure looks like, without ids, counts and times.</summary>
+    public string Symptom => $"{Word} " + (IsAboutWork ? "" : Rule ?? WordWithDigit().Replace(
+        $"{Sentence.Split(';')[0]} {(ExitCode is null ? "" : string.Concat(Output.TakeLast(1)))}",
+        ""));
+
+    /// <summary>Missing work may have many causes, so there the situation counts, too.</summary>
+    public string Cause => Symptom + (IsAboutWork && !HasFailedLiveness ? Check.Family : "");
 
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
@@ -103,11 +133,14 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
     public string VerdictWord =>
         Verdict == Verdict.Broken ? Unclear : ScenarioResult.WordOf(Verdict);
 
-    /// <summary>The most telling word: the damage, the price, or else the verdict.</summary>
+    /// <summary>The most telling word: the damage, the weakness, or else the verdict.</summary>
     public string Word =>
         Damage is { } damage ? TextTypes.WordOf(damage)
         : Verdict == Verdict.Weak && WeakReason != WeakReason.Other ? TextTypes.WordOf(WeakReason)
         : VerdictWord;
+
+    [GeneratedRegex(@"\S*\d\S*")]
+    private static partial Regex WordWithDigit();
 }
 
 /// <summary>What it has cost a framework to survive.</summary>

@@ -5,7 +5,12 @@ namespace MesosMock.Scenarios.Grading;
 /// <summary>The report of a grade for a terminal.</summary>
 internal static class GradeText
 {
-    private const int EvidenceShown = 8;
+    public const string Observing = "observing the framework; that takes 40 s or more";
+
+    private const int EvidenceShown = 12;
+
+    private const string SupervisorAdvice =
+        "If a supervisor restarts this process in production, give --supervise.";
 
     private static readonly int IdWidth = CheckCatalogue.All.Max(check => check.Id.Length) + 1;
 
@@ -17,15 +22,11 @@ internal static class GradeText
 
     /// <summary>The line of a check as soon as it has a verdict.</summary>
     public static IEnumerable<string> Progress(CheckResult result) =>
-    [
-        .. result.Restart is { } why ? Wrap(Indent, $"started anew, {why}") : [],
-        .. Wrap($"  {result.VerdictWord,-7} {result.Check.Id.PadRight(IdWidth)}", result.Sentence),
-    ];
+        Wrap($"  {result.VerdictWord,-7} {result.Check.Id.PadRight(IdWidth)}", result.Sentence);
 
     /// <summary>Its kind and its level, and how they were found out.</summary>
-    public static string DescribeFramework(FrameworkFacts facts) => facts.AbortReason is { } trouble
-        ? trouble
-        : $"{facts.Seen.Name} is {facts.Text} ({facts.How})"
+    public static string DescribeFramework(FrameworkFacts facts) => facts.AbortReason
+        ?? $"{facts.Seen.Name} is {facts.Text} ({facts.How})"
             + (facts.Seen.Naming is { } naming ? $"; work is compared by {naming}" : "")
             + (facts.Seen.Others is { Count: > 0 } others
                 ? $"; not judged: {Problem.List(others)}"
@@ -38,7 +39,7 @@ internal static class GradeText
         + $", seed {grade.Plan.Server.Cluster.Seed}, "
         + $"{(int)grade.Duration.TotalMinutes}m {grade.Duration.Seconds}s";
 
-    /// <summary>How many checks it survived and failed. Only what was judged counts.</summary>
+    /// <summary>How many checks it survived and failed.</summary>
     public static IEnumerable<(string What, string Number, string Parts)> Tally(GradeResult grade)
     {
         var (passed, weak) = (grade.Count(Verdict.Pass), grade.Count(Verdict.Weak));
@@ -46,14 +47,22 @@ internal static class GradeText
         yield return (
             "survived",
             $"{passed + weak} of {passed + weak + failed}",
-            Parts((passed, "in good order"), (weak, "at a price")));
+            Parts((passed, "passed"), (weak, "weak")));
         if (failed > 0)
         {
             yield return ("failed", $"{failed}", Parts(
                 (Of(Damage.Dead), "left it dead"),
                 (Of(Damage.Lost), "lost work"),
                 (Of(Damage.Twice), "ran work twice"),
-                (Of(Damage.Wrong), "broke the protocol")));
+                (Of(Damage.Wrong), "did other harm")));
+        }
+
+        if (grade.Checks.Count - passed - weak - failed is > 0 and var rest)
+        {
+            yield return ("unjudged", $"{rest}", Parts(
+                (grade.Count(Verdict.Broken), CheckResult.Unclear),
+                (grade.Count(Verdict.NotApplicable), "not applicable"),
+                (grade.Count(Verdict.Skipped), "not run")));
         }
 
         int Of(Damage damage) => grade.Checks.Count(check => check.Damage == damage);
@@ -67,7 +76,9 @@ internal static class GradeText
         "",
         .. Tally(grade).SelectMany(row => Wrap($"  {row.What,-10}{row.Number,-11}", row.Parts))
             .Select(line => line.TrimEnd()),
-        .. grade.Noteworthy.SelectMany(check => Explain(grade, check).Prepend("")),
+        .. grade.Causes.SelectMany(checks => Explain(grade, checks[0]).Prepend("").Concat(
+            checks.Count == 1 ? [] : Wrap(Indent, "the same in " + string.Join(
+                ", ", checks.Skip(1).Select(other => other.Check.Id))))),
         .. Rest(grade).SelectMany(paragraph => Wrap("", paragraph).Prepend("")),
     ];
 
@@ -81,18 +92,36 @@ internal static class GradeText
             return [.. head, .. Wrap(Indent, known.Text)];
         }
 
-        var evidence = result.Verdict == Verdict.Weak ? [] : result.Evidence;
+        string?[] notes =
+        [
+            result is { Damage: Damage.Dead, ExitCode: not null } && !grade.Plan.IsSupervised
+                ? SupervisorAdvice
+                : null,
+            result.Repetition,
+        ];
         return
         [
             .. head,
-            .. Of(evidence.Take(EvidenceShown)),
-            .. evidence.Count > EvidenceShown ? [$"{Indent}... --html has more"] : (string[])[],
+            .. Evidence(result),
+            .. notes.OfType<string>().SelectMany(note => Wrap(Indent, note)),
+            .. Again(Indent, grade.Again(result.Check)),
+        ];
+    }
+
+    /// <summary>The decisive entries, the linter's remedies, and the last output.</summary>
+    public static IEnumerable<string> Evidence(CheckResult result)
+    {
+        var isWeak = result.Verdict == Verdict.Weak;
+        var output = isWeak ? [] : result.Output;
+        return
+        [
+            .. Of(result.Evidence.Where(entry => entry.IsDecisive && !isWeak)
+                .TakeLast(EvidenceShown).Select(entry => entry with { LeftOut = 0 })),
             .. result.Findings.Where(proven => proven.Finding.Severity > Severity.Hint)
                 .DistinctBy(proven => proven.Finding.Rule)
                 .SelectMany(proven =>
                     Wrap(Indent, $"{proven.Finding.Rule}: {proven.Finding.Remedy}")),
-            .. OutputOf(result.Output.Count > 0 ? result.ExitCode : null, result.Output).Skip(1),
-            .. Again(Indent, grade.Again(result.Check)),
+            .. OutputOf(output.Count > 0 ? result.ExitCode : null, output).Skip(1),
         ];
     }
 

@@ -1,44 +1,40 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Puts a framework through checks, one after the other. It prints nothing.</summary>
+/// <summary>Puts a framework through checks. It prints nothing.</summary>
 /// <param name="plan">What is to be done.</param>
-/// <param name="bed">Has the mock and the framework, and ends a scenario at Ctrl-C.</param>
-/// <param name="listener">Hears of the progress.</param>
-internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listener)
+/// <param name="start">Starts a mock.</param>
+/// <param name="listener">Hears of the progress, on any thread.</param>
+/// <param name="cancellationToken">Ends the run; the results so far are kept.</param>
+internal sealed class Grader(
+    GradePlan plan, MockStarter start, IGradeListener listener, CancellationToken cancellationToken)
 {
-    private readonly Dictionary<Check, CheckResult> _results = [];
+    private static readonly TimeSpan ControlMargin = TimeSpan.FromSeconds(10);
+
+    private readonly Dictionary<Check, Task<CheckResult>> _results = [];
     private FrameworkFacts _facts = FrameworkFacts.Unknown;
+    private CheckResult? _peace;
 
-    // The newest check whose traces may be left; null for none.
-    private CheckResult? _last;
-
-    // Why no more checks can be done; null while they can.
-    private string? _abortReason;
-
-    private bool IsJob => _facts.Kind == FrameworkKind.Batch;
-
-    private Assumptions Assumptions => new() { Kind = _facts.Kind, Job = _facts.Seen.Job };
+    private IEnumerable<CheckResult> Results =>
+        _results.Values.Where(task => task.IsCompletedSuccessfully).Select(task => task.Result);
 
     /// <summary>Does all checks. After a cancellation the rest of them is skipped.</summary>
     public async Task<GradeResult> RunAsync()
     {
-        var hasNoFramework = false;
+        await using var bed = new TestBed(plan, start, CheckCatalogue.Peace.Id, cancellationToken);
         try
         {
-            listener.OnBegin(CheckCatalogue.Peace);
             var probe = new Probe(plan, bed, listener);
             _facts = await probe.RunAsync();
-            _results[CheckCatalogue.Peace] = CheckJudge.JudgePeace(_facts, probe.Result);
-            hasNoFramework = _facts.Seen.Info is null;
-            _abortReason = _facts.AbortReason is { } why ? $"it was never steady: {why}" : null;
+            _peace = CheckJudge.JudgePeace(_facts, probe.Result);
             listener.OnProbed(_facts);
-            foreach (var check in plan.Checks)
+            if (plan.IsByHand && _facts.Kind != FrameworkKind.Batch)
             {
-                var result = await ResultOfAsync(check);
-                if (_facts.AbortReason is null)
-                {
-                    listener.OnResult(result);
-                }
+                await JudgeAllAsync(new SharedPlayer(bed, listener), isParallel: false);
+            }
+            else
+            {
+                await bed.DisposeAsync();
+                await JudgeFreshAsync(plan);
             }
         }
         catch (OperationCanceledException)
@@ -46,183 +42,206 @@ internal sealed class Grader(GradePlan plan, TestBed bed, IGradeListener listene
             // Ctrl-C stops the run, and the results so far are reported.
         }
 
-        return Conclude() with { HasNoFramework = hasNoFramework };
+        return Conclude(bed.Findings);
     }
 
-    private GradeResult Conclude()
+    private async Task JudgeFreshAsync(GradePlan current)
     {
-        var counted = _results.Values.SelectMany(result => result.Findings)
+        using var player = new FreshPlayer(current, start, listener, cancellationToken);
+        try
+        {
+            await JudgeAllAsync(player, current.Jobs > 1);
+            await RepeatFailuresAsync(player);
+        }
+        catch (OperationCanceledException) when (player.Conflict is { } why)
+        {
+            listener.OnConflict(why);
+            await JudgeFreshAsync(current with { Jobs = 1 });
+        }
+    }
+
+    private async Task JudgeAllAsync(ICheckPlayer player, bool isParallel)
+    {
+        _results.Clear();
+        _results[CheckCatalogue.Peace] = Task.FromResult(Tell(_peace!)); // set by the probe
+        foreach (var check in plan.Checks)
+        {
+            var result = ResultOfAsync(check, player);
+            await (isParallel ? Task.CompletedTask : result);
+        }
+
+        await Task.WhenAll(_results.Values);
+    }
+
+    /// <summary>Runs one check of each cause again, to tell how well its failure repeats.</summary>
+    private async Task RepeatFailuresAsync(FreshPlayer player)
+    {
+        CheckResult[] failures =
+        [
+            .. plan.Checks.Select(check => _results[check].Result)
+                .Where(result => result.Verdict == Verdict.Fail && result.Check != _peace?.Check
+                    && plan is { Checks.Count: > 1, IsByHand: false }
+                    && plan.Known.Excuse(result) is null)
+                .DistinctBy(result => result.Cause),
+        ];
+        if (failures.Length > 0)
+        {
+            listener.OnNote($"running {Counts.Of(failures.Length, "failed check")} again, to see "
+                + "whether the failure repeats; Ctrl-C skips that");
+        }
+
+        var repeated = await Task.WhenAll(failures.Select(async first => first with
+        {
+            HasFailedAgain = (await player.PlayAsync(first.Check, FactsFor(first.Check))).Verdict
+                == Verdict.Fail,
+        }));
+        Array.ForEach(repeated, result => _results[result.Check] = Task.FromResult(result));
+    }
+
+    private GradeResult Conclude(IEnumerable<ProvenFinding> findings)
+    {
+        var results = Results.ToDictionary(result => result.Check);
+        var counted = Results.SelectMany(result => result.Findings)
             .Where(proven => !proven.IsLate).Select(proven => proven.Finding.Rule).ToHashSet();
-        var checks = plan.Checks.Select(check => _results.GetValueOrDefault(check)
+        var checks = plan.Checks.Select(check => results.GetValueOrDefault(check)
             ?? new(check, Verdict.Skipped, "the run was interrupted"));
         return new(plan, _facts, [.. checks])
         {
+            HasNoFramework = _peace is not null && _facts.Seen.Info is null,
             Unplanned =
             [
-                .. _results.Values.Where(result => !plan.Checks.Contains(result.Check)
+                .. Results.Where(result => !plan.Checks.Contains(result.Check)
                     && result.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Broken),
             ],
             LateFindings =
             [
-                .. bed.Findings.Where(proven =>
-                    proven.Finding.Severity > Severity.Hint
-                        && !counted.Contains(proven.Finding.Rule)),
+                .. findings.Where(proven => proven.Finding.Severity > Severity.Hint
+                    && !counted.Contains(proven.Finding.Rule)),
             ],
         };
     }
 
-    private async Task<CheckResult> ResultOfAsync(Check check) =>
-        _results.GetValueOrDefault(check) ?? (_results[check] = await JudgeAsync(check));
-
-    private async Task<CheckResult> JudgeAsync(Check check)
+    /// <summary>Only the caller's thread adds results, so the dictionary needs no lock.</summary>
+    private Task<CheckResult> ResultOfAsync(Check check, ICheckPlayer player)
     {
-        var lack = _facts.AbortReason is null ? _facts.FindUnmetNeed(check.Needs) : null;
-
-        // One bug is to fail one check, and not all that need a launch.
-        if (lack is null && check.Needs == Needs.Retry
-            && await ResultOfAsync(CheckCatalogue.TaskFailed)
-                is { HasRecovered: false, Verdict: not Verdict.Broken })
+        if (_results.GetValueOrDefault(check) is { } known)
         {
-            lack = "the framework does not recover from a failed task; see "
-                + $"{CheckCatalogue.TaskFailed.Id}";
+            return known;
         }
 
-        if (lack is not null)
-        {
-            return new(check, Verdict.NotApplicable, lack);
-        }
-
-        var result = await PlayAsync(check, null);
-        var isDoubtful = result is { Verdict: Verdict.Fail or Verdict.Broken }
-            or { Verdict: Verdict.Weak, WeakReason: WeakReason.Slow };
-        return isDoubtful && !result.IsOnFreshStart && _abortReason is null && !plan.IsByHand
-            ? await RepeatAsync(result)
-            : result;
-    }
-
-    /// <summary>Earlier checks may have made its pauses long, or left a job half done on disk.
-    /// </summary>
-    private async Task<CheckResult> RepeatAsync(CheckResult first)
-    {
-        var fresh = await PlayAsync(
-            first.Check, $"to try {first.Check.Id} without the checks before it");
-        var result = (first.Verdict, fresh.Verdict) switch
-        {
-            (not Verdict.Fail, _) or (_, Verdict.Fail) => fresh,
-            (_, Verdict.Broken or Verdict.NotApplicable) => first,
-            _ when IsJob => fresh,
-            _ => first with
-            {
-                Verdict = first.MayBeBackoff ? Verdict.Weak : Verdict.Fail,
-                Damage = first.MayBeBackoff ? null : first.Damage,
-                HasRecovered = true,
-                Sentence = $"only after other checks, not from a fresh start: {first.Sentence}",
-            },
-        };
-        return result with { Duration = first.Duration + fresh.Duration, Restart = fresh.Restart };
-    }
-
-    /// <param name="check">The check.</param>
-    /// <param name="reason">Why it needs a fresh start; null if it does not.</param>
-    private async Task<CheckResult> PlayAsync(Check check, string? reason)
-    {
-        var restart = _abortReason is null ? await PrepareAsync(check, reason) : null;
-        if (_abortReason is not null)
-        {
-            return plan.IsByHand && _last?.Check.Ending == Ending.Open
-                ? new(check, Verdict.NotApplicable, "the framework left, which the last check "
-                    + "allows")
-                : new(check, Verdict.Broken, _abortReason);
-        }
-
-        var file = new CheckFile(check, _facts, plan);
-        var played = await bed.PlayAsync(Assumptions, CheckFile.Write(file.Steps, file.Variables));
-        _abortReason = played.HasNoFramework ? played.AbortReason : null;
-        return _last = new CheckJudge(check, file, _facts, played).Judge() with
-        {
-            Restart = restart,
-            IsOnFreshStart = _last is null,
-        };
-    }
-
-    /// <summary>Brings the cluster and the framework back to where they were at the start, or
-    /// sets the trouble.</summary>
-    /// <returns>Why they were started anew; null if they were not, or if they always are.</returns>
-    private async Task<string?> PrepareAsync(Check check, string? reason)
-    {
-        listener.OnBegin(check);
-        if (IsJob)
-        {
-            // Only a job that came to its end has surely left nothing behind.
-            await bed.StartAsync(FrameworkKind.Batch);
-            _last = _last is { HasRecovered: false } ? _last : null;
-            return null;
-        }
-
-        if (_last is null)
-        {
-            return null;
-        }
-
-        if (plan.IsByHand)
-        {
-            _abortReason = await HealAsync(_last, "{patience}") is { } why
-                ? "the framework is not steady since an earlier check, and grade can only restart "
-                    + "a command after --: {why}"
+        var refusal = _facts.AbortReason is { } why
+            ? new CheckResult(check, Verdict.Broken, $"it was never steady: {why}")
+            : _facts.FindUnmetNeed(check.Needs) is { } lack
+                ? new(check, Verdict.NotApplicable, lack)
                 : null;
-            return null;
-        }
-
-        reason ??= FindRestartReason(_last) ?? (await HealAsync(_last, "60s") is { } unwell
-            ? $"since it was not steady after {_last.Check.Id}: {unwell}"
-            : null);
-        if (reason is not null)
+        if (refusal is not null)
         {
-            var started = await Probe.StartAsync(bed, _facts, plan);
-            _last = null;
-            _abortReason = started.Verdict == Verdict.Pass
-                ? null
-                : $"it was not steady after a new start: {CheckJudge.WhyStopped(started)}";
+            return _results[check] = Task.FromResult(Tell(refusal));
         }
 
-        return reason;
+        Check[] required =
+        [
+            .. check.Requires.Select(CheckCatalogue.Find),
+            .. check.Needs == Needs.Retry ? [CheckCatalogue.TaskFailed] : (Check[])[],
+        ];
+        Task<CheckResult>[] earlier = [.. required.Select(other => ResultOfAsync(other, player))];
+        var replacement = HasLiveness(check)
+            ? ResultOfAsync(CheckCatalogue.TaskFailed, player)
+            : null;
+        return _results[check] = JudgeAsync(check, player, earlier, replacement);
     }
 
-    private string? FindRestartReason(CheckResult last) => last switch
+    private bool HasLiveness(Check check) => plan.Profile == Profile.Full
+        && _facts.Kind == FrameworkKind.Service && check != CheckCatalogue.TaskFailed;
+
+    private FrameworkFacts FactsFor(Check check) => _facts with
     {
-        { Verdict: Verdict.Fail } => $"after {last.Check.Id} had failed",
-        { HasRecovered: false } => $"since {last.Check.Id} did not leave it steady",
-        { Check.ReplacesAgent: true } when plan.Server.Cluster.Agents.Count > 1 =>
-            $"since {last.Check.Id} changed the agents",
-        _ => null,
+        ReplacesTasks =
+            HasLiveness(check) && _results[CheckCatalogue.TaskFailed].Result.HasRecovered,
     };
 
-    /// <returns>Why it is not steady within the limit; null if it is.</returns>
-    private async Task<string?> HealAsync(CheckResult last, string limit)
+    private async Task<CheckResult> JudgeAsync(
+        Check check,
+        ICheckPlayer player,
+        Task<CheckResult>[] earlier,
+        Task<CheckResult>? replacement)
     {
-        if (!last.HasRecovered)
+        if (FindLack(check, await Task.WhenAll(earlier)) is { } lack)
         {
-            // A check that ended early may have left agents deactivated. If not, this is refused.
-            await bed.PlayAsync(
-                Assumptions, new CheckStep("do = 'agents reactivate agent(state=deactivated)'"));
+            return Tell(new(check, Verdict.NotApplicable, lack));
         }
 
-        var healed = await bed.PlayAsync(
-            Assumptions, new("do = 'panic'"), new($"wait = 'steady', within = '{limit}'"));
-        return healed.Verdict == Verdict.Pass ? null : CheckJudge.WhyStopped(healed);
+        var facts = _facts with
+        {
+            ReplacesTasks = replacement is not null && (await replacement).HasRecovered,
+        };
+        var result = await player.PlayAsync(check, facts);
+        if (result.HasReplacedHealthyTask && await KillsWithoutTroubleAsync(result, player))
+        {
+            result = await player.PlayAsync(check, facts with { HasTimeLimit = true });
+        }
+
+        return Tell(result);
+    }
+
+    /// <summary>One bug is to fail one check, and not all that build on it.</summary>
+    private string? FindLack(Check check, CheckResult[] earlier)
+    {
+        var calls = earlier.SelectMany(result => result.Timeline.Messages).Select(call => call.Text)
+            .Concat(_facts.Calls);
+        return Array.Find(earlier, result => result.Verdict != Verdict.Broken
+            && (!result.HasRecovered || result.Damage > Damage.Wrong)) switch
+        {
+            { Verdict: Verdict.NotApplicable } other => other.Sentence,
+            { } other => $"the framework does not recover from {other.Check.Id}",
+            _ when check.ShownBy is { } call && !calls.Contains(call) => $"it sends no {call}",
+            _ => null,
+        };
+    }
+
+    /// <summary>A framework that kills as soon without any trouble has a time limit for its tasks.
+    /// </summary>
+    private async Task<bool> KillsWithoutTroubleAsync(CheckResult result, ICheckPlayer player)
+    {
+        var time = DurationText.Format(
+            TimeSpan.FromSeconds(Math.Ceiling(result.Duration.TotalSeconds)) + ControlMargin);
+        var control = new Check(result.Check.Id, Profile.Quick, "", [
+            CheckFile.NoKill, new($"after = '{time}', need = 'count(agent(*)) > 0'"),
+        ])
+        {
+            Ending = Ending.Open,
+        };
+        return player is FreshPlayer
+            && (await player.PlayAsync(control, _facts)).HasReplacedHealthyTask;
+    }
+
+    private CheckResult Tell(CheckResult result)
+    {
+        if (_facts.AbortReason is null && plan.Checks.Contains(result.Check))
+        {
+            listener.OnResult(result);
+        }
+
+        return result;
     }
 }
 
-/// <summary>Hears how a grade goes on.</summary>
+/// <summary>Hears how a run goes on.</summary>
 internal interface IGradeListener
 {
-    /// <summary>All that the framework does from now on is for this check.</summary>
-    void OnBegin(Check check);
-
-    /// <summary>Getting to know it takes longer than usual.</summary>
-    void OnDelay(string why);
+    /// <summary>Something that the user should know, such as why the run takes longer.</summary>
+    void OnNote(string text);
 
     void OnProbed(FrameworkFacts facts);
 
+    /// <summary>A mock is started for a check.</summary>
+    void OnBegin(Check check);
+
+    /// <summary>That mock has ended.</summary>
+    void OnEnd(Check check);
+
     void OnResult(CheckResult result);
+
+    /// <summary>The results so far are dropped, and the checks run one after the other.</summary>
+    void OnConflict(string why);
 }

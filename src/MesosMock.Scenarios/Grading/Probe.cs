@@ -32,20 +32,12 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
 
     /// <summary>Starts a framework that is known as a service or as idle, and lets it get steady.
     /// </summary>
-    /// <returns>The last scenario that was needed for it.</returns>
-    public static async Task<ScenarioResult> StartAsync(
-        TestBed bed, FrameworkFacts facts, GradePlan plan)
+    public static async Task<ScenarioResult> StartAsync(TestBed bed, FrameworkFacts facts)
     {
         await bed.StartAsync(facts.Kind);
-        var assumptions = new Assumptions { Kind = facts.Kind, LearnsAnew = true };
-        var result = await bed.PlayAsync(
-            assumptions with { Level = facts.Seen.Level },
+        return await bed.PlayAsync(
+            new Assumptions { Kind = facts.Kind, LearnsAnew = true, Level = facts.Seen.Level },
             facts.NeedsWork ? [CheckFile.Work, Steady] : [Steady]);
-
-        // One that keeps a queue on disk may have less work now.
-        return result is { Verdict: Verdict.Broken, HasNoFramework: false } && plan.Level is null
-            ? await bed.PlayAsync(assumptions, new CheckStep("wait = 'steady', within = '15s'"))
-            : result;
     }
 
     /// <summary>Leaves a service or an idle framework steady.</summary>
@@ -55,9 +47,23 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         var facts = plan.Kind == FrameworkKind.Batch
             ? await RunJobAsync(Given) ?? Aborted(NoEnd)
             : await ObserveAsync();
+        if (StaleState.IsShownBy(_seen[0].Framework) && !plan.IsByHand)
+        {
+            // With old state it may do less than it is meant to, or nothing.
+            listener.OnNote($"warning: {StaleState.Advice}");
+            facts = facts.Kind == FrameworkKind.Idle && plan.Kind is null
+                ? Aborted($"no task ran, and {StaleState.Advice}")
+                : facts;
+        }
+
         return facts with
         {
             Seen = Last.Framework,
+            Calls =
+            [
+                .. _seen.SelectMany(result => result.Timeline.Messages)
+                    .Select(call => call.Text).Distinct(),
+            ],
             NeedsWork = _needsWork,
             RulesOfPeace = CheckJudge.FindingsOf(Result).GroupBy(proven => proven.Finding.Rule)
                 .ToDictionary(
@@ -70,7 +76,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         await bed.StartAsync(FrameworkKind.Service);
         if (plan.Kind == FrameworkKind.Idle)
         {
-            return await KeepPeaceAsync(new(FrameworkKind.Idle, Given));
+            return await LearnLevelAsync(new(FrameworkKind.Idle, Given));
         }
 
         var hasTasks = await RunsWithinAsync(plan.HasWork ? "15s" : "60s");
@@ -84,17 +90,17 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         {
             return Last.Verdict == Verdict.NotApplicable && plan is { Kind: null, Level: null }
                 && !Last.Framework.HasExited
-                ? await KeepPeaceAsync(new(FrameworkKind.Idle, "no task ran in 60 s"))
+                ? await LearnLevelAsync(new(FrameworkKind.Idle, "no task ran in 60 s"))
                 : Aborted();
         }
 
-        var service = await KeepPeaceAsync(new(FrameworkKind.Service, Given));
+        var service = await LearnLevelAsync(new(FrameworkKind.Service, Given));
         return service.AbortReason is null && plan.Kind is null ? await FinishOneAsync() : service;
     }
 
     /// <summary>Learns the level, again and again while the framework still grows.</summary>
-    /// <returns>The facts, or the trouble.</returns>
-    private async Task<FrameworkFacts> KeepPeaceAsync(FrameworkFacts facts)
+    /// <returns>The facts, with a reason to abort if it was never steady.</returns>
+    private async Task<FrameworkFacts> LearnLevelAsync(FrameworkFacts facts)
     {
         var learning = new Assumptions { Kind = facts.Kind, LearnsAnew = true, Level = plan.Level };
         for (var round = 0; round < RoundsMax; round++)
@@ -133,7 +139,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             return new(FrameworkKind.Service, "as many tasks ran after one had finished");
         }
 
-        listener.OnDelay("it may be a batch job: waiting up to 3 min for its work to end; "
+        listener.OnNote("it may be a batch job: waiting up to 3 min for its work to end; "
             + "--kind skips this wait");
         const string How = "its work came to an end when tasks took 3 s; if it is a service, give "
             + "--kind service";
@@ -148,8 +154,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         {
             NeedsWork = _needsWork,
         };
-        _seen.Add(await StartAsync(bed, queue, plan));
-        return Last.Verdict == Verdict.Pass ? await KeepPeaceAsync(queue) : Aborted();
+        _seen.Add(await StartAsync(bed, queue));
+        return Last.Verdict == Verdict.Pass ? await LearnLevelAsync(queue) : Aborted();
     }
 
     /// <returns>Null if its work does not end.</returns>

@@ -1,13 +1,20 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Has the mock and the framework of a grade, and starts them anew.</summary>
+/// <summary>Starts a mock for a check.</summary>
+/// <param name="options">The mock.</param>
+/// <param name="name">The name of the file for the framework's output.</param>
+/// <param name="cancellationToken">Ends the wait for its turn to start.</param>
+internal delegate Task<IScenarioRunner> MockStarter(
+    MasterServerOptions options, string name, CancellationToken cancellationToken);
+
+/// <summary>Has one mock with its framework at a time, and plays scenarios on it.</summary>
 /// <param name="plan">Has the cluster and the framework's name.</param>
 /// <param name="start">Starts a mock; the one before it has ended by then.</param>
+/// <param name="name">The name of the file for the framework's output.</param>
 /// <param name="cancellationToken">Ends a scenario, which then throws.</param>
 internal sealed class TestBed(
-    GradePlan plan,
-    Func<MasterServerOptions, Task<IScenarioRunner>> start,
-    CancellationToken cancellationToken) : IAsyncDisposable
+    GradePlan plan, MockStarter start, string name, CancellationToken cancellationToken)
+    : IAsyncDisposable
 {
     private static readonly TimeSpan LearningTimeMin = TimeSpan.FromSeconds(60);
 
@@ -26,17 +33,44 @@ internal sealed class TestBed(
         await DisposeAsync();
         cancellationToken.ThrowIfCancellationRequested();
         _runner = await start(
-            kind == FrameworkKind.Batch ? GradeCluster.ForJobs(plan.Server) : plan.Server);
+            kind == FrameworkKind.Batch ? GradeCluster.ForJobs(plan.Server) : plan.Server,
+            name,
+            cancellationToken);
     }
 
     /// <summary>Plays steps whose only variable is <c>{patience}</c>, the time to get steady.
     /// </summary>
     public Task<ScenarioResult> PlayAsync(
         Assumptions assumptions, params IReadOnlyList<CheckStep> steps) =>
-        PlayAsync(assumptions, CheckFile.Write(steps, [("patience", LearningTime)]));
+        PlayAsync(
+            assumptions with { IsSupervised = plan.IsSupervised },
+            CheckFile.Write(steps, [("patience", DurationText.Format(LearningTime))]));
 
-    /// <summary>Plays a scenario file of this program.</summary>
-    public async Task<ScenarioResult> PlayAsync(Assumptions assumptions, string text)
+    /// <summary>Plays a check on the mock as it is.</summary>
+    /// <param name="check">The check.</param>
+    /// <param name="facts">The framework.</param>
+    /// <param name="isSteady">Whether the scenario before has just found it steady.</param>
+    public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts, bool isSteady)
+    {
+        var file = new CheckFile(check, facts, plan) { IsSteady = isSteady };
+        var assumptions = new Assumptions
+        {
+            Kind = facts.Kind,
+            Job = facts.Seen.Job,
+
+            // These checks expect an exit, which a supervisor would hide.
+            IsSupervised = plan.IsSupervised && check.Ending != Ending.Open,
+        };
+        var played = await PlayAsync(assumptions, CheckFile.Write(file.Steps, file.Variables));
+        return new CheckJudge(check, file, facts, played).Judge();
+    }
+
+    /// <summary>Plays a file as <c>scenario run</c> does, on a mock that was just started.
+    /// </summary>
+    public Task<ScenarioResult> PlayFileAsync(string text) =>
+        PlayAsync(new() { IsSupervised = plan.IsSupervised }, text);
+
+    private async Task<ScenarioResult> PlayAsync(Assumptions assumptions, string text)
     {
         var loaded = ScenarioReader.Read(
             "grade", text, ScenarioOverrides.None with { IsLearned = true });
@@ -53,7 +87,9 @@ internal sealed class TestBed(
                 known?.Finding.Severity >= proven.Finding.Severity ? known : proven;
         }
 
-        return result.IsOwnFault ? throw new InvalidOperationException(result.AbortReason) : result;
+        return result.IsInternalError
+            ? throw new InvalidOperationException(result.AbortReason)
+            : result;
     }
 
     public async ValueTask DisposeAsync()

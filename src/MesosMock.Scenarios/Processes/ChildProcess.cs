@@ -17,6 +17,10 @@ internal interface IFrameworkProcess : IAsyncDisposable
     /// </summary>
     Task WaitAsync();
 
+    /// <summary>Suspends it and what it has started, or resumes them. It does not block.</summary>
+    /// <returns>Whether that is possible.</returns>
+    bool TrySuspend(bool isSuspended);
+
     /// <summary>Ends it and what it has started without a warning, as a crash does.</summary>
     ValueTask KillAsync();
 }
@@ -47,6 +51,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     // The code of shells for a program that cannot be started.
     private const int NotFound = 127;
 
+    private static readonly int SignalStop = OperatingSystem.IsLinux() ? 19 : 17;
+    private static readonly int SignalContinue = OperatingSystem.IsLinux() ? 18 : 19;
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan DrainTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
@@ -170,6 +176,19 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         await (_process?.WaitForExitAsync() ?? Task.CompletedTask);
         await _reading.WaitAsync(DrainTime, _time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    public bool TrySuspend(bool isSuspended)
+    {
+        lock (_disposal)
+        {
+            if (_process is not null && !_isDisposed)
+            {
+                Send(_process, isSuspended ? SignalStop : SignalContinue);
+            }
+        }
+
+        return !OperatingSystem.IsWindows();
     }
 
     public ValueTask KillAsync()

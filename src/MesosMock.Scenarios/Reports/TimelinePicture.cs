@@ -38,7 +38,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
 
     /// <summary>Explains all pictures of a page, and defines their patterns.</summary>
     public static void WriteLegend(HtmlText html) => html.AddMarkup("""
-        <svg class="legend" viewBox="0 0 960 62" role="img"><title>How to read the pictures</title>
+        <svg class="legend" viewBox="0 0 960 84" role="img"><title>How to read the pictures</title>
         <defs><pattern id="away" width="6" height="6" patternUnits="userSpaceOnUse"
           patternTransform="rotate(45)"><path class="tint" d="M0 0h6v6H0z"/>
           <path class="stripe" d="M0 0h2v6H0z"/></pattern></defs>
@@ -52,7 +52,10 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         <text class="end" x="690" y="17">×</text><text x="700" y="16">other end</text>
         <circle class="mark" cx="780" cy="12" r="8"/><text class="number" x="780" y="16">1</text>
         <text x="794" y="16">what was broken or healed</text>
-        <text x="0" y="46">Calls of the framework: S subscribe, A accept, K kill, R reconcile,
+        <rect class="damage" x="1" y="30" width="30" height="16"/>
+        <text x="38" y="42">damage: work that is lost or runs twice, or a framework that is gone
+        </text>
+        <text x="0" y="68">Calls of the framework: S subscribe, A accept, K kill, R reconcile,
         V revive, T teardown. Small bars count the others, such as acknowledge and decline.</text>
         </svg>
         """);
@@ -83,7 +86,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         {
             var y = bottom - (2 * RowHeight);
             DrawLabel(rows.Exists(IsOfTasks) ? $"{calm} more" : Counts.Of(calm, "task"), y);
-            DrawBar(Phase.Well, (Left, Right), y, "running all the time");
+            DrawBar("well", (Left, Right), y, "running all the time");
             html.Add($"""<text class="on" x="{Left + 5}" y="{y + 12}">ran on</text>""");
         }
 
@@ -129,7 +132,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
             Math.Max(0, tasks.Length - BarsMax)
                 + Math.Max(0, lanes[LaneKind.Agent].Count() - AgentsMax));
 
-        static bool IsCalm(Lane lane) => lane.Stretches is [{ Phase: Phase.Well, From: 0 }];
+        static bool IsCalm(Lane lane) =>
+            lane is { Damage: null, Stretches: [{ Phase: Phase.Well, From: 0 }] };
     }
 
     private double X(double seconds) =>
@@ -176,20 +180,29 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
             }
             else
             {
-                DrawBar(stretch.Phase, (from, to), y, title);
+                DrawBar(TextTypes.WordOf(stretch.Phase), (from, to), y, title);
+            }
+
+            if (lane.Damage is { } damage && stretch == lane.Stretches[^1])
+            {
+                // After an end, the damage is the time in which the work does not run.
+                from += stretch.Phase == Phase.Ended ? 5 : 0;
+                text = $"{text}: {TextTypes.WordOf(damage)}";
+                DrawBar("damage", (from, Right), y, $"{NameOf(lane)}: {text}");
             }
 
             if (to - from > (text.Length * LetterWidth) + 8)
             {
-                var style = stretch.Phase == Phase.Well ? "on" : "in";
+                var style = stretch.Phase == Phase.Well || (lane.Damage is not null
+                    && stretch == lane.Stretches[^1]) ? "on" : "in";
                 html.Add($"""<text class="{style}" x="{from + 5}" y="{y + 12}">{text}</text>""");
             }
         }
     }
 
-    private void DrawBar(Phase phase, (double From, double To) x, int y, string title) => html.Add(
+    private void DrawBar(string style, (double From, double To) x, int y, string title) => html.Add(
         $"""
-        <rect class="{TextTypes.WordOf(phase)}" x="{x.From}" y="{y}" height="{BarHeight}"
+        <rect class="{style}" x="{x.From}" y="{y}" height="{BarHeight}"
          width="{Math.Max(2, x.To - x.From)}"><title>{title}</title></rect>
         """);
 

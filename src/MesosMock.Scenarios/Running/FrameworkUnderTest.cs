@@ -18,8 +18,12 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     // The end of a process and that of its stream are seen this far apart, in either order.
     private static readonly TimeSpan ExitTime = TimeSpan.FromSeconds(2);
 
+    // How long a level that is known from before must hold at a start.
+    private static readonly TimeSpan StartTime = TimeSpan.FromSeconds(2);
+
     private readonly JournalCursor _cursor = new(journal, 0);
     private readonly Queue<TimeSpan> _calls = new();
+    private readonly HashSet<string> _faults = [];
     private Simulator _simulator = null!; // set by Begin
     private TimelineRecorder _recorder = null!; // set by Begin
     private FrameworkId _id;
@@ -30,6 +34,10 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     private (int Count, int Hash) _running;
     private double _callRate;
     private bool _isDisturbed;
+    private bool _hasPods;
+    private bool _hasVolumes;
+    private string? _firstId;
+    private bool _hasCalled;
 
     /// <summary>That of the current scenario.</summary>
     public Assumptions Assumptions { get; private set; } = new();
@@ -53,7 +61,10 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
 
     public bool IsStarted => host.IsStarted;
 
-    public int? ExitCode => host.ExitCode;
+    /// <summary>Null while it runs, and if its supervisor starts it again.</summary>
+    public int? ExitCode => host.ExitCode is { } code && !IsRestartedAfter(code) ? code : null;
+
+    public bool IsRestartDue => host.ExitCode is { } code && IsRestartedAfter(code);
 
     /// <summary>Whether the process has exited with 0 and left the framework running.</summary>
     public bool IsDetached { get; private set; }
@@ -84,6 +95,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     {
         (Assumptions, _simulator) = (assumptions, simulator);
         _recorder = new(simulator.Now, keepsFinished: assumptions.Kind == FrameworkKind.Batch);
+        Problem = null;
         if (assumptions.FollowsGap)
         {
             // The next look finds a change, so the calm time starts again.
@@ -97,7 +109,9 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     }
 
     /// <summary>Looks at the cluster after a turn.</summary>
-    public void Observe(TimeSpan now)
+    /// <param name="now">Real time.</param>
+    /// <param name="isDown">Whether the scenario has killed or paused its process.</param>
+    public void Observe(TimeSpan now, bool isDown)
     {
         _now = now;
         if (Info is null
@@ -122,7 +136,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         var isConnected = Record is { IsConnected: true };
         var running = Running.Aggregate(
             (Count: 0, Hash: 0), (sum, task) => (sum.Count + 1, sum.Hash ^ task.GetHashCode()));
-        if (running != _running || !isConnected)
+        if (running != _running || !isConnected || isDown)
         {
             (_running, _calmSince) = (running, now);
         }
@@ -135,7 +149,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// <summary>A line of a <c>do</c> begins.</summary>
     public void MarkStart(string line)
     {
-        if (line is Step.Work or Step.Restart)
+        if (line is Step.Work or Step.Restart or Step.Pause)
         {
             _recorder.Mark(line);
         }
@@ -164,9 +178,33 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             var census = CountWork();
             (Level, _callRate) = (_running.Count, CallRate);
             (KnownWork, Naming) = (census.Learn(), census.Naming);
+            _hasPods = Running.Any(task => task.Executor?.Info.Type == ExecutorInfoType.Default);
+            _hasVolumes = Running.Any(
+                task => task.Info.Resources.Any(part => part.Disk?.Persistence is not null));
         }
 
         return Problem is null;
+    }
+
+    /// <summary>The timeline, with the lanes marked that show damage now.</summary>
+    public Timeline MarkDamage()
+    {
+        var timeline = Timeline;
+        var problem = Problem ?? (Name is null ? null : FindAbsence() ?? FindCopies());
+        var named = timeline.Lanes.Where(lane => problem switch
+        {
+            { Damage: Damage.Dead } => lane.Kind == LaneKind.Stream,
+            { Tasks: var tasks } => tasks.Contains(lane.Name) || tasks.Contains(lane.Work),
+            null => false,
+        });
+        foreach (var lane in problem?.Damage == Damage.Lost
+            ? named.GroupBy(lane => lane.Work).Select(work => work.Last())
+            : named)
+        {
+            lane.Damage = problem?.Damage;
+        }
+
+        return timeline;
     }
 
     /// <summary>What is known of it now.</summary>
@@ -176,6 +214,10 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         HasExited = HasExited,
         HasProcess = IsStarted && !IsDetached,
         Job = Job,
+        FirstId = _firstId,
+        Faults = [.. _faults],
+        HasPods = _hasPods,
+        HasVolumes = _hasVolumes,
         Others =
             [.. Clients.Select(known => known.Info.Name).Where(name => name != Name).Distinct()],
     };
@@ -205,7 +247,23 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         {
             _calls.Enqueue(_now);
         }
+
+        if (entry.Kind == JournalKind.Fault
+            && entry.State == EnumNames<FaultMoment>.Name(FaultMoment.Fired))
+        {
+            _faults.Add(entry.Type);
+        }
+
+        if (entry.Kind == JournalKind.Call && !_hasCalled)
+        {
+            // The first call is a SUBSCRIBE, whose detail is the id that it asks for.
+            (_hasCalled, _firstId) = (true, entry.Detail);
+        }
     }
+
+    /// <summary>A batch job that has succeeded is not started again.</summary>
+    private bool IsRestartedAfter(int code) => Assumptions.IsSupervised && Name is not null
+        && (code != 0 || Assumptions.Kind != FrameworkKind.Batch);
 
     private WorkCensus CountWork() => new(_simulator, task => task.Framework.Id == _id, KnownWork);
 
@@ -260,7 +318,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
 
         if (Level is null)
         {
-            return FindRecentChange(Steadiness.LearningTime) ?? FindLateAcknowledgement();
+            return FindRecentChange(Assumptions.Level is null ? Steadiness.LearningTime : StartTime)
+                ?? FindLateAcknowledgement();
         }
 
         return FindRecentChange(Steadiness.CalmTime) ?? FindLateAcknowledgement()
@@ -317,9 +376,12 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             return _running.Count == level ? null : FindCopies() ?? new(Damage.Twice, count);
         }
 
-        return new(Damage.Lost, CountWork().FindMissing() is { Count: > 0 } missing
-            ? $"{Problem.List(missing)} did not run again: {count}"
-            : count);
+        return CountWork().FindMissing() is { Count: > 0 } missing
+            ? new(Damage.Lost, $"{Problem.List(missing)} did not run again: {count}")
+            {
+                Tasks = missing,
+            }
+            : new(Damage.Lost, count);
     }
 
     private Problem? FindBusyTask() => Record?.Tasks.FirstOrDefault(Steadiness.IsBusy) is { } busy
@@ -344,7 +406,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             : null;
 
     private Problem? FindCopies() => CountWork().FindCopies() is { Count: > 1 } copies
-        ? new(Damage.Twice, $"{Problem.List(copies)} run for the same work")
+        ? new(Damage.Twice, $"{Problem.List(copies)} run for the same work") { Tasks = copies }
         : null;
 
     private Problem? FindFlood() => Steadiness.IsFlood(CallRate, _callRate)

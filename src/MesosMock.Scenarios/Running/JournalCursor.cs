@@ -32,8 +32,9 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         return isWhole;
     }
 
-    /// <summary>The first and the last of the new entries that tell a story.</summary>
-    public IReadOnlyList<Evidence> ReadEvidence()
+    /// <summary>The first, the last and the decisive ones of the new entries.</summary>
+    /// <param name="tasks">The ids of the tasks that the verdict is about.</param>
+    public IReadOnlyList<Evidence> ReadEvidence(IReadOnlyList<string> tasks)
     {
         var all = new List<JournalEntry>();
         Read(entry =>
@@ -43,11 +44,27 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
                 all.Add(entry);
             }
         });
-        var (half, leftOut) = (EvidenceMax / 2, Math.Max(0, all.Count - EvidenceMax));
+        var places = Enumerable.Range(0, all.Count).ToList();
+        HashSet<int> decisive =
+        [
+            .. places.Where(at => all[at].Kind == JournalKind.Action).Take(4),
+            .. places.Where(at => tasks.Contains(all[at].Task)).TakeLast(5),
+            .. places.Where(at => all[at].Kind
+                is JournalKind.Stream or JournalKind.End or JournalKind.Refusal).TakeLast(2),
+            .. places.TakeLast(tasks.Count > 0 ? 0 : 5),
+        ];
+        int[] kept =
+        [
+            .. decisive.Union(places.Take(EvidenceMax / 2)).Union(places.TakeLast(EvidenceMax / 2))
+                .Order(),
+        ];
         return
         [
-            .. all.Take(half).Concat(all.Skip(half + leftOut)).Select((entry, place) =>
-                EvidenceOf(entry) with { LeftOut = place == half ? leftOut : 0 }),
+            .. kept.Zip(kept.Prepend(-1), (at, before) => EvidenceOf(all[at]) with
+            {
+                LeftOut = at - before - 1,
+                IsDecisive = decisive.Contains(at),
+            }),
         ];
     }
 
@@ -87,7 +104,8 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         JournalKind.Call => entry.Type is not ("ACKNOWLEDGE" or "DECLINE"),
         JournalKind.Event => entry.Type is not ("OFFERS" or "HEARTBEAT")
             && entry.State is not ("TASK_STAGING" or "TASK_STARTING"),
-        JournalKind.Action or JournalKind.Fault or JournalKind.Refusal or JournalKind.Stream
+        JournalKind.Stream => entry.Type != "attempt to subscribe",
+        JournalKind.Action or JournalKind.Fault or JournalKind.Refusal
             or JournalKind.End or JournalKind.Lint => true,
         _ => false,
     };
@@ -102,7 +120,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         JournalKind.Lint => "lint ",
         JournalKind.Stream or JournalKind.End => "stream: ",
         _ => "",
-    } + Shorten(entry).Text;
+    } + ShortId.Shorten(Shorten(entry).Text);
 
     /// <summary>Ids of agents and offers lose the master's id, as in selectors.</summary>
     private static JournalEntry Shorten(JournalEntry entry) => entry with

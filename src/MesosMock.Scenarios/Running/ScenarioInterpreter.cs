@@ -3,33 +3,6 @@ using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>What a story needs of the world outside the cluster's turn. No call blocks.</summary>
-internal interface IScenarioHost
-{
-    /// <summary>Whether the framework's process was started.</summary>
-    bool IsStarted { get; }
-
-    /// <summary>The exit code of that process; null while it runs, and without one.</summary>
-    int? ExitCode { get; }
-
-    /// <summary>How long a framework may take to subscribe; null for no limit of its own.</summary>
-    TimeSpan? Patience { get; }
-
-    /// <summary>The cluster is ready for the framework. Called once.</summary>
-    void StartFramework();
-
-    /// <summary>Runs a line of the action language, <c>work</c> or <c>restart</c>.</summary>
-    Task<LineOutcome> DoAsync(string line);
-
-    /// <summary>A step has a verdict.</summary>
-    void Report(StepResult result);
-}
-
-/// <summary>What came of a line.</summary>
-/// <param name="Sequence">The number of its entry in the journal; null without one.</param>
-/// <param name="Refusal">Why it was not done; null if it was.</param>
-internal sealed record LineOutcome(long? Sequence, string? Refusal);
-
 /// <summary>
 /// The steps of one scenario while they run. It reads no clock and never waits: it is shown the
 /// cluster after each turn, and goes on as far as it can. In the methods that return
@@ -42,8 +15,9 @@ internal sealed class ScenarioInterpreter
     private readonly IClusterJournal _journal;
     private readonly FrameworkUnderTest _subject;
     private readonly ScenarioVariables _variables;
+    private readonly ProcessControl _process;
     private readonly IEnumerator<bool> _steps;
-    private readonly Dictionary<string, StepResult> _results = [];
+    private readonly StepResults _results;
     private readonly Dictionary<string, long> _marks = [];
     private readonly List<Watch> _nevers = [];
     private readonly List<(Step Step, IEnumerator<bool> Rounds)> _backgroundSteps = [];
@@ -59,6 +33,9 @@ internal sealed class ScenarioInterpreter
     private long _firstEntry;
     private long _newestDo;
     private long _awaitedUpTo;
+
+    // The entry of the first line of the current step that was done; null for none.
+    private long? _firstLine;
     private long _draws;
     private Step? _current;
     private Watch? _awaited;
@@ -69,11 +46,15 @@ internal sealed class ScenarioInterpreter
     {
         (_scenario, _host, _journal, _subject) = (scenario, host, journal, subject);
         _variables = new(scenario.Variables, _subject);
+        (_process, _results) = (new(host), new(host, journal));
         _steps = PlayAll().GetEnumerator();
     }
 
     /// <summary>Null until it has ended.</summary>
     public ScenarioResult? Result { get; private set; }
+
+    /// <summary>Whether it must see every turn, because a crash point is awaited.</summary>
+    public bool IsUrgent => _current?.Verb == Verb.Crash;
 
     private bool IsOver => Result is not null;
 
@@ -99,7 +80,13 @@ internal sealed class ScenarioInterpreter
         }
 
         (_cluster, _now) = (cluster, now - _origin.Value);
-        _subject.Observe(now);
+        _process.Advance(_now);
+        if (_subject.IsRestartDue && !_process.IsDown)
+        {
+            _ = _process.StopAsync(false, ProcessControl.SupervisorDelay); // it has a process
+        }
+
+        _subject.Observe(now, _process.IsDown);
         if (isInterrupted)
         {
             Abort("interrupted");
@@ -211,13 +198,15 @@ internal sealed class ScenarioInterpreter
         {
             if (due - least >= TimeSpan.FromSeconds(1))
             {
-                _notes.Add($"at = {DurationText.Format(at)} had passed {Text(due - least)} before");
+                _notes.Add(
+                    $"at = {DurationText.Format(at)} had passed {Watch.Text(due - least)} before");
             }
 
             due = least > due ? least : due;
         }
 
-        while (_cluster.Now < due)
+        // An exit decides a check, so the rest of the pause would change nothing.
+        while (_cluster.Now < due && !(_scenario.Assumptions.EndsAtFailure && _subject.HasExited))
         {
             yield return true;
         }
@@ -253,6 +242,8 @@ internal sealed class ScenarioInterpreter
         {
             case Verb.Do:
                 return Do(step);
+            case Verb.Crash:
+                return Crash(step);
             case Verb.Repeat:
                 return Repeat(step);
             case Verb.Let:
@@ -278,7 +269,7 @@ internal sealed class ScenarioInterpreter
             }
         }
 
-        Record(ResultOf(step, Verdict.Pass, began));
+        _results.Record(ResultOf(step, Verdict.Pass, began));
     }
 
     private void Let(Step step)
@@ -313,7 +304,11 @@ internal sealed class ScenarioInterpreter
         }
 
         (_awaited, _awaitedUpTo) = (null, _journal.Last);
-        if (step.Verb != Verb.Do || watch.Verdict != Verdict.Pass)
+        if (step.IsOptional && watch.Verdict != Verdict.Pass)
+        {
+            _notes.Add($"it did not wait any longer for {_variables.Fill(step.Expression ?? "")}");
+        }
+        else if (step.Verb != Verb.Do || watch.Verdict != Verdict.Pass)
         {
             Conclude(step, watch.Verdict, watch.Details, watch.Since, watch.Problem);
         }
@@ -327,32 +322,12 @@ internal sealed class ScenarioInterpreter
     private IEnumerable<bool> Do(Step step)
     {
         foreach (var turn in (step.Expression is null ? [] : Await(step))
-            .Concat(Resolve(step, withLines: true)))
+            .Concat(Resolve(step, withLines: true)).Concat(RunLines(step, step.Lines)))
         {
             yield return turn;
         }
 
-        var before = _journal.Last;
-        long? first = null;
-        foreach (var line in step.Lines.TakeWhile(_ => !IsOver))
-        {
-            var outcome = Begin(line);
-            while (!outcome.IsCompleted)
-            {
-                yield return true;
-            }
-
-            if (outcome.Result.Refusal is { } refusal)
-            {
-                Conclude(step, Verdict.Broken, [$"refused: {refusal}"], before);
-                yield break;
-            }
-
-            first ??= outcome.Result.Sequence ?? before;
-            _subject.Disturb(line);
-        }
-
-        if (first is not { } sequence)
+        if (IsOver || _firstLine is not { } sequence)
         {
             yield break;
         }
@@ -373,6 +348,65 @@ internal sealed class ScenarioInterpreter
         }
     }
 
+    private IEnumerable<bool> Crash(Step step)
+    {
+        _variables.TryFix(Template.Framework);
+        var watch = new CrashWatch(
+            step,
+            text => StartWatch(step with { Expression = text }, _journal.Last),
+            line => Begin(step, line));
+        using var trigger = RunLines(step, step.Lines).GetEnumerator();
+        for (trigger.MoveNext(); !watch.IsDue(Facts, _cluster.Now); trigger.MoveNext())
+        {
+            if (!watch.IsNear && (_now - _began > step.Within || _subject.HasExited))
+            {
+                string[] why = ["the crash point was not reached", .. watch.Unmet];
+                Conclude(step, step.IsOptional ? Verdict.Pass : Verdict.NotApplicable, why);
+                yield break;
+            }
+
+            yield return true;
+        }
+
+        _newestDo = _journal.Last;
+        foreach (var turn in RunLines(step, [Step.Restart]))
+        {
+            yield return turn;
+        }
+
+        // The first line of a trigger may have reached the point.
+        while (trigger.MoveNext())
+        {
+            yield return true;
+        }
+
+        Conclude(step, Verdict.Pass, []);
+    }
+
+    private IEnumerable<bool> RunLines(Step step, IEnumerable<string> lines)
+    {
+        var before = _journal.Last;
+        _firstLine = null;
+        foreach (var line in lines.TakeWhile(_ => !IsOver))
+        {
+            var outcome = Begin(step, line);
+            while (!outcome.IsCompleted)
+            {
+                yield return true;
+            }
+
+            if (outcome.Result.Refusal is { } refusal && !step.IsOptional)
+            {
+                Conclude(step, Verdict.Broken, [$"refused: {refusal}"], before);
+                yield break;
+            }
+
+            _notes.AddRange(outcome.Result.Refusal is { } why ? [$"refused: {why}"] : []);
+            _firstLine ??= outcome.Result.Sequence ?? before;
+            _subject.Disturb(line);
+        }
+    }
+
     /// <summary>The later rounds of a step with <c>every</c>.</summary>
     private IEnumerable<bool> PlayLaterRounds(Step step, DurationDistribution every, Instant due)
     {
@@ -389,7 +423,7 @@ internal sealed class ScenarioInterpreter
 
             foreach (var line in step.Lines)
             {
-                var outcome = Begin(line);
+                var outcome = Begin(step, line);
                 while (!outcome.IsCompleted)
                 {
                     yield return true;
@@ -397,7 +431,7 @@ internal sealed class ScenarioInterpreter
 
                 _subject.Disturb(line);
 
-                // Trouble by the clock finds no target now and then; that is no mistake.
+                // A periodic step sometimes finds no target; that is no error.
                 if (outcome.Result.Refusal is { } refusal)
                 {
                     (refused, reason) = (refused + 1, refusal);
@@ -409,19 +443,20 @@ internal sealed class ScenarioInterpreter
                 }
             }
 
-            _results[step.Number] = _results[step.Number] with
-            {
-                Details = [$"{round} rounds"
-                    + (refused > 0 ? $"; {refused} refused, the last: {reason}" : "")],
-            };
+            _results.NoteRounds(step, round, refused, reason);
         }
     }
 
-    private Task<LineOutcome> Begin(string line)
+    private Task<LineOutcome> Begin(Step step, string line)
     {
+        _subject.MarkStart(line);
+        if (line is Step.Restart or Step.Pause)
+        {
+            return _process.StopAsync(line == Step.Pause, step.Down);
+        }
+
         // A variable may come from the framework, so the reader's check is not enough.
         var filled = _variables.Fill(line);
-        _subject.MarkStart(line);
         return ActionLines.FindDanger(filled) is { } danger
             ? Task.FromResult(new LineOutcome(null, danger))
             : _host.DoAsync(filled);
@@ -447,10 +482,10 @@ internal sealed class ScenarioInterpreter
 
         _nevers.Remove(never);
         var step = never.Step;
-        Record(ResultOf(step, step.Otherwise, never.Began) with
+        _results.Record(ResultOf(step, step.Otherwise, never.Began) with
         {
-            Details = [$"it happened {Text(_now - never.Began)} after the step began"],
-            Evidence = EvidenceSince(Math.Max(never.Since, _newestDo)),
+            Details = [$"it happened {Watch.Text(_now - never.Began)} after the step began"],
+            Evidence = _results.EvidenceSince(Math.Max(never.Since, _newestDo)),
         });
         if (step.Otherwise == Verdict.Fail)
         {
@@ -464,7 +499,7 @@ internal sealed class ScenarioInterpreter
         {
             _nevers.Remove(never);
             var result = ResultOf(never.Step, Verdict.Pass, never.Began);
-            Record(never.IsForgotten
+            _results.Record(never.IsForgotten
                 ? result with
                 {
                     Verdict = Verdict.Broken,
@@ -475,7 +510,7 @@ internal sealed class ScenarioInterpreter
     }
 
     /// <returns>Null if the value of a variable has made the expression invalid.</returns>
-    private Watch? StartWatch(Step step)
+    private Watch? StartWatch(Step step, long? from = null)
     {
         var text = _variables.FillExpression(step.Expression ?? "");
         if (!WaitExpression.TryParse(text, isOfScenario: true, out var expression, out var error))
@@ -484,7 +519,7 @@ internal sealed class ScenarioInterpreter
             return null;
         }
 
-        var since = step.Since is { } id ? _marks[id] : _newestDo;
+        var since = from ?? (step.Since is { } id ? _marks[id] : _newestDo);
         return new(step, expression!, _journal, since, _now) // valid, so parsed
         {
             // What an earlier step has waited for must not break a never that follows it.
@@ -505,21 +540,18 @@ internal sealed class ScenarioInterpreter
         long since = 0,
         Problem? problem = null)
     {
-        Record(ResultOf(step, verdict, _began) with
+        _results.Record(ResultOf(step, verdict, _began) with
         {
             Problem = problem,
+            IsLeftOut = step.IsOptional && (details.Count > 0 || _notes.Count >= step.Lines.Count),
             Details = [.. details, .. _notes],
-            Evidence = verdict == Verdict.Pass ? [] : EvidenceSince(since),
+            Evidence = verdict == Verdict.Pass ? [] : _results.EvidenceSince(since),
         });
         if (verdict is Verdict.Broken or Verdict.NotApplicable)
         {
             End(null);
         }
     }
-
-    /// <summary>The entry that events count from is evidence, too.</summary>
-    private IReadOnlyList<Evidence> EvidenceSince(long since) =>
-        new JournalCursor(_journal, Math.Max(0, since - 1)).ReadEvidence();
 
     private StepResult ResultOf(Step step, Verdict verdict, TimeSpan began) =>
         new(step, _variables.Fill(step.Text), verdict)
@@ -528,24 +560,14 @@ internal sealed class ScenarioInterpreter
             Because = step.Because is { } because ? _variables.Fill(because) : null,
         };
 
-    /// <summary>Of the rounds of a step, the first of the worst is kept.</summary>
-    private void Record(StepResult result)
-    {
-        _host.Report(result);
-        if (!(_results.GetValueOrDefault(result.Step.Number)?.Verdict >= result.Verdict))
-        {
-            _results[result.Step.Number] = result;
-        }
-    }
-
     private void Abort(string why)
     {
         if (_current is { } step)
         {
-            Record(ResultOf(step, Verdict.Broken, _began) with
+            _results.Record(ResultOf(step, Verdict.Broken, _began) with
             {
                 Details = [why, .. _awaited?.Unmet ?? []],
-                Evidence = EvidenceSince(_awaited?.Since ?? _newestDo),
+                Evidence = _results.EvidenceSince(_awaited?.Since ?? _newestDo),
             });
         }
 
@@ -558,21 +580,16 @@ internal sealed class ScenarioInterpreter
         Result = Result! with { HasNoFramework = true }; // just ended
     }
 
-    private void End(string? trouble) => Result ??= new(
-        _scenario,
-        [
-            .. _scenario.AllSteps.Select(step => _results.GetValueOrDefault(step.Number)
-                ?? ResultOf(step, Verdict.Skipped, _now)),
-        ])
+    private void End(string? abortReason)
     {
-        AbortReason = trouble,
-        Duration = _now,
-        Framework = _subject.Describe(),
-        Timeline = _subject.Timeline,
-        Evidence = EvidenceSince(_firstEntry + 1),
-        Findings = new JournalCursor(_journal, _firstEntry)
-            .Prove(_cluster.Simulator.Linter?.View.Findings ?? [], _findingsBefore),
-    };
-
-    private static string Text(TimeSpan span) => Watch.Text(span);
+        _ = _process.ContinueAsync(); // the host awaits it
+        Result ??= _results.Close(
+            _scenario, _subject, _firstEntry, step => ResultOf(step, Verdict.Skipped, _now)) with
+        {
+            AbortReason = abortReason,
+            Duration = _now,
+            Findings = new JournalCursor(_journal, _firstEntry)
+                .Prove(_cluster.Simulator.Linter?.View.Findings ?? [], _findingsBefore),
+        };
+    }
 }

@@ -19,7 +19,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     public bool HasNoFramework { get; init; }
 
     /// <summary>Whether the mock itself failed.</summary>
-    public bool IsOwnFault { get; init; }
+    public bool IsInternalError { get; init; }
 
     /// <summary>The sentence that says how long the run stood still; null if it did not.</summary>
     public string? Standstill { get; private init; }
@@ -44,7 +44,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 
     /// <summary>The exit code of the program after these scenarios.</summary>
     public static int ExitCodeOf(IReadOnlyList<ScenarioResult> results) =>
-        results.Any(result => result.IsOwnFault) ? ExitCodes.Internal
+        results.Any(result => result.IsInternalError) ? ExitCodes.Internal
         : results.Any(result => result.HasFailure) ? ExitCodes.Refused
         : results.Any(result => result.HasNoFramework) ? ExitCodes.NotReachable
         : results.Any(result => result.Verdict == Verdict.Broken) ? ExitCodes.Broken
@@ -92,6 +92,18 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Level, string? Na
     /// <summary>Whether it lives and dies with the process that was started.</summary>
     public bool HasProcess { get; init; }
 
+    /// <summary>The id in the first SUBSCRIBE that this mock got; null for none.</summary>
+    public string? FirstId { get; init; }
+
+    /// <summary>The faults that have fired on its mock.</summary>
+    public IReadOnlyList<string> Faults { get; init; } = [];
+
+    /// <summary>Whether it ran task groups when it was first steady.</summary>
+    public bool HasPods { get; init; }
+
+    /// <summary>Whether its tasks had persistent volumes when it was first steady.</summary>
+    public bool HasVolumes { get; init; }
+
     /// <summary>The work that has finished, if it is a batch job.</summary>
     public JobOutcome Job { get; init; } = new([], null);
 
@@ -118,6 +130,9 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
     /// <summary>Its <c>because</c>; null without one.</summary>
     public string? Because { get; init; }
 
+    /// <summary>Whether it is optional, and could not be done.</summary>
+    public bool IsLeftOut { get; init; }
+
     /// <summary>Why its <c>steady</c> never held; null for other steps.</summary>
     public Problem? Problem { get; init; }
 
@@ -134,6 +149,9 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
 /// <param name="LeftOut">How many entries of interest are left out before it.</param>
 internal sealed record Evidence(long Sequence, DateTime Time, string Text, int LeftOut)
 {
+    /// <summary>Whether it is one of the few entries that explain the verdict.</summary>
+    public bool IsDecisive { get; init; } = true;
+
     /// <summary>Its local time of day.</summary>
     public string Clock =>
         Time.ToLocalTime().ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);

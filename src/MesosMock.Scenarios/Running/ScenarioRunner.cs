@@ -17,8 +17,8 @@ internal interface IScenarioRunner : IAsyncDisposable
 /// <summary>Runs scenarios with a server and a real process. It prints nothing.</summary>
 internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 {
-    // After a look the story rests so many times as long, so that a large cluster can go on.
-    private const int RestShare = 4;
+    // The interpreter pauses this many times as long as it took, so that a large cluster can go on.
+    private const int PauseFactor = 4;
 
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan SubscribeTime = TimeSpan.FromSeconds(60);
@@ -36,6 +36,10 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private readonly TimeProvider _time;
     private readonly FrameworkUnderTest _subject;
     private readonly long _start;
+    private readonly PrivateFolder _state = new();
+
+    private readonly TaskCompletionSource _subscribed =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     // What a turn of the loop leaves to be done outside it. A turn adds a few, and each tick takes
     // all.
@@ -44,9 +48,13 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private volatile IFrameworkProcess? _framework;
     private volatile ScenarioInterpreter? _interpreter;
     private volatile ScenarioResult? _result;
-    private Task _restart = Task.CompletedTask;
+    private Task _changes = Task.CompletedTask;
+
+    // Kills after which the process has not been started again. Its exit is not its own then.
+    private int _kills;
+    private bool _isPaused;
     private volatile bool _isInterrupted;
-    private TimeSpan _restUntil;
+    private TimeSpan _nextLookAt;
     private TimeSpan _lastTurn;
 
     // The time in which the process did not run, as after Ctrl-Z: all gaps, and the long ones of
@@ -66,7 +74,10 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     public bool IsStarted { get; private set; }
 
-    public int? ExitCode => _framework?.ExitCode;
+    public int? ExitCode => Volatile.Read(ref _kills) > 0 ? null : _framework?.ExitCode;
+
+    /// <summary>Completes when the framework has subscribed, or this runner has ended.</summary>
+    public Task Subscribed => _subscribed.Task;
 
     public TimeSpan? Patience =>
         _plan is { Command: null, StartFramework: null } ? _plan.PatienceByHand : SubscribeTime;
@@ -79,12 +90,18 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     private bool OwnsServer { get; init; }
 
-    private FrameworkSettings Told => _setup.ForFrameworks();
+    private string? ZooKeeper { get; init; }
+
+    private FrameworkSettings Settings => _setup.ForFrameworks() with
+    {
+        More = [("state_dir", FindStateFolder()), ("zk", ZooKeeper)],
+    };
 
     /// <summary>Starts a mock. The first scenario starts the framework.</summary>
     /// <param name="options">The mock.</param>
     /// <param name="plan">The programs, and who hears of the progress.</param>
     /// <param name="time">Real time.</param>
+    /// <exception cref="IOException">The command of <c>--reset</c> has failed.</exception>
     public static async Task<ScenarioRunner> StartAsync(
         MasterServerOptions options, RunPlan plan, TimeProvider time)
     {
@@ -98,11 +115,19 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         };
         var refusals = new RefusalLog();
         var server = await MasterServer.StartAsync(options, refusals, time);
-        return new(server, new(options, server), plan, time)
+        var runner = new ScenarioRunner(server, new(options, server), plan, time)
         {
             Refusals = refusals,
             OwnsServer = true,
+            ZooKeeper = options.ZooKeeper,
         };
+        if (plan.Reset is { } reset && await runner.RunShellAsync("--reset", reset) is { } failure)
+        {
+            await runner.DisposeAsync();
+            throw new IOException(failure);
+        }
+
+        return runner;
     }
 
     public async Task<ScenarioResult> PlayAsync(
@@ -121,11 +146,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         }
 
         RunDeferred();
-        await _restart;
+        await _changes;
         var result = _result ?? new(scenario, [])
         {
             AbortReason = $"stopped by an internal error: {await _server.Fault}",
-            IsOwnFault = true,
+            IsInternalError = true,
         };
         if (_framework is { ExitCode: not null } ended && !_subject.IsDetached)
         {
@@ -146,6 +171,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         IFrameworkProcess?[] children = [.. _workers.Keys.Where(TryTake), _framework];
         await Task.WhenAll(
             children.OfType<IFrameworkProcess>().Select(child => child.DisposeAsync().AsTask()));
+        _state.Dispose();
+        _subscribed.TrySetResult();
         if (OwnsServer)
         {
             await _server.DisposeAsync();
@@ -161,10 +188,10 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     public Task<LineOutcome> DoAsync(string line)
     {
-        if (line is Step.Work or Step.Restart)
+        if (line == Step.Work)
         {
             var started = new TaskCompletionSource<Task<LineOutcome>>();
-            _deferred.Enqueue(() => started.SetResult(line == Step.Work ? WorkAsync() : Restart()));
+            _deferred.Enqueue(() => started.SetResult(WorkAsync()));
             return started.Task.Unwrap();
         }
 
@@ -177,6 +204,36 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             _server.Tick();
         });
         return done.Task;
+    }
+
+    public string? Stop(bool isPause)
+    {
+        // The kill comes later, outside the turn. A suspended process does nothing until then.
+        var isSuspended = _framework?.TrySuspend(true);
+        if (!IsStarted || (isPause && isSuspended == false))
+        {
+            return IsStarted
+                ? "pause needs a framework in a process of its own, and a system with signals"
+                : "restart, pause and crash need the framework's command after --";
+        }
+
+        _server.PauseLinter(_isPaused = isPause);
+        Interlocked.Add(ref _kills, isPause ? 0 : 1);
+        _ = ChangeAsync(isPause ? () => Task.FromResult(_framework?.TrySuspend(true)) : KillAsync);
+        return null;
+    }
+
+    public Task ContinueAsync()
+    {
+        _server.PauseLinter(false);
+        return _isPaused
+            ? ChangeAsync(() => Task.FromResult(_framework?.TrySuspend(false)))
+            : ChangeAsync(() =>
+            {
+                StartProcess();
+                Interlocked.Decrement(ref _kills);
+                return Task.CompletedTask;
+            });
     }
 
     public void Report(StepResult result)
@@ -213,9 +270,14 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         _lastTurn = now;
         _gaps += gap >= GapMin ? gap : TimeSpan.Zero;
         _standstill += gap >= StandstillMin ? gap : TimeSpan.Zero;
-        if (now >= _restUntil)
+        if (now >= _nextLookAt || interpreter.IsUrgent)
         {
             interpreter.Advance(cluster, now - _gaps, _isInterrupted);
+            if (_subject.Name is not null)
+            {
+                _subscribed.TrySetResult();
+            }
+
             if (interpreter.Result is { } result)
             {
                 _interpreter = null;
@@ -224,10 +286,24 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
                     : result;
             }
 
-            // One slow look, as on a busy computer, must not make it blind for long.
+            // One slow evaluation, as on a busy computer, must not cause a long pause.
             var end = _time.GetElapsedTime(_start);
-            var rest = (end - now) * RestShare;
-            _restUntil = end + (rest < TickInterval ? rest : TickInterval);
+            var rest = (end - now) * PauseFactor;
+            _nextLookAt = end + (rest < TickInterval ? rest : TickInterval);
+        }
+    }
+
+    /// <returns>Null if it cannot be made, and no command has its placeholder.</returns>
+    private string? FindStateFolder()
+    {
+        try
+        {
+            return _state.PathOf("");
+        }
+        catch (IOException) when (!_plan.Mentions("{state_dir}"))
+        {
+            // A read-only system can still run a framework that stores nothing.
+            return null;
         }
     }
 
@@ -235,71 +311,65 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     {
         _framework = _plan.Command is { } words
             ? new ChildProcess(
-                ProgramStart.Of([.. words.Select(Told.FillWithAddress)]),
-                Told,
+                ProgramStart.Of([.. words.Select(Settings.FillWithAddress)]),
+                Settings,
                 _time,
                 new() { OnOutput = (text, _) => _plan.OnOutput?.Invoke(text) })
             : _plan.StartFramework?.Invoke();
         IsStarted |= _framework is not null;
     }
 
-    private Task<LineOutcome> Restart()
+    /// <summary>Changes the process outside the turn, after the changes before.</summary>
+    private Task ChangeAsync(Func<Task> change)
     {
-        var restart = RestartAsync(_restart);
-        _restart = restart;
-        return restart;
+        var started = new TaskCompletionSource<Task>();
+        _deferred.Enqueue(() => started.SetResult(_changes = RunAsync(_changes)));
+        return started.Task.Unwrap();
+
+        async Task RunAsync(Task earlier)
+        {
+            await earlier;
+            await change();
+        }
     }
 
-    private async Task<LineOutcome> RestartAsync(Task earlier)
+    private async Task KillAsync()
     {
-        await earlier;
-
-        // Its exit is not its own doing, so nobody is to see it.
         var old = _framework;
         _framework = null;
-        if (old is null)
-        {
-            return new(null, "restart needs the framework's command after --");
-        }
-
-        await old.KillAsync();
-        StartProcess();
-        return new(null, null);
+        await (old?.KillAsync() ?? ValueTask.CompletedTask);
     }
 
-    private async Task<LineOutcome> WorkAsync()
+    private async Task<LineOutcome> WorkAsync() => new(
+        null,
+        _plan.GiveWork is { } give ? await give()
+        : _plan.Work is { } line ? await RunShellAsync("--work", line)
+        : "work needs --work CMD");
+
+    /// <returns>Why the command of an option has failed; null if it has not.</returns>
+    private async Task<string?> RunShellAsync(string option, string line)
     {
-        if (_plan.GiveWork is { } give)
-        {
-            return new(null, await give());
-        }
-
-        if (_plan.Work is not { } line)
-        {
-            return new(null, "work needs --work CMD");
-        }
-
-        var start = ProgramStart.OfShell(line, Told.FillWithAddress);
-        var worker = new ChildProcess(start, Told, _time, new());
+        var start = ProgramStart.OfShell(line, Settings.FillWithAddress);
+        var worker = new ChildProcess(start, Settings, _time, new());
         _workers[worker] = true;
         await worker.WaitAsync().WaitAsync(_plan.WorkTimeMax, _time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (worker.ExitCode is null)
         {
-            return new(null, "the command of --work has not exited in "
-                + $"{DurationText.Format(_plan.WorkTimeMax)}; it must submit the work and exit");
+            return $"the command of {option} has not exited in "
+                + $"{DurationText.Format(_plan.WorkTimeMax)}; it must do its job and exit";
         }
 
-        var outcome = new LineOutcome(null, worker.ExitCode is not 0 and var code
-            ? $"the command of --work exited with code {code}"
+        var failure = worker.ExitCode is not 0 and var code
+            ? $"the command of {option} exited with code {code}"
                 + (worker.LastLines is [.., var last] ? $": {last}" : "")
-            : null);
+            : null;
         if (worker.IsGone && TryTake(worker))
         {
             await worker.DisposeAsync();
         }
 
-        return outcome;
+        return failure;
     }
 
     /// <summary>Who takes a worker ends it.</summary>
@@ -319,13 +389,17 @@ internal sealed record RunPlan(IReadOnlyList<string>? Command, string? Work)
     /// <summary>Starts the framework where there is no command; null if a person does.</summary>
     public Func<IFrameworkProcess>? StartFramework { get; init; }
 
+    /// <summary>A shell command that deletes the framework's state before each new mock is used;
+    /// null for none.</summary>
+    public string? Reset { get; init; }
+
     /// <summary>Replaces <see cref="Work"/>. It returns why it failed, or null.</summary>
     public Func<Task<string?>>? GiveWork { get; init; }
 
     /// <summary>How long somebody may take to start the framework; null for no limit.</summary>
     public TimeSpan? PatienceByHand { get; init; }
 
-    /// <summary>How long the command of <c>--work</c> may run.</summary>
+    /// <summary>How long the commands of <c>--work</c> and <c>--reset</c> may run.</summary>
     public TimeSpan WorkTimeMax { get; init; } = Timeout.InfiniteTimeSpan;
 
     /// <summary>
@@ -345,4 +419,7 @@ internal sealed record RunPlan(IReadOnlyList<string>? Command, string? Work)
 
     /// <summary>Gets each verdict of a step as it comes.</summary>
     public Action<StepResult> OnStep { get; init; } = _ => { };
+
+    public bool Mentions(string placeholder) => string.Concat([.. Command ?? [], Work, Reset])
+        .Contains(placeholder, StringComparison.Ordinal);
 }

@@ -17,7 +17,7 @@ internal sealed partial class ScenarioVariables(
     /// <param name="withLines">Whether those of its action lines count.</param>
     public IEnumerable<string> FindOpen(Step step, bool withLines = true) =>
         (withLines ? step.Lines : []).Concat(step.Counts.Select(count => count.Value))
-            .Append(step.Expression ?? "").Append(step.Because ?? "")
+            .Append(step.Expression ?? "").Append(step.Following ?? "").Append(step.Because ?? "")
             .SelectMany(Template.NamesIn)
             .Where(name => Template.ReadyMade.Contains(name) && !_values.ContainsKey(name));
 

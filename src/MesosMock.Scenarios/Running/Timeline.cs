@@ -45,6 +45,9 @@ internal sealed record Lane(LaneKind Kind, string Name, string Work)
 
     public bool HasEnded { get; set; }
 
+    /// <summary>The damage that its last stretch shows; null for none.</summary>
+    public Damage? Damage { get; set; }
+
     /// <summary>Whether the master has ever given a task up with its agent.</summary>
     public bool WasLost { get; set; }
 }

@@ -47,7 +47,7 @@ public sealed class PrivateFolder : IDisposable
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             throw new IOException(
-                $"no folder for certificates can be made in {Path.GetTempPath()}; "
+                $"no temporary folder can be made in {Path.GetTempPath()}; "
                     + "name another place with TMPDIR",
                 error);
         }

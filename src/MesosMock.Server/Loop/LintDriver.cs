@@ -12,9 +12,18 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, TimeProvider time
     private readonly long _start = time.GetTimestamp();
     private ITimer? _timer;
     private TimeSpan _lastTick;
+    private TimeSpan _paused;
     private bool _isArmed;
 
-    public void BeginTurn() => linter.Now = time.GetElapsedTime(_start);
+    /// <summary>Whether time counts towards no limit, because the framework is suspended.</summary>
+    public bool IsPaused { get; set; }
+
+    public void BeginTurn()
+    {
+        var now = time.GetElapsedTime(_start);
+        _paused = IsPaused ? now - linter.Now : _paused;
+        linter.Now = now - _paused;
+    }
 
     /// <param name="wake">Makes the loop take a turn.</param>
     /// <returns>The commands that write new findings into the journal.</returns>

@@ -9,30 +9,28 @@ internal static class FrameworkCommand
         IReadOnlyList<string> arguments)
     {
         string[] own = [.. arguments.TakeWhile(word => word != "--")];
-        return arguments is [ScenarioCommand.Name, "run", ..] or [GradeCommand.Name, ..]
+        return arguments is [ScenarioCommand.Name, "run", ..]
+                or [GradeCommand.Name, ..]
             && own.Length < arguments.Count
                 ? (own, [.. arguments.Skip(own.Length + 1)])
                 : (arguments, null);
     }
 
-    /// <summary>What keeps a mock and its framework from starting.</summary>
-    public static IEnumerable<string> FindProblems(string[]? framework)
+    /// <summary>Runs a command that starts mocks, and reports why one could not be started.
+    /// </summary>
+    public static async Task<int> RunAsync(
+        CommandContext context,
+        Func<CancellationToken, Task<int>> run,
+        CancellationToken cancellationToken)
     {
-        if (framework is [] or ["", ..])
+        try
         {
-            yield return "--: the framework's command is missing after it";
+            return await HangUp.RunAsync(run, cancellationToken);
         }
-
-        // PowerShell hands a script block on as these words.
-        if (framework is [_, .. var words] && words.Contains("-encodedCommand")
-            && words.Contains("-inputFormat"))
+        catch (IOException error)
         {
-            yield return "--: PowerShell took braces for a script block; write '{url}' in quotes";
-        }
-
-        if (MockAddress.FindTokenProblem(MockAddress.Token) is { } problem)
-        {
-            yield return $"MESOSMOCK_TOKEN: {problem}";
+            await context.Error.WriteLineAsync(SafeText.Of(error.Message));
+            return ExitCodes.Usage;
         }
     }
 }

@@ -10,15 +10,12 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 {
     public const string Name = "grade";
 
-    private const string OutputDefault = "grade-output";
-
     private static readonly TimeSpan PatienceByHand = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan WorkTimeMax = TimeSpan.FromSeconds(60);
 
     private static readonly TextType<Verdict> FailOn =
         TextTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
 
-    private readonly GradeOptions _options = new();
+    private readonly GradeOptions _options = new(Name);
     private readonly ReportOptions _reports = new();
 
     private readonly Option<bool> _list = new("--list") { Description = "List the checks." };
@@ -35,16 +32,10 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
     private readonly Option<string?> _writeBaseline = TextOptions.Create(
         "--write-baseline", "FILE", "Write the failures of this run as known ones.");
 
-    private readonly Option<string?> _output = TextOptions.Create(
-        "--output", "DIR", $"Where the framework's output goes. Default {OutputDefault}.");
-
     private readonly Option<bool> _github = new("--github")
     {
         Description = "Write annotations for GitHub. The default where GITHUB_ACTIONS is true.",
     };
-
-    private int _port;
-    private IReadOnlyList<int>? _followerPorts;
 
     /// <param name="context">Input and output.</param>
     /// <param name="framework">The words after <c>--</c>; null without it.</param>
@@ -56,13 +47,10 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         own._options.AddTo(command);
         own._reports.AddTo(command);
         Option[] more =
-        [
-            own._github, own._failOn, own._baseline, own._writeBaseline, own._output, own._list,
-            own._show,
-        ];
+            [own._github, own._failOn, own._baseline, own._writeBaseline, own._list, own._show];
         Array.ForEach(more, command.Add);
-        command.SetAction(
-            (line, token) => HangUp.RunAsync(stop => own.RunAsync(line, stop), token));
+        command.SetAction((line, token) =>
+            FrameworkCommand.RunAsync(context, stop => own.RunAsync(line, stop), token));
         return command;
     }
 
@@ -107,20 +95,18 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
         try
         {
-            return await JudgeAsync(line, plan, (baseline, failOn), cancellationToken);
+            return await JudgeAsync(
+                line, plan with { Known = baseline }, failOn, cancellationToken);
         }
         catch (SocketException error)
         {
-            Print(context.Error, [$"cannot listen on port {_port}: {error.Message}"]);
+            Print(context.Error, [$"cannot listen on port {plan.Server.Port}: {error.Message}"]);
             return ExitCodes.Usage;
         }
     }
 
     private async Task<int> JudgeAsync(
-        ParseResult line,
-        GradePlan plan,
-        (Baseline Baseline, Verdict FailOn) rules,
-        CancellationToken cancellationToken)
+        ParseResult line, GradePlan plan, Verdict failOn, CancellationToken cancellationToken)
     {
         var isGitHub = line.GetValue(_github) || WorkflowCommands.IsGitHub;
         GradeResult grade;
@@ -128,8 +114,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         {
             grade = await GradeAsync(line, plan, cancellationToken) with
             {
-                Baseline = rules.Baseline,
-                FailOn = rules.FailOn,
+                Baseline = plan.Known,
+                FailOn = failOn,
                 IsInterrupted = cancellationToken.IsCancellationRequested,
             };
             Print(context.Output, GradeText.Summary(grade));
@@ -137,7 +123,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
         if (line.GetValue(_writeBaseline) is not null)
         {
-            grade = grade with { Baseline = rules.Baseline.After(grade) };
+            grade = grade with { Baseline = plan.Known.After(grade) };
         }
 
         var reports = new GradeReports(grade);
@@ -151,56 +137,25 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
     {
         var time = TimeProvider.System;
         var start = time.GetTimestamp();
-        using var logs = new FrameworkLogs(line.GetValue(_output) ?? OutputDefault, context.Error);
         using var folder = new PrivateFolder();
-        var run = new RunPlan(framework, _options.WorkOf(line))
+        using var progress =
+            new GradeProgress(plan, context.Output, context.IsOutputTerminal(), time);
+        var run = _options.Programs.Read(line, framework, folder) with
         {
-            Folder = folder,
-            Token = MockAddress.Token,
             PatienceByHand = PatienceByHand,
-            WorkTimeMax = WorkTimeMax,
-            OnOutput = logs.Write,
-            OnListening = url => Print(
-                context.Output,
-                plan.IsByHand ? [$"listening on {url}; start the framework now"] : []),
+            OnListening = plan.IsByHand
+                ? url => progress.OnLine($"listening on {url}; start the framework now")
+                : _ => { },
         };
-        Print(context.Output, ["observing the framework; that takes 40 s or more"]);
-        await using var bed = new TestBed(
-            plan, options => StartAsync(options, run, time), cancellationToken);
-        var grade = await new Grader(plan, bed, new Listener(context.Output, logs)).RunAsync();
+        progress.OnNote(GradeText.Observing);
+        var launcher = _options.CreateLauncher(line, plan, run, context.Error);
+        var grade =
+            await new Grader(plan, launcher.StartAsync, progress, cancellationToken).RunAsync();
         return grade with
         {
             Duration = time.GetElapsedTime(start),
-            Again = check =>
-                [.. _options.Again(line, check), .. framework?.Prepend("--") ?? []],
+            Again = check => [.. _options.Again(line, plan, check, framework)],
         };
-    }
-
-    /// <summary>Each mock has the ports of the first one, as far as that is possible.</summary>
-    private async Task<IScenarioRunner> StartAsync(
-        MasterServerOptions options, RunPlan run, TimeProvider time)
-    {
-        ScenarioRunner runner;
-        try
-        {
-            _port = _port == 0 ? options.Port : _port;
-            var cluster = options.Cluster with
-            {
-                FollowerPorts = _followerPorts ?? options.Cluster.FollowerPorts,
-            };
-            runner = await ScenarioRunner.StartAsync(
-                options with { Port = _port, Cluster = cluster }, run, time);
-        }
-        catch (Exception error) when (
-            error.GetBaseException() is SocketException && options.Port == 0 && _port != 0)
-        {
-            // Another program has taken it meanwhile. The framework is told the new one.
-            runner = await ScenarioRunner.StartAsync(options, run, time);
-        }
-
-        _port = runner.EndPoint.Port;
-        _followerPorts = [.. runner.FollowerPorts];
-        return runner;
     }
 
     /// <summary>A baseline that is written again keeps its reasons.</summary>
@@ -246,26 +201,11 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
                 ? $"{_baseline.Name} and {_writeBaseline.Name} name different files; give one"
                 : null,
             line.GetValue(_baseline) is "" ? $"{_baseline.Name}: is empty" : null,
-            line.GetValue(_output) is { } folder && (folder.Length == 0 || File.Exists(folder))
-                ? $"{_output.Name}: \"{folder}\" is no directory"
-                : null,
         ];
         return
         [
-            .. own.OfType<string>(), .. FrameworkCommand.FindProblems(framework),
+            .. own.OfType<string>(), .. _options.FindRunProblems(line, plan, framework),
             .. _reports.FindProblems(line),
         ];
-    }
-
-    private sealed class Listener(TextWriter output, FrameworkLogs logs) : IGradeListener
-    {
-        public void OnBegin(Check check) => logs.Begin(check);
-
-        public void OnDelay(string why) => Print(output, Wrap("", why));
-
-        public void OnProbed(FrameworkFacts facts) =>
-            Print(output, Wrap("", GradeText.DescribeFramework(facts)));
-
-        public void OnResult(CheckResult result) => Print(output, GradeText.Progress(result));
     }
 }

@@ -1,11 +1,16 @@
 using System.CommandLine;
+using MesosMock.Server.ZooKeeper;
 
 namespace MesosMock.CommandLine;
 
 /// <summary>The options that say what a grade does. A check is repeated with the same ones.
 /// </summary>
-internal sealed class GradeOptions
+/// <param name="name">The command, <c>grade</c> or <c>explore</c>.</param>
+internal sealed class GradeOptions(string name)
 {
+    private const int JobsMax = 256;
+
+    private static readonly TimeSpan WorkTimeMax = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan PatienceMin = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan PatienceMax = TimeSpan.FromHours(1);
 
@@ -20,9 +25,6 @@ internal sealed class GradeOptions
 
     private readonly Option<string?> _level = TextOptions.Create(
         "--level", "N", "How many tasks a service keeps running. Default: detected.");
-
-    private readonly Option<string?> _work = TextOptions.Create(
-        "--work", "CMD", "Shell command that gives work to a framework that works on demand.");
 
     private readonly Option<string?> _patience = TextOptions.Create(
         "--patience", "D", "Time limit for a recovery. After a quarter of it the verdict is weak. "
@@ -46,8 +48,21 @@ internal sealed class GradeOptions
         Description = "Say where the mock listens, and wait for a framework that you start.",
     };
 
+    private readonly Option<string?> _jobs = TextOptions.Create(
+        "--jobs", "N", "How many mocks and frameworks run side by side. Default 1, because copies "
+            + "must not share a port or state.");
+
+    private readonly Option<string?> _zk = TextOptions.Create(
+        "--zk", "URL", "A ZooKeeper, as in zk://localhost:2181/mesos, for a framework that is "
+            + "given {zk}.");
+
+    private readonly Option<string?> _output = TextOptions.Create(
+        "--output", "DIR", $"Where the files of the run go. Default {name}-output.");
+
+    public FrameworkOptions Programs { get; } = new();
+
     private Option<string?>[] Settings =>
-        [_profile, _kind, _level, _work, _patience, _framework, _config, _seed, _port];
+        [_kind, _level, _patience, _framework, _config, _seed, _zk];
 
     /// <summary>The message for a word that names no check.</summary>
     public static string Unknown(string id) => $"no check is called \"{id}\""
@@ -58,15 +73,45 @@ internal sealed class GradeOptions
     {
         _profile.CompletionSources.Add([.. Enum.GetValues<Profile>().Select(TextTypes.WordOf)]);
         _kind.CompletionSources.Add([.. Enum.GetValues<FrameworkKind>().Select(TextTypes.WordOf)]);
-        Option[] all = [_profile, _only, _skip, .. Settings[1..], _wait];
-        Array.ForEach(all, command.Add);
+        Option[] ofGrade = name == GradeCommand.Name ? [_profile, _only, _skip, _port, _wait] : [];
+        Array.ForEach([.. ofGrade, _jobs, .. Settings, _output], command.Add);
+        Programs.AddTo(command);
     }
 
     /// <summary>Whether the command line says which checks are meant.</summary>
     public bool HasChoice(ParseResult line) =>
         Array.Exists<Option>([_profile, _only, _skip], flag => line.GetResult(flag) is not null);
 
-    public string? WorkOf(ParseResult line) => line.GetValue(_work);
+    public string OutputOf(ParseResult line) => line.GetValue(_output) ?? $"{name}-output";
+
+    /// <summary>Creates what starts the mocks and the framework.</summary>
+    public MockLauncher CreateLauncher(
+        ParseResult line, GradePlan plan, RunPlan run, TextWriter errors) =>
+        new(
+            plan,
+            run with { WorkTimeMax = WorkTimeMax },
+            new(OutputOf(line), errors),
+            TimeProvider.System);
+
+    /// <summary>What keeps a run with this plan and this command from starting.</summary>
+    public IEnumerable<string> FindRunProblems(
+        ParseResult line, GradePlan plan, string[]? framework)
+    {
+        string?[] own =
+        [
+            plan.Jobs > 1 && (plan.IsByHand || plan.Server.Port != 0)
+                ? $"{_jobs.Name}: needs a port and a process for each mock, so it cannot be "
+                    + $"combined with {(plan.IsByHand ? _wait.Name : _port.Name)}"
+                : null,
+            plan.Server.ZooKeeper is null && framework?.Any(word => word.Contains("{zk}")) == true
+                ? $"{{zk}} needs {_zk.Name} URL"
+                : null,
+            line.GetValue(_output) is { } folder && (folder.Length == 0 || File.Exists(folder))
+                ? $"{_output.Name}: \"{folder}\" is no directory"
+                : null,
+        ];
+        return [.. own.OfType<string>(), .. Programs.FindProblems(line, framework)];
+    }
 
     /// <param name="line">The command line.</param>
     /// <param name="problems">Gets the mistakes.</param>
@@ -79,14 +124,16 @@ internal sealed class GradeOptions
         warnings.AddRange([.. loaded.Warnings, .. GradeCluster.WarnOfIgnored(loaded.Rows)]);
         var profile = TextOptions.Read(line, _profile, TextTypes.Choice<Profile>(), problems)
             ?? Profile.Standard;
-        var server = GradeCluster.Calm(loaded.Settings?.Server ?? new()) with
+        var server = GradeCluster.Calm(loaded.Settings?.Server ?? new());
+        server = server with
         {
+            Cluster = server.Cluster with { ChangedKeys = ChangedKeys.Of(loaded.Rows) },
+            ZooKeeper = ReadZooKeeper(line, problems),
             Port = TextOptions.Read(line, _port, OptionTypes.Port.Text, problems) ?? 0,
         };
         var kind = TextOptions.Read(line, _kind, TextTypes.Choice<FrameworkKind>(), problems);
         var level = TextOptions.Read(line, _level, TextTypes.Integer(1, 1_000_000), problems);
-        problems.AddRange(new[] { _work, _framework }.Where(option => line.GetValue(option) is "")
-            .Select(option => $"{option.Name}: is empty"));
+        problems.AddRange(line.GetValue(_framework) is "" ? [$"{_framework.Name}: is empty"] : []);
         if (level is not null && kind is not (null or FrameworkKind.Service))
         {
             problems.Add($"{_level.Name}: only a service has a level");
@@ -100,19 +147,22 @@ internal sealed class GradeOptions
             Kind = level is null ? kind : FrameworkKind.Service,
             Level = level,
             Framework = line.GetValue(_framework),
-            HasWork = WorkOf(line) is not null,
+            HasWork = Programs.HasWork(line),
+            IsSupervised = Programs.IsSupervised(line),
+            Jobs = TextOptions.Read(line, _jobs, TextTypes.Integer(1, JobsMax), problems) ?? 1,
             IsByHand = line.GetValue(_wait),
         };
     }
 
-    /// <summary>The words that repeat one check, without the framework's command.</summary>
-    public IEnumerable<string> Again(ParseResult line, Check check) =>
+    /// <summary>The words that repeat one check.</summary>
+    public IEnumerable<string> Again(
+        ParseResult line, GradePlan plan, Check check, string[]? framework) =>
     [
         CommandLineProgram.Name, GradeCommand.Name, _only.Name, check.Id,
-        .. Settings.Where(option => option != _profile || check.PatienceOfFull > TimeSpan.Zero)
-            .SelectMany(option =>
-                line.GetValue(option) is { } value ? [option.Name, value] : (string[])[]),
+        .. FrameworkOptions.WordsOf(line, plan.Profile == Profile.Full ? [_profile] : []),
+        .. FrameworkOptions.WordsOf(line, [.. Settings, _port]),
         .. line.GetValue(_wait) ? [_wait.Name] : (string[])[],
+        .. Programs.Again(line, framework),
     ];
 
     private static Option<string[]> Patterns(string name, string description) => new(name)
@@ -120,6 +170,17 @@ internal sealed class GradeOptions
         Description = $"{description} Separate ids by commas; * is a wildcard.",
         HelpName = "ID,…",
     };
+
+    private string? ReadZooKeeper(ParseResult line, List<string> problems)
+    {
+        var url = line.GetValue(_zk);
+        if (url is not null && !ZooKeeperUrl.TryParse(url, out _, out var problem))
+        {
+            problems.Add($"{_zk.Name}: {problem}");
+        }
+
+        return url;
+    }
 
     private TimeSpan ReadPatience(ParseResult line, List<string> problems)
     {

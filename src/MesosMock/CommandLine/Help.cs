@@ -106,6 +106,8 @@ internal static class HelpPages
             "mesosmock help grade",
             [
                 ("mesosmock grade --profile quick -- ./scheduler '{url}'", Places),
+                ("mesosmock grade --profile full --jobs 80 -- ./scheduler '{url}' '{state_dir}'",
+                    "all checks, side by side"),
                 ("mesosmock grade --wait --port 5050", "waits for a framework that you start"),
                 ("mesosmock grade --only 'agent-*' --html report.html -- ./scheduler '{url}'",
                     "some checks, with an HTML report"),
@@ -262,7 +264,9 @@ internal static class UsageError
             ? $"unknown command \"{token}\"; known: {string.Join(", ", commands)}"
                 + NearestName.Suggest(token, commands)
             : $"unexpected argument \"{token}\""
-                + (command.Name == GradeCommand.Name ? "; the framework's command follows --" : "");
+                + (command.Name is GradeCommand.Name
+                    ? "; the framework's command follows --"
+                    : "");
     }
 
     private static string DescribeError(ParseError error, Command command)

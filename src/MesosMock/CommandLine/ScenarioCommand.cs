@@ -26,12 +26,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         HelpName = "N",
     };
 
-    private readonly Option<string?> _work = new("--work")
-    {
-        Description = "Shell command that gives the framework work, for do = \"work\".",
-        HelpName = "CMD",
-    };
-
+    private readonly FrameworkOptions _programs = new();
     private readonly ReportOptions _reports = new();
 
     /// <param name="context">Input and output.</param>
@@ -42,10 +37,12 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var run = new Command(
             "run", "Run scenario files against a framework, whose command follows --.")
         {
-            own._files, own._set, own._seed, own._work,
+            own._files, own._set, own._seed,
         };
+        own._programs.AddTo(run);
         own._reports.AddTo(run);
-        run.SetAction((line, token) => HangUp.RunAsync(stop => own.RunAsync(line, stop), token));
+        run.SetAction((line, token) => FrameworkCommand.RunAsync(
+            context, stop => own.RunAsync(line, stop), token));
         var check = new Command("check", "Find all mistakes in scenario files; run nothing.")
         {
             own._files, own._set,
@@ -72,7 +69,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         // Reading a pipe may block; this lets Ctrl-C stop it.
         var scenarios = await Task.Run(() => Load(line, seed, problems), CancellationToken.None)
             .WaitAsync(cancellationToken);
-        problems.AddRange(FrameworkCommand.FindProblems(framework));
+        problems.AddRange(_programs.FindProblems(line, framework));
         problems.AddRange([.. FindRunProblems(line, scenarios), .. _reports.FindProblems(line)]);
         if (problems.Count > 0)
         {
@@ -82,10 +79,8 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
 
         using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
         using var folder = new PrivateFolder();
-        var plan = new RunPlan(framework, line.GetValue(_work))
+        var plan = _programs.Read(line, framework, folder) with
         {
-            Folder = folder,
-            Token = MockAddress.Token,
             OnStep = step => Print(context.Output, TextReport.Progress(step)),
             OnListening = url => Print(
                 context.Output,
@@ -99,7 +94,12 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             await using (var runner =
                 await ScenarioRunner.StartAsync(scenario.Server, plan, TimeProvider.System))
             {
-                results.Add(await runner.PlayAsync(scenario, cancellationToken));
+                results.Add(await runner.PlayAsync(
+                    scenario with
+                    {
+                        Assumptions = new() { IsSupervised = _programs.IsSupervised(line) },
+                    },
+                    cancellationToken));
             }
 
             Print(context.Output, TextReport.End(results[^1], Again(line, scenario)));
@@ -164,16 +164,16 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             yield return "all these words were taken for files; the framework's command follows --";
         }
 
-        var hasWork = line.GetValue(_work) is not null;
+        var hasWork = _programs.HasWork(line);
         foreach (var scenario in scenarios.Where(file => file.NeedsWork && !hasWork))
         {
-            yield return $"{scenario.File}: do = \"work\" needs {_work.Name} CMD";
+            yield return $"{scenario.File}: do = \"work\" needs --work CMD";
         }
 
         foreach (var scenario in scenarios.Where(file => file.NeedsProcess && framework is null))
         {
             yield return $"{scenario.File}: process(…) or restart needs the framework's command "
-                + "after --";
+                + "after --, and so do pause and crash";
         }
     }
 
@@ -185,7 +185,6 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         .. (line.GetValue(_set) ?? [])
             .Where(pair => scenario.Variables.ContainsKey(pair.Split('=')[0]))
             .SelectMany(pair => (string[])[_set.Name, pair]),
-        .. line.GetValue(_work) is { } work ? [_work.Name, work] : (string[])[],
-        .. framework is null ? [] : framework.Prepend("--"),
+        .. _programs.Again(line, framework),
     ];
 }

@@ -18,8 +18,13 @@ public sealed class GradeRunTests : IDisposable
     public async Task A_failure_is_in_all_reports_and_a_baseline_excuses_it(string script)
     {
         await File.WriteAllTextAsync(PathOf("known.toml"), GradeTests.BlockOf("toml"));
+
+        // Without its folder the sample forgets its id.
         string[] check =
-            ["--only", "scheduler-restart", "--kind", "service", "--", "python3", "framework.py"];
+        [
+            "--only", "scheduler-restart", "--kind", "service", "--",
+            "env", "-u", "MESOSMOCK_STATE_DIR", "python3", "framework.py",
+        ];
 
         var runs = await Task.WhenAll(
             RunAsync(["--json=a.json", "--junit=a.xml", "--html=a.html", "--github", .. check]),
@@ -33,6 +38,37 @@ public sealed class GradeRunTests : IDisposable
         Assert.Equal("lost", report.Text("damage"));
         Assert.True(runs[1].ExitCode == 0, runs[1].Output);
         await BrowserTests.RunAsync(script, ("REPORT", PathOf("a.html")));
+    }
+
+    [FactWith("python3", "sh")]
+    public async Task A_real_process_survives_a_crash_point_and_a_pause_with_its_state()
+    {
+        await File.WriteAllTextAsync(PathOf("a.toml"), """
+            step = [
+              { crash = "call(ACCEPT)", down = "1s" },
+              { expect = "count(task(state=RUNNING, framework={framework})) == 3" },
+              { do = ["pause", "tasks force task({task}) FAILED"], down = "2s" },
+              { after = "1s", expect = "call(ACKNOWLEDGE, task={task}) == 0", within = "0s" },
+              { expect = "call(ACCEPT) and count(framework(*)) == 1" },
+            ]
+            """);
+
+        var (exitCode, output, errors) = await RunCommandAsync(
+            "scenario", "run", "a.toml", "--reset", "echo {state_dir} > folder", "--",
+            "python3", "framework.py");
+
+        Assert.True(exitCode == 0, output + errors);
+        Assert.Contains("mesosmock-", Read("folder"));
+        Assert.False(Directory.Exists(Read("folder").Trim()));
+    }
+
+    [FactWith("sh")]
+    public async Task A_reset_that_fails_ends_the_run_with_its_last_line()
+    {
+        var (exitCode, _, errors) = await RunAsync("--reset", "echo no table; exit 3", "--", "sh");
+
+        Assert.Equal(2, exitCode);
+        Assert.Equal("the command of --reset exited with code 3: no table\n", errors);
     }
 
     [FactWith("sh")]
@@ -63,8 +99,10 @@ public sealed class GradeRunTests : IDisposable
     private string Read(string name) => File.ReadAllText(PathOf(name));
 
     private Task<(int ExitCode, string Output, string Errors)> RunAsync(params string[] words) =>
-        Programs.RunAsync(new ProcessStartInfo(MockProgram.Path, ["grade", .. words])
-        {
-            WorkingDirectory = _folder.Path,
-        });
+        RunCommandAsync(["grade", .. words]);
+
+    private Task<(int ExitCode, string Output, string Errors)> RunCommandAsync(
+        params string[] words) => Programs.RunAsync(
+            new ProcessStartInfo(MockProgram.Path, words) { WorkingDirectory = _folder.Path },
+            timeMax: TimeSpan.FromMinutes(10));
 }

@@ -40,7 +40,7 @@ public sealed class CheckTests
         [Bug.IgnoresLost] = "agent-new-id lost, task-lost lost",
         [Bug.HasNoLaunchTimeout] = "launch-lost lost",
         [Bug.KillsOnlyOnce] = "kill-lost twice",
-        [Bug.CountsEachFailedUpdate] = "update-twice twice",
+        [Bug.CountsEachFailedUpdate] = "update-twice wrong",
         [Bug.IgnoresOldUpdates] = "update-lost lost",
         [Bug.NeedsOptionalFields] = "update-sparse dead",
         [Bug.CrashesAtUpdateAfterEnd] = "update-late dead",
@@ -50,6 +50,7 @@ public sealed class CheckTests
         [Bug.IgnoresDropped] = "task-rare-ends lost, offer-rescinded lost",
         [Bug.DropsWorkWithoutOffers] = "offer-drought lost",
         [Bug.HoldsOffers] = "offer-share wrong",
+        [Bug.IgnoresRescind] = "offer-share wrong, offer-held wrong",
         [Bug.RepeatsLaunchBlindly] = "call-ambiguous twice",
     };
 
@@ -59,26 +60,27 @@ public sealed class CheckTests
     [MemberData(nameof(Bugs))]
     public async Task A_bug_fails_its_own_checks_and_no_others(Bug bug)
     {
-        var grade = await RunAsync(new(bug));
+        var grade = await RunAsync(new(bug), Plain() with { Jobs = 8 });
 
         Assert.Equal(OfServices[bug], Trouble(grade));
     }
 
     [Fact]
-    public void Every_check_has_a_bug_and_every_bug_is_tried()
+    public void Every_plain_check_has_a_bug_and_every_bug_is_tried()
     {
         var hit = OfServices.Values.SelectMany(text => text.Split(", "))
             .Select(one => one.Split(' ')[0]);
 
         // These have tests of their own.
-        Assert.Equal(["peace"], CheckCatalogue.All.Select(check => check.Id).Except(hit));
+        Assert.Equal(["peace"], Plain().Checks.Select(check => check.Id).Except(hit));
         Assert.Equal(
             [
                 Bug.None, Bug.NeverAcknowledges, Bug.ReusesTaskIds, Bug.RelaunchesLate,
                 Bug.NeverForgetsFailures, Bug.CrashesAtFinish, Bug.CrashesAtSecondEnd,
-                Bug.ExitsSoonAfterItsStream,
+                Bug.ExitsSoonAfterItsStream, Bug.MovesToEmptyVolume, Bug.LeaksReservations,
             ],
-            Enum.GetValues<Bug>().Except(OfServices.Keys));
+            Enum.GetValues<Bug>().Except(OfServices.Keys)
+                .Where(bug => bug < DeepBugTests.First));
     }
 
     [Theory]
@@ -89,7 +91,11 @@ public sealed class CheckTests
     {
         var grade = await RunAsync(new() { IsPartitionAware = isPartitionAware }, Full(seed));
 
-        Assert.Equal((36, 0), (grade.Count(Verdict.Pass), grade.ExitCode));
+        Assert.Equal(("", 0), (Trouble(grade), grade.ExitCode));
+        Assert.Equal(
+            ["offer-held", "crash-suppress", "crash-teardown"],
+            grade.Checks.Where(check => check.Verdict != Verdict.Pass)
+                .Select(check => check.Check.Id));
         Assert.DoesNotContain(
             grade.Checks.SelectMany(check => check.Findings),
             one => isPartitionAware || one.Finding.Severity > Severity.Hint);
@@ -100,10 +106,9 @@ public sealed class CheckTests
     [InlineData("a, b) \"{task}\" 😀")]
     public async Task Any_name_does_for_a_framework_and_its_tasks(string name)
     {
-        var grade = await RunAsync(new() { Name = name, TaskName = name });
+        var grade = await RunAsync(new() { Name = name, TaskName = name }, Plain());
 
-        // A crash loop follows work only by a name of its own.
-        Assert.Equal(("", 35), (Trouble(grade), grade.Count(Verdict.Pass)));
+        Assert.Equal(("", 36), (Trouble(grade), grade.Count(Verdict.Pass)));
     }
 
     [Fact]
@@ -112,7 +117,11 @@ public sealed class CheckTests
         Check[] quick = [.. CheckCatalogue.All.Where(check => check.Profile == Profile.Quick)];
         foreach (var seed in Enumerable.Range(1, 20))
         {
-            var grade = await RunAsync(new(), Full(seed) with { Checks = quick });
+            var grade = await RunAsync(new(), Full(seed) with
+            {
+                Checks = quick,
+                Profile = Profile.Quick,
+            });
 
             Assert.Equal((seed, 11), (seed, grade.Count(Verdict.Pass)));
         }
@@ -124,7 +133,7 @@ public sealed class CheckTests
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought", "lost", "did not finish")]
     [InlineData(Bug.NeedsOptionalFields, "update-sparse", "dead", "exited with code 1")]
     [InlineData(Bug.GivesUpAtFailure, "task-failed", "pass", "reported that by exit code 1")]
-    [InlineData(Bug.GivesUpAtFailure, "update-twice", "n/a", "see task-failed")]
+    [InlineData(Bug.GivesUpAtFailure, "update-twice", "n/a", "does not recover from task-failed")]
     [InlineData(Bug.IgnoresFailed, "task-failed", "weak", "that may be its policy")]
     [InlineData(Bug.HasNoFailoverTimeout, "stream-closed", "noisy", "SUB-NO-FAILOVER")]
     public async Task A_batch_job_is_judged_by_the_work_that_has_finished(
@@ -138,34 +147,23 @@ public sealed class CheckTests
 
     [Theory]
     [InlineData(Bug.IgnoresGoneByOperator, "agent-gone", "work-0 did not run again: 2 tasks "
-        + "running, not 3; waited for 2m; meanwhile 7 OFFERS, 0 ACCEPT, 0 REVIVE, 0 RECONCILE")]
+        + "running, not 3; waited for 2m; meanwhile 8 OFFERS, 0 ACCEPT, 0 REVIVE, 0 RECONCILE")]
     [InlineData(Bug.WaitsForUnreachable, "agent-returns",
         "it waited for the agent and replaced nothing")]
+    [InlineData(Bug.ResubscribesWithoutPause, "master-refuses",
+        "its pauses do not grow: 6 tries in the last 10 s")]
+    [InlineData(Bug.None, "master-failover", "subscribed again 7.8 s after the failure began")]
     [InlineData(Bug.KeepsReplacedTasks, "kill-lost", "it sends no KILL")]
     [InlineData(Bug.ExitsSoonAfterItsStream, "stream-closed", "the process has exited with code 1")]
     [InlineData(Bug.ForgetsItsId, "scheduler-restart",
         "flawed came back with a new id, and left its tasks behind")]
-    [InlineData(Bug.RelaunchesLate, "task-lost", "steady 41.0 s after the trouble; prompt is 30s")]
+    [InlineData(Bug.RelaunchesLate, "task-lost",
+        "recovered 41.0 s after the failure; the limit for a pass is 30s")]
     public async Task A_verdict_says_what_happened(Bug bug, string id, string expected)
     {
         var grade = await RunAsync(new(bug), Only(id) with { Kind = FrameworkKind.Service });
 
         Assert.Equal(expected, grade.Checks.Single().Sentence);
-    }
-
-    [Theory]
-    [InlineData(Bug.IgnoresLossByRestart)]
-    [InlineData(Bug.IgnoresFailed)]
-    [InlineData(Bug.ReusesTaskIds)]
-    public async Task A_check_alone_has_the_verdict_that_it_has_among_all(Bug bug)
-    {
-        var all = await RunAsync(new(bug));
-
-        foreach (var check in all.Checks)
-        {
-            var alone = await RunAsync(new(bug), Only(check.Check.Id));
-            Assert.Equal((check.Check.Id, check.Word), (check.Check.Id, alone.Checks[0].Word));
-        }
     }
 
     [Fact]
@@ -183,7 +181,7 @@ public sealed class CheckTests
     public void Each_file_of_a_check_is_in_the_catalogue() => Assert.Equal(
         typeof(Check).Assembly.GetManifestResourceNames()
             .Where(name => name.StartsWith("Checks/", StringComparison.Ordinal)).Order(),
-        CheckCatalogue.All.Select(check => $"Checks/{check.Id}.toml").Order());
+        CheckCatalogue.All.Select(check => $"Checks/{check.Family}.toml").Distinct().Order());
 
     [Fact]
     public void Each_check_is_shown_as_a_scenario_file_without_a_mistake()
@@ -215,12 +213,12 @@ public sealed class CheckTests
     }
 
     [Fact]
-    public void The_manual_lists_every_check_as_the_catalogue_has_it()
+    public void The_manual_lists_the_plain_checks_as_the_catalogue_has_it()
     {
         const string Begin = "<!-- checks -->\n";
         var path = Path.Combine(Checkout.Root, "docs", "GRADE.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
-        var rows = CheckCatalogue.All.Select(check =>
+        var rows = Plain().Checks.Select(check =>
             $"| `{check.Id}` | {TextTypes.WordOf(check.Profile)} | {check.Description} |\n");
         var expected = text[..(text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length)]
             + $"| check | from profile | what happens |\n|---|---|---|\n{string.Concat(rows)}"

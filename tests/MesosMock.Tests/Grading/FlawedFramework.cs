@@ -11,20 +11,34 @@ internal sealed class FlawedFramework(
     private const int SlotsMax = 3;
     private const int JobsOfBatch = 6;
     private const double AskAgain = 15;
+    private const double Grace = 5;
     private const double Never = double.MaxValue;
 
     private static readonly Filters Long = new() { RefuseSeconds = 60 };
 
-    private readonly List<WorkSlot> _slots = store.Slots;
+    private readonly List<WorkSlot> _slots = [.. store.Saved.Slots.Select(WorkSlot.Restore)];
+    private readonly TaskDesign _design = new(traits);
     private readonly Dictionary<TaskId, double> _strays = [];
     private readonly Dictionary<TaskId, WorkSlot> _failed = [];
+    private readonly Dictionary<TaskId, WorkSlot> _ended = [];
+    private readonly Dictionary<TaskId, double> _graceEnds = [];
     private readonly HashSet<TaskId> _forgotten = [];
+    private readonly HashSet<TaskId> _unreconciled = [];
+    private readonly HashSet<string> _seenUpdates = [];
     private readonly List<WireOffer> _offers = [];
     private readonly List<double> _breaks = [];
+    private readonly bool _foundOpenLaunch = store.Saved.HasOpenLaunch;
     private FrameworkId? _id = traits.Bug == Bug.ForgetsItsId ? null : store.Id;
-    private bool _hasWork = traits.Purpose is not (Purpose.OnDemand or Purpose.Idle);
+    private bool _hasWork =
+        store.HasWork || traits.Purpose is not (Purpose.OnDemand or Purpose.Idle);
     private bool _hasStream;
     private bool _isSubscribed;
+    private bool? _wantsOffers;
+    private int _jobs =
+        traits.Bug == Bug.CountsJobsFromSavedWork ? NextJobOf(store.Saved) : store.Saved.Jobs;
+    private int _launches = store.Saved.Launches;
+    private int _finishes = store.Saved.Jobs - store.Saved.Slots.Count;
+    private int _subscriptions;
     private int _refusals;
     private int _ends;
     private int _unhandled;
@@ -32,24 +46,26 @@ internal sealed class FlawedFramework(
     private double _heardAt;
     private double _reviveAt;
     private double _pollAt;
+    private double _askAllAt = Never;
 
     public int? ExitCode { get; private set; }
 
     private double Now => master.Now.TotalSeconds;
 
-    private WorkSlot? Waiting => _slots.Find(slot => slot.Task is null && Now >= slot.Due);
-
-    public void TakeWork() => _hasWork = true;
+    public void TakeWork() => _hasWork = store.HasWork = true;
 
     public void Tick()
     {
         _unhandled = 0;
+        ExitIf(traits.HasFixedPort && master.HasNeighbours);
+        ExitIf(Has(Bug.RefusesStoreWithOpenLaunch) && _foundOpenLaunch);
         ExitIf(Has(Bug.ExitsSoonAfterItsStream) && _breaks.Count > 0 && Now >= _subscribeAt);
         if (ExitCode is null && !_hasStream && Now >= _subscribeAt)
         {
             Subscribe();
         }
-        else if (_hasStream && Now - _heardAt > 15 && !Has(Bug.IgnoresHeartbeats))
+        else if (_hasStream && Now - _heardAt > 15 && !Has(Bug.IgnoresHeartbeats)
+            && (_isSubscribed || !Has(Bug.HasNoHandshakeTimeout)))
         {
             Disconnect();
         }
@@ -80,7 +96,7 @@ internal sealed class FlawedFramework(
             case { Offers.Offers: var offers }:
                 _offers.AddRange(offers);
                 break;
-            case { Rescind.OfferId: var id }:
+            case { Rescind.OfferId: var id } when !Has(Bug.IgnoresRescind):
                 _offers.RemoveAll(offer => offer.Id == id);
                 break;
             case { Update.Status: var status }:
@@ -95,15 +111,26 @@ internal sealed class FlawedFramework(
     public void Disconnect()
     {
         master.Close();
+        _id = Has(Bug.DropsIdAtBrokenHandshake) && _hasStream && !_isSubscribed ? null : _id;
         (_hasStream, _isSubscribed) = (false, false);
         _subscribeAt = Has(Bug.NeverResubscribes) ? Never : Now + 0.5;
         _breaks.Add(Now);
+        _slots.FindAll(slot => Has(Bug.CancelsWaitingWorkAtDisconnect) && slot.Task is null)
+            .ForEach(slot => slot.Due = Never);
+        ExitIf(traits.NeedsSupervisor);
         ExitIf(Has(Bug.QuitsAtThirdBreak) && _breaks.Count(at => Now - at < 8) == 3);
     }
+
+    private static int NextJobOf(SavedWork saved) => saved.Slots
+        .Select(slot => Enumerable.Range(0, saved.Jobs).First(job => slot.Name == $"work-{job}"))
+        .DefaultIfEmpty(-1)
+        .Max() + 1;
 
     private bool Has(Bug bug) => traits.Bug == bug || traits.Bug switch
     {
         Bug.HammersOneAgent => bug is Bug.StaysOnItsAgent or Bug.RelaunchesWithoutPause,
+        Bug.RelaunchesWhenSubscribed => bug is Bug.ReconcilesOnlyExplicitly,
+        Bug.IgnoresRescind => bug is Bug.HoldsOffers,
         Bug.ExitsSoonAfterItsStream => bug is Bug.HasNoFailoverTimeout,
         _ => false,
     };
@@ -117,11 +144,18 @@ internal sealed class FlawedFramework(
         }
     }
 
+    /// <summary>Writes what a restart finds.</summary>
+    private void Save()
+    {
+        var slots = _slots.Where(slot => slot.Task is not null || !Has(Bug.SavesOnlyLaunchedWork));
+        store.Saved = new([.. slots.Select(slot => slot with { })], _jobs, _launches);
+    }
+
     private void Subscribe()
     {
         var info = TestCluster.InfoOf(
             traits.Name,
-            null,
+            _design.Roles,
             traits.IsPartitionAware ? [FrameworkInfoCapabilityType.PartitionAware] : []) with
         {
             Id = _id,
@@ -136,6 +170,7 @@ internal sealed class FlawedFramework(
             Subscribe = new() { FrameworkInfo = info },
         });
         _refusals = _hasStream ? 0 : _refusals + 1;
+        _id = Has(Bug.DropsIdWhenRefusedAtStart) && !_hasStream && _subscriptions == 0 ? null : _id;
         var pause = Math.Min(1 << _refusals, 30) / 2;
         _subscribeAt = Now + (Has(Bug.ResubscribesWithoutPause) ? 1.5 : pause);
         ExitIf(Has(Bug.QuitsAtFifthRefusal) && _refusals == 5);
@@ -148,10 +183,40 @@ internal sealed class FlawedFramework(
             _slots.ForEach(slot => Free(slot, 0));
         }
 
-        (store.Id, _id, _isSubscribed, _reviveAt) = (id, id, true, 0);
+        (_id, _isSubscribed, _reviveAt) = (id, true, 0);
+        var keepsSavedId = Has(Bug.SavesIdAtFirstUpdate)
+            || (Has(Bug.SavesOnlyItsFirstId) && store.Id is not null);
+        store.Id = keepsSavedId ? store.Id : _id;
+        _wantsOffers = null;
+        _unreconciled.Clear();
         _offers.Clear();
-        _slots.FindAll(slot => slot.Task is not null && !Has(Bug.NeverReconciles))
-            .ForEach(slot => slot.Due = Now);
+        if (Has(Bug.DropsKillsAtReconnect))
+        {
+            _forgotten.UnionWith(_strays.Keys);
+            _strays.Clear();
+        }
+
+        var isFirst = _subscriptions++ == 0;
+        foreach (var slot in _slots.Where(slot => slot.Task is not null))
+        {
+            var isLeftOut = Has(Bug.NeverReconciles) || Has(Bug.ReconcilesOnlyImplicitly)
+                || (!slot.IsConfirmed
+                    && Has(isFirst ? Bug.TrustsSavedLaunch : Bug.LosesLaunchTimerAtReconnect));
+            slot.Due = isLeftOut ? Never : Now;
+            _unreconciled.Add(slot.Task!.Value);
+        }
+
+        // A new master may not know all agents yet, so it asks a second time.
+        _askAllAt = _launches > 0 ? Now + (2 * AskAgain) : Never;
+        AskForAll();
+    }
+
+    private void AskForAll()
+    {
+        if (!Has(Bug.NeverReconciles) && !Has(Bug.ReconcilesOnlyExplicitly))
+        {
+            Send(CallType.Reconcile, call => call with { Reconcile = new() });
+        }
     }
 
     private void OnError(string text)
@@ -163,44 +228,112 @@ internal sealed class FlawedFramework(
 
     private void OnUpdate(TaskStatusInfo status)
     {
+        if (Has(Bug.DropsRepeatedUpdates) && status.Uuid is not null
+            && !_seenUpdates.Add($"{status.TaskId.Value} {status.State} {status.Timestamp}"))
+        {
+            return;
+        }
+
+        if (Has(Bug.SavesIdAtFirstUpdate))
+        {
+            store.Id = _id;
+        }
+
+        var isEarly = Has(Bug.AcknowledgesBeforeSaving);
+        Acknowledge(status, isEarly);
+        Handle(status);
+        Save();
+        Acknowledge(status, !isEarly && !Has(Bug.NeverAcknowledges));
+    }
+
+    private void Acknowledge(TaskStatusInfo status, bool isDue)
+    {
+        if (isDue && status is { Uuid: { } uuid, AgentId: { } agent })
+        {
+            Send(CallType.Acknowledge, call => call with
+            {
+                Acknowledge = new() { AgentId = agent, TaskId = status.TaskId, Uuid = uuid },
+            });
+        }
+    }
+
+    private void Handle(TaskStatusInfo status)
+    {
         var (id, state) = (status.TaskId, status.State);
         var old = _failed.GetValueOrDefault(id);
         ExitIf(Has(Bug.NeedsOptionalFields) && status.Timestamp is null);
         ExitIf(Has(Bug.CrashesAtUpdateAfterEnd) && state == TaskState.Running && old is not null);
         ExitIf(Has(Bug.CrashesAtFinish) && state == TaskState.Finished);
         ExitIf(Has(Bug.GivesUpAtFailure) && state == TaskState.Failed);
-        if (status is { Uuid: { } uuid, AgentId: { } agent } && !Has(Bug.NeverAcknowledges))
-        {
-            Send(CallType.Acknowledge, call => call with
-            {
-                Acknowledge = new() { AgentId = agent, TaskId = id, Uuid = uuid },
-            });
-        }
-
-        var slot = _slots.Find(one => one.Task == id);
+        var slot = _slots.Find(slot => slot.Task == id);
         slot ??= Has(Bug.CountsEachFailedUpdate) && state == TaskState.Failed ? old : null;
+        var isKnown = slot is not null || _ended.ContainsKey(id);
+        _finishes += isKnown && state == TaskState.Finished ? 1 : 0;
+        ExitIf(Has(Bug.CrashesAtEndOfUnknownTask) && state.IsTerminal() && !isKnown
+            && !_strays.ContainsKey(id)
+            && !_slots.Exists(other => TaskDesign.SidecarOf(other) == id));
         var isOver = state.IsTerminal() || state is TaskState.Unreachable or TaskState.Unknown;
         if (slot is not null && (!isOver || Ignores(status)))
         {
-            (slot.Due, slot.AskedAt) = (Never, null);
+            (slot.Due, slot.AskedAt, slot.IsConfirmed) = (Never, null, true);
+            slot.HasData |= state == TaskState.Running;
+            _unreconciled.Remove(id);
+            if (Has(Bug.LosesGraceTimerAtRestart))
+            {
+                TrackGrace(slot, status);
+            }
         }
         else if (slot is not null)
         {
             OnEnd(slot, status);
         }
+        else if (state.IsTerminal()
+            && _slots.Find(other => TaskDesign.SidecarOf(other) == id) is { Task: { } main } pod)
+        {
+            _strays.TryAdd(main, Now);
+            Free(pod, 1);
+        }
         else if (isOver)
         {
-            _strays.Remove(id);
+            if (_strays.Remove(id) && Has(Bug.TakesUnreachableTaskAsKilled))
+            {
+                _forgotten.Add(id);
+            }
         }
-        else if (!Has(Bug.KeepsReplacedTasks) && !_forgotten.Contains(id))
+        else if (!Has(Bug.KeepsReplacedTasks) && !_forgotten.Contains(id) && !Spares(id)
+            && !_slots.Exists(slot => TaskDesign.SidecarOf(slot) == id))
         {
             _strays.TryAdd(id, Now);
         }
     }
 
+    /// <summary>Gives a task that has just become unreachable some time to come back.</summary>
+    private void TrackGrace(WorkSlot slot, TaskStatusInfo status)
+    {
+        var isUnreachable = status.State == TaskState.Unreachable;
+        if (!isUnreachable)
+        {
+            _graceEnds.Remove(status.TaskId);
+        }
+        else if (slot.UnreachableId != status.TaskId)
+        {
+            _graceEnds[status.TaskId] = Now + Grace;
+        }
+
+        slot.UnreachableId = isUnreachable ? status.TaskId : null;
+    }
+
+    private bool Spares(TaskId id) => traits.Bug switch
+    {
+        Bug.SparesTaskWithoutReplacement => _ended.GetValueOrDefault(id) is { Task: null },
+        Bug.KillsOnlyWhatItRemembers => !_ended.ContainsKey(id),
+        _ => false,
+    };
+
     private bool Ignores(TaskStatusInfo status) => traits.Bug switch
     {
         Bug.WaitsForUnreachable => status.State == TaskState.Unreachable,
+        Bug.LosesGraceTimerAtRestart => status.State == TaskState.Unreachable,
         Bug.IgnoresGoneByOperator => status.State == TaskState.GoneByOperator,
         Bug.IgnoresLossByRestart => status.Reason == TaskStatusReason.AgentDisconnected,
         Bug.IgnoresKilled => status.State == TaskState.Killed,
@@ -208,15 +341,29 @@ internal sealed class FlawedFramework(
         Bug.IgnoresLost => status.State == TaskState.Lost,
         Bug.IgnoresDropped => status.State == TaskState.Dropped,
         Bug.IgnoresOldUpdates => status.Timestamp < SimulatedRunner.Epoch + Now - 5,
+        Bug.TakesReconciledTaskAsAlive =>
+            status.Reason == TaskStatusReason.Reconciliation && status.State != TaskState.Unknown,
         _ => false,
     };
 
     private void OnEnd(WorkSlot slot, TaskStatusInfo status)
     {
+        _ended[status.TaskId] = slot;
+        if (traits.Design == Design.Pod && status.State != TaskState.Unreachable)
+        {
+            _strays.TryAdd(TaskDesign.SidecarOf(slot), Now);
+        }
+
+        slot.HasLostVolume = status.State == TaskState.GoneByOperator;
+        slot.HasData &= !slot.HasLostVolume;
+        if (Has(Bug.RemembersOneFailure) && _slots.Find(other => other.Task is null) is { } waiting)
+        {
+            waiting.Due = Never;
+        }
+
         if (status.State == TaskState.Finished && traits.Purpose != Purpose.Service)
         {
             _slots.Remove(slot);
-            traits.Checkpoint?.Add(slot.Name);
             return;
         }
 
@@ -236,7 +383,7 @@ internal sealed class FlawedFramework(
     }
 
     private void Free(WorkSlot slot, double pause) =>
-        (slot.Task, slot.Due, slot.AskedAt) = (null, Now + pause, null);
+        (slot.Task, slot.Due, slot.AskedAt, slot.IsConfirmed) = (null, Now + pause, null, false);
 
     private void FillSlots()
     {
@@ -246,28 +393,37 @@ internal sealed class FlawedFramework(
             Purpose.Queue => int.MaxValue,
             _ => _hasWork ? JobsOfBatch : 0,
         };
-        while (_slots.Count < SlotsMax && store.Jobs < jobs)
+        while (_slots.Count < SlotsMax && _jobs < jobs)
         {
-            var due = Now + (traits.Ramp * store.Jobs);
-            var slot = new WorkSlot($"work-{store.Jobs++}") { Due = due };
-            _slots.AddRange(traits.Checkpoint?.Contains(slot.Name) == true ? [] : [slot]);
+            var due = Now + (traits.Ramp * _jobs);
+            _slots.Add(new($"work-{_jobs++}") { Due = due });
         }
 
         _slots.RemoveAll(slot =>
             Has(Bug.DropsWorkWithoutOffers) && slot.Task is null && Now > slot.Due + 15);
-        if (traits.Purpose == Purpose.Batch && _slots.Count == 0)
+        var isDone = _slots.Count == 0
+            || (Has(Bug.CountsRepeatedFinish) && _finishes >= JobsOfBatch);
+        if (traits.Purpose == Purpose.Batch && isDone)
         {
-            traits.Checkpoint?.Clear();
+            if (Has(Bug.ClearsStoreBeforeTeardown))
+            {
+                store.Saved = new([], 0, 0);
+            }
+
             Send(CallType.Teardown);
             ExitIf(isDue: true, 0);
         }
     }
 
+    private bool IsWaiting(WorkSlot slot) => slot.Task is null && Now >= slot.Due
+        && !(Has(Bug.WaitsForEndedTaskToReconcile) && _unreconciled.Count > 0)
+        && !(Has(Bug.StopsLaunchingAfterReconnect) && _subscriptions > 1);
+
     private void UseOffers()
     {
         foreach (var offer in _offers.ToArray())
         {
-            var slot = Waiting;
+            var slot = _slots.Find(slot => IsWaiting(slot) && _design.Fits(slot, offer));
             var wanted = Has(Bug.StaysOnItsAgent) ? slot?.Agent : null;
             if (slot is not null && (wanted ?? offer.AgentId) == offer.AgentId)
             {
@@ -276,33 +432,66 @@ internal sealed class FlawedFramework(
             else if (!Has(Bug.HoldsOffers))
             {
                 _offers.Remove(offer);
-                Send(CallType.Decline, call => call with
-                {
-                    Decline = new() { OfferIds = [offer.Id], Filters = Long },
-                });
+                Decline(offer);
             }
         }
 
-        if (Waiting is not null && Now >= _reviveAt)
+        if (Has(Bug.StaysSuppressedAfterLostRevive))
+        {
+            SuppressOrRevive();
+        }
+        else if (_slots.Exists(IsWaiting) && Now >= _reviveAt)
         {
             _reviveAt = Now + 10;
             Send(CallType.Revive);
         }
     }
 
+    private void SuppressOrRevive()
+    {
+        var wantsOffers = _slots.Exists(IsWaiting);
+        if (wantsOffers != _wantsOffers)
+        {
+            _wantsOffers = wantsOffers;
+            Send(wantsOffers ? CallType.Revive : CallType.Suppress);
+        }
+    }
+
+    private void Decline(WireOffer offer) => Send(CallType.Decline, call => call with
+    {
+        Decline = new() { OfferIds = [offer.Id], Filters = Long },
+    });
+
     private void Launch(WorkSlot slot, WireOffer offer)
     {
         var isReused = Has(Bug.ReusesTaskIds) && slot.EndedId is not null;
-        var id = isReused ? slot.EndedId!.Value.Value : $"{slot.Name}.{++store.Launches}";
-        id = traits.HasSerialIds ? $"task.{store.Launches}" : id;
+        var id = isReused ? slot.EndedId!.Value.Value : traits.IdOf(slot.Name, ++_launches);
         var task = TestFramework.TaskOf(offer, id) with { Name = traits.TaskName ?? slot.Name };
         _offers.Remove(offer);
         (slot.Task, slot.Agent, slot.LaunchedAt, _reviveAt) = (task.TaskId, offer.AgentId, Now, 0);
         slot.Due = Has(Bug.HasNoLaunchTimeout) ? Never : Now + AskAgain;
+        var operations = _design.OperationsOf(slot, offer, task, _id!.Value); // subscribed
+        if (!Has(Bug.SavesLaunchAfterAccept))
+        {
+            Save();
+        }
+
+        if (Has(Bug.RefusesStoreWithOpenLaunch))
+        {
+            store.Saved = store.Saved with { HasOpenLaunch = true };
+        }
+
         var isAnswered = Send(CallType.Accept, call => call with
         {
-            Accept = new() { OfferIds = [offer.Id], Operations = [TestFramework.LaunchOf(task)] },
+            Accept = new() { OfferIds = [offer.Id], Operations = [.. operations] },
         });
+        Save();
+        if (!isAnswered)
+        {
+            // The offer may still be outstanding.
+            Decline(offer);
+        }
+
         if (!isAnswered && Has(Bug.RepeatsLaunchBlindly))
         {
             _forgotten.Add(task.TaskId);
@@ -312,9 +501,16 @@ internal sealed class FlawedFramework(
 
     private void AskAndKill()
     {
+        if (Now >= _askAllAt)
+        {
+            _askAllAt = Never;
+            AskForAll();
+        }
+
         foreach (var slot in _slots.FindAll(slot => slot.Task is not null && Now >= slot.Due))
         {
             (slot.Due, slot.AskedAt) = (Now + AskAgain, slot.AskedAt ?? Now);
+            slot.Due = Has(Bug.AsksOnlyOnce) ? Never : slot.Due;
             Send(CallType.Reconcile, call => call with
             {
                 Reconcile = new()
@@ -324,8 +520,18 @@ internal sealed class FlawedFramework(
             });
         }
 
+        _slots.FindAll(slot =>
+                slot.Task is { } task && Now >= _graceEnds.GetValueOrDefault(task, Never))
+            .ForEach(slot => Free(slot, 0));
         _slots.FindAll(slot => Has(Bug.ReplacesWhatIsUnanswered) && Now - slot.AskedAt > 5)
             .ForEach(slot => Free(slot, 0));
+        foreach (var slot in _slots.FindAll(slot =>
+            slot.Task is not null && Now - slot.LaunchedAt > traits.TimeLimit))
+        {
+            _strays.TryAdd(slot.Task!.Value, Now);
+            Free(slot, 1);
+        }
+
         foreach (var id in _strays.Keys.Where(id => Now >= _strays[id]).ToArray())
         {
             _strays[id] = Has(Bug.KillsOnlyOnce) ? Never : Now + AskAgain;

@@ -10,17 +10,28 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>The name of its tasks; null if each has its own.</summary>
     public string? TaskName { get; init; }
 
-    /// <summary>Whether the ids of its tasks say nothing about their work.</summary>
-    public bool HasSerialIds { get; init; }
+    /// <summary>Makes the id of a task from its work and the number of the launch.</summary>
+    public Func<string, int, string> IdOf { get; init; } = (work, launch) => $"{work}.{launch}";
+
+    public Design Design { get; init; }
+
+    /// <summary>Seconds after which it kills a task, and runs the work again.</summary>
+    public double TimeLimit { get; init; } = double.MaxValue;
+
+    /// <summary>Whether it exits when its stream ends.</summary>
+    public bool NeedsSupervisor { get; init; }
+
+    /// <summary>Whether it exits if another copy of it runs.</summary>
+    public bool HasFixedPort { get; init; }
+
+    /// <summary>State that all its copies share; null if each mock gives it a folder.</summary>
+    public FrameworkStore? SharedStore { get; init; }
 
     /// <summary>The seconds of <see cref="Bug.RelaunchesLate"/>.</summary>
     public double Lateness { get; init; } = 40;
 
     /// <summary>Seconds from one piece of work to the next at its start.</summary>
     public double Ramp { get; init; }
-
-    /// <summary>The jobs that are done, on disk until all are; null if it keeps none.</summary>
-    public HashSet<string>? Checkpoint { get; init; }
 
     public bool IsPartitionAware { get; init; } = true;
 
@@ -44,6 +55,18 @@ public enum Purpose
 
     /// <summary>Nobody ever asks it.</summary>
     Idle,
+}
+
+/// <summary>What the framework launches for a piece of work.</summary>
+public enum Design
+{
+    Task,
+
+    /// <summary>A task group of two containers.</summary>
+    Pod,
+
+    /// <summary>A task with a reservation and a persistent volume.</summary>
+    Database,
 }
 
 /// <summary>Each is one line of <see cref="FlawedFramework"/>.</summary>
@@ -94,6 +117,45 @@ public enum Bug
     DropsWorkWithoutOffers,
     HoldsOffers,
     RepeatsLaunchBlindly,
+    IgnoresRescind,
+    MovesToEmptyVolume,
+    LeaksReservations,
+
+    // These need two things at once, or a crash at one moment.
+    SavesLaunchAfterAccept,
+    TrustsSavedLaunch,
+    AcknowledgesBeforeSaving,
+    ReconcilesOnlyImplicitly,
+    ReconcilesOnlyExplicitly,
+    DropsKillsAtReconnect,
+    CancelsWaitingWorkAtDisconnect,
+    LosesLaunchTimerAtReconnect,
+    StopsLaunchingAfterReconnect,
+    RemembersOneFailure,
+
+    // The same kind, written by a model that did not know the checks.
+    SavesIdAtFirstUpdate,
+    SavesOnlyLaunchedWork,
+    SparesTaskWithoutReplacement,
+    KillsOnlyWhatItRemembers,
+    TakesReconciledTaskAsAlive,
+    AsksOnlyOnce,
+    CrashesAtEndOfUnknownTask,
+    DropsIdAtBrokenHandshake,
+    DropsRepeatedUpdates,
+    CountsRepeatedFinish,
+
+    // A second such set, written after the checks had been extended for the first.
+    SavesOnlyItsFirstId,
+    DropsIdWhenRefusedAtStart,
+    HasNoHandshakeTimeout,
+    RefusesStoreWithOpenLaunch,
+    WaitsForEndedTaskToReconcile,
+    StaysSuppressedAfterLostRevive,
+    LosesGraceTimerAtRestart,
+    TakesUnreachableTaskAsKilled,
+    ClearsStoreBeforeTeardown,
+    CountsJobsFromSavedWork,
 }
 
 /// <summary>What outlives the framework's process.</summary>
@@ -101,22 +163,37 @@ internal sealed class FrameworkStore
 {
     public FrameworkId? Id { get; set; }
 
-    public List<WorkSlot> Slots { get; } = [];
+    public bool HasWork { get; set; }
 
-    public int Jobs { get; set; }
+    public SavedWork Saved { get; set; } = new([], 0, 0);
+}
 
-    public int Launches { get; set; }
+/// <summary>The slots, and how many jobs and launches there have been.</summary>
+internal sealed record SavedWork(IReadOnlyList<WorkSlot> Slots, int Jobs, int Launches)
+{
+    /// <summary>Whether a launch was begun, and nothing has been saved since.</summary>
+    public bool HasOpenLaunch { get; init; }
 }
 
 /// <summary>A piece of work, and the launch that stands for it now. Times are seconds.</summary>
-internal sealed class WorkSlot(string name)
+internal sealed record WorkSlot(string Name)
 {
-    public string Name => name;
-
     public TaskId? Task { get; set; }
+
+    /// <summary>Whether an update of its task has come.</summary>
+    public bool IsConfirmed { get; set; }
+
+    /// <summary>Whether a task has run on its volume, which may still exist.</summary>
+    public bool HasData { get; set; }
+
+    /// <summary>Whether the agent of its volume is gone for good.</summary>
+    public bool HasLostVolume { get; set; }
 
     /// <summary>The id of its last task, if that has finished or was lost.</summary>
     public TaskId? EndedId { get; set; }
+
+    /// <summary>The id of its task that was last reported unreachable, until it is back.</summary>
+    public TaskId? UnreachableId { get; set; }
 
     public AgentId? Agent { get; set; }
 
@@ -129,4 +206,7 @@ internal sealed class WorkSlot(string name)
 
     /// <summary>When it was asked for without an answer; null after one.</summary>
     public double? AskedAt { get; set; }
+
+    /// <summary>Timers do not outlive the process.</summary>
+    public static WorkSlot Restore(WorkSlot saved) => saved with { Due = 0, AskedAt = null };
 }

@@ -15,6 +15,11 @@ public sealed class GradeCommandTests
     [InlineData("--kind batch --level 3 -- x", "only a service has a level")]
     [InlineData("--patience 1s -- x", "--patience: ")]
     [InlineData("--patience 2h -- x", "is longer than 1h")]
+    [InlineData("--jobs 0 -- x", "--jobs: ")]
+    [InlineData("--jobs 2 --port 5050 -- x", "cannot be combined with --port")]
+    [InlineData("--supervise --wait", "needs the framework's command")]
+    [InlineData("-- x {zk}", "{zk} needs --zk URL")]
+    [InlineData("--zk host -- x", "--zk: ")]
     [InlineData("--seed x -- x", "--seed: ")]
     [InlineData("--fail-on error -- x", "--fail-on: ")]
     [InlineData("--config no.toml -- x", "no.toml: ")]
@@ -39,6 +44,7 @@ public sealed class GradeCommandTests
     [InlineData("--html")]
     [InlineData("--framework")]
     [InlineData("--work")]
+    [InlineData("--reset")]
     public async Task An_empty_value_is_a_mistake(string option)
     {
         var answer = await CommandLineHarness.InvokeAsync(["grade", option, "", "--", "x"]);
@@ -56,7 +62,7 @@ public sealed class GradeCommandTests
     }
 
     [Theory]
-    [InlineData("--list", 36)]
+    [InlineData("--list", 85)]
     [InlineData("--list --profile quick", 11)]
     [InlineData("--list --only stream-* --skip *-way", 3)]
     public async Task The_list_has_the_checks_that_are_chosen(string line, int count)

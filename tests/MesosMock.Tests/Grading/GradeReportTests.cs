@@ -28,8 +28,9 @@ public sealed class GradeReportTests
 
         Assert.All(lines, line => Assert.True(line.Length <= 80 && !line.Any(char.IsControl)));
         Assert.Matches(
-            @"(?s)survived  2 of 3 +1 in good order, 1 at a price\n"
-                + @"  failed    1 +1 lost work\n\nLOST +agent-gone .*TASK_GONE_BY_OPERATOR.*"
+            @"(?s)survived  2 of 3 +1 passed, 1 weak\n"
+                + @"  failed    1 +1 lost work\n  unjudged  1 +1 not applicable\n"
+                + @"\nLOST +agent-gone .*TASK_GONE_BY_OPERATOR.*"
                 + @"again: mesosmock grade --only agent-gone -- ./flawed\n\nweak +agent-dies .*"
                 + @"not judged: kill-lost \(no KILL\)$",
             string.Join('\n', lines));
@@ -78,7 +79,19 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    public async Task The_page_stays_below_two_megabytes_whatever_happened()
+    public async Task The_decisive_entries_and_the_red_bar_are_those_of_the_tasks_that_run_twice()
+    {
+        var grade = await RunAsync(new(Bug.KeepsReplacedTasks), Only("agent-returns"));
+
+        var evidence = string.Join(' ', GradeText.Evidence(grade.Checks[0]));
+        var page = TextOf(new GradeReports(grade).WriteHtml);
+
+        Assert.Matches("agents partition .* work-0.1 TASK_RUNNING +REASON_AGENT_REREG", evidence);
+        Assert.Equal(2, Regex.Count(page, "class=\"damage\"[^>]*><title>work-0"));
+    }
+
+    [Fact]
+    public async Task The_page_stays_below_55_kilobytes_a_check_whatever_happened()
     {
         var grade = await Mixed.Value;
         var text = new string('x', 5000);
@@ -103,7 +116,7 @@ public sealed class GradeReportTests
 
         var page = TextOf(new GradeReports(grade).WriteHtml);
 
-        Assert.InRange(Encoding.UTF8.GetByteCount(page), 100_000, 2_000_000);
+        Assert.InRange(Encoding.UTF8.GetByteCount(page), 100_000, 55_000 * grade.Checks.Count);
     }
 
     [Fact]
@@ -176,14 +189,12 @@ public sealed class GradeReportTests
     {
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder.PathOf("peace.log"), "of an earlier run");
-        using (var logs = new FrameworkLogs(folder.Path, TextWriter.Null))
-        {
-            logs.Begin(CheckCatalogue.Peace);
-            logs.Write("a");
-            logs.Begin(CheckCatalogue.TaskFailed);
-            logs.Write(new('b', FrameworkLogs.BytesMax + 1));
-            logs.Write("c");
-        }
+        var logs = new FrameworkLogs(folder.Path, TextWriter.Null);
+        var (peace, failed) = (logs.Open("peace"), logs.Open("task-failed"));
+
+        failed(new('b', FrameworkLogs.BytesMax + 1));
+        peace("a");
+        failed("c");
 
         Assert.Equal("a", File.ReadAllText(folder.PathOf("peace.log")));
         Assert.EndsWith("left out\n", File.ReadAllText(folder.PathOf("task-failed.log")));

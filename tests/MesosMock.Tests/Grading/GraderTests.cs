@@ -8,13 +8,13 @@ public sealed class GraderTests
     [Theory]
     [InlineData(Purpose.Service, 36, "a service: keeps 3 tasks running (work-0 ran again after")]
     [InlineData(Purpose.Queue, 36, "a service: keeps 3 tasks running (its work did not end")]
-    [InlineData(Purpose.Batch, 33, "a batch job: finishes 6 tasks in 6.5 s and exits with 0")]
-    [InlineData(Purpose.OnDemand, 33, "a batch job: finishes 6 tasks in 6.8 s and stays")]
+    [InlineData(Purpose.Batch, 34, "a batch job: finishes 6 tasks in 6.5 s and exits with 0")]
+    [InlineData(Purpose.OnDemand, 35, "a batch job: finishes 6 tasks in 6.8 s and stays")]
     [InlineData(Purpose.Idle, 11, "idle: runs no task")]
     public async Task Each_kind_is_told_apart_and_passes_all_that_applies(
         Purpose purpose, int passed, string expected)
     {
-        var grade = await RunAsync(new(Purpose: purpose));
+        var grade = await RunAsync(new(Purpose: purpose), Plain());
 
         Assert.StartsWith($"flawed is {expected}", GradeText.DescribeFramework(grade.Facts));
         Assert.Equal(("", passed), (Trouble(grade), grade.Count(Verdict.Pass)));
@@ -53,7 +53,7 @@ public sealed class GraderTests
         var traits = new FrameworkTraits(Bug.RelaunchesLate)
         {
             TaskName = "same",
-            HasSerialIds = true,
+            IdOf = (_, launch) => $"task.{launch}",
             Lateness = 15,
         };
 
@@ -79,29 +79,19 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_job_that_goes_on_from_a_checkpoint_is_not_judged_by_what_was_left_there()
-    {
-        var traits = new FrameworkTraits(Bug.IgnoresLost, Purpose.Batch) { Checkpoint = [] };
-
-        var grade = await RunAsync(traits, Only("task-failed", "task-lost", "update-twice"));
-
-        Assert.Equal("task-lost lost", Trouble(grade));
-    }
-
-    [Fact]
-    public async Task A_crash_loop_that_cannot_follow_the_work_is_no_pass()
+    public async Task A_crash_loop_follows_tasks_that_share_a_name()
     {
         var traits = new FrameworkTraits(Bug.RelaunchesWithoutPause) { TaskName = "same" };
 
         var grade = await RunAsync(traits, Only("crash-loop"));
 
-        Assert.Equal("n/a", grade.Checks[0].Word);
+        Assert.Equal("noisy", grade.Checks[0].Word);
     }
 
     [Fact]
     public async Task An_idle_framework_loses_nothing_with_its_id()
     {
-        var grade = await RunAsync(new(Bug.HasNoFailoverTimeout, Purpose.Idle));
+        var grade = await RunAsync(new(Bug.HasNoFailoverTimeout, Purpose.Idle), Plain());
 
         Assert.Equal("", Trouble(grade));
     }
@@ -125,29 +115,15 @@ public sealed class GraderTests
         Assert.Equal(expected, Trouble(grade));
     }
 
-    [Fact]
-    public async Task A_pause_that_earlier_checks_have_made_long_is_no_lost_work()
+    [Theory]
+    [InlineData(Bug.NeverForgetsFailures, "task-lost", "")]
+    [InlineData(Bug.CrashesAtSecondEnd, "task-lost", "task-lost dead")]
+    public async Task The_second_failure_at_the_end_of_a_check_may_be_late_but_not_fatal(
+        Bug bug, string id, string expected)
     {
-        var grade = await RunAsync(
-            new(Bug.NeverForgetsFailures),
-            Only("task-failed", "task-lost", "update-sparse") with
-            {
-                Kind = FrameworkKind.Service,
-            });
+        var grade = await RunAsync(new(bug), Only(id) with { Kind = FrameworkKind.Service });
 
-        Assert.Equal("update-sparse weak", Trouble(grade));
-        Assert.StartsWith("only after other checks", grade.Checks[2].Sentence);
-    }
-
-    [Fact]
-    public async Task A_crash_that_needs_an_earlier_check_is_a_failure_and_says_so()
-    {
-        var grade = await RunAsync(
-            new(Bug.CrashesAtSecondEnd),
-            Only("task-failed", "task-lost") with { Kind = FrameworkKind.Service });
-
-        Assert.Equal("task-lost dead", Trouble(grade));
-        Assert.StartsWith("only after other checks", grade.Checks[1].Sentence);
+        Assert.Equal(expected, Trouble(grade));
     }
 
     [Fact]
@@ -163,9 +139,10 @@ public sealed class GraderTests
     {
         var plan = Only("stream-closed", "agent-restarts");
         Check[] checks =
-            [plan.Checks[0], plan.Checks[1] with { Trouble = TimeSpan.FromSeconds(130) }];
+            [plan.Checks[0], plan.Checks[1] with { Lasts = TimeSpan.FromSeconds(130) }];
 
-        var grade = await RunAsync(new(Bug.NeverReconciles), plan with { Checks = checks });
+        var grade = await RunAsync(
+            new(Bug.NeverReconciles) { IsByHand = true }, plan with { Checks = checks });
 
         Assert.Equal("", Trouble(grade));
         Assert.Contains(GradeText.Rest(grade), line => line.Contains("warning RECON-MISSING"));
@@ -189,37 +166,15 @@ public sealed class GraderTests
         Assert.Contains("only flawed has", GradeText.DescribeFramework(grade.Facts));
     }
 
-    [Fact]
-    public async Task After_a_failure_mock_and_framework_start_anew()
-    {
-        var grade = await RunAsync(
-            new(Bug.ChokesOnUnknown), Only("unknown-event", "task-failed", "task-lost"));
-
-        Assert.Equal(
-            [null, "after unknown-event had failed", null],
-            grade.Checks.Select(one => one.Restart));
-    }
-
-    [Fact]
-    public async Task What_is_slow_after_other_checks_is_tried_again_from_a_fresh_start()
-    {
-        var grade = await RunAsync(
-            new(Bug.RelaunchesLate),
-            Only("stream-closed", "task-lost") with { Kind = FrameworkKind.Service });
-
-        Assert.Equal("task-lost slow", Trouble(grade));
-        Assert.StartsWith("to try task-lost without", grade.Checks[1].Restart);
-    }
-
     [Theory]
     [InlineData(Bug.None, "", 34)]
-    [InlineData(Bug.HoldsOffers, "offer-share wrong", 33)]
+    [InlineData(Bug.HoldsOffers, "offer-share wrong", 34)]
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought lost, offer-share unclear, "
-        + "call-ambiguous unclear, takeover unclear, id-removed unclear", 30)]
+        + "offer-held unclear, call-ambiguous unclear, takeover unclear, id-removed unclear", 30)]
     public async Task A_framework_that_is_started_by_hand_goes_on_if_it_gets_well_again(
         Bug bug, string expected, int passed)
     {
-        var grade = await RunAsync(new(bug) { IsByHand = true });
+        var grade = await RunAsync(new(bug) { IsByHand = true }, Plain());
 
         Assert.Equal((expected, passed), (Trouble(grade), grade.Count(Verdict.Pass)));
     }

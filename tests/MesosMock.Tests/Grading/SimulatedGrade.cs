@@ -1,9 +1,12 @@
-
 namespace MesosMock.Tests.Grading;
 
 /// <summary>Grades a <see cref="FlawedFramework"/>.</summary>
-internal sealed class SimulatedGrade : IGradeListener
+internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : IGradeListener
 {
+    private SimulatedRunner? _last;
+    private double _minutes;
+    private bool _hasNeighbours;
+
     /// <summary>The profile <c>full</c> on the usual cluster.</summary>
     public static GradePlan Full(int seed = 1) =>
         new(GradeCluster.Calm(GradeCluster.Load(null, $"{seed}").Settings!.Server),
@@ -12,9 +15,15 @@ internal sealed class SimulatedGrade : IGradeListener
             Profile = Profile.Full,
         };
 
+    /// <summary>The checks of <c>full</c> that have one failure each.</summary>
+    public static GradePlan Plain() => Full() with
+    {
+        Checks = [.. CheckCatalogue.All.Where(check => check.Requires is [])],
+    };
+
     /// <summary>A plan with some checks.</summary>
     public static GradePlan Only(params string[] ids) =>
-        Full() with { Checks = [.. ids.Select(id => CheckCatalogue.All.Single(Has(id)))] };
+        Full() with { Checks = [.. ids.Select(CheckCatalogue.Find)] };
 
     public static async Task<GradeResult> RunAsync(FrameworkTraits traits, GradePlan? plan = null)
     {
@@ -23,11 +32,8 @@ internal sealed class SimulatedGrade : IGradeListener
             HasWork = traits.Purpose == Purpose.OnDemand,
             IsByHand = traits.IsByHand,
         };
-        await using var bed = new TestBed(
-            plan,
-            options => Task.FromResult<IScenarioRunner>(new SimulatedRunner(options, traits)),
-            CancellationToken.None);
-        return await new Grader(plan, bed, new SimulatedGrade()).RunAsync() with
+        var listener = new SimulatedGrade(traits, plan);
+        return await new Grader(plan, listener.StartAsync, listener, default).RunAsync() with
         {
             Again = check => ["mesosmock", "grade", "--only", check.Id, "--", "./flawed"],
         };
@@ -35,18 +41,20 @@ internal sealed class SimulatedGrade : IGradeListener
 
     /// <summary>The checks that did not pass, but for those that do not apply.</summary>
     public static string Trouble(GradeResult grade) => string.Join(", ", grade.Checks
-        .Where(one => one.Verdict is not (Verdict.Pass or Verdict.NotApplicable))
-        .Select(one => $"{one.Check.Id} {one.Word}"));
+        .Where(check => check.Verdict is not (Verdict.Pass or Verdict.NotApplicable))
+        .Select(check => $"{check.Check.Id} {check.Word}"));
+
+    public void OnNote(string text)
+    {
+    }
+
+    public void OnProbed(FrameworkFacts facts) => _hasNeighbours = plan.Jobs > 1;
 
     public void OnBegin(Check check)
     {
     }
 
-    public void OnDelay(string why)
-    {
-    }
-
-    public void OnProbed(FrameworkFacts facts)
+    public void OnEnd(Check check)
     {
     }
 
@@ -54,5 +62,13 @@ internal sealed class SimulatedGrade : IGradeListener
     {
     }
 
-    private static Func<Check, bool> Has(string id) => check => check.Id == id;
+    public void OnConflict(string why) => _hasNeighbours = false;
+
+    private Task<IScenarioRunner> StartAsync(
+        MasterServerOptions options, string name, CancellationToken cancellationToken)
+    {
+        _minutes += _last?.Now.TotalMinutes ?? 0;
+        _last = new(options, traits) { HasNeighbours = _hasNeighbours };
+        return Task.FromResult<IScenarioRunner>(_last);
+    }
 }

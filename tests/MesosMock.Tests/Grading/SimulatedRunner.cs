@@ -17,7 +17,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     private readonly KeptJournal _journal = new();
     private readonly Queue<Action> _unread = new();
     private readonly List<Effect> _effects = [];
-    private readonly FrameworkStore _store = new();
+    private readonly FrameworkStore _store;
     private readonly FrameworkTraits _traits;
     private readonly Cluster _cluster;
     private readonly Linter _linter;
@@ -27,11 +27,15 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     private StreamShape _shape = StreamShape.Usual;
     private string? _streamId;
     private int _streams;
+    private int _stops;
     private bool _asksAtTheDoor;
+    private ScenarioInterpreter? _interpreter;
+    private bool _isKilled;
+    private bool _isPaused;
 
     public SimulatedRunner(MasterServerOptions options, FrameworkTraits traits)
     {
-        _traits = traits;
+        (_traits, _store) = (traits, traits.SharedStore ?? new());
         _cluster = new(options.Cluster, new Instant(Epoch * TimeSpan.TicksPerSecond), _journal);
         _linter = _cluster.StartLinter(options.Lint);
         _subject = new(this, _journal);
@@ -44,15 +48,18 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     public KeptJournal Journal => _journal;
 
+    /// <summary>Whether other copies of the framework run.</summary>
+    public bool HasNeighbours { get; init; }
+
     public bool IsStarted => _framework is not null && !_traits.IsByHand;
 
-    public int? ExitCode => IsStarted ? _framework!.ExitCode : null;
+    public int? ExitCode => IsStarted && !_isKilled ? _framework!.ExitCode : null;
 
     public TimeSpan? Patience => TimeSpan.FromSeconds(60);
 
     public Task<ScenarioResult> PlayAsync(Scenario scenario, CancellationToken cancellationToken)
     {
-        var interpreter = new ScenarioInterpreter(scenario, this, _journal, _subject);
+        var interpreter = _interpreter = new(scenario, this, _journal, _subject);
         for (interpreter.Advance(_cluster, Now); interpreter.Result is null;
             interpreter.Advance(_cluster, Now))
         {
@@ -82,16 +89,31 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             case Step.Work:
                 _framework!.TakeWork();
                 return Task.FromResult(new LineOutcome(null, null));
-            case Step.Restart:
-                Close();
-                StartFramework();
-                return Task.FromResult(new LineOutcome(null, null));
             default:
                 var reply = _cluster.Apply(new Command.Act(line));
                 return Task.FromResult(reply.Content is ReplyContent.Action { Result: var result }
                     ? new LineOutcome(result.Sequence, null)
                     : new LineOutcome(null, reply.Body));
         }
+    }
+
+    public string? Stop(bool isPause)
+    {
+        (_isPaused, _isKilled) = (isPause, !isPause);
+        _stops += isPause ? 0 : 1;
+        return null;
+    }
+
+    public Task ContinueAsync()
+    {
+        if (_isKilled)
+        {
+            Close();
+            StartFramework();
+        }
+
+        (_isPaused, _isKilled) = (false, false);
+        return Task.CompletedTask;
     }
 
     public void Report(StepResult result)
@@ -109,12 +131,12 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         }
 
         (_streamId, _shape) = ($"stream-{_streams++}", StreamShape.Usual);
-        _cluster.Apply(new Command.Subscribe(_streamId, call));
+        Apply(new Command.Subscribe(_streamId, call));
         return true;
     }
 
     /// <returns>The status; 0 if no answer came.</returns>
-    public int Call(Call call) => _cluster.Apply(new Command.Scheduler(_streamId, call)) switch
+    public int Call(Call call) => Apply(new Command.Scheduler(_streamId, call)) switch
     {
         { Content: ReplyContent.Spoilt } => 0,
         var reply => reply.Status,
@@ -131,22 +153,62 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         }
     }
 
+    /// <summary>As in the server, the interpreter sees a call before the framework gets its reply.
+    /// </summary>
+    private CallReply Apply(Command command)
+    {
+        var (reply, stops) = (_cluster.Apply(command), _stops);
+        ShowIfUrgent();
+        return stops == _stops ? reply : throw new KilledException();
+    }
+
+    private void ShowIfUrgent()
+    {
+        if (_interpreter is { IsUrgent: true } interpreter)
+        {
+            interpreter.Advance(_cluster, Now);
+        }
+    }
+
+    private void RunFramework()
+    {
+        try
+        {
+            while (!_shape.IsSilent && _unread.TryDequeue(out var read))
+            {
+                read();
+            }
+
+            _framework?.Tick();
+        }
+        catch (KilledException)
+        {
+            // The process has ended in the middle of a call.
+        }
+    }
+
     private void Pass()
     {
-        _linter.Now = Now += Stride;
+        Now += Stride;
+        _linter.Now += _isPaused ? TimeSpan.Zero : Stride;
         _cluster.AdvanceTo(_cluster.Now + Stride);
+        ShowIfUrgent();
         TakeEffects();
-        if (Now.Ticks % _heartbeatInterval.Ticks == 0 && _streamId is not null)
+        if (Now.Ticks % _heartbeatInterval.Ticks == 0 && _streamId is not null
+            && _cluster.Simulator.FrameworkTable.FindByStream(_streamId) is not null)
         {
             _unread.Enqueue(() => Receive(new() { Type = EventType.Heartbeat }, null));
         }
 
-        while (!_shape.IsSilent && _unread.TryDequeue(out var read))
+        if (_isKilled)
         {
-            read();
+            Close();
+        }
+        else if (!_isPaused)
+        {
+            RunFramework();
         }
 
-        _framework?.Tick();
         if (Now.Ticks % Linter.TickInterval.Ticks == 0)
         {
             _linter.Tick(_ => false);
@@ -191,4 +253,6 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     private void Receive(Event message, RecordDamageKind? damage) => _framework!.Receive(
         message, isUnknown: damage is not null, isSplit: _shape.Split != StreamSplit.None);
+
+    private sealed class KilledException : Exception;
 }

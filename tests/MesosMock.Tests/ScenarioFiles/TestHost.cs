@@ -47,11 +47,23 @@ internal sealed class TestHost : IScenarioHost
             : new LineOutcome(null, reply.Body));
     }
 
+    public string? Stop(bool isPause)
+    {
+        Done.Add($"{Now.TotalSeconds:0} {(isPause ? "pause" : "kill")}");
+        return null;
+    }
+
+    public Task ContinueAsync()
+    {
+        Done.Add($"{Now.TotalSeconds:0} continue");
+        return Task.CompletedTask;
+    }
+
     public void Report(StepResult result)
     {
     }
 
-    /// <summary>Shows the story the cluster now, and after each of so many seconds.</summary>
+    /// <summary>Shows the interpreter the cluster now, and after each of so many seconds.</summary>
     public void Pass(int seconds, bool isInterrupted = false)
     {
         _interpreter.Advance(World.Cluster.Cluster, Now, isInterrupted);

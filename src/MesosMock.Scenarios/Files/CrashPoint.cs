@@ -1,0 +1,15 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Scenarios.Files;
+
+/// <summary>The expression of a step <c>crash</c>.</summary>
+internal static partial class CrashPoint
+{
+    public static bool IsValid(string expression) => Form().IsMatch(expression);
+
+    public static bool IsEvent(string expression) =>
+        expression.TrimStart().StartsWith("event", StringComparison.Ordinal);
+
+    [GeneratedRegex(@"^\s*(call|event)\s*\([^()]*\)\s*(>=?\s*\S+\s*)?\z")]
+    private static partial Regex Form();
+}

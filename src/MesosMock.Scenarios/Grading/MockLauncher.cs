@@ -1,0 +1,77 @@
+using System.Net.Sockets;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>Starts the real mocks and processes of a run.</summary>
+/// <param name="plan">Says whether they run side by side.</param>
+/// <param name="run">The programs.</param>
+/// <param name="logs">Gets the framework's output.</param>
+/// <param name="time">Real time.</param>
+internal sealed class MockLauncher(
+    GradePlan plan, RunPlan run, FrameworkLogs logs, TimeProvider time)
+{
+    // Frameworks that all start at once would take too long to subscribe.
+    private static readonly SemaphoreSlim Starts = new(Environment.ProcessorCount);
+
+    private int _count;
+    private int _port;
+    private IReadOnlyList<int>? _followerPorts;
+
+    /// <summary>A <see cref="MockStarter"/>.</summary>
+    public async Task<IScenarioRunner> StartAsync(
+        MasterServerOptions options, string name, CancellationToken cancellationToken)
+    {
+        await Starts.WaitAsync(cancellationToken);
+        ScenarioRunner? runner = null;
+        try
+        {
+            var own = run with { OnOutput = logs.Open(name) };
+            return runner = plan.Jobs == 1
+                ? await StartOnSamePortsAsync(options, own)
+                : await ScenarioRunner.StartAsync(WithOwnNode(options), own, time);
+        }
+        finally
+        {
+            _ = ReleaseAsync(runner?.Subscribed ?? Task.CompletedTask); // it cannot fail
+        }
+    }
+
+    private static async Task ReleaseAsync(Task subscribed)
+    {
+        await subscribed;
+        Starts.Release();
+    }
+
+    /// <summary>Mocks that run side by side must not elect each other in ZooKeeper.</summary>
+    private MasterServerOptions WithOwnNode(MasterServerOptions options) =>
+        options.ZooKeeper is { } url
+            ? options with { ZooKeeper = $"{url.TrimEnd('/')}/{Interlocked.Increment(ref _count)}" }
+            : options;
+
+    /// <summary>Each mock has the ports of the first one, as far as that is possible.</summary>
+    private async Task<ScenarioRunner> StartOnSamePortsAsync(
+        MasterServerOptions options, RunPlan own)
+    {
+        ScenarioRunner runner;
+        try
+        {
+            _port = _port == 0 ? options.Port : _port;
+            var cluster = options.Cluster with
+            {
+                FollowerPorts = _followerPorts ?? options.Cluster.FollowerPorts,
+            };
+            runner = await ScenarioRunner.StartAsync(
+                options with { Port = _port, Cluster = cluster }, own, time);
+        }
+        catch (Exception error) when (
+            error.GetBaseException() is SocketException && options.Port == 0 && _port != 0)
+        {
+            // Another program has taken it meanwhile. The framework is told the new one.
+            runner = await ScenarioRunner.StartAsync(options, own, time);
+        }
+
+        _port = runner.EndPoint.Port;
+        _followerPorts = [.. runner.FollowerPorts];
+        return runner;
+    }
+}

@@ -1,0 +1,53 @@
+using MesosMock.Simulation.Journal;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>
+/// Waits for the point of a step <c>crash</c>. The loop shows each turn to the interpreter before
+/// the reply leaves, so a process that is stopped in that turn never learns that its call arrived.
+/// </summary>
+/// <param name="step">The step.</param>
+/// <param name="start">Starts to watch an expression from now on; null if it is invalid.</param>
+/// <param name="act">Runs a line that may have variables.</param>
+internal sealed class CrashWatch(Step step, Func<string, Watch?> start, Action<string> act)
+{
+    // After an event the framework may store something and then call. That call is not applied.
+    private const string DropNextCall =
+        "fault add call.hang --target framework({framework}) --max 1 --for 1s";
+
+    private static readonly TimeSpan ReactionTime = TimeSpan.FromSeconds(1);
+
+    private Watch? _watch = start(step.Following ?? step.Expression ?? "");
+    private bool _isFollowing = step.Following is not null;
+    private Instant? _reactionEnd;
+
+    /// <summary>Whether the point has come, and only the framework's next call is awaited.
+    /// </summary>
+    public bool IsNear => _reactionEnd is not null;
+
+    public IReadOnlyList<string> Unmet => _watch?.Unmet ?? [];
+
+    /// <summary>Whether the process is to be killed in this turn.</summary>
+    public bool IsDue(in WaitFacts facts, Instant now)
+    {
+        if (_watch?.Holds(facts) != true)
+        {
+            return now > _reactionEnd;
+        }
+
+        if (_isFollowing)
+        {
+            (_watch, _isFollowing) = (start(step.Expression ?? ""), false);
+            return false;
+        }
+
+        if (IsNear || !CrashPoint.IsEvent(step.Expression ?? ""))
+        {
+            return true;
+        }
+
+        (_watch, _reactionEnd) = (start("fault(call.hang)"), now + ReactionTime);
+        act(DropNextCall);
+        return false;
+    }
+}

@@ -1,0 +1,35 @@
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>What a scenario needs from outside the cluster's turn. No call blocks.</summary>
+internal interface IScenarioHost
+{
+    /// <summary>Whether the framework's process was started.</summary>
+    bool IsStarted { get; }
+
+    /// <summary>The exit code of that process; null while it runs, and without one.</summary>
+    int? ExitCode { get; }
+
+    /// <summary>How long a framework may take to subscribe; null for no limit of its own.</summary>
+    TimeSpan? Patience { get; }
+
+    /// <summary>The cluster is ready for the framework. Called once.</summary>
+    void StartFramework();
+
+    /// <summary>Runs a line of the action language, or <c>work</c>.</summary>
+    Task<LineOutcome> DoAsync(string line);
+
+    /// <summary>Kills or pauses the process before the reply of this turn can reach it.</summary>
+    /// <returns>Why that is not possible; null if it is done.</returns>
+    string? Stop(bool isPause);
+
+    /// <summary>Starts the killed process again, or resumes the paused one.</summary>
+    Task ContinueAsync();
+
+    /// <summary>A step has a verdict.</summary>
+    void Report(StepResult result);
+}
+
+/// <summary>What came of a line.</summary>
+/// <param name="Sequence">The number of its entry in the journal; null without one.</param>
+/// <param name="Refusal">Why it was not done; null if it was.</param>
+internal sealed record LineOutcome(long? Sequence, string? Refusal);

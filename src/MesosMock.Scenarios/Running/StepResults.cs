@@ -1,0 +1,52 @@
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>The verdicts of a scenario's steps so far, with their evidence.</summary>
+internal sealed class StepResults(IScenarioHost host, IClusterJournal journal)
+{
+    private readonly Dictionary<string, StepResult> _results = [];
+
+    /// <summary>Of the rounds of a step, the first of the worst is kept.</summary>
+    public void Record(StepResult result)
+    {
+        host.Report(result);
+        if (!(_results.GetValueOrDefault(result.Step.Number)?.Verdict >= result.Verdict))
+        {
+            _results[result.Step.Number] = result;
+        }
+    }
+
+    /// <summary>Says how the later rounds of a step with <c>every</c> have gone.</summary>
+    public void NoteRounds(Step step, int rounds, int refused, string reason) =>
+        _results[step.Number] = _results[step.Number] with
+        {
+            Details = [$"{rounds} rounds"
+                + (refused > 0 ? $"; {refused} refused, the last: {reason}" : "")],
+        };
+
+    /// <summary>The entry that events count from is evidence, too.</summary>
+    public IReadOnlyList<Evidence> EvidenceSince(long since) =>
+        new JournalCursor(journal, Math.Max(0, since - 1)).ReadEvidence([]);
+
+    /// <summary>What came of the scenario, without its findings.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="subject">Its framework.</param>
+    /// <param name="firstEntry">The last entry before the scenario.</param>
+    /// <param name="skip">The result of a step that has none.</param>
+    public ScenarioResult Close(
+        Scenario scenario, FrameworkUnderTest subject, long firstEntry, Func<Step, StepResult> skip)
+    {
+        var hasFailed = _results.Values.Any(step => step.Verdict == Verdict.Fail);
+        var timeline = hasFailed ? subject.MarkDamage() : subject.Timeline;
+        var damaged =
+            timeline.Lanes.Where(lane => lane is { Kind: LaneKind.Task, Damage: not null });
+        var steps =
+            scenario.AllSteps.Select(step => _results.GetValueOrDefault(step.Number) ?? skip(step));
+        return new(scenario, [.. steps])
+        {
+            Framework = subject.Describe(),
+            Timeline = timeline,
+            Evidence = new JournalCursor(journal, firstEntry)
+                .ReadEvidence([.. damaged.Select(lane => lane.Name)]),
+        };
+    }
+}

@@ -1,0 +1,80 @@
+using System.CommandLine;
+
+namespace MesosMock.CommandLine;
+
+/// <summary>The options that say how the framework under test is run.</summary>
+internal sealed class FrameworkOptions
+{
+    private readonly Option<string?> _work = TextOptions.Create(
+        "--work", "CMD", "Shell command that gives work to a framework that works on demand.");
+
+    private readonly Option<string?> _reset = TextOptions.Create(
+        "--reset", "CMD", "Shell command that deletes the framework's state, before each new mock. "
+            + "State in {state_dir} needs none.");
+
+    private readonly Option<bool> _supervise = new("--supervise")
+    {
+        Description = "Start the framework again 1 s after it has exited, as a supervisor does.",
+    };
+
+    private Option<string?>[] Commands => [_work, _reset];
+
+    /// <summary>The names and values of those options that were given.</summary>
+    public static IEnumerable<string> WordsOf(ParseResult line, Option<string?>[] options) =>
+        options.SelectMany(option =>
+            line.GetValue(option) is { } value ? [option.Name, value] : (string[])[]);
+
+    public void AddTo(Command command) =>
+        Array.ForEach<Option>([.. Commands, _supervise], command.Add);
+
+    public bool HasWork(ParseResult line) => line.GetValue(_work) is not null;
+
+    public bool IsSupervised(ParseResult line) => line.GetValue(_supervise);
+
+    public RunPlan Read(ParseResult line, string[]? framework, PrivateFolder folder) =>
+        new(framework, line.GetValue(_work))
+        {
+            Reset = line.GetValue(_reset),
+            Folder = folder,
+            Token = MockAddress.Token,
+        };
+
+    /// <summary>The last words of a command that runs the framework in the same way.</summary>
+    public IEnumerable<string> Again(ParseResult line, string[]? framework) =>
+    [
+        .. WordsOf(line, Commands),
+        .. IsSupervised(line) ? [_supervise.Name] : (string[])[],
+        .. framework?.Prepend("--") ?? [],
+    ];
+
+    /// <summary>What keeps a mock and its framework from starting.</summary>
+    public IEnumerable<string> FindProblems(ParseResult line, string[]? framework)
+    {
+        foreach (var option in Commands.Where(option => line.GetValue(option) is ""))
+        {
+            yield return $"{option.Name}: is empty";
+        }
+
+        if (IsSupervised(line) && framework is null)
+        {
+            yield return $"{_supervise.Name}: needs the framework's command after --";
+        }
+
+        if (framework is [] or ["", ..])
+        {
+            yield return "--: the framework's command is missing after it";
+        }
+
+        // PowerShell hands a script block on as these words.
+        if (framework is [_, .. var words] && words.Contains("-encodedCommand")
+            && words.Contains("-inputFormat"))
+        {
+            yield return "--: PowerShell took braces for a script block; write '{url}' in quotes";
+        }
+
+        if (MockAddress.FindTokenProblem(MockAddress.Token) is { } problem)
+        {
+            yield return $"MESOSMOCK_TOKEN: {problem}";
+        }
+    }
+}

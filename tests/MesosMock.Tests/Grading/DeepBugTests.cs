@@ -1,0 +1,87 @@
+using static MesosMock.Tests.Grading.SimulatedGrade;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>Bugs that need two things at once, or a crash at one moment.</summary>
+public sealed class DeepBugTests
+{
+    public const Bug First = Bug.SavesLaunchAfterAccept;
+
+    // One check that finds each, and its damage.
+    private static readonly Dictionary<Bug, string> Found = new()
+    {
+        [Bug.SavesLaunchAfterAccept] = "crash-accept wrong",
+        [Bug.TrustsSavedLaunch] = "crash-offers lost",
+        [Bug.AcknowledgesBeforeSaving] = "crash-ack-end twice",
+        [Bug.ReconcilesOnlyImplicitly] = "down-agent-gone lost",
+        [Bug.ReconcilesOnlyExplicitly] = "down-task-returns twice",
+        [Bug.DropsKillsAtReconnect] = "pending-kill-reconnect twice",
+        [Bug.CancelsWaitingWorkAtDisconnect] = "pending-offer-reconnect lost",
+        [Bug.LosesLaunchTimerAtReconnect] = "pending-launch-failover lost",
+        [Bug.StopsLaunchingAfterReconnect] = "stream-closed lost",
+        [Bug.RemembersOneFailure] = "pending-two lost",
+        [Bug.SavesIdAtFirstUpdate] = "crash-first-accept lost",
+        [Bug.SavesOnlyLaunchedWork] = "pending-offer-restart lost",
+        [Bug.SparesTaskWithoutReplacement] = "pending-replacement twice",
+        [Bug.KillsOnlyWhatItRemembers] = "pending-return-restart twice",
+        [Bug.TakesReconciledTaskAsAlive] = "away-agent-gone lost",
+        [Bug.AsksOnlyOnce] = "away-agent-missing lost",
+        [Bug.CrashesAtEndOfUnknownTask] = "crash-end dead",
+        [Bug.DropsIdAtBrokenHandshake] = "away-handshake lost",
+        [Bug.DropsRepeatedUpdates] = "unknown-event dead",
+        [Bug.CountsRepeatedFinish] = "update-twice lost",
+        [Bug.DropsIdWhenRefusedAtStart] = "down-refused lost",
+        [Bug.HasNoHandshakeTimeout] = "away-mute dead",
+        [Bug.RefusesStoreWithOpenLaunch] = "crash-accept dead",
+        [Bug.WaitsForEndedTaskToReconcile] = "down-task-failed lost",
+        [Bug.StaysSuppressedAfterLostRevive] = "pending-revive lost",
+        [Bug.LosesGraceTimerAtRestart] = "pending-loss lost",
+        [Bug.TakesUnreachableTaskAsKilled] = "pending-flap twice",
+        [Bug.ClearsStoreBeforeTeardown] = "crash-teardown twice",
+        [Bug.CountsJobsFromSavedWork] = "pending-offer-restart twice",
+    };
+
+    private static readonly Bug[] OfJobs =
+    [
+        Bug.AcknowledgesBeforeSaving, Bug.DropsRepeatedUpdates, Bug.CountsRepeatedFinish,
+        Bug.ClearsStoreBeforeTeardown, Bug.CountsJobsFromSavedWork,
+    ];
+
+    public static TheoryData<Bug> Bugs => [.. Found.Keys];
+
+    [Theory]
+    [MemberData(nameof(Bugs))]
+    public async Task A_deep_bug_fails_a_check_of_full(Bug bug)
+    {
+        var purpose = OfJobs.Contains(bug) ? Purpose.Batch : Purpose.Service;
+
+        var grade = await RunAsync(new(bug, purpose), Only(Found[bug].Split(' ')[0]));
+
+        Assert.Equal(Found[bug], Trouble(grade));
+    }
+
+    [Fact]
+    public void The_bugs_that_no_check_finds_are_known() => Assert.Equal(
+        [Bug.SavesOnlyItsFirstId],
+        Enum.GetValues<Bug>().Where(bug => bug >= First).Except(Found.Keys));
+
+    [Fact]
+    public async Task Only_full_fails_a_task_at_the_end_of_each_check()
+    {
+        var plan = Only("stream-closed") with { Profile = Profile.Standard };
+
+        var grade = await RunAsync(new(Bug.StopsLaunchingAfterReconnect), plan);
+
+        Assert.Equal("", Trouble(grade));
+    }
+
+    [Fact]
+    public async Task A_framework_that_fails_a_plain_restart_is_not_crashed_at_every_point()
+    {
+        var grade = await RunAsync(
+            new(Bug.ForgetsItsId), Only("scheduler-restart", "crash-accept", "down-failover"));
+
+        Assert.Equal("scheduler-restart lost", Trouble(grade));
+        Assert.EndsWith("does not recover from scheduler-restart", grade.Checks[1].Sentence);
+    }
+}

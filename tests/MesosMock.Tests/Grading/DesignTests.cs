@@ -1,0 +1,74 @@
+using static MesosMock.Tests.Grading.SimulatedGrade;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>Correct frameworks of the designs that people write are not blamed.</summary>
+public sealed class DesignTests
+{
+    private static readonly Dictionary<string, FrameworkTraits> Designs = new()
+    {
+        ["pods"] = new() { Design = Design.Pod },
+        ["database"] = new() { Design = Design.Database },
+        ["cron"] = new() { TimeLimit = 20 },
+        ["supervised"] = new() { NeedsSupervisor = true },
+        ["one name and UUIDs"] = new()
+        {
+            TaskName = "same",
+            IdOf = (_, launch) => $"{launch:x8}-0000-4000-8000-000000000000",
+        },
+        ["ids that end in the name"] = new() { IdOf = (work, launch) => $"{launch:x12}.0.{work}" },
+    };
+
+    public static TheoryData<string> Names => [.. Designs.Keys];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task A_correct_design_has_no_failed_and_no_unclear_check(string name)
+    {
+        var traits = Designs[name];
+
+        var grade = await RunAsync(traits, Full() with { IsSupervised = traits.NeedsSupervisor });
+
+        Assert.True(grade.ExitCode == 0, Trouble(grade));
+    }
+
+    [Fact]
+    public async Task A_framework_that_exits_without_its_stream_is_told_of_supervise_once()
+    {
+        var grade = await RunAsync(
+            new() { NeedsSupervisor = true }, Only("stream-closed", "master-failover"));
+
+        var summary = string.Join(' ', GradeText.Summary(grade).Select(line => line.Trim()));
+        Assert.Matches("--supervise. It failed in 2 of 2 runs. again: .* the same in", summary);
+        Assert.Single(grade.Causes);
+    }
+
+    [Fact]
+    public async Task A_framework_with_a_fixed_port_is_not_blamed_for_meeting_itself()
+    {
+        var grade = await RunAsync(
+            new() { HasFixedPort = true }, Only("task-lost", "agent-gone") with { Jobs = 2 });
+
+        Assert.Equal(2, grade.Count(Verdict.Pass));
+    }
+
+    [Fact]
+    public async Task State_that_outlives_a_mock_is_named_as_the_cause_of_an_unclear_check()
+    {
+        var traits = new FrameworkTraits { Design = Design.Database, SharedStore = new() };
+
+        var grade = await RunAsync(traits, Only("task-failed") with { Jobs = 2 });
+
+        Assert.Equal("task-failed unclear", Trouble(grade));
+        Assert.EndsWith(StaleState.Advice, grade.Checks[0].Sentence);
+    }
+
+    [Fact]
+    public async Task State_that_outlives_a_mock_does_no_harm_to_a_framework_that_reconciles()
+    {
+        var grade = await RunAsync(
+            new() { SharedStore = new() }, Only("task-lost", "agent-gone") with { Jobs = 2 });
+
+        Assert.Equal(2, grade.Count(Verdict.Pass));
+    }
+}

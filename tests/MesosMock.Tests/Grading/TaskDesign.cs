@@ -1,0 +1,85 @@
+using MesosMock.Protocol.V1;
+using WireOffer = MesosMock.Protocol.V1.Offer;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>The operations by which a <see cref="FlawedFramework"/> launches its work.</summary>
+internal sealed class TaskDesign(FrameworkTraits traits)
+{
+    private const string Role = "db";
+
+    public IReadOnlyList<string>? Roles => traits.Design == Design.Database ? [Role] : null;
+
+    /// <summary>The id of the second container of a pod.</summary>
+    public static TaskId SidecarOf(WorkSlot slot) => new($"sidecar-{slot.Task?.Value}");
+
+    /// <summary>A database waits for the agent that has its data, or may have got its volume.
+    /// </summary>
+    public bool Fits(WorkSlot slot, WireOffer offer) => traits.Design != Design.Database
+        || traits.Bug == Bug.MovesToEmptyVolume
+        || FindVolume(slot, offer) is not null
+        || (!slot.HasData && (slot.Agent is null || slot.HasLostVolume
+            || slot.Agent == offer.AgentId));
+
+    public OfferOperation[] OperationsOf(
+        WorkSlot slot, WireOffer offer, TaskInfo task, FrameworkId framework) =>
+        traits.Design switch
+        {
+            Design.Pod => [PodOf(slot, task, framework)],
+            Design.Database => WithVolume(slot, offer, task),
+            _ => [TestFramework.LaunchOf(task)],
+        };
+
+    private static OfferOperation PodOf(WorkSlot slot, TaskInfo task, FrameworkId framework) =>
+        new()
+        {
+            Type = OfferOperationType.LaunchGroup,
+            LaunchGroup = new()
+            {
+                Executor = new()
+                {
+                    Type = ExecutorInfoType.Default,
+                    ExecutorId = new(task.TaskId.Value),
+                    FrameworkId = framework,
+                    Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32;disk:10"),
+                },
+                TaskGroup = new()
+                {
+                    Tasks =
+                    [
+                        task, task with { Name = $"sidecar-{task.Name}", TaskId = SidecarOf(slot) },
+                    ],
+                },
+            },
+        };
+
+    private static Resource? FindVolume(WorkSlot slot, WireOffer offer) =>
+        offer.Resources.FirstOrDefault(resource => resource.Disk?.Persistence?.Id == slot.Name);
+
+    private OfferOperation[] WithVolume(WorkSlot slot, WireOffer offer, TaskInfo task)
+    {
+        var disk = TestFramework.ResourcesOf("disk:100")[0] with
+        {
+            Role = Role,
+            Reservation = new(),
+        };
+        var known = FindVolume(slot, offer);
+        var volume = known ?? disk with
+        {
+            Disk = new()
+            {
+                Persistence = new() { Id = slot.Name },
+                Volume = new() { ContainerPath = "data", Mode = VolumeMode.Rw },
+            },
+        };
+        OfferOperation reserve =
+            new() { Type = OfferOperationType.Reserve, Reserve = new() { Resources = [disk] } };
+        OfferOperation create =
+            new() { Type = OfferOperationType.Create, Create = new() { Volumes = [volume] } };
+        var launch = TestFramework.LaunchOf(task with { Resources = [.. task.Resources, volume] });
+        slot.HasLostVolume = false;
+        return known is null ? [reserve, create, launch]
+            : traits.Bug == Bug.LeaksReservations ? [reserve, launch]
+            : [launch];
+    }
+}
