@@ -104,6 +104,7 @@ internal static class CommandLineProgram
         root.Add(ReplayCommand.Create(context));
         root.Add(ScenarioCommand.Create(context, framework));
         root.Add(GradeCommand.Create(context, framework));
+        root.Add(ExploreCommand.Create(context, framework));
         root.Add(CtlCommand.Create(context));
         root.Add(ConsoleCommand.Create(context));
         root.Add(DoctorCommand.Create(context, options));

@@ -10,7 +10,7 @@ internal static class FrameworkCommand
     {
         string[] own = [.. arguments.TakeWhile(word => word != "--")];
         return arguments is [ScenarioCommand.Name, "run", ..]
-                or [GradeCommand.Name, ..]
+                or [GradeCommand.Name or ExploreCommand.Name, ..]
             && own.Length < arguments.Count
                 ? (own, [.. arguments.Skip(own.Length + 1)])
                 : (arguments, null);

@@ -113,6 +113,13 @@ internal static class HelpPages
                     "some checks, with an HTML report"),
                 ("mesosmock grade --list", "all checks"),
             ]),
+        ["explore"] = new(
+            "mesosmock help explore",
+            [
+                ("mesosmock explore --jobs 16 -- ./scheduler '{url}' '{state_dir}'",
+                    "searches for 10 min"),
+                ("mesosmock explore --for 1h --seed 7 -- ./scheduler '{url}'", "other bursts"),
+            ]),
         ["console"] = new(
             Control,
             [
@@ -264,7 +271,7 @@ internal static class UsageError
             ? $"unknown command \"{token}\"; known: {string.Join(", ", commands)}"
                 + NearestName.Suggest(token, commands)
             : $"unexpected argument \"{token}\""
-                + (command.Name is GradeCommand.Name
+                + (command.Name is GradeCommand.Name or ExploreCommand.Name
                     ? "; the framework's command follows --"
                     : "");
     }

@@ -62,6 +62,17 @@ public sealed class GradeRunTests : IDisposable
         Assert.False(Directory.Exists(Read("folder").Trim()));
     }
 
+    [FactWith("python3")]
+    public async Task Explore_finds_nothing_in_the_sample_and_says_what_it_never_reached()
+    {
+        var (exitCode, output, errors) = await RunCommandAsync(
+            "explore", "--for", "1s", "--jobs", "2", "--kind", "service", "--",
+            "python3", "framework.py");
+
+        Assert.True(exitCode == 0, output + errors);
+        Assert.Matches("(?s)0 findings in 2 bursts.*never reached: ", output);
+    }
+
     [FactWith("sh")]
     public async Task A_reset_that_fails_ends_the_run_with_its_last_line()
     {

@@ -77,14 +77,14 @@ public sealed class CommandLineTests
     [InlineData("-x", "unknown option \"-x\"")]
     [InlineData(
         "rn",
-        "unknown command \"rn\"; known: run, demo, config, replay, scenario, grade, ctl, console, "
-            + "doctor, help, completion; did you mean \"run\"?")]
+        "unknown command \"rn\"; known: run, demo, config, replay, scenario, grade, explore, ctl, "
+            + "console, doctor, help, completion; did you mean \"run\"?")]
     [InlineData("decode", "unknown command \"decode\"; did you mean \"config decode\"?")]
     [InlineData("run x", "unexpected argument \"x\"", " run")]
     [InlineData(
         "@x",
-        "unknown command \"@x\"; known: run, demo, config, replay, scenario, grade, ctl, console, "
-            + "doctor, help, completion")]
+        "unknown command \"@x\"; known: run, demo, config, replay, scenario, grade, explore, ctl, "
+            + "console, doctor, help, completion")]
     [InlineData("--port", "option \"--port\" needs a value")]
     [InlineData("--port=", "option \"--port\" needs a value")]
     [InlineData("-c a -c b", "option \"--config\" is given more than once")]

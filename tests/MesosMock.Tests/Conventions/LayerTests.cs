@@ -44,7 +44,7 @@ public sealed partial class LayerTests
     [InlineData("MesosMock.Client", "Access Control")]
     [InlineData("MesosMock.Configuration", "Toml Tables Keys . Import")]
     [InlineData("MesosMock.Console", "Remote Themes Data Commands Panes Shell")]
-    [InlineData("MesosMock.Scenarios", "Files Processes Running Reports Export Grading")]
+    [InlineData("MesosMock.Scenarios", "Files Processes Running Reports Export Grading Exploring")]
     public void A_folder_never_names_a_type_of_a_folder_above_it(string project, string order)
     {
         var files = SourceTree.Files

@@ -1,3 +1,5 @@
+using MesosMock.Scenarios.Exploring;
+
 namespace MesosMock.Tests.Grading;
 
 /// <summary>Grades a <see cref="FlawedFramework"/>.</summary>
@@ -43,6 +45,16 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
     public static string Trouble(GradeResult grade) => string.Join(", ", grade.Checks
         .Where(check => check.Verdict is not (Verdict.Pass or Verdict.NotApplicable))
         .Select(check => $"{check.Check.Id} {check.Word}"));
+
+    /// <summary>Searches for so many minutes, as if the jobs of the plan ran side by side.
+    /// </summary>
+    public static Task<ExploreResult> ExploreAsync(
+        FrameworkTraits traits, int minutes, GradePlan plan)
+    {
+        var listener = new SimulatedGrade(traits, plan);
+        return new Explorer(plan, listener.StartAsync, listener, default).RunAsync(
+            () => listener._minutes > minutes * plan.Jobs);
+    }
 
     public void OnNote(string text)
     {

@@ -1,0 +1,188 @@
+using System.Collections.Concurrent;
+
+namespace MesosMock.Scenarios.Exploring;
+
+/// <summary>Plays bursts of trouble until the time is over, and shrinks those that fail.</summary>
+/// <param name="plan">The cluster, the seed and the jobs.</param>
+/// <param name="start">Starts a mock.</param>
+/// <param name="listener">Hears of the progress, on any thread.</param>
+/// <param name="cancellationToken">Ends the run; the findings so far are kept.</param>
+internal sealed class Explorer(
+    GradePlan plan, MockStarter start, IGradeListener listener, CancellationToken cancellationToken)
+{
+    private const int RepeatsMax = 3;
+
+    private readonly Lock _lock = new();
+    private readonly ConcurrentDictionary<string, ExploreFinding> _findings = [];
+    private readonly ConcurrentDictionary<string, int> _failures = [];
+    private readonly ConcurrentDictionary<string, bool> _reached = [];
+    private FrameworkFacts _facts = FrameworkFacts.Unknown;
+    private int _drawn;
+    private int _judged;
+    private int _unconfirmed;
+
+    /// <summary>The bursts that have a verdict.</summary>
+    public int Judged => _judged;
+
+    public int Causes => _failures.Count;
+
+    /// <param name="isOver">Whether no more bursts are to begin.</param>
+    public async Task<ExploreResult> RunAsync(Func<bool> isOver)
+    {
+        try
+        {
+            await using (var bed = new TestBed(plan, start, "peace", cancellationToken))
+            {
+                _facts = await new Probe(plan, bed, listener).RunAsync();
+            }
+
+            listener.OnProbed(_facts);
+            if (_facts is { AbortReason: null, Kind: FrameworkKind.Service })
+            {
+                await SearchAsync(plan, isOver);
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            // Ctrl-C stops the run, and the findings so far are reported.
+        }
+
+        var findings = _findings.Values.OrderBy(finding => finding.Number).Select(finding =>
+            finding with { Bursts = _failures[finding.Result.Symptom] });
+        return new(_facts, _judged, [.. findings])
+        {
+            Unconfirmed = _unconfirmed,
+            Unreached = [.. Trouble.All.Select(trouble => trouble.Name).Except(_reached.Keys)],
+        };
+    }
+
+    private async Task SearchAsync(GradePlan current, Func<bool> isOver)
+    {
+        using var player = new FreshPlayer(current, start, listener, cancellationToken);
+        try
+        {
+            await LearnAsync(player);
+            using var bursts = Burst.Draw(plan.Server.Cluster.Seed, _facts).GetEnumerator();
+            await Task.WhenAll(Enumerable.Range(0, current.Jobs).Select(async _ =>
+            {
+                while (!isOver())
+                {
+                    var (number, burst) = Next(bursts);
+                    await TryAsync(number, burst, player);
+                }
+            }));
+        }
+        catch (OperationCanceledException) when (player.Conflict is { } why)
+        {
+            listener.OnConflict(why);
+            _findings.Clear();
+            _failures.Clear();
+            await SearchAsync(current with { Jobs = 1 }, isOver);
+        }
+    }
+
+    /// <summary>A plain bug would fail most bursts. Those that <c>grade</c> reports are left out.
+    /// </summary>
+    private async Task LearnAsync(FreshPlayer player)
+    {
+        var canRestart = _facts.FindUnmetNeed(Needs.Restart) is null;
+        var failed = player.PlayAsync(CheckCatalogue.TaskFailed, _facts);
+        var restarted = canRestart ? player.PlayAsync(CheckCatalogue.Restart, _facts) : failed;
+        await Task.WhenAll(failed, restarted);
+        _facts = _facts with
+        {
+            ReplacesTasks = (await failed).HasRecovered,
+            SurvivesRestart = canRestart && (await restarted).HasRecovered,
+        };
+        if (!_facts.SurvivesRestart)
+        {
+            listener.OnNote("its process is not killed, since "
+                + (_facts.FindUnmetNeed(Needs.Restart)
+                    ?? $"it fails a plain restart: {(await restarted).Sentence}"));
+        }
+    }
+
+    private (int Number, Burst Burst) Next(IEnumerator<Burst> bursts)
+    {
+        lock (_lock)
+        {
+            bursts.MoveNext();
+            return (++_drawn, bursts.Current);
+        }
+    }
+
+    private async Task TryAsync(int number, Burst burst, FreshPlayer player)
+    {
+        var id = $"burst-{number}";
+        var result = await player.PlayAsync(burst.ToCheck(id), _facts);
+        Interlocked.Increment(ref _judged);
+        NoteReached(burst, result);
+        if (result.Verdict == Verdict.Fail
+            && _failures.AddOrUpdate(result.Symptom, 1, (_, count) => count + 1) == 1)
+        {
+            listener.OnNote($"{id} ({burst}) failed, and is being shrunk: {result.Sentence}");
+            await ConfirmAsync(number, burst, result, player);
+        }
+    }
+
+    private async Task ConfirmAsync(int number, Burst burst, CheckResult first, FreshPlayer player)
+    {
+        // Ctrl-C must not lose a failure that is still being shrunk.
+        var finding = _findings[first.Symptom] = FindingOf(number, burst, first);
+        while (true)
+        {
+            Burst[] smaller = [.. burst.Smaller()];
+            var results = await Task.WhenAll(
+                smaller.Select(other => player.PlayAsync(other.ToCheck(first.Check.Id), _facts)));
+            var at = Array.FindIndex(results, other => other.Symptom == first.Symptom);
+            if (at < 0)
+            {
+                break;
+            }
+
+            burst = smaller[at];
+            finding = _findings[first.Symptom] = FindingOf(number, burst, results[at]);
+        }
+
+        // The file is run as the user will run it.
+        var runs = await Task.WhenAll(Enumerable.Range(0, RepeatsMax).Select(_ => player.UseAsync(
+            first.Check,
+            async bed =>
+            {
+                await bed.StartAsync(FrameworkKind.Service);
+                return await bed.PlayFileAsync(finding.File);
+            })));
+        finding = finding with { Runs = runs.Length, Failures = runs.Count(run => run.HasFailure) };
+        _findings[first.Symptom] = finding;
+        if (finding.Failures == 0)
+        {
+            // A later burst with this cause may repeat better.
+            _findings.TryRemove(first.Symptom, out _);
+            _failures.TryRemove(first.Symptom, out _);
+            Interlocked.Increment(ref _unconfirmed);
+            listener.OnNote($"{first.Check.Id} did not fail again in {runs.Length} runs");
+        }
+    }
+
+    private ExploreFinding FindingOf(int number, Burst burst, CheckResult result) =>
+        new(number, burst, result, FindingFile.Write(result, _facts, plan));
+
+    private void NoteReached(Burst burst, CheckResult result)
+    {
+        if (result is not { HasFailedToStart: false, Played: { } played })
+        {
+            return;
+        }
+
+        foreach (var ((_, trouble), step) in burst.Parts.Zip(played.Steps))
+        {
+            var isFault = trouble.Step.Text.Contains(
+                $"fault add {trouble.Name} ", StringComparison.Ordinal);
+            if (isFault ? played.Framework.Faults.Contains(trouble.Name)
+                : step is { Verdict: Verdict.Pass, IsLeftOut: false })
+            {
+                _reached[trouble.Name] = true;
+            }
+        }
+    }
+}

@@ -1,0 +1,102 @@
+using System.CommandLine;
+using System.Text;
+using MesosMock.Scenarios.Exploring;
+using static MesosMock.Scenarios.Reports.TerminalLines;
+
+namespace MesosMock.CommandLine;
+
+/// <summary><c>explore</c>.</summary>
+internal sealed class ExploreCommand(CommandContext context, string[]? framework)
+{
+    public const string Name = "explore";
+
+    private static readonly TimeSpan SearchTimeDefault = TimeSpan.FromMinutes(10);
+
+    private readonly GradeOptions _options = new(Name);
+
+    private readonly Option<string?> _for = TextOptions.Create(
+        "--for", "D", "How long new bursts of trouble are started. Default 10m.");
+
+    /// <param name="context">Input and output.</param>
+    /// <param name="framework">The words after <c>--</c>; null without it.</param>
+    public static Command Create(CommandContext context, string[]? framework)
+    {
+        var own = new ExploreCommand(context, framework);
+        var command = new Command(
+            Name, "Search for failures with random trouble. The framework's command follows --.")
+        {
+            own._for,
+        };
+        own._options.AddTo(command);
+        command.SetAction((line, token) =>
+            FrameworkCommand.RunAsync(context, stop => own.RunAsync(line, stop), token));
+        return command;
+    }
+
+    private async Task<int> RunAsync(ParseResult line, CancellationToken cancellationToken)
+    {
+        List<string> problems = [], warnings = [];
+
+        // Reading a pipe may block; this lets Ctrl-C stop it.
+        var plan = await Task.Run(
+            () => _options.Read(line, problems, warnings),
+            CancellationToken.None).WaitAsync(cancellationToken);
+        plan = plan with { Profile = Profile.Full, Checks = [] };
+        var limit = TextOptions.Read(
+            line, _for, TextTypes.DurationFrom(TimeSpan.FromSeconds(1)), problems);
+        problems.AddRange(_options.FindRunProblems(line, plan, framework));
+        if (framework is null)
+        {
+            problems.Add("no framework: put its command after --, as in "
+                + "mesosmock explore -- ./scheduler '{url}'");
+        }
+
+        Print(context.Error, problems.Concat(warnings).Select(SafeText.Of));
+        if (problems.Count > 0)
+        {
+            return ExitCodes.Usage;
+        }
+
+        using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
+        var result = await ExploreAsync(line, plan, limit ?? SearchTimeDefault, cancellationToken);
+        Print(context.Output, result.Summarize(finding =>
+        [
+            CommandLineProgram.Name, ScenarioCommand.Name, "run", PathOf(line, finding),
+            .. _options.Programs.Again(line, framework),
+        ]));
+        foreach (var finding in result.Findings)
+        {
+            Directory.CreateDirectory(_options.OutputOf(line));
+            var bytes = Encoding.UTF8.GetBytes(finding.Text);
+            ReportOptions.TryWrite(PathOf(line, finding), to => to.Write(bytes), context.Error);
+        }
+
+        return cancellationToken.IsCancellationRequested ? ExitCodes.Interrupted : result.ExitCode;
+    }
+
+    private async Task<ExploreResult> ExploreAsync(
+        ParseResult line, GradePlan plan, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var time = TimeProvider.System;
+        using var folder = new PrivateFolder();
+        using var progress =
+            new GradeProgress(plan, context.Output, context.IsOutputTerminal(), time);
+        var launcher = _options.CreateLauncher(
+            line, plan, _options.Programs.Read(line, framework, folder), context.Error);
+        var explorer = new Explorer(plan, launcher.StartAsync, progress, cancellationToken);
+
+        // The time counts from the first burst.
+        var start = new Lazy<long>(time.GetTimestamp);
+        progress.Status = () => $"{Counts.Of(explorer.Judged, "burst")}, {explorer.Causes} failed, "
+            + (Left() > TimeSpan.Zero ? $"{GradeProgress.Text(Left())} left" : "finishing");
+        progress.OnNote(GradeText.Observing + (plan.Jobs > 1 ? "" : ". --jobs 16 searches 16 times "
+            + "as fast, if the framework has no fixed port and keeps its state in {state_dir}"));
+        return await explorer.RunAsync(() => time.GetElapsedTime(start.Value) > limit);
+
+        TimeSpan Left() =>
+            limit - (start.IsValueCreated ? time.GetElapsedTime(start.Value) : default);
+    }
+
+    private string PathOf(ParseResult line, ExploreFinding finding) =>
+        Path.Combine(_options.OutputOf(line), finding.FileName);
+}
