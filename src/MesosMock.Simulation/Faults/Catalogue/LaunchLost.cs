@@ -24,7 +24,8 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         Target = FaultTargetKind.Task,
         Does = "The ACCEPT gets 202 and uses the offer, but the task never reaches its agent, and "
             + "no update comes. A RECONCILE with the agent's id gets TASK_GONE (TASK_LOST). If the "
-            + "target is already launched, the fault affects its successors.",
+            + "target is already launched, the fault affects its successors. A task group is lost "
+            + "as a whole.",
         Must = "Time out the wait for the first update. Then reconcile, and launch again with a "
             + "new task id.",
         Heals = "Lost tasks stay lost.",
@@ -45,15 +46,24 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
 
     public bool OnLaunched(ClusterTask task)
     {
-        if (!Value(KnownToMaster) || !Fires(FaultSubject.Of(task)))
+        if (!Value(KnownToMaster))
         {
             return false;
         }
 
-        // The agent does not know the task, so it does not start it when it re-registers either.
-        task.Stage = TaskStage.Staging;
-        _lost.Add(task, task);
-        return true;
+        // A group travels in one message, so its fate is decided before its first task starts.
+        var members = task.Group ?? [task];
+        if (task == members[0] && members.Any(member => Fires(FaultSubject.Of(member))))
+        {
+            foreach (var member in members)
+            {
+                // The agent does not know it, so it does not start it when it re-registers either.
+                member.Stage = TaskStage.Staging;
+                _lost.Add(member, member);
+            }
+        }
+
+        return _lost.TryGetValue(task, out _);
     }
 
     public CallVerdict OnCall(Framework framework, Call call)

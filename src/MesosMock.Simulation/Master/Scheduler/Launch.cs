@@ -136,6 +136,11 @@ internal static class LaunchGroupOperation
     private static void Launch(
         OfferOperationLaunchGroup launch, OfferedResources grant, Simulator simulator)
     {
+        if (simulator.Faults.Launches is { } faults && IsDropped(launch, faults, grant, simulator))
+        {
+            return;
+        }
+
         var executor = TaskLauncher.ExecutorFor(launch.Executor, grant, simulator);
         var members = new List<ClusterTask>(launch.TaskGroup.Tasks.Count);
         grant.Framework.Metrics.CountOperation(OfferOperationType.LaunchGroup);
@@ -153,6 +158,15 @@ internal static class LaunchGroupOperation
             }
         }
     }
+
+    /// <summary>A group travels in one message, so the loss of one task is that of all.</summary>
+    private static bool IsDropped(
+        OfferOperationLaunchGroup launch,
+        ILaunchFault[] faults,
+        OfferedResources grant,
+        Simulator simulator) =>
+        launch.TaskGroup.Tasks.Any(task => FaultInjector.DropsLaunch(
+            faults, TaskLauncher.RecordOf(task, null, grant, simulator.Now)));
 
     /// <summary>A task without its own executor gets the group's.</summary>
     private static OfferOperationLaunchGroup Complete(OfferOperationLaunchGroup launch)
