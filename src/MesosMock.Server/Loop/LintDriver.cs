@@ -23,6 +23,7 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, TimeProvider time
         var now = time.GetElapsedTime(_start);
         _paused = IsPaused ? now - linter.Now : _paused;
         linter.Now = now - _paused;
+        linter.IsClosedByClient ??= hub.IsClosedByClient;
     }
 
     /// <param name="wake">Makes the loop take a turn.</param>

@@ -36,6 +36,26 @@ internal sealed class SchedulerStream(
         }
     }
 
+    /// <summary>
+    /// Whether the client has closed the connection, even if the web server has not noticed yet.
+    /// </summary>
+    public bool IsClosedByClient
+    {
+        get
+        {
+            try
+            {
+                // A client sends nothing after SUBSCRIBE, so only the end is left to read.
+                return Ended.IsCompleted || Socket?.Poll(0, SelectMode.SelectRead) == true;
+            }
+            catch (Exception error) when (error is ObjectDisposedException or SocketException)
+            {
+                // The web server has noticed, and has closed its side.
+                return true;
+            }
+        }
+    }
+
     protected override object Heartbeat { get; } = new Event { Type = EventType.Heartbeat };
 
     /// <summary>Queues an event; dropped if the stream is over.</summary>

@@ -60,6 +60,10 @@ internal sealed class StreamHub(ILogger logger)
     /// <summary>Whether the socket of a scheduler's stream takes no more bytes.</summary>
     public bool IsStalled(string streamId) => FindScheduler(streamId)?.IsStalled == true;
 
+    /// <summary>Whether a scheduler has left a stream that the simulator takes for open.</summary>
+    public bool IsClosedByClient(string streamId) =>
+        FindScheduler(streamId)?.IsClosedByClient != false;
+
     public void Remove(EventStream stream)
     {
         _streams.TryRemove(stream.Id, out _);

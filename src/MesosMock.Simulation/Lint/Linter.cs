@@ -63,6 +63,11 @@ public sealed class Linter
     /// <summary>The findings so far.</summary>
     public LintView View => Findings.View;
 
+    /// <summary>
+    /// Whether the client has closed the socket of a stream; null for a host without sockets.
+    /// </summary>
+    internal Func<string, bool>? IsClosedByClient { get; set; }
+
     internal Simulator Simulator { get; }
 
     internal FindingTable Findings { get; }
@@ -128,9 +133,18 @@ public sealed class Linter
         }
 
         var held = info.Id is { } id ? Simulator.FrameworkTable.Known.Find(id) : null;
+        var takesOver = held is { IsConnected: true };
+        if (held?.StreamId is { } old && _streams.ContainsKey(old)
+            && IsClosedByClient?.Invoke(old) == true)
+        {
+            // This SUBSCRIBE has overtaken the news of that, so nobody reads the master's ERROR.
+            OnEnded(old, entry, isByClient: true);
+            takesOver = false;
+        }
+
         _streams[streamId] = new(streamId, new(info, Now, entry))
         {
-            TakesOver = held is { IsConnected: true },
+            TakesOver = takesOver,
             TakesOverInternalStream = held is { IsConnected: true, IsPhantom: true },
         };
     }

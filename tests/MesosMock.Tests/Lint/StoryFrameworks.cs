@@ -55,10 +55,10 @@ internal sealed class StoryFrameworks(
 
     /// <summary>A task's name is its id up to a dot: <c>web-1.2</c> is a second <c>web-1</c>.
     /// </summary>
-    private static TaskInfo TaskOf(Offer offer, string id, string command) =>
+    private static TaskInfo TaskOf(Offer offer, string id, string command, string? name) =>
         TestFramework.TaskOf(offer, id, "cpus:0.01;mem:32") with
         {
-            Name = id.Split('.')[0],
+            Name = name ?? id.Split('.')[0],
             Command = new() { Value = command },
         };
 
@@ -68,6 +68,10 @@ internal sealed class StoryFrameworks(
         {
             ["launches", var id, "with", var cpus, "cpus", "of", var offer, "in", "executor", var e]
                 => LaunchInExecutor(framework, id, cpus, OfferOf(offer), e),
+            ["launches", .. var ids, "as", var name, "on", var agent] =>
+                Launch(framework, ids, agent, name: name),
+            ["launches", .. var ids, "as", var name, "on", var agent, "running", var command] =>
+                Launch(framework, ids, agent, command, name),
             ["launches", .. var ids, "on", var agent] => Launch(framework, ids, agent),
             ["launches", .. var ids, "running", var command] => Launch(framework, ids, "", command),
             ["launches", .. var ids] => Launch(framework, ids, ""),
@@ -113,6 +117,8 @@ internal sealed class StoryFrameworks(
                 return true;
             case ["stops", "reading"]:
                 return cluster.Stalled.Add(framework.StreamId);
+            case ["closes", "its", "socket"]:
+                return cluster.Closed.Add(framework.StreamId);
             case ["reads", "again"]:
                 return cluster.Stalled.Remove(framework.StreamId);
             case ["is", "refused", var status, .. var text]:
@@ -176,10 +182,15 @@ internal sealed class StoryFrameworks(
     }
 
     private CallReply Launch(
-        TestFramework framework, string[] ids, string agent, string command = "v1")
+        TestFramework framework,
+        string[] ids,
+        string agent,
+        string command = "v1",
+        string? name = null)
     {
         var offer = AwaitOffer(framework, agent);
-        var launch = TestFramework.LaunchOf([.. ids.Select(id => TaskOf(offer, id, command))]);
+        var launch = TestFramework.LaunchOf(
+            [.. ids.Select(id => TaskOf(offer, id, command, name))]);
         return framework.Accept([offer.Id], [launch], refuseSeconds: 0);
     }
 

@@ -10,8 +10,9 @@ internal sealed class SubFight : FrameworkRule
         Severity = Severity.Error,
         Fires = "A framework takes its id back twice within 60 s after ERROR \"Framework failed "
             + "over\".",
-        Spares = "It does so once; it replaces its own stream that a fault disturbed; a scheduler "
-            + "with another hostname or webui_url takes over.",
+        Spares = "It does so once; it closes its stream before it subscribes again; it replaces "
+            + "its own stream that a fault disturbed; a scheduler with another hostname or "
+            + "webui_url takes over.",
         Remedy = "Step down after ERROR \"Framework failed over\".",
         Source = "src/master/master.cpp, Master::failoverFramework",
     };
