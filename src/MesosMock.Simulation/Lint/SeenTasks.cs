@@ -146,6 +146,9 @@ internal sealed partial class SeenTask(TaskId id)
 
     public bool IsKillAsked { get; set; }
 
+    /// <summary>Whether the master refused its launch, so that no agent ever had it.</summary>
+    public bool IsRefused { get; private set; }
+
     public UuidSet Uuids { get; set; }
 
     /// <summary>Orders the tasks by their last change.</summary>
@@ -166,6 +169,9 @@ internal sealed partial class SeenTask(TaskId id)
 
     public void Tell(TaskStatusInfo status, TimeSpan now, long entry)
     {
+        IsRefused |= State is null && status.Source == TaskStatusSource.Master
+            && (status.Reason == TaskStatusReason.InvalidOffers || status.State == TaskState.Error);
+
         // Answers to RECONCILE and KILL call the same end by other names.
         var isSameEnd = IsEnded && status.Reason == TaskStatusReason.Reconciliation
             && status.State is TaskState.Lost or TaskState.Gone or TaskState.Unknown;

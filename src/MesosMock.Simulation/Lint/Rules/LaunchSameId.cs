@@ -10,7 +10,8 @@ internal sealed class LaunchSameId : FrameworkRule
         Severity = Severity.Error,
         Fires = "A launch has the id of a live or unreachable task. The id of an ended task is a "
             + "warning; the same agent drops such a launch within a second of that end.",
-        Spares = "The first retry of an ACCEPT that got no answer.",
+        Spares = "The first retry of an ACCEPT that got no answer; the first launch reached no "
+            + "agent, because the master refused it or its offers.",
         Remedy = "Give each launch a new task id, such as web-1.2.",
         Source = MasterValidation,
     };
@@ -48,7 +49,8 @@ internal sealed class LaunchSameId : FrameworkRule
                     Severity = Severity.Warning,
                 });
             }
-            else if (former is { IsEnded: true, IsDisturbed: false, LaunchedAt: not null })
+            else if (former is { IsEnded: true, IsRefused: false, IsDisturbed: false }
+                && former.LaunchedAt is not null)
             {
                 var message = $"{Name} launched {id} again after its end; late updates of the "
                     + "first launch look like those of the second";
