@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Lint;
 
 /// <summary>Describes a rule of the linter.</summary>
@@ -38,6 +40,9 @@ internal abstract class LintRule
     protected static string Text(TimeSpan span) => SpanText.Rough(span);
 
     protected static string Short(string id) => $"{ShortId.Of(id)}";
+
+    /// <summary>A task as the subject of a finding; an empty subject means the framework.</summary>
+    protected static string SubjectOf(TaskId id) => id.Value.Length > 0 ? id.Value : "(empty id)";
 }
 
 /// <summary>

@@ -44,6 +44,16 @@ public class LinterTests
         Assert.Equal(["OFFER-HELD"], RulesOf(story));
     }
 
+    [Theory]
+    [InlineData("F launches  as web on S0")]
+    [InlineData("10 times: F kills ")]
+    public void A_finding_about_a_task_with_an_empty_id_has_a_subject(string mistake)
+    {
+        var story = Play("F subscribes", mistake);
+
+        Assert.Equal("(empty id)", Assert.Single(story.Findings).Subject);
+    }
+
     [Fact]
     public void Phantoms_and_twins_are_never_judged()
     {

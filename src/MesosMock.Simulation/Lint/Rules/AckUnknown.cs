@@ -31,7 +31,7 @@ internal sealed class AckUnknown : FrameworkRule
             : HasNeverExisted(acknowledge.TaskId);
         if (isUnknown && !Framework.Streams.Any(stream => stream.IsSpoilt))
         {
-            var id = acknowledge.TaskId.Value;
+            var id = SubjectOf(acknowledge.TaskId);
             Report(id, $"{Name} acknowledged {id} with a uuid that it never got", seen.Entry);
         }
     }

@@ -26,7 +26,7 @@ internal sealed class KillEnded : FrameworkRule
             return;
         }
 
-        var id = task.Id.Value;
+        var id = SubjectOf(task.Id);
         var (end, count) = _kills.Find(id);
         count = end == task.StateEntry ? count + 1 : 1;
         _kills.Set(id, (task.StateEntry, count));

@@ -20,11 +20,12 @@ internal sealed class KillStorm : FrameworkRule
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen is not { Kill.TaskId.Value: { } id, IsTaken: true })
+        if (seen is not { Kill: { } kill, IsTaken: true })
         {
             return;
         }
 
+        var id = SubjectOf(kill.TaskId);
         var kills = _kills.Find(id).With(Now, seen.Entry, Repeats.Minute);
         _kills.Set(id, kills.Count < KillsMin ? kills : default);
         if (kills is { Count: KillsMin, PausesGrow: false })

@@ -43,7 +43,7 @@ internal sealed class LaunchInvalid : FrameworkRule
         foreach (var (task, why) in invalid.Where(launch => !LaunchSameId.IsAboutId(launch.Why)
             && !(isOutdated && launch.Why.Contains(TooFew))))
         {
-            var id = task.TaskId.Value;
+            var id = SubjectOf(task.TaskId);
             Report(new(id, $"{id} was refused: \"{why}\"", seen.Entry)
             {
                 Remedy = Array.Find(Remedies, hint => why.Contains(hint.Words)).Remedy,

@@ -67,8 +67,9 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
         {
             if (Framework.Since(at) > Limit && _silent.Remove(id))
             {
-                var message = $"{id.Value} was launched {Text(Now - at)} ago, and never heard of";
-                Report(id.Value, message, entry);
+                var task = SubjectOf(id);
+                var message = $"{task} was launched {Text(Now - at)} ago, and never heard of";
+                Report(task, message, entry);
             }
         }
     }

@@ -40,7 +40,7 @@ internal sealed class ReconStorm : FrameworkRule
 
         foreach (var task in reconcile.Tasks)
         {
-            var id = task.TaskId.Value;
+            var id = SubjectOf(task.TaskId);
             var isAnswered = Framework.Tasks.Find(task.TaskId)?.ToldAt >= _calls.Find(id).Last;
             Add(id, arrives && isAnswered, seen.Entry);
         }
