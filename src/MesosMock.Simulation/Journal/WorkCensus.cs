@@ -1,14 +1,13 @@
-using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Journal;
 
 /// <summary>
-/// Sorts tasks into pieces of work: what a task is for, whatever its id. That is its name, else its
-/// id without a last part that only counts. Tasks that ran side by side under one such key have no
+/// Sorts tasks into pieces of work: what a task is for, whatever its id. That is its name, else the
+/// stem of its id (<see cref="WorkKey"/>). Tasks that ran side by side under one such key have no
 /// piece, and only their numbers are compared. Made on request from what the master remembers.
 /// </summary>
-internal sealed partial class WorkCensus
+internal sealed class WorkCensus
 {
     public const string NumbersOnly = "numbers only";
 
@@ -24,12 +23,10 @@ internal sealed partial class WorkCensus
     {
         _known = known;
         var byName = TasksOf(simulator).Where(isMeant).OrderBy(task => task.LaunchedAt)
-            .GroupBy(task => new WorkKey(task.Framework.Info.Name, task.Info.Name, IsName: true));
+            .GroupBy(WorkKey.ByName);
         foreach (var named in byName.Where(named => !TryAddPiece(named)))
         {
-            var byId = named.GroupBy(task =>
-                new WorkKey(named.Key.Framework, WithoutCounter(task.Id.Value), false));
-            foreach (var tasks in byId.Where(tasks => !TryAddPiece(tasks)))
+            foreach (var tasks in named.GroupBy(WorkKey.ById).Where(tasks => !TryAddPiece(tasks)))
             {
                 _nameless.AddRange(tasks);
             }
@@ -39,21 +36,24 @@ internal sealed partial class WorkCensus
     /// <summary>Describes how tasks were grouped into work; null without tasks.</summary>
     public string? Naming => _nameless.Count > 0 ? NumbersOnly
         : _pieces.Count == 0 ? null
-        : _pieces.TrueForAll(piece => piece.Key.IsName) ? "task names"
+        : IsByNames ? "task names"
         : "task ids";
+
+    /// <summary>Whether there are tasks, and each of their names is one piece of work.</summary>
+    public bool IsByNames =>
+        !HasNameless && _pieces.Count > 0 && _pieces.TrueForAll(piece => piece.Key.IsName);
 
     /// <summary>Whether some tasks belong to no piece, so that only their number counts.</summary>
     public bool HasNameless => _nameless.Count > 0;
 
     /// <summary>An id without its trailing counter: <c>web-2</c> of <c>web-2.17</c>.</summary>
-    public static string WithoutCounter(string id) => Counter().Replace(id, "");
+    public static string WithoutCounter(string id) => WorkKey.WithoutCounter(id).ToString();
 
     /// <summary>The piece of work that a task is for; its name if that is not known.</summary>
     public static string PieceOf(ClusterTask task, KnownWork? known)
     {
-        var name = new WorkKey(task.Framework.Info.Name, task.Info.Name, IsName: true);
-        var id = new WorkKey(name.Framework, WithoutCounter(task.Id.Value), false);
-        return known?.Keys.GetValueOrDefault(id) == true ? id.Text : name.Text;
+        var id = WorkKey.ById(task);
+        return known?.Keys.GetValueOrDefault(id) == true ? id.Text : task.Info.Name;
     }
 
     /// <summary>What a later census is to take for granted.</summary>
@@ -106,10 +106,23 @@ internal sealed partial class WorkCensus
                 .SelectMany(agent => agent.Tasks))
             .Distinct();
 
-    /// <summary>If more run than were learned, two of them do the same. Nobody knows which.
+    /// <summary>
+    /// If more run than were learned, two of them do the same: a task that came back and the next
+    /// launch after its loss, or else the two newest.
     /// </summary>
-    private IEnumerable<ClusterTask> FindNamelessCopies() =>
-        _nameless.Where(Runs).TakeLast(_nameless.Count(Runs) > _known?.Nameless ? 2 : 1);
+    private IEnumerable<ClusterTask> FindNamelessCopies()
+    {
+        var running = _nameless.FindAll(Runs);
+        if (_known is null || running.Count <= _known.Nameless)
+        {
+            return running.TakeLast(1);
+        }
+
+        var back = running.Where(task => task.OverAt is not null).MaxBy(EndOf);
+        var replacement = back is null ? null : running.Find(task => task != back
+            && WorkKey.ByName(task) == WorkKey.ByName(back) && task.LaunchedAt >= back.OverAt);
+        return back is null || replacement is null ? running.TakeLast(2) : [back, replacement];
+    }
 
     private bool TryAddPiece(IGrouping<WorkKey, ClusterTask> tasks)
     {
@@ -163,11 +176,6 @@ internal sealed partial class WorkCensus
     private static double LastStatusTime(ClusterTask task) =>
         task.Statuses is [.., { Timestamp: { } time }] ? time : 0;
 
-    // An id may also be nothing but a UUID.
-    [GeneratedRegex(
-        "([._:-]([0-9]+|[0-9a-fA-F]{6,})|(^|[._:-])[0-9a-fA-F]{8}(-[0-9a-fA-F]{4,12}){4})$")]
-    private static partial Regex Counter();
-
     /// <param name="Key">What its tasks share.</param>
     /// <param name="Tasks">Its tasks, in the order of their launches.</param>
     private sealed record Piece(WorkKey Key, IReadOnlyList<ClusterTask> Tasks);
@@ -177,9 +185,3 @@ internal sealed partial class WorkCensus
 /// <param name="Keys">For each name and id that was looked at, whether it is one piece.</param>
 /// <param name="Nameless">How many running tasks belonged to no piece.</param>
 internal sealed record KnownWork(IReadOnlyDictionary<WorkKey, bool> Keys, int Nameless);
-
-/// <summary>What the tasks of a piece of work may share.</summary>
-/// <param name="Framework">The name of their framework.</param>
-/// <param name="Text">Their name, or the start of their ids.</param>
-/// <param name="IsName">Whether the text is their name.</param>
-internal sealed record WorkKey(string Framework, string Text, bool IsName);

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
@@ -10,6 +9,8 @@ internal sealed class SeenTasks(WatchedFramework framework)
     // So many tasks that the master no longer has are remembered. More would outlive the young
     // generations of the garbage collector under load.
     private const int EndedMax = 1000;
+
+    private static readonly CommandInfo NoCommand = new();
 
     private readonly Dictionary<string, SeenTask> _tasks = [];
     private long _changes;
@@ -28,6 +29,18 @@ internal sealed class SeenTasks(WatchedFramework framework)
         framework.Record.Tasks.Find(task.Id) is { State: TaskState.Running, Kill: null } running
             ? running
             : null;
+
+    /// <summary>
+    /// Whether two commands are known, and run the same. Where ids say nothing, this tells a
+    /// replacement from the next job of a queue that gives all jobs one name.
+    /// </summary>
+    public static bool AreSame(CommandInfo? one, CommandInfo? other) =>
+        one is not null && other is not null
+        && one.Value == other.Value && one.Arguments.Equals(other.Arguments);
+
+    /// <summary>The command of a task; null if the master does not have the task.</summary>
+    public CommandInfo? FindCommand(SeenTask task) =>
+        framework.Record.Tasks.Find(task.Id) is { } known ? known.Info.Command ?? NoCommand : null;
 
     /// <summary>A task that the framework takes for running, and the master has ended.</summary>
     public SeenTask? FindUnreportedEnd() => framework.Simulator.Masters.IsAwaitingAgents
@@ -115,7 +128,7 @@ internal sealed class SeenTasks(WatchedFramework framework)
 }
 
 /// <summary>One task as its framework knows it. All times are real.</summary>
-internal sealed partial class SeenTask(TaskId id)
+internal sealed class SeenTask(TaskId id)
 {
     public TaskId Id => id;
 
@@ -162,10 +175,11 @@ internal sealed partial class SeenTask(TaskId id)
     public bool IsEnded => State is { } state && (state.IsTerminal() || state == TaskState.Unknown);
 
     /// <summary>
-    /// The work that the task does: its name, and its id without a trailing counter. Null if its
-    /// launch was not seen.
+    /// The work that the task does, even if other work has its name: that name, and the stem of its
+    /// id (<see cref="WorkKey"/>). Null if its launch was not seen.
     /// </summary>
-    public string? Work => Name is null ? null : $"{Name}\n{Counter().Replace(id.Value, "")}";
+    public string? Work =>
+        Name is null ? null : string.Concat(Name, "\n", WorkKey.StemOf(id.Value));
 
     public void Tell(TaskStatusInfo status, TimeSpan now, long entry)
     {
@@ -183,9 +197,6 @@ internal sealed partial class SeenTask(TaskId id)
         ToldAt = now;
         Uuids = status.Uuid is { } uuid ? Uuids.With(uuid) : Uuids;
     }
-
-    [GeneratedRegex("[._:-]([0-9]+|[0-9a-fA-F]{6,}|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4,12}){4})$")]
-    private static partial Regex Counter();
 }
 
 /// <summary>

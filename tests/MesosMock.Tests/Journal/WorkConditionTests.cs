@@ -48,6 +48,39 @@ public sealed class WorkConditionTests
         Holds("missing(task(*)) == 0 and copies(task(*)) == 1 and count(task(*)) == 3");
     }
 
+    [Theory]
+    [InlineData("web.1", "web.2", "web.3", "web.4")]
+    [InlineData("1", "2", "3", "4")]
+    public void Of_tasks_with_one_name_the_copies_are_the_one_that_came_back_and_its_replacement(
+        string lost, string other, string replacement, string newest)
+    {
+        _world.Launch(lost, "web");
+        _world.Launch(other, "web", agent: 1);
+        var known = new WorkCensus(_world.Cluster.Simulator, _ => true).Learn();
+        _world.Act(Partition);
+        _world.Launch(replacement, "web", agent: 1);
+        _world.Framework.Kill(other);
+        _world.Launch(newest, "web", agent: 1);
+        _world.Cluster.Advance(70);
+
+        var copies = new WorkCensus(_world.Cluster.Simulator, _ => true, known).FindCopies();
+
+        Assert.Equal([lost, replacement], copies);
+    }
+
+    [Fact]
+    public void Ids_that_begin_with_a_random_part_tell_work_of_one_name_apart()
+    {
+        _world.Launch("5f3a9c0d12e1.0.web", "web");
+        _world.Launch("0123456789ab.1.web", "web", agent: 1);
+        _world.Act(Partition);
+        _world.Launch("77c0ffee9b42.0.web", "web", agent: 1);
+
+        _world.Cluster.Advance(70);
+
+        Holds("copies(task(*)) == 2");
+    }
+
     [Fact]
     public void A_replacement_under_a_new_name_makes_up_for_lost_work()
     {

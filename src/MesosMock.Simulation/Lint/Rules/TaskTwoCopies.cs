@@ -13,7 +13,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
         Severity = Severity.Error,
         Fires = "An unreachable or lost task was replaced, is reported running again, and both "
             + "copies have run for 60 s.",
-        Spares = "Tasks that only share a name; one copy is being killed.",
+        Spares = "Tasks that only share a name; different commands under one name; one copy is "
+            + "being killed.",
         Remedy = "Keep one copy, and KILL the other.",
         Source = HighAvailability,
     };
@@ -37,7 +38,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
             return;
         }
 
-        Dictionary<string, SeenTask[]>? pairs = null;
+        Dictionary<string, SeenTask[]>? byName = null;
+        Dictionary<string, SeenTask[]>? byId = null;
         foreach (var (old, back) in _back)
         {
             if (Framework.Since(back.At) <= Repeats.Minute)
@@ -46,13 +48,9 @@ internal sealed class TaskTwoCopies : FrameworkRule
             }
 
             _searchedAt = Now;
-
-            // Only names with two live tasks are searched, so that many of one name cost little.
-            pairs ??= Framework.Tasks.All.GroupBy(task => task.Name ?? "")
-                .Where(named => named.Count(task => task.IsLive) == 2)
-                .ToDictionary(named => named.Key, named => named.ToArray());
-            var copy = Runs(old) && pairs.TryGetValue(old.Name ?? "", out var namesakes)
-                ? FindReplacement(old, back, namesakes)
+            var copy = Runs(old)
+                ? FindReplacement(old, back, old.Name, byName ??= FindPairs(task => task.Name))
+                    ?? FindReplacement(old, back, old.Work, byId ??= FindPairs(task => task.Work))
                 : null;
             var isYoung = copy is not null
                 && (!Runs(copy) || Framework.Since(copy.StateSince) <= Repeats.Minute);
@@ -71,17 +69,28 @@ internal sealed class TaskTwoCopies : FrameworkRule
         }
     }
 
-    /// <summary>The one other live task of this work, if no two ever shared the name.</summary>
-    private static SeenTask? FindReplacement(SeenTask old, Return back, IEnumerable<SeenTask> named)
+    /// <summary>Only keys with two live tasks, so that many tasks of one key cost little.</summary>
+    private Dictionary<string, SeenTask[]> FindPairs(Func<SeenTask, string?> keyOf) =>
+        Framework.Tasks.All.GroupBy(task => keyOf(task) ?? "")
+            .Where(tasks => tasks.Count(task => task.IsLive) == 2)
+            .ToDictionary(tasks => tasks.Key, tasks => tasks.ToArray());
+
+    /// <summary>The one other live task of a key, if no two ever shared the key.</summary>
+    private SeenTask? FindReplacement(
+        SeenTask old, Return back, string? key, Dictionary<string, SeenTask[]> pairs)
     {
-        var others = named.Where(task => task != old).ToArray();
+        var others = pairs.GetValueOrDefault(key ?? "", []).Where(task => task != old).ToArray();
         var isShared = others.Any(task => task.LaunchedAt < back.LostAt
             && (task.IsLive || task.StateSince > old.LaunchedAt));
         return !isShared && others.Where(task => task.IsLive).ToArray() is [var copy]
-            && copy is { IsKillAsked: false } && copy.Work == old.Work && copy.LaunchedAt <= back.At
+            && copy is { IsKillAsked: false } && copy.LaunchedAt <= back.At && IsSameJob(old, copy)
             ? copy
             : null;
     }
+
+    private bool IsSameJob(SeenTask old, SeenTask copy) =>
+        (copy.Work == old.Work && !WorkKey.StemOf(old.Id.Value).IsEmpty)
+        || SeenTasks.AreSame(Framework.Tasks.FindCommand(old), Framework.Tasks.FindCommand(copy));
 
     private bool Runs(SeenTask task) => task is { State: TaskState.Running, IsKillAsked: false }
         && Framework.Tasks.FindRunning(task) is not null;

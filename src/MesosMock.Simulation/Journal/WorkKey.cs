@@ -1,0 +1,49 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Simulation.Journal;
+
+/// <summary>
+/// What the tasks of a piece of work share: their name, or, if tasks of that name ran side by side,
+/// the stem of their ids. Waits, scenarios, the linter and faults all go by this.
+/// </summary>
+/// <param name="Framework">The name of their framework.</param>
+/// <param name="Text">Their name, or the stem of their ids.</param>
+/// <param name="IsName">Whether the text is their name.</param>
+internal sealed partial record WorkKey(string Framework, string Text, bool IsName)
+{
+    private const string Uuid = "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4,12}){4}";
+
+    public static WorkKey ByName(ClusterTask task) =>
+        new(task.Framework.Info.Name, task.Info.Name, IsName: true);
+
+    public static WorkKey ById(ClusterTask task) =>
+        new(task.Framework.Info.Name, StemOf(task.Id.Value).ToString(), IsName: false);
+
+    /// <summary>
+    /// An id without the part that only tells launches apart: <c>web-2</c> of <c>web-2.17</c>,
+    /// <c>0.web</c> of <c>5f3a9c0d12e1.0.web</c>, and nothing of a number or a UUID.
+    /// </summary>
+    public static ReadOnlySpan<char> StemOf(string id)
+    {
+        if (WithoutCounter(id) is var start && start.Length < id.Length)
+        {
+            return start;
+        }
+
+        var prefixes = UniquePrefix().EnumerateMatches(id);
+        return prefixes.MoveNext() ? id.AsSpan(prefixes.Current.Length) : id;
+    }
+
+    /// <summary>An id without its trailing counter.</summary>
+    public static ReadOnlySpan<char> WithoutCounter(string id)
+    {
+        var counters = Counter().EnumerateMatches(id);
+        return counters.MoveNext() ? id.AsSpan(0, counters.Current.Index) : id;
+    }
+
+    [GeneratedRegex($"([._:-]([0-9]+|[0-9a-fA-F]{{6,}})|(^|[._:-]){Uuid})$")]
+    private static partial Regex Counter();
+
+    [GeneratedRegex($"^([0-9]+$|({Uuid}|[0-9a-fA-F]{{8,}})([._:-]|$))")]
+    private static partial Regex UniquePrefix();
+}
