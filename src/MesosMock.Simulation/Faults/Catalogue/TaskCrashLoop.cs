@@ -16,12 +16,14 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         Rank = 31,
         Title = "Tasks fail soon after they run",
         Target = FaultTargetKind.Task,
-        Does = "A running or starting task fails after a few seconds, and so do its successors.",
+        Does = "A running or starting task fails after a few seconds, and so do its successors. "
+            + "Among tasks of one name, the successor is the next launch after the failure.",
         Must = "Launch again with backoff, even if the task ran for a few seconds.",
         Heals = "Running tasks keep running.",
         Evidence = ["d2iq-archive/marathon#1504", "d2iq-archive/dcos-commons#1666"],
         Parameters = [AfterTime, Until],
         AffectsReplacements = true,
+        FollowsSharedNames = true,
     };
 
     private Instant? _end;
@@ -32,7 +34,13 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
 
     public bool OnLeavingStage(ClusterTask task)
     {
-        if (task.Stage == TaskStage.Starting && IsOn && Fires(FaultSubject.Of(task)))
+        if (task.Stage != TaskStage.Starting || !IsOn)
+        {
+            return false;
+        }
+
+        Rule.NextLaunches.OnStarting(task);
+        if (Fires(FaultSubject.Of(task)))
         {
             PlanFailure(task);
         }

@@ -48,6 +48,9 @@ public sealed record FaultDefinition
     /// </summary>
     internal bool AffectsReplacements { get; init; }
 
+    /// <summary>Whether it also follows targets whose name other tasks have, too.</summary>
+    internal bool FollowsSharedNames { get; init; }
+
     /// <summary>Whether an existing task can be affected, or only its replacement.</summary>
     internal Func<ClusterTask, bool> CanStillAffect { get; init; } = _ => true;
 

@@ -97,6 +97,9 @@ internal sealed class FaultRule
         if (Definition.AffectsReplacements && Target is { Kind: TargetKind.Task })
         {
             _successors.Add(Simulator.Targets.Tasks(Target));
+            NextLaunches.Follow(Definition.FollowsSharedNames
+                ? Simulator.Targets.Tasks(Target).Where(_successors.HasSharedName)
+                : []);
         }
 
         Simulator.Faults.Refresh(this);
@@ -159,9 +162,13 @@ internal sealed class FaultRule
     public ImmutableHashSet<(FrameworkId Framework, string Name)> ReplacementTasks =>
         _successors.Lines;
 
+    /// <summary>Replacement tasks of the targets that share their name with other tasks.</summary>
+    public NextLaunches NextLaunches { get; } = new();
+
     public bool Concerns(in FaultSubject subject) => Target is null
         || subject.Matches(Target)
-        || (subject.Task is { } task && _successors.Include(task));
+        || (subject.Task is { } task
+            && (_successors.Include(task) || NextLaunches.Include(task)));
 
     public bool Fires(in FaultSubject subject)
     {

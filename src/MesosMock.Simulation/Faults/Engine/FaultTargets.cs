@@ -154,6 +154,10 @@ internal sealed class ReplacementTasks
 
     public bool Include(ClusterTask task) => Lines.Contains(LineOf(task));
 
+    /// <summary>Whether a task that was added was left out, since others have its name.</summary>
+    public bool HasSharedName(ClusterTask task) =>
+        task.Info.Name != task.Id.Value && !Include(task);
+
     /// <summary>Adds more tasks; those that were added before stay.</summary>
     public void Add(IEnumerable<ClusterTask> tasks)
     {

@@ -65,6 +65,46 @@ public sealed class RunningTaskTests
         Assert.Equal(TaskState.Running, StateOf("job.3"));
     }
 
+    [Theory]
+    [InlineData("job.1", "job.2", "job.3", "job.4", "job.5")]
+    [InlineData("1", "2", "3", "4", "5")]
+    [InlineData("g", "h", "i", "j", "k")]
+    public void Among_tasks_of_one_name_a_crash_loop_follows_the_next_launch(
+        string target, string other, string second, string third, string extra)
+    {
+        Launch(target, "job");
+        Launch(other, "job");
+        _cluster.Advance(30);
+
+        _cluster.Act($"tasks crash-loop task({target}) after=1s");
+        _cluster.Advance(2);
+        Launch("db.2", "db");
+        Launch(second, "job");
+        _cluster.Advance(30);
+        Launch(third, "job");
+        Launch(extra, "job");
+        _cluster.Advance(30);
+
+        Assert.All([target, second, third], id => Assert.Equal(TaskState.Failed, StateOf(id)));
+        Assert.All([other, extra, "db.2"], id => Assert.Equal(TaskState.Running, StateOf(id)));
+    }
+
+    [Fact]
+    public void Among_tasks_of_one_name_a_crash_loop_keeps_to_the_stem_of_the_id()
+    {
+        Launch("a.1", "job");
+        Launch("b.1", "job");
+        _cluster.Advance(30);
+
+        _cluster.Act("tasks crash-loop task(a.1) after=1s");
+        _cluster.Advance(2);
+        Launch("b.2", "job");
+        Launch("a.2", "job");
+        _cluster.Advance(30);
+
+        Assert.Equal((TaskState.Running, TaskState.Failed), (StateOf("b.2"), StateOf("a.2")));
+    }
+
     [Fact]
     public void A_crash_loop_that_is_undone_in_time_spares_the_task()
     {
