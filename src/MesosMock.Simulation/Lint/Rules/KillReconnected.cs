@@ -4,18 +4,27 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class KillReconnected : FrameworkRule
 {
-    private readonly Dictionary<string, (TaskInfo Info, long Entry)> _killed = [];
+    private static readonly TimeSpan Window = Seconds(10);
+
+    private readonly Dictionary<string, (TaskInfo Info, TimeSpan Age, long Entry)> _killed = [];
     private Dictionary<string, int>? _copies;
     private int _running;
+    private Suspicion? _suspicion;
+
+    // The age of the youngest task that it killed without a reconnection; null before the first.
+    private TimeSpan? _usualAge;
 
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "KILL-RECONNECTED",
         Severity = Severity.Warning,
         Fires = "Within 10 s of subscribing again, a framework kills at least two tasks and half "
-            + "of its running ones, and then launches the same tasks again.",
+            + "of its running ones, and then launches the same tasks again. The finding comes "
+            + "when a new task has run twice as long as the killed one, plus 10 s.",
         Spares = "The tasks were duplicates or unhealthy; the framework launches nothing, as in a "
-            + "shutdown, or another command, container or executor, as in an upgrade.",
+            + "shutdown, or another command, container or executor, as in an upgrade; it has "
+            + "killed tasks of about that age or younger without a reconnection, as at a time "
+            + "limit.",
         Remedy = "Tasks keep running while you are disconnected: reconcile and adopt them.",
         Source = HighAvailability,
     };
@@ -33,48 +42,95 @@ internal sealed class KillReconnected : FrameworkRule
 
     public override void OnCall(in SeenCall seen)
     {
-        if (_running < 2 || Framework.Stream is not { } stream || !seen.IsTaken)
+        if (Framework.Stream is not { } stream)
         {
             return;
         }
 
-        var age = Now - stream.SubscribedAt;
-        if (age <= Seconds(10) && seen.Kill is { } kill)
+        if (seen.Kill is { } kill)
         {
-            NoteKill(kill.TaskId, stream, seen.Entry);
+            OnKill(kill.TaskId, stream, seen);
         }
-
-        if (age <= Repeats.Minute && _killed.Count >= 2 && 2 * _killed.Count >= _running
+        else if (_running >= 2 && seen.IsTaken && Now - stream.SubscribedAt <= Repeats.Minute
+            && _killed.Count >= 2 && 2 * _killed.Count >= _running
             && seen.Launches.FirstOrDefault(IsKilledWork) is { } again)
         {
-            Report(
-                "",
-                $"{Name} killed {_killed.Count} of {_running} healthy tasks after it reconnected, "
-                    + "and launches them anew",
-                stream.SubscribedEntry,
-                _killed[again.Name].Entry,
-                seen.Entry);
+            var (_, age, entry) = _killed[again.Name];
+            var message = $"{Name} killed {_killed.Count} of {_running} healthy tasks after it "
+                + "reconnected, and launches them anew";
+            _suspicion = new(
+                again.TaskId, age, new("", message, stream.SubscribedEntry, entry, seen.Entry));
             _running = 0;
         }
     }
+
+    /// <summary>
+    /// The killed tasks may have been the first to reach a time limit. Only a replacement that is
+    /// left to run much longer proves that there is none.
+    /// </summary>
+    public override void OnTick(SeenStream stream)
+    {
+        if (_suspicion is not { } suspicion)
+        {
+            return;
+        }
+
+        if (Framework.Tasks.Find(suspicion.Replacement)
+            is not { IsLive: true, IsKillAsked: false } task)
+        {
+            _suspicion = null;
+        }
+        else if (task.State == TaskState.Running
+            && Framework.Since(task.StateSince) > (2 * suspicion.Age) + Window)
+        {
+            Report(suspicion.Claim);
+            _suspicion = null;
+        }
+    }
+
+    private void OnKill(TaskId id, SeenStream stream, in SeenCall seen)
+    {
+        if (Framework.Tasks.Find(id)
+            is not { IsLive: true, IsKillAsked: false, LaunchedAt: { } launched } task)
+        {
+            return;
+        }
+
+        var age = Now - launched;
+        if (Framework.Streams.Count == 1 || Now - stream.SubscribedAt > Window)
+        {
+            _usualAge = _usualAge < age ? _usualAge : age;
+        }
+        else if (_running >= 2 && seen.IsTaken && !IsUsual(age))
+        {
+            NoteKill(task, age, stream, seen.Entry);
+        }
+    }
+
+    /// <summary>A framework looks at its time limits only now and then.</summary>
+    private bool IsUsual(TimeSpan age) => _usualAge <= (1.1 * age) + WatchedFramework.InFlight;
 
     private bool IsKilledWork(TaskInfo task) => _killed.TryGetValue(task.Name, out var killed)
         && task.Command == killed.Info.Command
         && task.Container == killed.Info.Container
         && task.Executor?.Command == killed.Info.Executor?.Command;
 
-    private void NoteKill(TaskId id, SeenStream stream, long entry)
+    private void NoteKill(SeenTask task, TimeSpan age, SeenStream stream, long entry)
     {
         // Tasks that came back with an agent while it was away are known only to the master.
         _copies ??= Framework.Record.Tasks.Concat(Framework.Record.UnreachableTasks)
-            .CountBy(task => task.Info.Name).ToDictionary();
-        if (Framework.Tasks.Find(id) is { State: TaskState.Running, Name: { } name } task
-            && task is { IsKillAsked: false, IsDisturbed: false }
+            .CountBy(known => known.Info.Name).ToDictionary();
+        if (task is { State: TaskState.Running, Name: { } name, IsDisturbed: false }
             && task.StateSince < stream.SubscribedAt
             && _copies.GetValueOrDefault(name) == 1
-            && Framework.Record.Tasks.Find(id) is { Healthy: not false, Info: var info })
+            && Framework.Record.Tasks.Find(task.Id) is { Healthy: not false, Info: var info })
         {
-            _killed[name] = (info, entry);
+            _killed[name] = (info, age, entry);
         }
     }
+
+    /// <param name="Replacement">The first task that was launched anew.</param>
+    /// <param name="Age">The age at which the task before it was killed.</param>
+    /// <param name="Claim">What to report once it is proven.</param>
+    private sealed record Suspicion(TaskId Replacement, TimeSpan Age, Claim Claim);
 }
