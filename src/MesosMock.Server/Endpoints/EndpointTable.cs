@@ -15,7 +15,7 @@ internal static class EndpointTable
     public static readonly IReadOnlyList<EndpointRow> OfMaster =
     [
         .. Shared(services => new FilesEndpoint(services)),
-        new("/master/api/v1/scheduler", [Post], "The v1 API for schedulers.",
+        new(SchedulerEndpoint.Path, [Post], "The v1 API for schedulers.",
             services => new SchedulerEndpoint(services).HandleAsync) { IsBrief = true },
         new("/master/api/v1", [Post], "The v1 API for operators.",
             services => new OperatorEndpoint(services).HandleAsync),

@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;
@@ -39,7 +41,10 @@ internal sealed class MasterGate(EndpointServices services)
         var isLoop = faults.Redirects is [.., { Location: BadLocation.Loop }];
         if ((self.State == MasterState.Following || isLoop) && IsOfLeader(path))
         {
-            return SendAsync(context, endpoint, _redirects.Redirect(context));
+            var reply = _redirects.Redirect(context);
+            return MayBeSubscribe(context, path) && IsJudged(self, faults)
+                ? ObserveAndSendAsync(context, endpoint, reply)
+                : SendAsync(context, endpoint, reply);
         }
 
         return self.State is MasterState.Following or MasterState.Deposed && !IsOfMock(path)
@@ -53,6 +58,58 @@ internal sealed class MasterGate(EndpointServices services)
     private static bool IsOfLeader(string path) =>
         path.StartsWith("/master/", StringComparison.Ordinal)
         && path is not ("/master/flags" or "/master/health" or RedirectEndpoint.Path);
+
+    private static bool MayBeSubscribe(HttpContext context, string path) =>
+        path == SchedulerEndpoint.Path && HttpMethods.IsPost(context.Request.Method)
+        && !context.Request.Headers.ContainsKey(SchedulerEndpoint.StreamIdHeader);
+
+    /// <summary>
+    /// An HTTP client may follow a circle of redirects dozens of times in one try. So the linter
+    /// hears only of sound redirects to a master that leads, or that has led until it died.
+    /// </summary>
+    private bool IsJudged(MasterStatus self, HttpFaults faults) =>
+        services.Loop.Lint is not null && faults.Redirects is []
+        && (self.Leader is not { } leader || services.Loop.Masters.All[leader - 1].State
+            is MasterState.Leading or MasterState.Recovering or MasterState.Down);
+
+    /// <summary>The linter hears of it first, so before the client's next attempt.</summary>
+    private async Task ObserveAndSendAsync(
+        HttpContext context, ServedEndpoint endpoint, CallReply reply)
+    {
+        if (reply.Status is StatusCodes.Status307TemporaryRedirect
+                or StatusCodes.Status503ServiceUnavailable
+            && await ReadSubscriberAsync(context) is { } info)
+        {
+            await services.Loop.PostAsync(new Command.Observe(
+                new SeenRequest.AtFollower(info, services.Master, reply.Status)));
+        }
+
+        await SendAsync(context, endpoint, reply);
+    }
+
+    /// <returns>Null unless the body is a valid SUBSCRIBE.</returns>
+    private async Task<FrameworkInfo?> ReadSubscriberAsync(HttpContext context)
+    {
+        if (context.Request.Headers.ContentType is not { Count: > 0 } type
+            || MediaType.Read(RequestHeader.ValueOf(type), services.Options.IsContentTypeLenient)
+                is not { } format)
+        {
+            return null;
+        }
+
+        try
+        {
+            using var body = await services.Bodies.ReadAsync(context);
+            var (call, _) = CallReader.Parse<Call>(
+                body.Body, format, static call => CallValidation.Validate(call), "");
+            return call?.Type == CallType.Subscribe ? call.Subscribe?.FrameworkInfo : null;
+        }
+        catch (Exception error) when (error is InvalidDataException or IOException)
+        {
+            // A follower gives the same answer to any body.
+            return null;
+        }
+    }
 
     private Task RefuseAsync(
         HttpContext context, ServedEndpoint endpoint, Realm realm, AuthenticationFailure failure)

@@ -10,6 +10,8 @@ namespace MesosMock.Server.Endpoints;
 /// </summary>
 internal sealed class SchedulerEndpoint(EndpointServices services)
 {
+    public const string Path = "/master/api/v1/scheduler";
+
     /// <summary>The header that ties calls to a subscription.</summary>
     public const string StreamIdHeader = "Mesos-Stream-Id";
 

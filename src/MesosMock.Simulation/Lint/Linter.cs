@@ -114,6 +114,10 @@ public sealed class Linter
         {
             NameOf(info)?.OnAttempt(new(info, Now, 0) { HasStreamId = true });
         }
+        else if (request is SeenRequest.AtFollower follower)
+        {
+            NameOf(follower.Info)?.OnAttempt(new(follower.Info, Now, 0) { Follower = follower });
+        }
         else
         {
             FindByStream(request.StreamId)?.OnRequest(request);

@@ -137,6 +137,16 @@ public abstract record SeenRequest(string? StreamId)
         /// <summary>After this time Mesos's own client gives a call up.</summary>
         public static TimeSpan Limit { get; } = TimeSpan.FromSeconds(75);
     }
+
+    /// <summary>A master that does not lead has answered a valid SUBSCRIBE.</summary>
+    /// <param name="Info">What the framework says of itself.</param>
+    /// <param name="Master">The number of that master, from 1.</param>
+    /// <param name="Status">307 if it knows the leader, else 503.</param>
+    internal sealed record AtFollower(FrameworkInfo Info, int Master, int Status)
+        : SeenRequest(StreamId: null)
+    {
+        public bool IsRedirect => Status == 307;
+    }
 }
 
 /// <summary>A SUBSCRIBE, and what came of it.</summary>
@@ -155,6 +165,9 @@ internal sealed record Attempt(FrameworkInfo Info, TimeSpan At, long Entry)
     public string? Error { get; init; }
 
     public bool HasStreamId { get; init; }
+
+    /// <summary>The answer of a master that does not lead; null if it reached the leader.</summary>
+    public SeenRequest.AtFollower? Follower { get; init; }
 
     /// <summary>The number of its answer in the journal; 0 if that has none.</summary>
     public long AnswerEntry { get; init; }

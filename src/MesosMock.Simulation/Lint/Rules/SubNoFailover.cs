@@ -19,6 +19,7 @@ internal sealed class SubNoFailover : AttemptRule
     {
         var old = Caller.Frameworks.LastOrDefault(other => other != attempt.Framework);
         if (Caller.IsShared
+            || attempt.Follower is not null
             || old is not { Record: { UnregisteredAt: not null, Info.FailoverTimeout: not > 0 } }
             || old.Streams[^1] is not { RunningAtEnd: > 0, Error: null } last
             || attempt.At - last.EndedAt > Repeats.Minute
