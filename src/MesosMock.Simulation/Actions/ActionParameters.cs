@@ -41,7 +41,7 @@ public enum ParameterType
     /// <summary>A duration such as <c>30s</c>; a bare number is seconds.</summary>
     Duration,
 
-    /// <summary>A duration, or <c>never</c>.</summary>
+    /// <summary>A duration or a distribution, or <c>never</c>.</summary>
     DurationOrNever,
 
     /// <summary>A duration, or a distribution such as <c>exp(mean=10s)</c>.</summary>
@@ -88,8 +88,8 @@ internal static class ParameterValues
     private const string PerSecond = "/s";
     private const string Times = "x";
 
-    private static readonly TextType<TimeSpan?> DurationOrNever =
-        TextTypes.Duration.Or(Never, value => (TimeSpan?)value);
+    private static readonly TextType<DurationDistribution?> DurationOrNever =
+        TextTypes.Distribution.Or(Never, value => value);
 
     private static readonly TextType<string> Text = TextTypes.Text(
         "a text that is not empty", text => text.Length > 0 ? null : "is empty");
@@ -186,8 +186,11 @@ internal sealed class ActionArguments
     public TimeSpan? OptionalDuration(string name) =>
         Text(name) is { } text && !DurationText.IsNone(text) ? Duration(name) : null;
 
+    /// <summary>A distribution; null if it is not given, or never.</summary>
     public DurationDistribution? OptionalDistribution(string name) =>
-        Has(name) ? Read(TextTypes.Distribution, name) : null;
+        Text(name) is { } text && !DurationText.IsNone(text)
+            ? Read(TextTypes.Distribution, name)
+            : null;
 
     /// <summary>A duration in its most readable form.</summary>
     public string Words(string name) =>

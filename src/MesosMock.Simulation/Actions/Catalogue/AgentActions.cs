@@ -61,15 +61,17 @@ internal sealed class AgentAction(ActionInfo info)
             Forecast = ForecastPartition,
             Describe = (agents, context) =>
             {
-                var end = context.Arguments.OptionalDuration(ReturnAfter) is null
-                    ? "for good"
-                    : $"back in {context.Arguments.Words(ReturnAfter)}";
+                var end = context.Arguments.OptionalDistribution(ReturnAfter) is { } time
+                    ? $"back in {time}"
+                    : "for good";
                 return $"partitioned, {end}; {Affected(agents)}";
             },
             Act = (agent, context) => context.Simulator.AgentOutages.Partition(
                 agent,
                 AgentParameters.DetectionOf(context),
-                context.Arguments.OptionalDuration(ReturnAfter)),
+                context.Arguments.OptionalDistribution(ReturnAfter)?.Sample(
+                    context.Simulator.Random.Uniform(
+                        "agent_returns", (ulong)agent.Index, context.Occurrence))),
             UndoneBy = _ => "agents heal",
         },
         new(new(
@@ -345,8 +347,9 @@ internal sealed class AgentAction(ActionInfo info)
     private static string? ForecastPartition(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var detection = AgentParameters.DetectionIfCertain(context);
-        var back = context.Arguments.OptionalDuration(ReturnAfter);
-        if (back is not null && detection is null)
+        var time = context.Arguments.OptionalDistribution(ReturnAfter);
+        var back = time?.Sample(0);
+        if (time is not null && (detection is null || !time.IsConstant))
         {
             return null;
         }
