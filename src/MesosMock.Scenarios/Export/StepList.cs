@@ -170,8 +170,11 @@ internal sealed partial class StepList
             ? SpanOf(action.Effect[Jumps.Length..].Split(' ')[0])
             : TimeSpan.Zero;
 
+    /// <summary>A duration, or a long draw of a distribution.</summary>
     private static TimeSpan SpanOf(string text) =>
-        DurationText.TryParse(text, out TimeSpan span, out _) ? span : TimeSpan.Zero;
+        DurationText.TryParse(text, out DurationDistribution? span, out _) && span is not null
+            ? span.Sample(0.99)
+            : TimeSpan.Zero;
 
     private static IEnumerable<TimeSpan> LengthsOf(DoneAction action) =>
         Lengths.Select(action.Parsed.Arguments.Text).OfType<string>().Select(SpanOf);
