@@ -2,7 +2,10 @@
 // A Mesos framework that keeps three tasks running, on the standard library of Node.js 18 alone.
 //
 //     node framework.mjs [MASTER_URL]
+//
+// It survives a crash if MESOSMOCK_STATE_DIR names a folder for its state.
 
+import fs from "node:fs";
 import http from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 
@@ -15,6 +18,8 @@ const FILTERS = { refuse_seconds: 60 }; // long: REVIVE brings offers back when 
 const ENDED = new Set([
     "TASK_FINISHED", "TASK_FAILED", "TASK_KILLED", "TASK_ERROR", "TASK_LOST", "TASK_DROPPED",
     "TASK_GONE", "TASK_GONE_BY_OPERATOR", "TASK_UNREACHABLE", "TASK_UNKNOWN"]);
+const STATE_DIR = process.env.MESOSMOCK_STATE_DIR;
+const STATE_FILE = STATE_DIR && `${STATE_DIR}/state.json`;
 
 const now = () => performance.now() / 1000;
 const log = (text) => console.log(new Date().toTimeString().slice(0, 8), text);
@@ -35,6 +40,30 @@ class Framework {
 
     constructor(master) {
         this.home = this.leader = new URL("/api/v1/scheduler", master);
+        this.load();
+    }
+
+    load() {
+        if (!STATE_FILE || !fs.existsSync(STATE_FILE)) return;
+        const saved = JSON.parse(fs.readFileSync(STATE_FILE, "utf8"));
+        this.id = saved.id;
+        this.slots = this.slots.map((slot, i) => ({ ...slot, ...saved.slots[i] }));
+        this.strays = new Map(saved.strays.map((taskId) => [taskId, 0]));
+    }
+
+    // Stores what a restart needs. The rename is atomic: a crash leaves a whole file.
+    save() {
+        if (!STATE_FILE) return;
+        const slots = this.slots.map(({ name, task, launches }) => ({ name, task, launches }));
+        const saved = { id: this.id, slots, strays: [...this.strays.keys()] };
+        fs.mkdirSync(STATE_DIR, { recursive: true });
+        fs.writeFileSync(`${STATE_FILE}.new`, JSON.stringify(saved));
+        fs.renameSync(`${STATE_FILE}.new`, STATE_FILE);
+    }
+
+    startAnew() {
+        [this.id, this.slots, this.strays] = [undefined, newSlots(), new Map()];
+        this.save();
     }
 
     async run() {
@@ -71,7 +100,10 @@ class Framework {
             const events = [];
             readRecords(response, events);
             await this.follow(events);
-            if (this.id && await this.call("TEARDOWN")) log("torn down");
+            if (this.id && await this.call("TEARDOWN")) {
+                this.startAnew();
+                log("torn down");
+            }
         } finally {
             response.destroy();
         }
@@ -109,6 +141,7 @@ class Framework {
 
     onSubscribed(subscribed) {
         this.id = subscribed.framework_id;
+        this.save();
         this.silenceMax = 5 * (subscribed.heartbeat_interval_seconds ?? 15);
         this.pause = this.reviveAt = this.reconcileAt = 0;
         this.unused = []; // offers end with their subscription
@@ -126,6 +159,7 @@ class Framework {
         const taskId = `${slot.name}.${++slot.launches}`; // never the same id twice
         slot.task = { task_id: { value: taskId }, agent_id: offer.agent_id };
         [slot.launchedAt, slot.due, this.reviveAt] = [now(), now() + ASK_AGAIN, 0];
+        this.save(); // before the call: a launch that is not stored would be made twice
         const task = {
             ...slot.task, name: slot.name, command: { value: "sleep 1000000" },
             resources: Object.entries(NEEDS)
@@ -152,6 +186,7 @@ class Framework {
         } else if (!this.strays.has(task_id.value)) {
             this.strays.set(task_id.value, 0);
         }
+        this.save(); // before the acknowledgement: after it, the update never comes again
         if (uuid) await this.call("ACKNOWLEDGE", { agent_id, task_id, uuid });
         if (state === "TASK_FINISHED" && !this.hinted) {
             this.hinted = true;
@@ -165,7 +200,7 @@ class Framework {
             process.exit(1);
         }
         if (message === "Framework has been removed") { // its id and its tasks are gone for good
-            [this.id, this.slots, this.strays] = [undefined, newSlots(), new Map()];
+            this.startAnew();
         }
         throw new Error(message);
     }

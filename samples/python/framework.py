@@ -2,6 +2,8 @@
 """A Mesos framework that keeps three tasks running, on Python's standard library alone.
 
     python3 framework.py [MASTER_URL]
+
+It survives a crash if MESOSMOCK_STATE_DIR names a folder for its state.
 """
 
 import contextlib
@@ -27,6 +29,8 @@ FILTERS = {"refuse_seconds": 60}  # long: REVIVE brings offers back when there i
 ENDED = {"TASK_FINISHED", "TASK_FAILED", "TASK_KILLED", "TASK_ERROR", "TASK_LOST", "TASK_DROPPED",
          "TASK_GONE", "TASK_GONE_BY_OPERATOR", "TASK_UNREACHABLE", "TASK_UNKNOWN"}
 FAILURES = (OSError, ValueError, http.client.HTTPException)
+STATE_DIR = os.environ.get("MESOSMOCK_STATE_DIR")
+STATE_FILE = STATE_DIR and os.path.join(STATE_DIR, "state.json")
 
 now = time.monotonic
 
@@ -40,8 +44,8 @@ class Slot:
     """A task that should run, and the launch that stands for it now."""
     name: str
     task: dict = None  # its task_id and agent_id; None while nothing is launched
-    state: str = None
     launches: int = 0
+    state: str = None
     launched_at: float = 0
     pause: float = 0
     due: float = 0  # without a task: when to launch; with one: when to reconcile it
@@ -56,6 +60,29 @@ class Framework:
         self.unused = []  # ids of offers that are still to be declined
         self.pause = self.silence_max = self.decline_at = self.revive_at = self.reconcile_at = 0
         self.stopping = self.hinted = False
+        self.load()
+
+    def load(self):
+        if STATE_FILE and os.path.exists(STATE_FILE):
+            with open(STATE_FILE) as file:
+                saved = json.load(file)
+            self.id, self.strays = saved["id"], dict.fromkeys(saved["strays"], 0)
+            self.slots = [Slot(**slot) for slot in saved["slots"]]
+
+    def save(self):
+        """Stores what a restart needs. The rename is atomic: a crash leaves a whole file."""
+        if not STATE_FILE:
+            return
+        slots = [{"name": s.name, "task": s.task, "launches": s.launches} for s in self.slots]
+        os.makedirs(STATE_DIR, exist_ok=True)
+        with open(STATE_FILE + ".new", "w") as file:
+            json.dump({"id": self.id, "slots": slots, "strays": list(self.strays)}, file)
+        os.replace(STATE_FILE + ".new", STATE_FILE)
+
+    def start_anew(self):
+        self.id, self.strays = None, {}
+        self.slots = [Slot(slot.name) for slot in self.slots]
+        self.save()
 
     def run(self):
         while not self.stopping:
@@ -88,6 +115,7 @@ class Framework:
             threading.Thread(target=read_records, args=(response, events), daemon=True).start()
             self.follow(events)
             if self.id and self.call("TEARDOWN"):
+                self.start_anew()
                 log("torn down")
 
     def follow(self, events):
@@ -121,6 +149,7 @@ class Framework:
 
     def on_subscribed(self, subscribed):
         self.id = subscribed["framework_id"]
+        self.save()
         self.silence_max = 5 * subscribed.get("heartbeat_interval_seconds", 15)
         self.pause = self.revive_at = self.reconcile_at = 0
         self.unused = []  # offers end with their subscription
@@ -136,6 +165,7 @@ class Framework:
         task_id = f"{slot.name}.{slot.launches}"  # never the same id twice
         slot.task = {"task_id": {"value": task_id}, "agent_id": offer["agent_id"]}
         slot.launched_at, slot.due, self.revive_at = now(), now() + ASK_AGAIN, 0
+        self.save()  # before the call: a launch that is not stored would be made twice
         task = {**slot.task, "name": slot.name, "command": {"value": "sleep 1000000"},
                 "resources": [{"name": name, "type": "SCALAR", "scalar": {"value": need}}
                               for name, need in NEEDS.items()]}
@@ -161,6 +191,7 @@ class Framework:
             self.strays.pop(task_id, None)
         else:
             self.strays.setdefault(task_id, 0)
+        self.save()  # before the acknowledgement: after it, the update never comes again
         if "uuid" in status:
             self.call("ACKNOWLEDGE", {key: status[key] for key in ("agent_id", "task_id", "uuid")})
         if state == "TASK_FINISHED" and not self.hinted:
@@ -171,8 +202,7 @@ class Framework:
         if message == "Framework failed over":
             sys.exit("another scheduler has taken over")
         if message == "Framework has been removed":  # its id and its tasks are gone for good
-            self.id, self.strays = None, {}
-            self.slots = [Slot(slot.name) for slot in self.slots]
+            self.start_anew()
         raise ConnectionError(message)
 
     def do_what_is_due(self):
