@@ -1,6 +1,8 @@
 // A Mesos framework that keeps three tasks running, on the standard library of Go 1.19 alone.
 //
 //	go run framework.go [MASTER_URL]
+//
+// It survives a crash if MESOSMOCK_STATE_DIR names a folder for its state.
 package main
 
 import (
@@ -40,7 +42,9 @@ var (
 	client = http.Client{
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
-	started = time.Now()
+	started   = time.Now()
+	stateDir  = os.Getenv("MESOSMOCK_STATE_DIR")
+	stateFile = stateDir + "/state.json"
 )
 
 func now() float64                     { return time.Since(started).Seconds() }
@@ -95,6 +99,19 @@ type slot struct {
 	due               float64 // without a task: when to launch; with one: when to reconcile it
 }
 
+// saved is what a restart needs.
+type saved struct {
+	ID     *id         `json:"id"`
+	Slots  []savedSlot `json:"slots"`
+	Strays []string    `json:"strays"`
+}
+
+type savedSlot struct {
+	Name     string `json:"name"`
+	Task     *task  `json:"task"`
+	Launches int    `json:"launches"`
+}
+
 type framework struct {
 	home, leader, url, streamID string
 	id                          *id
@@ -110,6 +127,51 @@ type framework struct {
 func (f *framework) startAnew() {
 	f.id, f.strays = nil, map[string]float64{}
 	f.slots = []*slot{{name: "web-0"}, {name: "web-1"}, {name: "web-2"}}
+}
+
+func (f *framework) load() error {
+	f.startAnew()
+	if stateDir == "" {
+		return nil
+	}
+	text, err := os.ReadFile(stateFile)
+	if errors.Is(err, os.ErrNotExist) {
+		return os.MkdirAll(stateDir, 0o777)
+	}
+	var state saved
+	if err == nil {
+		err = json.Unmarshal(text, &state)
+	}
+	f.id, f.slots = state.ID, nil
+	for _, s := range state.Slots {
+		f.slots = append(f.slots, &slot{name: s.Name, task: s.Task, launches: s.Launches})
+	}
+	for _, taskID := range state.Strays {
+		f.strays[taskID] = 0
+	}
+	return err
+}
+
+// save stores what a restart needs. The rename is atomic: a crash leaves a whole file.
+func (f *framework) save() {
+	if stateDir == "" {
+		return
+	}
+	state := saved{ID: f.id}
+	for _, s := range f.slots {
+		state.Slots = append(state.Slots, savedSlot{s.name, s.task, s.launches})
+	}
+	for taskID := range f.strays {
+		state.Strays = append(state.Strays, taskID)
+	}
+	text, _ := json.Marshal(state) // these types cannot fail
+	err := os.WriteFile(stateFile+".new", text, 0o666)
+	if err == nil {
+		err = os.Rename(stateFile+".new", stateFile)
+	}
+	if err != nil {
+		f.lost = err // no call is made without it
+	}
 }
 
 func (f *framework) run(stop context.Context) {
@@ -163,6 +225,8 @@ func (f *framework) subscribe(stop context.Context) error {
 		return why
 	}
 	if f.lost == nil && f.id != nil && f.call("TEARDOWN", nil) {
+		f.startAnew()
+		f.save()
 		log("torn down")
 	}
 	return f.lost
@@ -212,6 +276,7 @@ func (f *framework) onSubscribed(frameworkID id, heartbeat float64) {
 		heartbeat = 15
 	}
 	f.id, f.silenceMax = &frameworkID, 5*heartbeat
+	f.save()
 	f.pause, f.reviveAt, f.reconcileAt = 0, 0, 0
 	f.unused = nil // offers end with their subscription
 	log("subscribed as", f.id.Value)
@@ -236,6 +301,7 @@ func (f *framework) onOffer(offer offer) {
 	s.launches++
 	taskID := id{fmt.Sprintf("%s.%d", s.name, s.launches)} // never the same id twice
 	s.task, s.launchedAt, s.due, f.reviveAt = &task{taskID, offer.AgentID}, now(), now()+askAgain, 0
+	f.save() // before the call: a launch that is not stored would be made twice
 	info := object{"name": s.name, "task_id": taskID, "agent_id": offer.AgentID,
 		"command": object{"value": "sleep 1000000"}, "resources": resources}
 	log(taskID.Value, "launching on", offer.Hostname)
@@ -270,6 +336,7 @@ func (f *framework) onUpdate(u status) {
 	case !known:
 		f.strays[u.TaskID.Value] = 0
 	}
+	f.save() // before the acknowledgement: after it, the update never comes again
 	if u.UUID != "" {
 		f.call("ACKNOWLEDGE", object{"agent_id": u.AgentID, "task_id": u.TaskID, "uuid": u.UUID})
 	}
@@ -286,6 +353,7 @@ func (f *framework) onError(message string) {
 	}
 	if message == "Framework has been removed" { // its id and its tasks are gone for good
 		f.startAnew()
+		f.save()
 	}
 	f.lost = errors.New(message)
 }
@@ -424,6 +492,9 @@ func main() {
 	stop, release := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer release()
 	f := framework{home: url, leader: url}
-	f.startAnew()
+	if err := f.load(); err != nil {
+		fmt.Fprintln(os.Stderr, "cannot load", stateFile+":", err)
+		os.Exit(1)
+	}
 	f.run(stop)
 }

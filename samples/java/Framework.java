@@ -1,6 +1,8 @@
 // A Mesos framework that keeps three tasks running, on the standard library of Java 17 alone.
 //
 //     java Framework.java [MASTER_URL]
+//
+// It survives a crash if MESOSMOCK_STATE_DIR names a folder for its state.
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
@@ -10,6 +12,7 @@ import java.io.*;
 import java.net.*;
 import java.net.http.*;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.*;
 import java.time.*;
 import java.util.*;
 import java.util.concurrent.*;
@@ -26,6 +29,8 @@ public class Framework {
         "TASK_FINISHED", "TASK_FAILED", "TASK_KILLED", "TASK_ERROR", "TASK_LOST", "TASK_DROPPED",
         "TASK_GONE", "TASK_GONE_BY_OPERATOR", "TASK_UNREACHABLE", "TASK_UNKNOWN");
     static final long STARTED = System.nanoTime();
+    static final String STATE_DIR = System.getenv().getOrDefault("MESOSMOCK_STATE_DIR", "");
+    static final Path STATE_FILE = Path.of(STATE_DIR, "state.json");
 
     /** A task that should run, and the launch that stands for it now. */
     static class Slot {
@@ -48,11 +53,12 @@ public class Framework {
     double pause, silenceMax, declineAt, reviveAt, reconcileAt;
     boolean hinted;
 
-    Framework(String master) {
+    Framework(String master) throws IOException {
         home = leader = URI.create(master).resolve("/api/v1/scheduler");
+        load();
     }
 
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         var framework = new Framework(arguments.length > 0 ? arguments[0]
             : System.getenv().getOrDefault("MESOSMOCK_URL", "http://127.0.0.1:5050"));
         var done = new CompletableFuture<Void>();
@@ -65,6 +71,42 @@ public class Framework {
         } finally {
             done.complete(null);
         }
+    }
+
+    void load() throws IOException {
+        if (STATE_DIR.isEmpty() || !Files.exists(STATE_FILE)) return;
+        var saved = new Json(new JsonReader(Files.readString(STATE_FILE)).read());
+        id = (String) saved.at("id").value();
+        for (var slot : slots) {
+            var one = saved.at("slots").at(slot.name);
+            slot.taskId = (String) one.at("task_id").value();
+            slot.agentId = (String) one.at("agent_id").value();
+            slot.launches = (int) one.number("launches", 0);
+        }
+        for (var stray : saved.list("strays")) strays.put((String) stray.value(), 0.0);
+    }
+
+    /** Stores what a restart needs. The rename is atomic: a crash leaves a whole file. */
+    void save() throws IOException {
+        if (STATE_DIR.isEmpty()) return;
+        var byName = new HashMap<String, Object>();
+        for (var slot : slots) {
+            byName.put(slot.name, slot.taskId == null ? Map.of("launches", slot.launches) : Map.of(
+                "task_id", slot.taskId, "agent_id", slot.agentId, "launches", slot.launches));
+        }
+        var saved = new HashMap<String, Object>(
+            Map.of("slots", byName, "strays", List.copyOf(strays.keySet())));
+        if (id != null) saved.put("id", id);
+        var next = Files.createDirectories(Path.of(STATE_DIR)).resolve("state.json.new");
+        Files.writeString(next, Json.write(saved));
+        Files.move(next, STATE_FILE, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    void startAnew() throws IOException {
+        id = null;
+        slots = newSlots();
+        strays.clear();
+        save();
     }
 
     void run() throws InterruptedException {
@@ -108,7 +150,10 @@ public class Framework {
             reader.setDaemon(true);
             reader.start();
             follow(events);
-            if (id != null && call("TEARDOWN", null)) log("torn down");
+            if (id != null && call("TEARDOWN", null)) {
+                startAnew();
+                log("torn down");
+            }
         }
     }
 
@@ -141,8 +186,9 @@ public class Framework {
         }
     }
 
-    void onSubscribed(Json subscribed) {
+    void onSubscribed(Json subscribed) throws IOException {
         id = subscribed.text("framework_id.value");
+        save();
         silenceMax = 5 * subscribed.number("heartbeat_interval_seconds", 15);
         pause = reviveAt = reconcileAt = 0;
         unused.clear(); // offers end with their subscription
@@ -164,6 +210,7 @@ public class Framework {
         slot.launchedAt = now();
         slot.due = now() + ASK_AGAIN;
         reviveAt = 0;
+        save(); // before the call: a launch that is not stored would be made twice
         var task = Map.of(
             "name", slot.name, "task_id", value(slot.taskId), "agent_id", value(slot.agentId),
             "command", value("sleep 1000000"), "resources", NEEDS.keySet().stream().map(name ->
@@ -197,6 +244,7 @@ public class Framework {
         } else {
             strays.putIfAbsent(taskId, 0.0);
         }
+        save(); // before the acknowledgement: after it, the update never comes again
         if (!status.text("uuid").isEmpty()) {
             call("ACKNOWLEDGE", Map.of("agent_id", value(status.text("agent_id.value")),
                 "task_id", value(taskId), "uuid", status.text("uuid")));
@@ -213,9 +261,7 @@ public class Framework {
             Runtime.getRuntime().halt(1); // exit() would wait for the shutdown hook
         }
         if (message.equals("Framework has been removed")) { // its id and tasks are gone for good
-            id = null;
-            slots = newSlots();
-            strays.clear();
+            startAnew();
         }
         throw new IOException(message);
     }
