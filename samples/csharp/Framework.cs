@@ -1,6 +1,8 @@
 // A Mesos framework that keeps three tasks running, on the standard library of .NET 10 alone.
 //
 //     dotnet run Framework.cs [MASTER_URL]
+//
+// It survives a crash if MESOSMOCK_STATE_DIR names a folder for its state.
 
 // Calls are anonymous objects, which are written by reflection.
 #:property PublishAot=false
@@ -34,6 +36,11 @@ internal sealed record Slot(string Name)
     public double Due; // without a task: when to launch; with one: when to reconcile it
 }
 
+/// <summary>What a restart needs.</summary>
+internal sealed record Saved(string? Id, SavedSlot[] Slots, string[] Strays);
+
+internal sealed record SavedSlot(string Name, string? TaskId, string? AgentId, int Launches);
+
 internal sealed class Framework(Uri home, CancellationToken stop)
 {
     private const int CallTimeout = 10; // all times are seconds
@@ -58,6 +65,9 @@ internal sealed class Framework(Uri home, CancellationToken stop)
     })
     { Timeout = TimeSpan.FromSeconds(CallTimeout) };
     private static readonly Stopwatch Clock = Stopwatch.StartNew();
+    private static readonly string StateDir =
+        Environment.GetEnvironmentVariable("MESOSMOCK_STATE_DIR") ?? "";
+    private static readonly string StateFile = Path.Combine(StateDir, "state.json");
 
     private readonly Dictionary<string, double> _strays = []; // task id -> when to send KILL
     private readonly List<object?> _unused = []; // ids of offers that are still to be declined
@@ -74,6 +84,7 @@ internal sealed class Framework(Uri home, CancellationToken stop)
 
     public void Run()
     {
+        Load();
         do
         {
             try
@@ -88,6 +99,38 @@ internal sealed class Framework(Uri home, CancellationToken stop)
             }
         }
         while (!stop.WaitHandle.WaitOne((int)(_pause * Random.Shared.Next(500, 1000))));
+    }
+
+    private void Load()
+    {
+        if (StateDir != "" && File.Exists(StateFile)
+            && JsonSerializer.Deserialize<Saved>(File.ReadAllText(StateFile)) is { } saved)
+        {
+            _id = saved.Id;
+            _slots = Array.ConvertAll(saved.Slots, s =>
+                new Slot(s.Name) { TaskId = s.TaskId, AgentId = s.AgentId, Launches = s.Launches });
+            Array.ForEach(saved.Strays, taskId => _strays[taskId] = 0);
+        }
+    }
+
+    // Stores what a restart needs. The rename is atomic: a crash leaves a whole file.
+    private void Save()
+    {
+        if (StateDir != "")
+        {
+            var slots = _slots.Select(s => new SavedSlot(s.Name, s.TaskId, s.AgentId, s.Launches));
+            var saved = new Saved(_id, [.. slots], [.. _strays.Keys]);
+            Directory.CreateDirectory(StateDir);
+            File.WriteAllText($"{StateFile}.new", JsonSerializer.Serialize(saved));
+            File.Move($"{StateFile}.new", StateFile, overwrite: true);
+        }
+    }
+
+    private void StartAnew()
+    {
+        (_id, _slots) = (null, NewSlots());
+        _strays.Clear();
+        Save();
     }
 
     /// <summary>Follows one event stream. Returns after a signal; throws when it is lost.</summary>
@@ -121,6 +164,7 @@ internal sealed class Framework(Uri home, CancellationToken stop)
         Follow(events);
         if (_id is not null && Call("TEARDOWN"))
         {
+            StartAnew();
             Log("torn down");
         }
     }
@@ -172,6 +216,7 @@ internal sealed class Framework(Uri home, CancellationToken stop)
     private void OnSubscribed(JsonNode subscribed)
     {
         _id = IdOf(subscribed["framework_id"]);
+        Save();
         _silenceMax = 5 * ((double?)subscribed["heartbeat_interval_seconds"] ?? 15);
         _pause = _reviveAt = _reconcileAt = 0;
         _unused.Clear(); // offers end with their subscription
@@ -191,6 +236,7 @@ internal sealed class Framework(Uri home, CancellationToken stop)
         slot.TaskId = $"{slot.Name}.{++slot.Launches}"; // never the same id twice
         slot.AgentId = IdOf(offer["agent_id"]);
         (slot.LaunchedAt, slot.Due, _reviveAt) = (Now, Now + AskAgain, 0);
+        Save(); // before the call: a launch that is not stored would be made twice
         var task = new
         {
             name = slot.Name,
@@ -236,6 +282,7 @@ internal sealed class Framework(Uri home, CancellationToken stop)
             _strays.TryAdd(taskId, 0);
         }
 
+        Save(); // before the acknowledgement: after it, the update never comes again
         if (status["uuid"] is { } uuid)
         {
             Call("ACKNOWLEDGE",
@@ -259,8 +306,7 @@ internal sealed class Framework(Uri home, CancellationToken stop)
 
         if (message == "Framework has been removed") // its id and its tasks are gone for good
         {
-            (_id, _slots) = (null, NewSlots());
-            _strays.Clear();
+            StartAnew();
         }
 
         throw new IOException(message);
