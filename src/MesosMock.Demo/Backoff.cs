@@ -22,6 +22,10 @@ internal sealed class RetryList(TimeSpan first, TimeSpan longest)
 {
     private readonly Dictionary<string, Entry> _entries = new(StringComparer.Ordinal);
 
+    /// <summary>The agent's ID for each listed task.</summary>
+    public Dictionary<string, string?> ToDictionary() =>
+        _entries.ToDictionary(entry => entry.Key, entry => entry.Value.AgentId);
+
     public bool Contains(string taskId) => _entries.ContainsKey(taskId);
 
     /// <summary>Adds a task, unless it is listed.</summary>

@@ -10,9 +10,10 @@ namespace MesosMock.Demo;
 /// <remarks>
 /// Read it in this order: <see cref="Subscription"/> subscribes and stays subscribed,
 /// <see cref="OfferMatcher"/> accepts and declines offers, and <see cref="TaskTracker"/>
-/// acknowledges updates, reconciles, and replaces lost tasks. For a cluster in production:
-/// <see cref="MasterFinder"/> finds the leader, <see cref="LeaderWatch"/> notices a deposed one,
-/// and <see cref="ClientAccess"/> has TLS and credentials.
+/// acknowledges updates, reconciles, and replaces lost tasks. <see cref="SavedFramework"/> is what
+/// outlives a crash. For a cluster in production: <see cref="MasterFinder"/> finds the leader,
+/// <see cref="LeaderWatch"/> notices a deposed one, and <see cref="ClientAccess"/> has TLS and
+/// credentials.
 /// </remarks>
 public sealed class DemoFramework
 {
@@ -29,6 +30,8 @@ public sealed class DemoFramework
     /// <param name="handler">Sends its requests; null for the default handler. It must do the
     /// TLS of <see cref="DemoOptions.Access"/> by itself, and should follow no redirect.</param>
     /// <exception cref="ArgumentException">The credential cannot be read.</exception>
+    /// <exception cref="IOException">The saved state cannot be read.</exception>
+    /// <exception cref="JsonException">The saved state is damaged.</exception>
     public DemoFramework(
         DemoOptions options, Action<string>? log = null, HttpMessageHandler? handler = null)
         : this(options, log, handler, TimeProvider.System)
@@ -46,8 +49,14 @@ public sealed class DemoFramework
             Principal = options.Principal ?? AccessFiles.ReadCredential(options.Access)?.Principal,
         };
         _loop = new(time, options.Pace);
-        var workload = new Workload(options);
+        var saved = options.StateDirectory is { } directory ? SavedFramework.Read(directory) : null;
+        var workload = new Workload(options, saved);
         _tasks = new(workload, options, _log);
+        if (saved is not null)
+        {
+            _tasks.Restore(saved, _loop.Now);
+        }
+
         _offers = new(workload, _tasks, options);
     }
 
@@ -57,7 +66,10 @@ public sealed class DemoFramework
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         using var http = CreateClient();
-        using var subscription = new Subscription(_options, http, _loop, OnEvent, _log);
+        using var subscription = new Subscription(_options, http, _loop, OnEvent, _log)
+        {
+            FrameworkId = _tasks.FrameworkId,
+        };
         try
         {
             await _loop.RunAsync(() => Tick(subscription), cancellationToken)

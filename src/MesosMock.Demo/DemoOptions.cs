@@ -51,6 +51,13 @@ public sealed record DemoOptions
     /// <value>0 and above. Default 3.</value>
     public int BatchSlots { get; init; } = 3;
 
+    /// <summary>
+    /// Folder in which the framework keeps its ID, its launches and the kills that it owes, so that
+    /// it survives a crash. It stops with an exception if it cannot read or write there.
+    /// </summary>
+    /// <value>Default null: nothing is stored, and each start is a new framework.</value>
+    public string? StateDirectory { get; init; }
+
     /// <summary>How long the master keeps the tasks of the disconnected framework.</summary>
     /// <value>Default 1 h.</value>
     public TimeSpan FailoverTimeout { get; init; } = TimeSpan.FromHours(1);

@@ -12,7 +12,6 @@ internal sealed class Job(string name, bool isService)
     private static readonly TimeSpan CrashPauseMax = TimeSpan.FromSeconds(15);
 
     private readonly Backoff _crashes = new(CrashPauseMin, CrashPauseMax);
-    private int _attempts;
 
     public string Name => name;
 
@@ -27,13 +26,16 @@ internal sealed class Job(string name, bool isService)
     /// <summary>The current task; null if there is none.</summary>
     public TrackedTask? Current { get; set; }
 
+    /// <summary>Number of its launches so far.</summary>
+    public int Attempts { get; set; }
+
     public bool IsDone { get; set; }
 
     /// <summary>Earliest time of the next launch.</summary>
     public TimeSpan NotBefore { get; private set; }
 
     /// <summary>A task ID that was never used before.</summary>
-    public string NextTaskId() => $"{name}.{++_attempts}";
+    public string NextTaskId() => $"{name}.{++Attempts}";
 
     public bool IsWanted(TimeSpan now) => !IsDone && Current is null && now >= NotBefore;
 

@@ -91,6 +91,9 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
     {
         TrackedTask[] launched =
             [.. offer.Jobs.Select(job => tasks.Launch(job, offer.AgentId, now))];
+
+        // Before the call: after a crash, a launch that is not saved would be made twice.
+        tasks.Save();
         var call = Calls.Accept(
             offer.Id, launched.Select(task => Calls.TaskInfo(task.Job, task.Id, offer.AgentId)));
         outbox.Send(call, result =>

@@ -23,7 +23,6 @@ internal sealed class Subscription : IDisposable
     private readonly Action<string, JsonElement, Outbox> _received;
     private readonly Action<string> _log;
     private readonly Backoff _pauses = new(PauseMin, PauseMax);
-    private string? _frameworkId;
     private Connection? _connection;
     private TimeSpan _heartbeatInterval;
     private TimeSpan _subscribedAt;
@@ -50,6 +49,9 @@ internal sealed class Subscription : IDisposable
         _master = new(http, options);
         _leader = new(_master, loop, options.Pace);
     }
+
+    /// <summary>The ID to subscribe with; null for a new framework.</summary>
+    public string? FrameworkId { get; set; }
 
     /// <summary>Sends calls to the master; null while the framework is not subscribed.</summary>
     public Outbox? Outbox { get; private set; }
@@ -91,7 +93,7 @@ internal sealed class Subscription : IDisposable
         var connection = new Connection(_master, _loop.Time);
         _connection = connection;
         var (reason, retryAfter) = await connection.RunAsync(
-            _frameworkId,
+            FrameworkId,
             message => _loop.PostAsync(() =>
             {
                 // Events of a closed stream are out of date.
@@ -143,7 +145,7 @@ internal sealed class Subscription : IDisposable
         }
 
         // Keep the ID before any launch, to re-register under it.
-        _frameworkId = frameworkId;
+        FrameworkId = frameworkId;
         connection.IsSubscribed = true;
         var seconds = subscribed.Number("heartbeat_interval_seconds");
         _heartbeatInterval = seconds > 0
@@ -169,8 +171,8 @@ internal sealed class Subscription : IDisposable
         }
         else if (message.Contains("removed", StringComparison.OrdinalIgnoreCase))
         {
-            _log($"{_frameworkId} is worth nothing any more: everything is launched anew");
-            _frameworkId = null;
+            _log($"{FrameworkId} is worth nothing any more: everything is launched anew");
+            FrameworkId = null;
         }
 
         Disconnect($"the master says \"{message}\"");
@@ -219,7 +221,7 @@ internal sealed class Subscription : IDisposable
     private async Task AskForOthersAsync()
     {
         _isAsking = true;
-        var isConnected = _frameworkId is { } id
+        var isConnected = FrameworkId is { } id
             ? await _master.IsConnectedAsync(id).ConfigureAwait(false)
             : false;
         _loop.Post(() =>

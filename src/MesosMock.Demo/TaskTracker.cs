@@ -21,13 +21,54 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     private readonly RetryList _reconciles = new(PauseMin, PauseMax);
     private readonly RetryList _kills = new(PauseMin, PauseMax);
     private readonly RecentUpdates _updates = new();
-    private string? _frameworkId;
     private TimeSpan _nextImplicitReconcile;
+
+    /// <summary>The ID under which the tasks were launched; null before the first.</summary>
+    public string? FrameworkId { get; private set; }
 
     public AgentCrashes Crashes { get; } = new();
 
     /// <summary>Number of known tasks on an agent.</summary>
     public int CountOn(string agentId) => _tasks.Values.Count(task => task.AgentId == agentId);
+
+    /// <summary>Takes over from an earlier process. Its tasks count as just launched until they are
+    /// reconciled.</summary>
+    public void Restore(SavedFramework saved, TimeSpan now)
+    {
+        FrameworkId = saved.FrameworkId;
+        foreach (var (taskId, jobName, agentId, isCurrent) in saved.Tasks)
+        {
+            if (workload.Find(jobName) is { } job)
+            {
+                _tasks[taskId] = new(taskId, job, agentId, now);
+                job.Current = isCurrent ? _tasks[taskId] : job.Current;
+            }
+            else
+            {
+                _kills.Add(taskId, agentId, now);
+            }
+        }
+
+        foreach (var (taskId, agentId) in saved.Kills)
+        {
+            _kills.Add(taskId, agentId, now);
+        }
+    }
+
+    /// <summary>Stores what <see cref="Restore"/> needs, if there is a folder for it.</summary>
+    public void Save()
+    {
+        if (options.StateDirectory is { } directory)
+        {
+            var jobs = workload.Jobs.Select(
+                job => new SavedJob(job.Name, job.IsService, job.Attempts));
+            var tasks = _tasks.Values.Select(task =>
+                new SavedTask(task.Id, task.Job.Name, task.AgentId, task.Job.Current == task));
+            new SavedFramework(
+                FrameworkId, workload.Batches, [.. jobs], [.. tasks], _kills.ToDictionary())
+                .Write(directory);
+        }
+    }
 
     /// <summary>
     /// docs/reconciliation.md: after each subscription, reconcile every known task until the master
@@ -35,12 +76,13 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     /// </summary>
     public void OnSubscribed(string frameworkId, TimeSpan now)
     {
-        if (frameworkId != _frameworkId)
+        if (frameworkId != FrameworkId)
         {
             Forget();
         }
 
-        _frameworkId = frameworkId;
+        FrameworkId = frameworkId;
+        Save();
         _reconciles.Clear();
         foreach (var task in _tasks.Values)
         {
@@ -59,7 +101,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         return task;
     }
 
-    /// <summary>Acknowledges an update and handles the new state.</summary>
+    /// <summary>Handles the new state of an update, and acknowledges it.</summary>
     public void OnUpdate(JsonElement status, Outbox outbox, TimeSpan now)
     {
         if (status.Text("task_id", "value") is not { } taskId)
@@ -67,39 +109,20 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
             return;
         }
 
-        var task = _tasks.GetValueOrDefault(taskId);
-        var agentId = status.Text("agent_id", "value") ?? task?.AgentId;
-        if (status.Text("uuid") is { } uuid && agentId is not null)
+        var agentId = status.Text("agent_id", "value") ?? _tasks.GetValueOrDefault(taskId)?.AgentId;
+        var uuid = agentId is null ? null : status.Text("uuid");
+        if (uuid is null || _updates.Add(taskId, uuid))
+        {
+            OnState(taskId, agentId, status, now);
+
+            // Before the acknowledgement: after it, the update never comes again.
+            Save();
+        }
+
+        if (uuid is not null && agentId is not null)
         {
             // Acknowledge duplicates and unknown tasks, too: the agent retries until then.
             outbox.Send(Calls.Acknowledge(taskId, agentId, uuid), repeats: true);
-            if (!_updates.Add(taskId, uuid))
-            {
-                return;
-            }
-        }
-
-        var (state, reason) = (status.Text("state") ?? "", status.Text("reason"));
-        if (TaskStates.PhaseOf(state, reason) is not { } phase)
-        {
-            return;
-        }
-
-        if (task is null)
-        {
-            OnUnknownTask(taskId, agentId, phase, now);
-        }
-        else if (phase == TaskPhase.Missing)
-        {
-            OnMissing(task, state, now);
-        }
-        else if (phase == TaskPhase.Ended)
-        {
-            OnEnded(task, state, reason, now);
-        }
-        else
-        {
-            OnAlive(task, phase, now);
         }
     }
 
@@ -124,7 +147,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     /// <summary>Kills the job's task; its terminal update leads to a new launch.</summary>
     public void Restart(string jobName, TimeSpan now)
     {
-        if (workload.Jobs.FirstOrDefault(job => job.Name == jobName)?.Current is { } task)
+        if (workload.Find(jobName)?.Current is { } task)
         {
             _kills.Add(task.Id, task.AgentId, now);
         }
@@ -147,7 +170,13 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
             CheckProgress(task, now);
         }
 
-        foreach (var (taskId, agentId) in _kills.TakeDue(now))
+        var kills = _kills.TakeDue(now);
+        if (kills.Count > 0)
+        {
+            Save();
+        }
+
+        foreach (var (taskId, agentId) in kills)
         {
             outbox.Send(Calls.Kill(taskId, agentId));
             _reconciles.Add(taskId, agentId, now + Moment);
@@ -175,6 +204,32 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
 
         _tasks.Clear();
         _kills.Clear();
+    }
+
+    private void OnState(string taskId, string? agentId, JsonElement status, TimeSpan now)
+    {
+        var (state, reason) = (status.Text("state") ?? "", status.Text("reason"));
+        if (TaskStates.PhaseOf(state, reason) is not { } phase)
+        {
+            return;
+        }
+
+        if (!_tasks.TryGetValue(taskId, out var task))
+        {
+            OnUnknownTask(taskId, agentId, phase, now);
+        }
+        else if (phase == TaskPhase.Missing)
+        {
+            OnMissing(task, state, now);
+        }
+        else if (phase == TaskPhase.Ended)
+        {
+            OnEnded(task, state, reason, now);
+        }
+        else
+        {
+            OnAlive(task, phase, now);
+        }
     }
 
     private void CheckProgress(TrackedTask task, TimeSpan now)

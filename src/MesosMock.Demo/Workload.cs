@@ -5,16 +5,31 @@ internal sealed class Workload
 {
     private readonly List<Job> _jobs;
     private readonly int _slots;
-    private int _batches;
 
-    public Workload(DemoOptions options)
+    public Workload(DemoOptions options, SavedFramework? saved = null)
     {
         _slots = options.BatchSlots;
         _jobs = [.. options.Services.Select(name => new Job(name, isService: true))];
+        Batches = saved?.Batches ?? 0;
+        foreach (var job in saved?.Jobs ?? [])
+        {
+            if (!job.IsService)
+            {
+                _jobs.Add(new(job.Name, isService: false));
+            }
+
+            Find(job.Name)?.Attempts = job.Attempts;
+        }
+
         FillQueue();
     }
 
     public IReadOnlyList<Job> Jobs => _jobs;
+
+    /// <summary>Number of batch jobs so far.</summary>
+    public int Batches { get; private set; }
+
+    public Job? Find(string name) => _jobs.Find(job => job.Name == name);
 
     public IEnumerable<Job> Wanted(TimeSpan now) => _jobs.Where(job => job.IsWanted(now));
 
@@ -31,7 +46,7 @@ internal sealed class Workload
     {
         while (_jobs.Count(job => !job.IsService) < _slots)
         {
-            _jobs.Add(new($"batch-{++_batches}", isService: false));
+            _jobs.Add(new($"batch-{++Batches}", isService: false));
         }
     }
 }
