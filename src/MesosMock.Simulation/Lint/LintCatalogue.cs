@@ -44,6 +44,8 @@ public static class LintCatalogue
         () => new ReconNever(),
         () => new ReconStorm(),
         () => new TaskTwoCopies(),
+        () => new VolumeAbandoned(),
+        () => new ReservationLeak(),
         () => new EventFatal(),
         () => new SlowReader(),
     ];

@@ -72,6 +72,7 @@ internal sealed class StoryFrameworks(
                 Launch(framework, ids, agent, name: name),
             ["launches", .. var ids, "as", var name, "on", var agent, "running", var command] =>
                 Launch(framework, ids, agent, command, name),
+            ["on", var agent, .. var steps] => Operate(framework, agent, steps),
             ["launches", .. var ids, "on", var agent] => Launch(framework, ids, agent),
             ["launches", .. var ids, "running", var command] => Launch(framework, ids, "", command),
             ["launches", .. var ids] => Launch(framework, ids, ""),
@@ -192,6 +193,16 @@ internal sealed class StoryFrameworks(
         var launch = TestFramework.LaunchOf(
             [.. ids.Select(id => TaskOf(offer, id, command, name))]);
         return framework.Accept([offer.Id], [launch], refuseSeconds: 0);
+    }
+
+    /// <summary>One ACCEPT with <see cref="StoryOperations"/>, on all offers of an agent.</summary>
+    private CallReply Operate(TestFramework framework, string agent, string[] steps)
+    {
+        var offer = AwaitOffer(framework, agent);
+        return framework.Accept(
+            OpenOffers(framework).Where(one => one.AgentId == offer.AgentId).Select(one => one.Id),
+            [.. StoryOperations.Of(steps, id => TaskOf(offer, id, "v1"))],
+            refuseSeconds: 0);
     }
 
     /// <summary>Declines all offers, each in a call of its own.</summary>

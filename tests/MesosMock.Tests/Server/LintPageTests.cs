@@ -36,6 +36,7 @@ public sealed class LintPageTests
         "LAUNCH" or "TASK" => "Launches",
         "ACK" or "OP" => "Acknowledgements",
         "KILL" or "RECON" => "Kills and reconciliation",
+        "VOLUME" or "RESERVATION" => "Reservations and volumes",
         _ => "Other rules",
     };
 }

@@ -1,0 +1,256 @@
+using MesosMock.Protocol;
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class VolumeAbandoned : FrameworkRule
+{
+    // So many volumes, and so many pieces of work, are remembered. Further ones are not judged.
+    private const int RememberedMax = 10_000;
+
+    // A framework that moves on purpose needs an offer before it can destroy the old volume.
+    private static readonly TimeSpan Limit = Seconds(15);
+
+    private readonly Dictionary<(AgentId Agent, string Id), SeenVolume> _volumes = [];
+
+    // Null for replicas that cannot be told apart.
+    private readonly Dictionary<string, Home?> _homes = [];
+    private readonly List<Move> _moves = [];
+
+    public override LintRuleInfo Info => field ??= new()
+    {
+        Id = "VOLUME-ABANDONED",
+        Severity = Severity.Error,
+        Fires = "Work that ran on a persistent volume is launched on a new, empty volume or on "
+            + "none, and the old volume still exists on an agent that is not gone. If that agent "
+            + "makes offers, the framework has 15 s to destroy the volume or to use it again.",
+        Spares = "A second replica; replicas whose names and ids differ only in a counter; a task "
+            + "that finished or that the framework killed; a shared volume; a new volume that "
+            + "another task has used.",
+        Remedy = "Wait for the offer that has the volume, and launch there. To give the data up, "
+            + "DESTROY the volume, or have an operator mark its agent gone.",
+        Source = "docs/persistent-volume.md",
+    };
+
+    public override Traffic Watches => Traffic.Use;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Use is not { } accept || (_homes.Count == 0 && !HasVolume(accept)))
+        {
+            return;
+        }
+
+        var agent = accept.OfferIds is [var offer, ..] ? Framework.Offers.Find(offer)?.Agent : null;
+        foreach (var operation in accept.Operations)
+        {
+            if (agent is { } id)
+            {
+                OnOperation(operation, id, seen.IsTaken);
+            }
+
+            foreach (var task in LaunchedTasks.Of(operation))
+            {
+                OnLaunch(task, seen);
+            }
+        }
+    }
+
+    public override Owed? FindOwed(SeenStream stream) => _moves
+        .Where(move => IsLeft(move.From, move.Volume))
+        .Select(move => new Owed(
+            move.Entry,
+            $"no DESTROY of {move.Volume.Id} yet, {Progress(Framework.Since(move.At), Limit)}"))
+        .FirstOrDefault();
+
+    public override void OnTick(SeenStream stream)
+    {
+        // The oldest is the first.
+        while (_moves is [var move, ..] && Framework.Since(move.At) > Limit)
+        {
+            _moves.RemoveAt(0);
+            if (IsLeft(move.From, move.Volume))
+            {
+                Report(move.Claim);
+            }
+        }
+    }
+
+    private static bool HasVolume(AcceptCall accept)
+    {
+        foreach (var operation in accept.Operations)
+        {
+            if (operation.Create is not null || operation.Destroy is not null
+                || HasVolume(operation.LaunchGroup?.Executor.Resources ?? []))
+            {
+                return true;
+            }
+
+            foreach (var task in LaunchedTasks.Of(operation))
+            {
+                if (HasVolume(task.Resources) || HasVolume(task.Executor?.Resources ?? []))
+                {
+                    return true;
+                }
+            }
+        }
+
+        return false;
+    }
+
+    private static bool HasVolume(Repeated<Resource> resources)
+    {
+        foreach (var resource in resources)
+        {
+            if (resource.Disk?.Persistence is not null)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private void OnOperation(OfferOperation operation, AgentId agent, bool isTaken)
+    {
+        // A DESTROY shows what the framework wants, even if it is refused or lost.
+        foreach (var key in VolumesOf(ResourceSet.FromWire(operation.Destroy?.Volumes ?? [])))
+        {
+            if (_volumes.Remove((agent, IdOf(key)), out var volume))
+            {
+                volume.User = null;
+            }
+        }
+
+        foreach (var key in VolumesOf(ResourceSet.FromWire(operation.Create?.Volumes ?? [])))
+        {
+            _ = FindOrAdd(agent, key, isEmpty: isTaken);
+        }
+    }
+
+    private void OnLaunch(TaskInfo info, in SeenCall seen)
+    {
+        var work = new SeenTask(info.TaskId) { Name = info.Name }.Work!; // it has a name
+        var isKnown = _homes.TryGetValue(work, out var old);
+        if (seen.IsIntercepted && old is not null)
+        {
+            // A fault may carry the launch out later, unseen.
+            _homes.Remove(work);
+        }
+
+        if (!seen.IsTaken || Framework.Record.Tasks.Find(info.TaskId) is not { } task
+            || task.LaunchedAt != Simulator.Now)
+        {
+            return;
+        }
+
+        var resources = task.Resources.Add(task.Executor?.Resources ?? ResourceSet.Empty);
+        SeenVolume[] volumes =
+            [.. VolumesOf(resources).Select(key => FindOrAdd(task.Agent.Id, key, isEmpty: false))];
+        var isEmpty = Array.TrueForAll(volumes, volume => volume.IsEmpty);
+        var hadRun = old is not null && (old.HadRun || HasRun(old.Task));
+        var stays = old is not null && volumes.Intersect(old.Volumes).Any();
+        var home = new Home(task, volumes, seen.Entry, hadRun && stays);
+        Array.ForEach(volumes, volume => (volume.User, volume.IsEmpty) = (task, false));
+        if (!isKnown && volumes.Length > 0 && _homes.Count < RememberedMax)
+        {
+            _homes[work] = HasReplica(task, work) ? null : home;
+        }
+        else if (old is not null)
+        {
+            var told = old.Entry == seen.Entry ? null : Framework.Tasks.Find(old.Task.Id);
+            _homes[work] = told is { IsLive: false } ? home : null;
+            if (told is { IsLive: false } && hadRun && isEmpty && !stays)
+            {
+                OnMove(old, home, told);
+            }
+        }
+    }
+
+    private void OnMove(Home old, Home home, SeenTask told)
+    {
+        if (told.IsKillAsked || told.IsDisturbed
+            || told.State is TaskState.Finished or TaskState.GoneByOperator
+            || Array.Find(old.Volumes, volume => IsLeft(old.Task, volume)) is not { } left)
+        {
+            return;
+        }
+
+        var claim = new Claim(
+            old.Task.Info.Name,
+            $"{Name} launched {home.Task.Id.Value} "
+                + (home.Volumes.Length > 0 ? "on an empty volume" : "without a volume")
+                + $", but the data of {old.Task.Id.Value} is still in the volume {left.Id} on "
+                + Short(old.Task.Agent.Id.Value),
+            old.Entry,
+            told.StateEntry,
+            home.Entry);
+        if (!old.Task.Agent.IsOfferable)
+        {
+            Report(claim);
+        }
+        else if (_moves.Count < RememberedMax)
+        {
+            _moves.Add(new(old.Task, left, claim, Now, home.Entry));
+        }
+    }
+
+    private bool HasReplica(ClusterTask task, string work) => Framework.Tasks.All.Any(other =>
+        other.Name == task.Info.Name && other.IsLive && other.Id != task.Id && other.Work == work);
+
+    private SeenVolume FindOrAdd(AgentId agent, ResourceKey key, bool isEmpty)
+    {
+        if (!_volumes.TryGetValue((agent, IdOf(key)), out var volume))
+        {
+            // The users of a volume that is not remembered are unknown, so it is never judged.
+            var fits = _volumes.Count < RememberedMax;
+            volume = new(key) { IsEmpty = isEmpty, IsJudged = fits && !key.Details.IsShared };
+            if (fits)
+            {
+                _volumes.Add((agent, volume.Id), volume);
+            }
+        }
+
+        return volume;
+    }
+
+    /// <summary>Whether a task was the last to use a volume that can still be had.</summary>
+    private static bool IsLeft(ClusterTask task, SeenVolume volume) =>
+        volume.IsJudged && volume.User == task
+        && task.Agent is { IsPresent: true, IsReplaced: false, Drain: not { MarkGone: true } }
+        && VolumesOf(task.Agent.Total).Contains(volume.Key);
+
+    private static bool HasRun(ClusterTask task) =>
+        task.Statuses.Any(status => status.State == TaskState.Running);
+
+    private static IEnumerable<ResourceKey> VolumesOf(ResourceSet resources) =>
+        resources.PersistentVolumes.Items.ToArray().Select(item => item.Key);
+
+    private static string IdOf(ResourceKey volume) => volume.Disk?.Persistence?.Id ?? "";
+
+    private sealed class SeenVolume(ResourceKey key)
+    {
+        public ResourceKey Key => key;
+
+        public string Id => IdOf(key);
+
+        public bool IsJudged { get; init; }
+
+        /// <summary>Whether the framework has created it, and launched nothing on it.</summary>
+        public bool IsEmpty { get; set; }
+
+        /// <summary>The last task that was launched on it; null for none.</summary>
+        public ClusterTask? User { get; set; }
+    }
+
+    /// <summary>The last launch of a piece of work.</summary>
+    /// <param name="Task">The master's record of it.</param>
+    /// <param name="Volumes">Its volumes, and those of its executor.</param>
+    /// <param name="Entry">Its number in the journal.</param>
+    /// <param name="HadRun">Whether an earlier task of the work ran on these volumes.</param>
+    private sealed record Home(ClusterTask Task, SeenVolume[] Volumes, long Entry, bool HadRun);
+
+    private sealed record Move(
+        ClusterTask From, SeenVolume Volume, Claim Claim, TimeSpan At, long Entry);
+}

@@ -1,0 +1,29 @@
+namespace MesosMock.Tests.Grading;
+
+/// <summary>A framework with reservations and persistent volumes.</summary>
+public sealed class DatabaseTests
+{
+    [Fact]
+    public async Task A_database_that_waits_for_its_volume_has_no_finding()
+    {
+        var grade = await RunAsync(
+            Bug.None, "agent-drained", "agent-dies", "agent-gone", "agent-new-id", "crash-loop");
+
+        Assert.Equal("", SimulatedGrade.Trouble(grade));
+        Assert.Empty(grade.Checks.SelectMany(check => check.Findings));
+    }
+
+    [Theory]
+    [InlineData(Bug.MovesToEmptyVolume, "agent-drained", "VOLUME-ABANDONED")]
+    [InlineData(Bug.MovesToEmptyVolume, "agent-dies", "VOLUME-ABANDONED")]
+    [InlineData(Bug.LeaksReservations, "crash-loop", "RESERVATION-LEAK")]
+    public async Task A_bug_is_found_by_its_rule(Bug bug, string check, string rule)
+    {
+        var grade = await RunAsync(bug, check);
+
+        Assert.Equal(rule, grade.Checks.Single(result => result.Check.Id == check).Rule);
+    }
+
+    private static Task<GradeResult> RunAsync(Bug bug, params string[] checks) =>
+        SimulatedGrade.RunAsync(new(bug) { Design = Design.Database }, SimulatedGrade.Only(checks));
+}
