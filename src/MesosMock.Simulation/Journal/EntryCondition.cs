@@ -16,8 +16,12 @@ internal sealed class EntryCondition(
 
     public const string Reason = "reason";
 
+    public const string Operation = "operation";
+
     public static readonly string[] Fields =
         ["framework", "agent", "task", State, Reason, "subject", "detail"];
+
+    public static readonly string[] AcceptFields = [.. Fields, Operation];
 
     public static readonly string[] LintFields = ["framework", "detail"];
 
@@ -97,6 +101,7 @@ internal sealed class EntryCondition(
         Reason =>
             glob.Matches(entry.Reason, true)
             || glob.Matches(Without("REASON_", entry.Reason), true),
+        Operation => entry.Operations.Matches(glob),
         "subject" => glob.Matches(entry.Subject),
         _ => glob.Matches(entry.Detail),
     };

@@ -56,6 +56,9 @@ public readonly record struct JournalEntry
 
     /// <summary>The entry as one line of text.</summary>
     public string Text => JournalTexts.Of(this);
+
+    /// <summary>The operations of an ACCEPT. Only waits read them; no text has them.</summary>
+    internal OperationTypes Operations { get; init; }
 }
 
 /// <summary>The kinds of journal entries.</summary>

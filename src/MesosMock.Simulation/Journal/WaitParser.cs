@@ -18,6 +18,8 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         + "call(TYPE, field=glob…), refusal(TYPE, field=glob…), lint(SEVERITY or RULE), "
         + "fault(ID), copies(TASKS) OP N, missing(TASKS) OP N, joined by and, or, not";
 
+    private const string NoComparison = "count(…) needs an operator and a number, such as == 6";
+
     private static readonly string[] Functions =
     [
         "count", "event", "call", "refusal", "lint", "fault", WorkCondition.Copies,
@@ -199,6 +201,14 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
     private WaitNode? CountOf(string arguments, Comparison? comparison)
     {
+        if (InventoryCondition.FindKind(arguments) is { } kind)
+        {
+            return InventoryCondition.Parse(arguments, kind, out var fields) is { } problem
+                    ? Fail(problem)
+                : comparison is { } wanted ? new InventoryCondition(arguments, kind, fields, wanted)
+                : Fail(NoComparison);
+        }
+
         if (!Selector.TryParse(arguments, out var selector, out var error))
         {
             return Fail(error);
@@ -206,7 +216,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
         return selector!.Kind is null ? Fail("count(all) needs a kind, as in count(task(*))")
             : comparison is { } given ? new CountCondition(selector, given)
-            : Fail("count(…) needs an operator and a number, such as == 6");
+            : Fail(NoComparison);
     }
 
     private WaitNode? EntryOf(JournalKind kind, string arguments, Comparison comparison)
@@ -219,7 +229,9 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
         var isSeverity = kind == JournalKind.Lint && Severities.Find(parts[0]) is not null;
         var type = isSeverity ? parts[0].ToLowerInvariant() : parts[0].ToUpperInvariant();
-        var known = kind == JournalKind.Lint ? EntryCondition.LintFields : EntryCondition.Fields;
+        var known = kind == JournalKind.Lint ? EntryCondition.LintFields
+            : kind == JournalKind.Call && type == "ACCEPT" ? EntryCondition.AcceptFields
+            : EntryCondition.Fields;
         var fields = new List<(string Field, Glob Glob)>();
         foreach (var part in parts.Skip(1))
         {
@@ -244,6 +256,14 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             {
                 return Fail($"\"{glob}\" is no reason of an update"
                     + NearestName.Suggest(pair[1].ToUpperInvariant(), Reasons));
+            }
+
+            var operations = EnumNames<OfferOperationType>.All;
+            if (pair[0] == EntryCondition.Operation
+                && !operations.Any(operation => glob.Matches(operation, true)))
+            {
+                return Fail($"\"{glob}\" is no type of operation"
+                    + NearestName.Suggest(pair[1].ToUpperInvariant(), operations));
             }
 
             fields.Add((pair[0], glob));

@@ -143,7 +143,7 @@ internal static class SelectorParser
     /// Splits the list at commas and each match at its first equals sign. Quotes protect both; two
     /// quotes within quotes stand for one. An open quote leaves an empty match.
     /// </summary>
-    private static List<(string? Name, string Value)> Split(string list)
+    public static List<(string? Name, string Value)> Split(string list)
     {
         var matches = new List<(string? Name, string Value)>();
         var part = new StringBuilder();
