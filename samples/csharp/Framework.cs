@@ -73,7 +73,7 @@ internal sealed class Framework(Uri home, CancellationToken stop)
     private readonly List<object?> _unused = []; // ids of offers that are still to be declined
     private Slot[] _slots = NewSlots();
     private Uri? _leader, _url;
-    private string? _id, _streamId;
+    private string? _id, _streamId, _written;
     private double _pause, _silenceMax, _declineAt, _reviveAt, _reconcileAt;
     private bool _hasHinted;
 
@@ -116,13 +116,14 @@ internal sealed class Framework(Uri home, CancellationToken stop)
     // Stores what a restart needs. The rename is atomic: a crash leaves a whole file.
     private void Save()
     {
-        if (StateDir != "")
+        var slots = _slots.Select(s => new SavedSlot(s.Name, s.TaskId, s.AgentId, s.Launches));
+        var text = JsonSerializer.Serialize(new Saved(_id, [.. slots], [.. _strays.Keys]));
+        if (StateDir != "" && text != _written) // most updates change nothing, and a disk is slow
         {
-            var slots = _slots.Select(s => new SavedSlot(s.Name, s.TaskId, s.AgentId, s.Launches));
-            var saved = new Saved(_id, [.. slots], [.. _strays.Keys]);
             Directory.CreateDirectory(StateDir);
-            File.WriteAllText($"{StateFile}.new", JsonSerializer.Serialize(saved));
+            File.WriteAllText($"{StateFile}.new", text);
             File.Move($"{StateFile}.new", StateFile, overwrite: true);
+            _written = text;
         }
     }
 

@@ -119,6 +119,7 @@ type framework struct {
 	strays                      map[string]float64 // task id -> when to send the next KILL
 	unused                      []id               // offers that are still to be declined
 	lost                        error              // why the subscription is over
+	written                     []byte             // what the state file has
 	hinted                      bool
 
 	pause, silenceMax, declineAt, reviveAt, reconcileAt float64
@@ -165,13 +166,18 @@ func (f *framework) save() {
 		state.Strays = append(state.Strays, taskID)
 	}
 	text, _ := json.Marshal(state) // these types cannot fail
+	if bytes.Equal(text, f.written) {
+		return // most updates change nothing, and a disk is slow
+	}
 	err := os.WriteFile(stateFile+".new", text, 0o666)
 	if err == nil {
 		err = os.Rename(stateFile+".new", stateFile)
 	}
 	if err != nil {
 		f.lost = err // no call is made without it
+		return
 	}
+	f.written = text
 }
 
 func (f *framework) run(stop context.Context) {

@@ -48,7 +48,7 @@ public class Framework {
     final CountDownLatch stop = new CountDownLatch(1);
     final URI home;
     URI leader, url;
-    String id, streamId;
+    String id, streamId, written;
     List<Slot> slots = newSlots();
     double pause, silenceMax, declineAt, reviveAt, reconcileAt;
     boolean hinted;
@@ -97,9 +97,12 @@ public class Framework {
         var saved = new HashMap<String, Object>(
             Map.of("slots", byName, "strays", List.copyOf(strays.keySet())));
         if (id != null) saved.put("id", id);
+        var text = Json.write(saved);
+        if (text.equals(written)) return; // most updates change nothing, and a disk is slow
         var next = Files.createDirectories(Path.of(STATE_DIR)).resolve("state.json.new");
-        Files.writeString(next, Json.write(saved));
+        Files.writeString(next, text);
         Files.move(next, STATE_FILE, StandardCopyOption.ATOMIC_MOVE);
+        written = text;
     }
 
     void startAnew() throws IOException {

@@ -55,10 +55,12 @@ class Framework {
     save() {
         if (!STATE_FILE) return;
         const slots = this.slots.map(({ name, task, launches }) => ({ name, task, launches }));
-        const saved = { id: this.id, slots, strays: [...this.strays.keys()] };
+        const text = JSON.stringify({ id: this.id, slots, strays: [...this.strays.keys()] });
+        if (text === this.written) return; // most updates change nothing, and a disk is slow
         fs.mkdirSync(STATE_DIR, { recursive: true });
-        fs.writeFileSync(`${STATE_FILE}.new`, JSON.stringify(saved));
+        fs.writeFileSync(`${STATE_FILE}.new`, text);
         fs.renameSync(`${STATE_FILE}.new`, STATE_FILE);
+        this.written = text;
     }
 
     startAnew() {

@@ -54,7 +54,7 @@ class Slot:
 class Framework:
     def __init__(self, master):
         self.home = self.leader = self.url = master.rstrip("/") + "/api/v1/scheduler"
-        self.id = self.stream_id = None
+        self.id = self.stream_id = self.written = None
         self.slots = [Slot(f"web-{i}") for i in range(3)]
         self.strays = {}  # task id -> when to send the next KILL
         self.unused = []  # ids of offers that are still to be declined
@@ -74,10 +74,14 @@ class Framework:
         if not STATE_FILE:
             return
         slots = [{"name": s.name, "task": s.task, "launches": s.launches} for s in self.slots]
+        text = json.dumps({"id": self.id, "slots": slots, "strays": list(self.strays)})
+        if text == self.written:  # most updates change nothing, and a disk is slow
+            return
         os.makedirs(STATE_DIR, exist_ok=True)
         with open(STATE_FILE + ".new", "w") as file:
-            json.dump({"id": self.id, "slots": slots, "strays": list(self.strays)}, file)
+            file.write(text)
         os.replace(STATE_FILE + ".new", STATE_FILE)
+        self.written = text
 
     def start_anew(self):
         self.id, self.strays = None, {}

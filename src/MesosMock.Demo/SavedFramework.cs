@@ -27,12 +27,13 @@ internal sealed record SavedFramework(
             : null;
     }
 
+    public string ToJson() => JsonSerializer.Serialize(this, SavedJson.Default.SavedFramework);
+
     /// <summary>The rename is atomic, so a crash leaves the old state or the new one.</summary>
-    public void Write(string directory)
+    public static void Write(string directory, string json)
     {
         var path = Path.Combine(Directory.CreateDirectory(directory).FullName, FileName);
-        var json = JsonSerializer.SerializeToUtf8Bytes(this, SavedJson.Default.SavedFramework);
-        File.WriteAllBytes($"{path}.new", json);
+        File.WriteAllText($"{path}.new", json);
         File.Move($"{path}.new", path, overwrite: true);
     }
 }

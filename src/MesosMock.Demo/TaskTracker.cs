@@ -21,6 +21,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     private readonly RetryList _reconciles = new(PauseMin, PauseMax);
     private readonly RetryList _kills = new(PauseMin, PauseMax);
     private readonly RecentUpdates _updates = new();
+    private string? _written;
     private TimeSpan _nextImplicitReconcile;
 
     /// <summary>The ID under which the tasks were launched; null before the first.</summary>
@@ -64,9 +65,16 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
                 job => new SavedJob(job.Name, job.IsService, job.Attempts));
             var tasks = _tasks.Values.Select(task =>
                 new SavedTask(task.Id, task.Job.Name, task.AgentId, task.Job.Current == task));
-            new SavedFramework(
+            var json = new SavedFramework(
                 FrameworkId, workload.Batches, [.. jobs], [.. tasks], _kills.ToDictionary())
-                .Write(directory);
+                .ToJson();
+
+            // Most updates change nothing, and a disk is slow.
+            if (json != _written)
+            {
+                SavedFramework.Write(directory, json);
+                _written = json;
+            }
         }
     }
 
