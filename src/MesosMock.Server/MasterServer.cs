@@ -179,6 +179,13 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>Makes the loop take a turn, in which the cluster does what is due.</summary>
     public void Tick() => _services.Loop.Tick();
 
+    /// <summary>Reads the cluster in a turn of its own.</summary>
+    /// <param name="read">Must be quick, and change nothing in the cluster.</param>
+    internal ValueTask<T> ReadAsync<T>(Func<Cluster, T> read) => _services.Loop.ReadAsync(read);
+
+    /// <summary>Takes a snapshot of the cluster.</summary>
+    internal ValueTask<ClusterView> TakeViewAsync() => _services.Loop.TakeViewAsync();
+
     /// <summary>Stops or resumes the linter's clock. Call it within a turn.</summary>
     internal void PauseLinter(bool isPaused) => _services.Loop.Lint?.IsPaused = isPaused;
 

@@ -61,6 +61,9 @@ internal sealed class RecoveryCheck
     /// <summary>Whether the framework also had jobs at the last check.</summary>
     public bool HasJobs { get; private set; }
 
+    /// <summary>Whether a job that was lost need not be launched again.</summary>
+    public bool IgnoresJobs { get; init; }
+
     /// <summary>Whether the mock lets a task run until somebody ends it.</summary>
     public static bool IsService(ClusterTask task, Simulator simulator) => task.IsKnownAsService
         || (task.Plan?.RunFor ?? simulator.Ratios.DelayTaskNextState).Sample(0) >= ServiceTimeMin;
@@ -98,7 +101,7 @@ internal sealed class RecoveryCheck
         }
 
         var trouble = ExamineServices(framework, takesCensus)
-            ?? (takesCensus ? ExamineJobs(framework) : null)
+            ?? (takesCensus && !IgnoresJobs ? ExamineJobs(framework) : null)
             ?? ExamineCalls(framework);
         _hasWorkLeft = Level > 0 || trouble is { IsTransient: false };
         return framework.IsStarved && trouble is not null

@@ -1,0 +1,51 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>The checks of <c>grade</c> on a mock that a person uses, one at a time.</summary>
+/// <param name="Server">The mock. Nothing else may play scenarios on it.</param>
+/// <param name="Setup">What its clients are told.</param>
+/// <param name="Options">Its options.</param>
+/// <param name="Time">Real time.</param>
+internal sealed record LiveChecks(
+    MasterServer Server, ClientSetup Setup, MasterServerOptions Options, TimeProvider Time)
+{
+    /// <summary>The common failures first, and those last that may end the framework.</summary>
+    public static IReadOnlyList<Check> All { get; } =
+    [
+        .. CheckCatalogue.All.OrderBy(MayEndFramework).ThenBy(check => check.Profile)
+            .ThenBy(check => check != CheckCatalogue.TaskFailed)
+            .ThenBy(check => check == CheckCatalogue.Peace),
+    ];
+
+    public static bool MayEndFramework(Check check) =>
+        check.Ending == Ending.Open && check != CheckCatalogue.Peace;
+
+    /// <summary>Why a check does not apply; null if it does.</summary>
+    public static string? FindObstacle(Check check, LiveFramework framework) =>
+        NeedsProcess(check) ? "it stops the framework's process, which only mesosmock grade can do"
+        : check.Needs == Needs.Nothing || framework.Facts.Kind == FrameworkKind.Service
+            ? framework.Facts.FindUnmetNeed(check.Needs)
+        : framework.HasJobs
+            ? "all tasks end by themselves; add a [[task_rule]] with run_for = \"24h\", or use "
+                + "mesosmock grade"
+        : "the framework runs no task";
+
+    /// <summary>All checks, each with the reason why it does not apply, or null.</summary>
+    public async Task<IReadOnlyList<(Check Check, string? Obstacle)>> ListAsync(FrameworkId id)
+    {
+        var framework = new LiveFramework(id);
+        var isKnown = await Server.ReadAsync(cluster => framework.Describe(cluster.Simulator));
+        return
+        [
+            .. All.Select(check => (
+                check,
+                isKnown ? FindObstacle(check, framework) : "the framework has been removed")),
+        ];
+    }
+
+    private static bool NeedsProcess(Check check) =>
+        check.Needs is Needs.Restart or Needs.Signals
+        || check.Requires.Select(CheckCatalogue.Find).Any(NeedsProcess)
+        || check.Steps.Any(step => step.Text.Contains("crash = ", StringComparison.Ordinal));
+}

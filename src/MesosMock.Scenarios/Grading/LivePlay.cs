@@ -1,0 +1,237 @@
+using System.Globalization;
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>
+/// One play of a check on a mock that a person uses. That cluster may have trouble of its own, so
+/// a bad verdict counts only if nothing else can have caused it.
+/// </summary>
+/// <param name="live">The mock.</param>
+/// <param name="check">The check.</param>
+/// <param name="id">The framework.</param>
+/// <param name="onProgress">Hears when the learning is over, and of the failure's story.</param>
+internal sealed class LivePlay(
+    LiveChecks live, Check check, FrameworkId id, Action<long?> onProgress)
+{
+    // A higher speed shortens the learning, but the framework itself gets no faster.
+    private const double LearningSpeedMax = 5;
+
+    private static readonly TimeSpan LearningTimeMax = TimeSpan.FromSeconds(60);
+
+    // The steps that tidy up, or keep the cluster as large as it was.
+    private static readonly string[] SideActions = ["agents add", "agents reactivate"];
+
+    private readonly LiveFramework _framework = new(id);
+    private LiveRunner? _runner;
+    private long? _firstEntry;
+    private double _speed = 1;
+    private bool _wasPaused;
+
+    private MasterServer Server => live.Server;
+
+    /// <summary>Plays the check, and heals what it has left in force.</summary>
+    /// <returns>The verdict; <see cref="Verdict.Skipped"/> if it was cancelled.</returns>
+    public async Task<CheckResult> RunAsync(CancellationToken cancellationToken)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var watching = WatchAsync(stop);
+        try
+        {
+            var start = await Server.ReadAsync(cluster => cluster.Now);
+            return await LearnAsync(stop.Token) is { } why
+                ? new(check, Verdict.Broken, $"the framework was not steady before: {why}")
+                : LiveChecks.FindObstacle(check, _framework) is { } obstacle
+                ? new(check, Verdict.NotApplicable, obstacle)
+                : await PlayAsync(start, stop.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            // The user has cancelled the check, or paused the time.
+            return _wasPaused
+                ? new(check, Verdict.Broken, "time was paused; resume it, and play the check again")
+                : new(check, Verdict.Skipped, "it has no verdict");
+        }
+        finally
+        {
+            await stop.CancelAsync();
+            await watching;
+        }
+    }
+
+    private static string NameOf(string line) => string.Join(' ', line.Split(' ').Take(2));
+
+    /// <summary>Follows the clock and the stories until it is stopped.</summary>
+    private async Task WatchAsync(CancellationTokenSource stop)
+    {
+        while (!stop.IsCancellationRequested)
+        {
+            var (clock, stories) = await Server.ReadAsync(cluster => (
+                cluster.Simulator.Clock,
+                _firstEntry is null ? null : cluster.Simulator.Stories.Views));
+            _speed = clock.Speed is 1 ? _speed : clock.Speed;
+            _wasPaused = clock.IsPaused;
+            if (stories is not null)
+            {
+                onProgress(FindFailure(stories));
+            }
+
+            await (clock.IsPaused
+                ? stop.CancelAsync()
+                : Task.Delay(2 * LookTimer.Interval, live.Time, CancellationToken.None));
+        }
+    }
+
+    /// <returns>Why the framework is not steady; null if it is.</returns>
+    private async Task<string?> LearnAsync(CancellationToken cancellationToken)
+    {
+        var (elapsed, calmSince) = (TimeSpan.Zero, TimeSpan.Zero);
+        var timer = new LookTimer(live.Time);
+        int? last = null;
+        string? why = null;
+        while (elapsed < LearningTimeMax)
+        {
+            var now = await Server.ReadAsync(
+                cluster => _framework.TakeFingerprint(cluster.Simulator));
+            (calmSince, last) = (now is null || now != last ? elapsed : calmSince, now);
+            var needed = Steadiness.LearningTime / Math.Clamp(_speed, 1, LearningSpeedMax);
+            why = elapsed - calmSince >= needed
+                ? await Server.ReadAsync(cluster => _framework.Learn(cluster.Simulator))
+                : "its stream and services have not stayed the same for "
+                    + DurationText.Format(needed);
+            if (why is null)
+            {
+                break;
+            }
+
+            elapsed += await timer.PauseAsync(cancellationToken);
+        }
+
+        return why;
+    }
+
+    private async Task<CheckResult> PlayAsync(Instant start, CancellationToken cancellationToken)
+    {
+        var plan = new GradePlan(live.Options, [check]) { Framework = _framework.Facts.Seen.Name };
+        _runner = new(Server, live.Setup, _framework, live.Time);
+        var started = Task.FromResult<IScenarioRunner>(_runner);
+        await using var bed = new TestBed(plan, (_, _, _) => started, check.Id, cancellationToken);
+        await bed.StartAsync(_framework.Facts.Kind);
+
+        // A runner's first scenario counts all earlier events and findings as its own.
+        await bed.PlayAsync(new Assumptions(), new CheckStep("need = 'steady', within = '0s'"));
+        var before = await Server.TakeViewAsync();
+        var facts = _framework.Facts with { RulesOfPeace = FindUsualRules(before, start) };
+        _firstEntry = Server.Journal.Last;
+        try
+        {
+            var result = await bed.PlayAsync(WithoutPanic(), facts, isSteady: true);
+            return Weigh(result, before, await Server.TakeViewAsync());
+        }
+        finally
+        {
+            await HealAsync(before);
+        }
+    }
+
+    /// <summary><c>panic</c> would also end the user's faults, and reset the speed.</summary>
+    private Check WithoutPanic() =>
+        Array.FindAll(check.Steps, step => step.Text != "do = 'panic'") is var steps
+        && steps.Length < check.Steps.Length
+            ? check with { Steps = steps }
+            : check;
+
+    /// <summary>The rules that it broke before any action, or during the learning.</summary>
+    private Dictionary<string, Severity> FindUsualRules(ClusterView view, Instant start) => view
+        .Lint.Findings
+        .Where(finding => check != CheckCatalogue.Peace
+            && finding.Framework == _framework.Facts.Seen.Name
+            && (finding.Last >= start
+                || view.Stories is not [var first, ..] || finding.First < first.Time))
+        .GroupBy(finding => finding.Rule)
+        .ToDictionary(rule => rule.Key, rule => rule.Max(finding => finding.Severity));
+
+    private CheckResult Weigh(CheckResult result, ClusterView before, ClusterView after) =>
+        result switch
+        {
+            { Verdict: Verdict.Pass, Sentence: "" } =>
+                result with { Sentence = "no error and no warning" },
+            { Verdict: not Verdict.Pass } when FindDoubt(result, before, after) is { } doubt =>
+                new(check, Verdict.Broken, $"not judged, because {doubt}: {result.Sentence}"),
+            _ => result,
+        };
+
+    /// <summary>What else may have caused a bad verdict; null for nothing.</summary>
+    private string? FindDoubt(CheckResult result, ClusterView before, ClusterView after)
+    {
+        FrameworkView[] others =
+        [
+            .. before.Frameworks.Where(other =>
+                other is { IsConnected: true, IsPhantom: false } && other.Id != id),
+        ];
+
+        // An agent that stays away was away when the steady state was learned.
+        var trouble = before.InForce.FirstOrDefault(item => item
+            is not ({ Kind: InForceKind.Clock } or { Kind: InForceKind.Agent, Until: null }));
+        var name = _framework.Facts.Seen.Name;
+        return result switch
+        {
+            _ when _speed is not 1 =>
+                string.Create(CultureInfo.InvariantCulture, $"time ran at {_speed:0.###}x, not 1x"),
+            _ when trouble is not null => $"{trouble.Text} was in force",
+            _ when Sort(after.Stories).Others is [var story, ..] =>
+                $"action #{story.Sequence} came in between",
+            { Played.Standstill: not null } => "the mock stood still",
+            _ when others.Any(other => other.Info.Name == name) =>
+                $"two frameworks are named {name}",
+            { Damage: Damage.Lost } when after.FindFramework(id) is { IsConnected: true }
+                && after.Options.Capacity == CapacityMode.Finite && others is [var other, ..] =>
+                $"{other.Info.Name} may have taken the resources",
+            { Damage: Damage.Lost or Damage.Dead } when _framework.Facts.Kind == FrameworkKind.Idle
+                && (_framework.HasJobs || result.Damage == Damage.Lost) =>
+                $"{name} runs no service, and may have finished its work",
+            _ => null,
+        };
+    }
+
+    /// <summary>Ends what the check has left in force. If the user has acted meanwhile, some of
+    /// that may be theirs, and all of it stays.</summary>
+    private async Task HealAsync(ClusterView before)
+    {
+        var view = await Server.TakeViewAsync();
+        onProgress(FindFailure(view.Stories));
+        if (Sort(view.Stories) is not ([_, ..], []))
+        {
+            return;
+        }
+
+        foreach (var line in view.InForce
+            .Where(item => item.Kind is InForceKind.Fault or InForceKind.Framework
+                || item.Condition is AgentCondition.CutOff or AgentCondition.Deactivated)
+            .Select(item => item.EndLine).Except(before.InForce.Select(item => item.EndLine)))
+        {
+            var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            Server.Console.Act(line, _ => done.SetResult());
+            await done.Task;
+        }
+    }
+
+    /// <summary>The story of the check's last action that breaks something; null for none.
+    /// </summary>
+    private long? FindFailure(IReadOnlyList<ActionStory> stories) => Sort(stories).Own
+        .LastOrDefault(story => !SideActions.Contains(NameOf(story.Line)))?.Sequence;
+
+    /// <summary>Tells the stories of the check's actions from those of the user's.</summary>
+    private (List<ActionStory> Own, List<ActionStory> Others) Sort(
+        IReadOnlyList<ActionStory> stories)
+    {
+        List<string> planned = [.. _runner?.Lines.Select(NameOf) ?? []];
+        (List<ActionStory> Own, List<ActionStory> Others) sorted = ([], []);
+        foreach (var story in stories.Where(story => story.Sequence > _firstEntry))
+        {
+            (planned.Remove(NameOf(story.Line)) ? sorted.Own : sorted.Others).Add(story);
+        }
+
+        return sorted;
+    }
+}
