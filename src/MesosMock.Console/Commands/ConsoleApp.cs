@@ -122,6 +122,7 @@ internal sealed class ConsoleApp
     public TimeSpan Update(ClusterView view)
     {
         Context.View = view;
+        Context.Checks.Update();
         return Deck.Update(view);
     }
 

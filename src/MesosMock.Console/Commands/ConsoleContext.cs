@@ -41,6 +41,8 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public Trials Trials { get; private set; } = new();
 
+    public CheckSession Checks => field ??= new(this);
+
     public ConsoleSources Sources { get; } = new() { Time = time };
 
     /// <summary>The keys that work in every pane.</summary>

@@ -16,6 +16,11 @@ internal sealed class SidePanels(
             return [];
         }
 
+        if (Context.Checks.Current is { } run)
+        {
+            return WriteCheck(run, view, size);
+        }
+
         if (size.Height == 1 && view.Stories is [.., var only])
         {
             return [Suggest() ?? Summarize(only)];
@@ -38,7 +43,8 @@ internal sealed class SidePanels(
         {
             var isNewest = ReferenceEquals(story, view.Stories[^1]);
             var room = size with { Height = height - lines.Count };
-            lines.AddRange(isNewest || room.Height > story.Steps.Count + 2
+            var isOfCheck = Context.Checks.FindByStory(story.Sequence) is not null;
+            lines.AddRange(isNewest || (room.Height > story.Steps.Count + 2 && !isOfCheck)
                 ? WriteStory(story, view.Now, room, isNewest)
                 : [Summarize(story)]);
         }
@@ -63,7 +69,31 @@ internal sealed class SidePanels(
         ];
     }
 
-    private static ToneText Summarize(ActionStory story) => new TextLine()
+    /// <summary>The story of a check's failure, its verdict, and the next check.</summary>
+    private ToneText[] WriteCheck(CheckRun run, ClusterView view, Size size)
+    {
+        var next = size.Height > 1 ? Context.Checks.Suggest() : null;
+        var height = size.Height - (next is null ? 0 : 1);
+        ToneText[] state = [.. CheckText.LineOf(run).Wrap(size.Width, wrap).Take(height)];
+        var room = height - state.Length;
+        var story = view.Stories.LastOrDefault(story => story.Sequence == run.Story);
+        ToneText[] lines = story is null ? [] : [.. TellBriefly(story, view.Now, room)];
+        var warnings = Warn(view, size.Width).Take(room - lines.Length);
+        return [.. warnings, .. lines, .. state, .. next is null ? [] : (ToneText[])[next]];
+    }
+
+    private static IEnumerable<ToneText> TellBriefly(ActionStory story, Instant now, int height) =>
+        StoryText.Choose(story, height - 2).Select(StoryText.LineOf)
+            .Prepend(StoryText.HeadOf(story, now))
+            .Append(ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}"))
+            .Take(height);
+
+    private ToneText Summarize(ActionStory story) =>
+        Context.Checks.FindByStory(story.Sequence) is { } run
+            ? new TextLine().Add(Tone.Dim, $"#{story.Sequence}").Add(CheckText.LineOf(run)).Finish()
+            : SummarizeEnd(story);
+
+    private static ToneText SummarizeEnd(ActionStory story) => new TextLine()
         .Add(Tone.Dim, $"#{story.Sequence} {string.Join(' ', story.Line.Split(' ').Take(3))} ")
         .Add(StoryText.ToneOf(story.Outcome), StoryText.EndOf(story)).Finish();
 
@@ -80,10 +110,12 @@ internal sealed class SidePanels(
             .Prepend(StoryText.HeadOf(story, now)).Concat(last);
     }
 
-    private ToneText? DescribeTrial(ClusterView view) => Context.Trials.Describe(view) is { } text
-        ? new TextLine().Add(Tone.Key, app.KeyOf(GlobalKeys.Trial))
-            .Add(Tone.Dim, $" tries the next failure: {text}").Finish()
-        : null;
+    private ToneText? DescribeTrial(ClusterView view) =>
+        !Context.Facts.IsRemote ? Context.Checks.Suggest()
+        : Context.Trials.Describe(view) is { } text
+            ? new TextLine().Add(Tone.Key, app.KeyOf(GlobalKeys.Trial))
+                .Add(Tone.Dim, $" tries the next failure: {text}").Finish()
+            : null;
 
     private ToneText? Suggest()
     {

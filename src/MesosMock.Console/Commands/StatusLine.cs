@@ -61,6 +61,7 @@ internal static class StatusLine
             new(1, ToneText.Of(Tone.Dim, view.InForce.Count == 0
                 ? ""
                 : $"{context.KeyOf(GlobalKeys.InForce, context.Everywhere)} ends")),
+            new(context.Checks.Playing is null ? 2 : 0, context.Checks.Summarize()),
             new(0, LintOf(view.Lint)),
             new(5, new TextLine().Add(Tone.Dim, "seed ").In(Tone.Text)
                 .Add(context.Facts.Seed).Finish()),

@@ -3,8 +3,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Console.Commands;
 
-/// <summary>Failures to try on an unknown framework, one after the other: those of <c>grade</c>
-/// that need no control of its process. The common ones come first.</summary>
+/// <summary>What a remote console has instead of checks: the failures of
+/// <c>grade</c>, one after the other and without a verdict. The common ones come first.</summary>
 internal sealed class Trials
 {
     private const string Fail = "tasks force {task} FAILED";

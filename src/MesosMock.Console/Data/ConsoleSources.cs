@@ -17,6 +17,10 @@ internal sealed class ConsoleSources
     /// </summary>
     public Action? StartDemo { get; set; }
 
+    /// <summary>Plays the checks of <c>grade</c>; null if the mock is in another process.
+    /// </summary>
+    public ICheckRunner? CheckRunner { get; set; }
+
     public IClusterTraffic? Traffic { get; set; }
 
     public IClusterJournal? Journal { get; set; }

@@ -138,6 +138,10 @@ internal sealed class ConsoleHost : IDisposable
     /// <summary>Lets a key start the demo framework.</summary>
     public void OfferDemo(Action start) => Post(() => _app.Context.Sources.StartDemo = start);
 
+    /// <summary>Lets a key list the checks of <c>grade</c>, and play them.</summary>
+    public void OfferChecks(ICheckRunner runner) =>
+        Post(() => _app.Context.Sources.CheckRunner = runner);
+
     /// <summary>Shows a problem with the connection to a remote mock; empty for none.</summary>
     public void ShowConnection(string problem) =>
         Post(() => _app.Context.Sources.Problem = problem);

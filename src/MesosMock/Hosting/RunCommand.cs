@@ -136,6 +136,8 @@ internal static class RunCommand
             demo.Start();
         }
 
+        await using var checks = new ConsoleChecks(new(server, setup, options, time));
+        console?.OfferChecks(checks);
         console?.OfferDemo(demo.Start);
         console?.Attach(server.Console, server.Traffic, server.Journal, announcement.Url);
         var quit = console is null ? null : ConsoleSession.WaitForQuitAsync(console, error =>
@@ -151,6 +153,7 @@ internal static class RunCommand
                 + fault.Message.ReplaceLineEndings(" "));
         }
 
+        await checks.DisposeAsync();
         demo.Stop();
         await server.DisposeAsync();
         var summary = RunSummary.Describe(time.GetElapsedTime(start), server.Summary);

@@ -63,9 +63,10 @@ public sealed class BoardTests
     }
 
     [Fact]
-    public void One_key_tries_the_next_failure_that_was_not_tried_by_hand()
+    public void A_remote_console_tries_the_next_failure_that_was_not_tried_by_hand()
     {
         var console = new PlayedConsole();
+        console.Terminal.App.Context.Facts = new() { IsRemote = true };
         Assert.Contains("X tries the next failure: fail a task (1 of", console.Screen);
 
         console.Press("c").Wait(70).Press("X").Wait(12);

@@ -32,8 +32,8 @@ internal static class GlobalKeys
             context => context.Open(ChaosMenus.ForNoun("master", "master", context))),
         new(Suggested, "A", "", "runs the suggested action, after an action had no effect",
             context => context.RunSuggestion()),
-        new(Trial, "X", "", "injects the next failure that a framework should survive",
-            context => context.Trials.RunNext(context)),
+        new(Trial, "X", "", "lists checks to play; a remote console injects the next failure",
+            OpenChecks),
         new("time", "T", "", "opens the time menu: next event, step, speed",
             context => context.Open(ChaosMenus.ForNoun("time", "time", context))),
         new("panic", "!", "", "heals all but permanent ratios, drains and deactivations",
@@ -73,6 +73,18 @@ internal static class GlobalKeys
     ];
 
     private static bool IsPaused(ConsoleContext context) => context.View?.Clock.IsPaused == true;
+
+    private static void OpenChecks(ConsoleContext context)
+    {
+        if (context.Facts.IsRemote)
+        {
+            context.Trials.RunNext(context);
+        }
+        else
+        {
+            ChecksDialog.Open(context);
+        }
+    }
 
     private static void Step(ConsoleContext context)
     {

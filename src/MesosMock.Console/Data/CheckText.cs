@@ -1,0 +1,44 @@
+namespace MesosMock.Console.Data;
+
+/// <summary>Checks as words with tones. The verdicts have the names of <c>grade</c>.</summary>
+internal static class CheckText
+{
+    public static Tone ToneOf(CheckState state) => state switch
+    {
+        CheckState.Pass => Tone.Running,
+        CheckState.Fail => Tone.Failed,
+        CheckState.Weak => Tone.Lost,
+        CheckState.Learning or CheckState.Playing => Tone.Changing,
+        CheckState.Unclear => Tone.Unreachable,
+        _ => Tone.Away,
+    };
+
+    public static string SignOf(CheckState state) => state switch
+    {
+        CheckState.Pass => "✓",
+        CheckState.Fail => "✖",
+        CheckState.Weak => "!",
+        CheckState.Learning or CheckState.Playing => "◐",
+        CheckState.Unclear => "?",
+        _ => "◌",
+    };
+
+    public static string WordOf(CheckState state) =>
+        state == CheckState.NotApplicable ? "n/a" : state.ToString().ToLowerInvariant();
+
+    /// <summary>What the check does now, or the explanation of its verdict.</summary>
+    public static string SentenceOf(CheckRun run) => run.State switch
+    {
+        CheckState.Learning =>
+            $"it waits until {run.Framework} is steady, about 10 s; then the failure comes",
+        CheckState.Playing => run.Entry.Description,
+        _ => run.Sentence,
+    };
+
+    public static string TextOf(CheckRun run) =>
+        $"{SignOf(run.State)} check {run.Entry.Id}, {WordOf(run.State)}: {SentenceOf(run)}";
+
+    /// <summary>The last line of the check's story.</summary>
+    public static ToneText LineOf(CheckRun run) =>
+        ToneText.Of(ToneOf(run.State), $"  {TextOf(run)}");
+}

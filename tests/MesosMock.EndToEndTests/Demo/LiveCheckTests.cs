@@ -1,0 +1,47 @@
+using System.Net;
+using MesosMock.Console.Data;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace MesosMock.EndToEndTests.Demo;
+
+/// <summary>The console's checks on the demo, whose batch jobs come and go all the time.</summary>
+public sealed class LiveCheckTests
+{
+    private const double Speed = 10;
+
+    [Fact]
+    public async Task The_demo_passes_a_check_whose_fault_is_healed_afterwards()
+    {
+        var options = new MasterServerOptions
+        {
+            Address = IPAddress.Loopback,
+            Port = 0,
+            Speed = Speed,
+            Cluster = DemoCluster.Prepare(new() { Cluster = new() { Seed = 1 } }).Cluster,
+        };
+        var time = TimeProvider.System;
+        await using var server =
+            await MasterServer.StartAsync(options, NullLoggerFactory.Instance, time);
+        using var setup = new ClientSetup(options, server);
+        await using var checks = new ConsoleChecks(new(server, setup, options, time));
+        using var stop = new CancellationTokenSource(Patience.Max);
+        var demo = new DemoFramework(new() { Master = new(setup.Masters[0]), Pace = Speed })
+            .RunAsync(stop.Token);
+        await Patience.UntilAsync(async () =>
+            (await server.TakeViewAsync()).Frameworks is [{ RunningTasks: > 5 }]
+                ? null
+                : "the demo does not run its services and a job");
+
+        checks.Play(new("update-lost", ""), (await server.TakeViewAsync()).Frameworks[0]);
+        await checks.Playing.WaitAsync(stop.Token);
+
+        var (run, view) = (checks.Run!, await server.TakeViewAsync());
+        await stop.CancelAsync();
+        await demo;
+        Assert.True(run.State == CheckState.Pass, CheckText.TextOf(run));
+        Assert.Matches(
+            "^tasks force .*(web|api|db)",
+            view.Stories.Single(story => story.Sequence == run.Story).Line);
+        Assert.DoesNotContain(view.InForce, item => item.Kind == InForceKind.Fault);
+    }
+}

@@ -1,0 +1,186 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>The list of checks, with a runner whose verdicts the test gives.</summary>
+public sealed class CheckListTests
+{
+    private const string Recovered = "recovered 2.0 s after the failure";
+
+    private readonly FakeRunner _runner = new();
+
+    [Fact]
+    public void The_first_screen_suggests_a_check() =>
+        Assert.Contains("X Enter plays the next check, task-failed: A task fails.", Open().Screen);
+
+    [Fact]
+    public void The_list_says_what_a_check_does_or_why_it_does_not_apply()
+    {
+        var screen = Open().Press("X").Screen;
+
+        Assert.Matches(@"stream-closed +The master ends the event stream\.", screen);
+        Assert.Matches("scheduler-restart +◌ n/a +it needs a process", screen);
+    }
+
+    [Fact]
+    public void A_check_first_learns_and_then_plays()
+    {
+        var console = Open().Press("X Enter");
+        Assert.Contains("◐ check task-failed, learning: it waits until", console.Screen);
+
+        _runner.Run = _runner.Run! with { State = CheckState.Playing };
+
+        Assert.Contains("◐ task-failed: playing", console.Wait(0).Screen.Split('\n')[0]);
+    }
+
+    [Fact]
+    public void The_verdict_ends_the_story_and_the_next_check_follows()
+    {
+        var console = Finish(Open().Press("X Enter"), CheckState.Pass);
+
+        var ending = $@"(?s)FAILED.*✓ check task-failed, pass: {Recovered}\W+"
+            + "X Enter plays the next check, stream-closed";
+        Assert.Matches(ending, console.Screen);
+        Assert.Contains("✓ task-failed: pass", console.Screen.Split('\n')[0]);
+        Assert.Matches(ending, console.Press("W").Screen);
+    }
+
+    [Fact]
+    public void The_list_keeps_the_verdict_and_selects_the_next_check()
+    {
+        var console = Finish(Open().Press("X Enter"), CheckState.Fail);
+
+        Assert.Matches(@"task-failed +✖ fail +A task fails\.", console.Press("X").Screen);
+        console.Press("Enter");
+        Assert.Equal(["task-failed", "stream-closed"], _runner.Played);
+    }
+
+    [Fact]
+    public void Typing_filters_the_list()
+    {
+        var console = Open().Press("X");
+
+        console.Terminal.Type("event stream").Press("Enter");
+
+        Assert.Equal(["stream-closed"], _runner.Played);
+    }
+
+    [Fact]
+    public void One_check_plays_at_a_time()
+    {
+        var console = Open().Press("X Enter X Down Enter");
+
+        Assert.Equal(["task-failed"], _runner.Played);
+        Assert.Contains("check task-failed still plays; X Enter cancels it", console.Screen);
+    }
+
+    [Fact]
+    public void A_cancelled_check_is_suggested_again()
+    {
+        var screen = Open().Press("X Enter X Enter").Screen;
+
+        Assert.Contains("check task-failed, cancelled", screen);
+        Assert.Contains("plays the next check, task-failed", screen);
+    }
+
+    [Fact]
+    public void A_check_that_may_end_the_framework_asks_first()
+    {
+        var console = Open().Press("X Down Down Enter Enter");
+        Assert.Empty(_runner.Played);
+
+        console.Press("y");
+
+        Assert.Equal(["takeover"], _runner.Played);
+    }
+
+    [Theory]
+    [InlineData("X End Enter", false, "scheduler-restart does not apply: it needs a process")]
+    [InlineData(", X Enter", false, "time is paused; press , to resume it")]
+    [InlineData("X Enter", true, "the console is read-only")]
+    public void A_check_that_cannot_play_says_why(string keys, bool isReadOnly, string sentence)
+    {
+        var console = Open();
+        console.Terminal.App.Context.IsReadOnly = isReadOnly;
+
+        console.Press(keys);
+
+        Assert.Contains(sentence, console.Screen);
+        Assert.Empty(_runner.Played);
+    }
+
+    [Fact]
+    public void Without_a_framework_the_key_says_how_to_get_one()
+    {
+        var console = new HeadlessConsole();
+        console.App.Context.Sources.CheckRunner = _runner;
+        console.App.Update(new TestCluster(TestCluster.Options(agents: 1)).Cluster.View);
+
+        Assert.Contains("start yours, or press D for the demo", console.Press("X").Screen());
+    }
+
+    [Fact]
+    public void Tab_chooses_among_several_frameworks()
+    {
+        using var console = new DrivenConsole();
+        console.App.Context.Sources.CheckRunner = _runner;
+        _ = console.Cluster.Subscribe("second");
+        console.Refresh();
+
+        Assert.Contains("checks for second", console.Press("X", "Tab").Screen());
+        console.Press("Enter");
+
+        Assert.Equal("second", _runner.Run?.Framework);
+    }
+
+    private PlayedConsole Open()
+    {
+        var console = new PlayedConsole(100, 30);
+        console.Terminal.App.Context.Sources.CheckRunner = _runner;
+        return console.Wait(0);
+    }
+
+    /// <summary>Fails a task in the name of the check, and gives the verdict.</summary>
+    private PlayedConsole Finish(PlayedConsole console, CheckState state)
+    {
+        var context = console.Terminal.App.Context;
+        context.Send(new Intent.Act("tasks force task(state=RUNNING) FAILED --mode one"));
+        console.Wait(0).Wait(12);
+        var story = context.View!.Stories[^1].Sequence;
+        _runner.Run = _runner.Run! with
+        {
+            State = state,
+            Sentence = Recovered,
+            Story = story,
+            LastEntry = story,
+        };
+        return console.Wait(0);
+    }
+
+    private sealed class FakeRunner : ICheckRunner
+    {
+        private static readonly CheckEntry[] Checks =
+        [
+            new("task-failed", "A task fails."),
+            new("scheduler-restart", "It is restarted.") { Obstacle = "it needs a process" },
+            new("stream-closed", "The master ends the event stream."),
+            new("takeover", "Another scheduler takes its id.") { MayEndFramework = true },
+        ];
+
+        public CheckList? List { get; private set; }
+
+        public CheckRun? Run { get; set; }
+
+        public List<string> Played { get; } = [];
+
+        public void Survey(FrameworkId framework) => List = new(framework, Checks);
+
+        public void Play(CheckEntry check, FrameworkView framework)
+        {
+            Played.Add(check.Id);
+            Run = new(check, framework.Info.Name);
+        }
+
+        public void Cancel() => Run = Run! with { State = CheckState.Cancelled };
+    }
+}
