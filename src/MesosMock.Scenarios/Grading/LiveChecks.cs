@@ -44,6 +44,8 @@ internal sealed record LiveChecks(
         ];
     }
 
+    public LiveRunner CreateRunner(LiveFramework framework) => new(Server, Setup, framework, Time);
+
     private static bool NeedsProcess(Check check) =>
         check.Needs is Needs.Restart or Needs.Signals
         || check.Requires.Select(CheckCatalogue.Find).Any(NeedsProcess)

@@ -113,7 +113,9 @@ internal sealed class LivePlay(
     private async Task<CheckResult> PlayAsync(Instant start, CancellationToken cancellationToken)
     {
         var plan = new GradePlan(live.Options, [check]) { Framework = _framework.Facts.Seen.Name };
-        _runner = new(Server, live.Setup, _framework, live.Time);
+
+        // The bed owns the runner, and ends it.
+        _runner = live.CreateRunner(_framework);
         var started = Task.FromResult<IScenarioRunner>(_runner);
         await using var bed = new TestBed(plan, (_, _, _) => started, check.Id, cancellationToken);
         await bed.StartAsync(_framework.Facts.Kind);

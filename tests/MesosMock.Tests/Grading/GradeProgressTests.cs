@@ -1,5 +1,3 @@
-using Microsoft.Extensions.Time.Testing;
-
 namespace MesosMock.Tests.Grading;
 
 public sealed class GradeProgressTests : IDisposable

@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Grading;
 /// <summary>Grades a <see cref="FlawedFramework"/>.</summary>
 internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : IGradeListener
 {
-    private SimulatedRunner? _last;
+    private Func<double> _minutesOfLast = () => 0;
     private double _minutes;
     private bool _hasNeighbours;
 
@@ -79,8 +79,9 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
     private Task<IScenarioRunner> StartAsync(
         MasterServerOptions options, string name, CancellationToken cancellationToken)
     {
-        _minutes += _last?.Now.TotalMinutes ?? 0;
-        _last = new(options, traits) { HasNeighbours = _hasNeighbours };
-        return Task.FromResult<IScenarioRunner>(_last);
+        var runner = new SimulatedRunner(options, traits) { HasNeighbours = _hasNeighbours };
+        _minutes += _minutesOfLast();
+        _minutesOfLast = () => runner.Now.TotalMinutes;
+        return Task.FromResult<IScenarioRunner>(runner);
     }
 }

@@ -201,7 +201,7 @@ internal sealed class StoryFrameworks(
         var offer = AwaitOffer(framework, agent);
         return framework.Accept(
             OpenOffers(framework).Where(one => one.AgentId == offer.AgentId).Select(one => one.Id),
-            [.. StoryOperations.Of(steps, id => TaskOf(offer, id, "v1"))],
+            [.. StoryOperations.Of(steps, id => TaskOf(offer, id, "v1", null))],
             refuseSeconds: 0);
     }
 
