@@ -36,7 +36,9 @@ internal sealed record ExploreResult(
             Unconfirmed > 0
                 ? $"{Counts.Of(Unconfirmed, "burst")} failed once, and not again"
                 : null,
-            Unreached.Count > 0 ? $"never reached: {string.Join(", ", Unreached)}" : null,
+            Unreached.Count > 0
+                ? $"never reached (not drawn, or without effect): {string.Join(", ", Unreached)}"
+                : null,
             "never injected, since a correct service may rightly fail with them, or they need "
                 + "another setup: "
                 + string.Join(", ", Trouble.UnusedFaults),

@@ -147,9 +147,20 @@ internal sealed partial class CheckJudge(
 
         var sentence = $"{finding.Message} ({finding.Rule})"
             + (found.Length > 1 ? $", and {Counts.Of(found.Length - 1, "more finding")}" : "");
+
+        // The finding's own entries do not show the failure that led to it.
+        var context = plain.Evidence.Select(entry => entry with
+        {
+            IsDecisive = entry.IsDecisive
+                && (evidence is [] || entry.Sequence <= evidence[^1].Sequence),
+        });
         plain = plain with
         {
-            Evidence = evidence.Count > 0 ? evidence : plain.Evidence,
+            Evidence =
+            [
+                .. evidence.UnionBy(context, entry => entry.Sequence)
+                    .OrderBy(entry => entry.Sequence),
+            ],
             Rule = finding.Rule,
         };
         return severity == Severity.Error

@@ -57,7 +57,11 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         }
     }
 
-    public void OnBegin(Check check) => Show([], () => _running.Add((check, _time.GetTimestamp())));
+    public void OnBegin(Check check) => Show(
+        _plan.Checks is [] || _plan.Checks.Any(other => other.Id == check.Id)
+            ? []
+            : [$"running {check.Id} first, which the chosen checks build on"],
+        () => _running.Add((check, _time.GetTimestamp())));
 
     public void OnEnd(Check check) => Show(
         [], () => _running.RemoveAt(_running.FindIndex(other => other.Check == check)));

@@ -102,6 +102,7 @@ internal static class GradeText
         return
         [
             .. head,
+            .. result.Verdict == Verdict.Fail ? Wrap(Indent, result.Check.Description) : [],
             .. Evidence(result),
             .. notes.OfType<string>().SelectMany(note => Wrap(Indent, note)),
             .. Again(Indent, grade.Again(result.Check)),

@@ -66,6 +66,16 @@ public sealed class DeepBugTests
         Enum.GetValues<Bug>().Where(bug => bug >= First).Except(Found.Keys));
 
     [Fact]
+    public async Task A_finding_after_a_crash_is_shown_with_the_crash()
+    {
+        var grade = await RunAsync(new(Bug.SavesLaunchAfterAccept), Only("crash-accept"));
+
+        Assert.Matches(
+            "(?s)LAUNCH-SAME-ID.*killed after an ACCEPT.*-> ACCEPT.*stream: closed.*-> ACCEPT",
+            string.Join('\n', GradeText.Explain(grade, grade.Checks[0])));
+    }
+
+    [Fact]
     public async Task Only_full_fails_a_task_at_the_end_of_each_check()
     {
         var plan = Only("stream-closed") with { Profile = Profile.Standard };
