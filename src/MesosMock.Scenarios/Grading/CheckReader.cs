@@ -30,6 +30,7 @@ internal static class CheckReader
             ("batch", facts => facts.Kind == FrameworkKind.Batch),
             ("volumes", facts => facts.Seen.HasVolumes),
             ("no-volumes", facts => !facts.Seen.HasVolumes),
+            ("no-pods", facts => !facts.Seen.HasPods),
             ("partition-aware", facts => facts.IsPartitionAware),
             ("restart", facts => facts.SurvivesRestart),
             ("signals", facts => facts.FindUnmetNeed(Needs.Signals) is null),
