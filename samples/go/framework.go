@@ -18,6 +18,7 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
+	"sort"
 	"strconv"
 	"strings"
 	"syscall"
@@ -165,6 +166,7 @@ func (f *framework) save() {
 	for taskID := range f.strays {
 		state.Strays = append(state.Strays, taskID)
 	}
+	sort.Strings(state.Strays)     // a map has no fixed order
 	text, _ := json.Marshal(state) // these types cannot fail
 	if bytes.Equal(text, f.written) {
 		return // most updates change nothing, and a disk is slow
