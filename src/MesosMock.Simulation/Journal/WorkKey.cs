@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Journal;
 
@@ -33,6 +34,15 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
         var prefixes = UniquePrefix().EnumerateMatches(id);
         return prefixes.MoveNext() ? id.AsSpan(prefixes.Current.Length) : id;
     }
+
+    /// <summary>
+    /// The same for all launches of a piece of work, without a look at other tasks: the name, and
+    /// the stem of the id. An id without a known form may be new each time, and does not count.
+    /// </summary>
+    public static string OfLaunch(string name, TaskId id) =>
+        StemOf(id.Value) is var stem && stem.Length < id.Value.Length
+            ? string.Concat(name, "\n", stem)
+            : name;
 
     /// <summary>An id without its trailing counter.</summary>
     public static ReadOnlySpan<char> WithoutCounter(string id)

@@ -99,13 +99,18 @@ internal sealed class KillReconnected : FrameworkRule
         var age = Now - launched;
         if (Framework.Streams.Count == 1 || Now - stream.SubscribedAt > Window)
         {
-            _usualAge = _usualAge < age ? _usualAge : age;
+            // A duplicate, or a task that does not start, is killed at any age.
+            _usualAge = _usualAge < age || !IsSound(task) ? _usualAge : age;
         }
         else if (_running >= 2 && seen.IsTaken && !IsUsual(age))
         {
             NoteKill(task, age, stream, seen.Entry);
         }
     }
+
+    private bool IsSound(SeenTask task) =>
+        task is { State: TaskState.Running, IsDisturbed: false }
+        && Framework.Record.Tasks.Find(task.Id) is { Healthy: not false, OverAt: null };
 
     /// <summary>A framework looks at its time limits only now and then.</summary>
     private bool IsUsual(TimeSpan age) => _usualAge <= (1.1 * age) + WatchedFramework.InFlight;

@@ -85,7 +85,7 @@ internal sealed class ReservationLeak : FrameworkRule
         }
         else if (first.Agent.Total.Contains(resources))
         {
-            var work = new SeenTask(first.Id) { Name = first.Info.Name }.Work!; // it has a name
+            var work = WorkKey.OfLaunch(first.Info.Name, first.Id);
             OnReserve(new(work, first.Id, first.Agent, resources, entry), first.Info.Name);
         }
     }

@@ -131,7 +131,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
     private void OnLaunch(TaskInfo info, in SeenCall seen)
     {
-        var work = new SeenTask(info.TaskId) { Name = info.Name }.Work!; // it has a name
+        var work = WorkKey.OfLaunch(info.Name, info.TaskId);
         var isKnown = _homes.TryGetValue(work, out var old);
         if (seen.IsIntercepted && old is not null)
         {
@@ -197,7 +197,8 @@ internal sealed class VolumeAbandoned : FrameworkRule
     }
 
     private bool HasReplica(ClusterTask task, string work) => Framework.Tasks.All.Any(other =>
-        other.Name == task.Info.Name && other.IsLive && other.Id != task.Id && other.Work == work);
+        other.Name == task.Info.Name && other.IsLive && other.Id != task.Id
+        && WorkKey.OfLaunch(other.Name, other.Id) == work);
 
     private SeenVolume FindOrAdd(AgentId agent, ResourceKey key, bool isEmpty)
     {
