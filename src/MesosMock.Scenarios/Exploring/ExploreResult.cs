@@ -29,8 +29,9 @@ internal sealed record ExploreResult(
         .. Notes().OfType<string>().SelectMany(note => Wrap("", note).Prepend("")),
     ];
 
-    private string?[] Notes() => Facts is not { AbortReason: null, Kind: FrameworkKind.Service }
-        ? [Facts.AbortReason ?? "explore needs tasks that keep running; use grade --profile full"]
+    // Why the framework was never steady has been told when that was seen.
+    private string?[] Notes() => Facts.AbortReason is not null ? []
+        : Facts.FindUnmetNeed(Needs.Tasks) is { } lack ? [lack]
         :
         [
             Unconfirmed > 0
@@ -39,7 +40,7 @@ internal sealed record ExploreResult(
             Unreached.Count > 0
                 ? $"never reached (not drawn, or without effect): {string.Join(", ", Unreached)}"
                 : null,
-            "never injected, since a correct service may rightly fail with them, or they need "
+            "never injected, since a correct framework may rightly fail with them, or they need "
                 + "another setup: "
                 + string.Join(", ", Trouble.UnusedFaults),
         ];

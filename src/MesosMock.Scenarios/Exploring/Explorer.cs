@@ -37,7 +37,7 @@ internal sealed class Explorer(
             }
 
             listener.OnProbed(_facts);
-            if (_facts is { AbortReason: null, Kind: FrameworkKind.Service })
+            if (_facts is { AbortReason: null, Kind: not FrameworkKind.Idle })
             {
                 await SearchAsync(plan, isOver);
             }
@@ -46,13 +46,22 @@ internal sealed class Explorer(
         {
             // Ctrl-C stops the run, and the findings so far are reported.
         }
+        catch (IOException error) when (!_findings.IsEmpty)
+        {
+            // The command of --reset has failed. That must not lose the findings so far.
+            listener.OnNote(error.Message);
+        }
 
         var findings = _findings.Values.OrderBy(finding => finding.Number).Select(finding =>
             finding with { Bursts = _failures[finding.Result.Symptom] });
         return new(_facts, _judged, [.. findings])
         {
             Unconfirmed = _unconfirmed,
-            Unreached = [.. Trouble.All.Select(trouble => trouble.Name).Except(_reached.Keys)],
+            Unreached =
+            [
+                .. Trouble.All.Where(trouble => trouble.Step.Fits(_facts))
+                    .Select(trouble => trouble.Name).Except(_reached.Keys),
+            ],
         };
     }
 
@@ -61,8 +70,9 @@ internal sealed class Explorer(
         using var player = new FreshPlayer(current, start, listener, cancellationToken);
         try
         {
-            await LearnAsync(player);
-            using var bursts = Burst.Draw(plan.Server.Cluster.Seed, _facts).GetEnumerator();
+            var isAllowed = await LearnAsync(player);
+            using var bursts =
+                Burst.Draw(plan.Server.Cluster.Seed, isAllowed, _facts.JobTime).GetEnumerator();
             await Task.WhenAll(Enumerable.Range(0, current.Jobs).Select(async _ =>
             {
                 while (!isOver())
@@ -81,25 +91,25 @@ internal sealed class Explorer(
         }
     }
 
-    /// <summary>A plain bug would fail most bursts. Those that <c>grade</c> reports are left out.
-    /// </summary>
-    private async Task LearnAsync(FreshPlayer player)
+    /// <summary>A plain bug would fail most bursts, so its troubles are left out.</summary>
+    /// <returns>Whether a trouble may be drawn.</returns>
+    private async Task<Predicate<Trouble>> LearnAsync(FreshPlayer player)
     {
-        var canRestart = _facts.FindUnmetNeed(Needs.Restart) is null;
-        var failed = player.PlayAsync(CheckCatalogue.TaskFailed, _facts);
-        var restarted = canRestart ? player.PlayAsync(CheckCatalogue.Restart, _facts) : failed;
-        await Task.WhenAll(failed, restarted);
-        _facts = _facts with
+        var checks = Trouble.All.Select(trouble => trouble.Requires).OfType<string>()
+            .Prepend(CheckCatalogue.TaskFailed.Id).Distinct().Select(CheckCatalogue.Find);
+        var results = await Task.WhenAll(checks.Select(async check =>
+            _facts.FindUnmetNeed(check.Needs) is { } lack
+                ? new(check, Verdict.NotApplicable, lack)
+                : await player.PlayAsync(check, _facts)));
+        CheckResult[] failed = Array.FindAll(results, result => !result.HasRecovered);
+        foreach (var result in failed)
         {
-            ReplacesTasks = (await failed).HasRecovered,
-            SurvivesRestart = canRestart && (await restarted).HasRecovered,
-        };
-        if (!_facts.SurvivesRestart)
-        {
-            listener.OnNote("its process is not killed, since "
-                + (_facts.FindUnmetNeed(Needs.Restart)
-                    ?? $"it fails a plain restart: {(await restarted).Sentence}"));
+            listener.OnNote($"troubles like {result.Check.Id} are left out: {result.Sentence}");
         }
+
+        _facts = _facts with { ReplacesTasks = results[0].HasRecovered };
+        return trouble => trouble.Step.Fits(_facts) && (_facts.ReplacesTasks || !trouble.FailsTasks)
+            && !Array.Exists(failed, result => result.Check.Id == trouble.Requires);
     }
 
     private (int Number, Burst Burst) Next(IEnumerator<Burst> bursts)
@@ -149,7 +159,7 @@ internal sealed class Explorer(
             first.Check,
             async bed =>
             {
-                await bed.StartAsync(FrameworkKind.Service);
+                await bed.StartAsync(_facts.Kind);
                 return await bed.PlayFileAsync(finding.File);
             })));
         finding = finding with { Runs = runs.Length, Failures = runs.Count(run => run.HasFailure) };
@@ -174,7 +184,8 @@ internal sealed class Explorer(
             return;
         }
 
-        foreach (var ((_, trouble), step) in burst.Parts.Zip(played.Steps))
+        var opening = new CheckFile(result.Check, _facts, plan) { IsSteady = true }.Opening.Count;
+        foreach (var ((_, trouble), step) in burst.Parts.Zip(played.Steps.Skip(opening)))
         {
             var isFault = trouble.Step.Text.Contains(
                 $"fault add {trouble.Name} ", StringComparison.Ordinal);

@@ -9,18 +9,35 @@ internal static class FindingFile
     public static string Write(CheckResult result, FrameworkFacts facts, GradePlan plan)
     {
         var file = new CheckFile(result.Check, facts, plan) { IsSteady = true };
+        var isJob = facts.Kind == FrameworkKind.Batch;
 
         // The liveness probe begins with a need, which only saves time.
         CheckStep[] steps =
         [
-            .. facts.NeedsWork ? [CheckFile.Work] : (CheckStep[])[],
-            new("wait = 'steady', within = '2m'"),
+            .. isJob ? file.Opening : OpeningOfService(facts),
             .. result.Rule is { } rule ? [new($"never = 'lint({rule})'")] : (CheckStep[])[],
-            .. file.OwnSteps,
+            .. file.OwnSteps.Skip(file.Opening.Count),
             .. result.HasRecovered || result.HasFailedLiveness ? file.Liveness.Skip(1) : [],
+            .. result.Rule is null ? [] : file.WaitForLinter,
         ];
-        var cluster = ClusterTables.LinesOf(new Cluster(plan.Server.Cluster, Instant.Epoch).View);
+        var server = isJob ? GradeCluster.ForJobs(plan.Server) : plan.Server;
+        var tables = (isJob ? LinesOf(facts.Seen.Job) : [])
+            .Concat(ClusterTables.LinesOf(new Cluster(server.Cluster, Instant.Epoch).View));
         return $"seed = {plan.Server.Cluster.Seed}\n{CheckFile.Write(steps, file.Variables)}"
-            + string.Concat(cluster.Select(line => $"{line}\n"));
+            + string.Concat(tables.Select(line => $"{line}\n"));
     }
+
+    private static CheckStep[] OpeningOfService(FrameworkFacts facts) =>
+    [
+        .. facts.NeedsWork ? [CheckFile.Work] : (CheckStep[])[],
+        new("wait = 'steady', within = '2m'"),
+    ];
+
+    private static IEnumerable<string> LinesOf(JobOutcome job) =>
+    [
+        "",
+        "[job]",
+        $"finishes = [{string.Join(", ", job.Finished.Select(task => TomlText.Quote(task.Name)))}]",
+        .. job.ExitCode is { } code ? [$"exit_code = {code}"] : (string[])[],
+    ];
 }

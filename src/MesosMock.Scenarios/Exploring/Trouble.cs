@@ -9,8 +9,19 @@ internal sealed record Trouble(string Name, CheckStep Step, TimeSpan Lasts, Time
 {
     private static readonly string[] GroupNames = ["pending", "interruption", "other"];
 
+    private static readonly string[] OwnKeys =
+        ["name", "lasts", "patience", "not_with", "requires", "causes_backoff"];
+
     /// <summary>The troubles with which even a correct framework would need too long.</summary>
     public IReadOnlyList<string> NotWith { get; init; } = [];
+
+    /// <summary>The check from which the framework must recover; null for none.</summary>
+    public string? Requires { get; init; }
+
+    public bool FailsTasks => Step.Text.Contains(" FAILED", StringComparison.Ordinal);
+
+    /// <summary>Whether it fails so many tasks that a long backoff afterwards is right.</summary>
+    public bool CausesBackoff { get; init; }
 
     public static IReadOnlyList<Trouble[]> Groups { get; } = CheckReader.ReadFile(
         "troubles.toml",
@@ -26,10 +37,12 @@ internal sealed record Trouble(string Name, CheckStep Step, TimeSpan Lasts, Time
 
     private static Trouble Read(SectionReader table, TomlDocument document) => new(
         table.ReadRequired("name", "", OptionTypes.AnyText),
-        CheckReader.ReadStep(table, document, "name", "lasts", "patience", "not_with"),
+        CheckReader.ReadStep(table, document, OwnKeys),
         table.Read("lasts", TimeSpan.Zero, OptionTypes.Duration),
         table.Read("patience", TimeSpan.Zero, OptionTypes.Duration))
     {
         NotWith = table.Read("not_with", [], CheckReader.Ids),
+        Requires = table.Read("requires", null, CheckReader.OptionalText),
+        CausesBackoff = table.Read("causes_backoff", false, OptionTypes.Boolean),
     };
 }

@@ -1,6 +1,8 @@
+using MesosMock.Simulation;
+
 namespace MesosMock.Scenarios.Files;
 
-/// <summary>What a scenario takes for granted about its framework. A file takes nothing.</summary>
+/// <summary>What a scenario takes for granted about its framework.</summary>
 internal sealed record Assumptions
 {
     /// <summary>The name of the framework under test; null for the first that subscribes.</summary>
@@ -20,6 +22,10 @@ internal sealed record Assumptions
 
     /// <summary>What a batch job does without trouble; null while that is learned.</summary>
     public JobOutcome? Job { get; init; }
+
+    /// <summary>Replaces the rules of <c>steady</c> on a cluster whose tasks may end by themselves;
+    /// null for the usual ones.</summary>
+    public Func<Simulator, Problem?>? FindProblem { get; init; }
 
     /// <summary>Whether its process is started again when it exits.</summary>
     public bool IsSupervised { get; init; }

@@ -38,5 +38,5 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
 
 /// <summary>A task that has finished.</summary>
 /// <param name="Name">Its name.</param>
-/// <param name="WasLost">Whether the master had given it up before.</param>
+/// <param name="WasLost">Whether the framework may have taken it as lost.</param>
 internal sealed record FinishedTask(string Name, bool WasLost);

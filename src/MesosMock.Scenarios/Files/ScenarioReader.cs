@@ -10,7 +10,10 @@ internal static class ScenarioReader
     public static readonly TimeSpan TimeoutDefault = TimeSpan.FromMinutes(10);
 
     private static readonly string[] Keys =
-        ["name", SeedKey, "timeout", "config", "cluster", "variables", "step"];
+        ["name", SeedKey, "timeout", "config", "cluster", "variables", "job", "step"];
+
+    private static readonly OptionType<IReadOnlyList<string>> TaskNames =
+        OptionTypes.List(OptionTypes.AnyText, "a list of task names");
 
     /// <summary>What <see cref="Confine"/> drops: a file from somebody else must be safe to try.
     /// </summary>
@@ -67,8 +70,11 @@ internal static class ScenarioReader
             : Path.GetFileNameWithoutExtension(path);
         var timeout = root.ReadDuration("timeout") ?? TimeoutDefault;
         var cluster = ReadCluster(path, document, root, overrides.Seed);
+        var job = root.Table("job") is { } table ? ReadJob(new(file, table, "job: ")) : null;
         var steps = new StepReader(
-            file, cluster.Settings?.Server.Lint.IsEnabled ?? true, overrides.IsLearned);
+            file,
+            cluster.Settings?.Server.Lint.IsEnabled ?? true,
+            overrides.IsLearned || job is not null);
         var all = steps.ReadAll(root);
         string[] problems = [.. file.Problems, .. cluster.Problems];
         var scenario = problems.Length > 0 || cluster.Settings is null
@@ -81,7 +87,8 @@ internal static class ScenarioReader
                 Server = Prepare(cluster.Settings.Server),
                 Variables = file.Variables,
                 Steps = all,
-                NeedsProcess = steps.NeedsProcess,
+                NeedsProcess = steps.NeedsProcess || job?.ExitCode is not null,
+                Assumptions = job is null ? new() : new() { Kind = FrameworkKind.Batch, Job = job },
             };
         return new(scenario, problems)
         {
@@ -145,6 +152,20 @@ internal static class ScenarioReader
             file.Variables[entry.Key] = overrides.Variables.GetValueOrDefault(entry.Key)
                 ?? TomlText.TextOf(entry.Value) ?? "";
         }
+    }
+
+    private static JobOutcome ReadJob(ScenarioTable table)
+    {
+        table.RefuseOthersThan(["finishes", "exit_code"]);
+        if (table.Find("finishes") is null)
+        {
+            table.Report("", "finishes is missing: the names of the tasks that the job runs");
+        }
+
+        table.TryRead("finishes", TaskNames, out var names);
+        return new(
+            [.. (names ?? []).Select(name => new FinishedTask(name, WasLost: false))],
+            table.TryRead("exit_code", OptionTypes.Integer(0, 255), out var code) ? code : null);
     }
 
     private static LoadedConfiguration ReadCluster(

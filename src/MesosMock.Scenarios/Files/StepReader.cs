@@ -235,7 +235,13 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
 
         step = step with { Expression = point, Following = ReadExpression(table, "following") };
         (NeedsProcess, _isDisturbed) = (true, true);
-        return ReadLines(table, step, "trigger") with { NeedsFramework = true };
+        step = ReadLines(table, step, "trigger") with { NeedsFramework = true };
+        if (step.Lines.FirstOrDefault(line => line is Step.Restart or Step.Pause) is { } stop)
+        {
+            table.Report("trigger", $"trigger: {stop} needs a step of its own, before the crash");
+        }
+
+        return step;
     }
 
     private Step ReadLines(ScenarioTable table, Step step, string key)

@@ -17,6 +17,10 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// </summary>
     public bool IsFromStart => Needs == Needs.Start;
 
+    /// <summary>How long a service stays undisturbed between its start and the first step.
+    /// </summary>
+    public TimeSpan Delay { get; init; }
+
     /// <summary>The time from its last step to the end of the failure.</summary>
     public TimeSpan Lasts { get; init; }
 
@@ -29,6 +33,9 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
 
     public Ending Ending { get; init; }
 
+    /// <summary>Whether the framework's process may exit.</summary>
+    public bool MayExit => Ending == Ending.Open && !IsFromStart;
+
     /// <summary>Whether a batch job may give up, if its exit code says so.</summary>
     public bool MayGiveUp { get; init; }
 
@@ -39,6 +46,9 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// <summary>The checks from which the framework must recover, or this one does not apply.
     /// </summary>
     public IReadOnlyList<string> Requires { get; init; } = [];
+
+    /// <summary>Whether it combines failures that other checks have alone.</summary>
+    public bool IsDeep => Requires.Count > 0;
 
     /// <summary>A call that the framework must have made before; null for none.</summary>
     public string? ShownBy { get; init; }
@@ -105,6 +115,9 @@ internal enum Ending
 /// <param name="Damage">What it costs if the step fails.</param>
 internal sealed record CheckStep(string Text, Damage Damage = Damage.Wrong)
 {
+    /// <summary>Whether it forbids to kill or to replace a healthy task.</summary>
+    public bool IsGuard { get; init; }
+
     /// <summary>Whether the step makes sense for a framework.</summary>
     public Predicate<FrameworkFacts> Fits { get; init; } = _ => true;
 }

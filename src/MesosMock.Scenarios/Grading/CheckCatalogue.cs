@@ -14,14 +14,18 @@ internal static class CheckCatalogue
         "update-late", "update-storm", "unknown-event", "split-records", "offer-rescinded",
         "offer-drought", "offer-share", "offer-held", "call-ambiguous", "crash-start",
         "crash-launch", "crash-acknowledge", "crash-subscription", "crash-kill", "crash-teardown",
-        "pending-offer", "pending-launch", "pending-update", "pending-return", "pending-kill",
-        "pending-two", "pending-replacement", "pending-revive", "pending-loss", "pending-flap",
-        "down-task-failed", "down-agent-gone", "down-agent-returns", "down-task-returns",
-        "down-failover", "down-refused", "down-paused", "away-handshake", "away-mute",
-        "away-agent-gone", "away-agent-missing",
+        "crash-recovery", "pending-offer", "pending-launch", "pending-staging", "pending-update",
+        "pending-acknowledge", "pending-copy", "pending-backoff", "pending-loss", "pending-return",
+        "pending-kill", "pending-killing", "pending-agents", "pending-two", "pending-all",
+        "pending-home", "pending-replacement", "pending-flap", "pending-cut", "pending-gone",
+        "refused-call", "refused-kill", "twice",
+        "down-task-failed", "down-new-task", "down-agent-gone", "down-agent-returns",
+        "down-task-returns", "down-failover", "down-refused", "down-paused", "down-paused-agent",
+        "away-handshake", "away-mute", "away-task-failed", "away-task-returns", "away-agent-gone",
+        "away-agent-missing", "away-reconcile",
 
         // After these the framework may be gone.
-        "takeover", "id-removed",
+        "down-new-id", "takeover", "id-removed",
     ];
 
     public static IReadOnlyList<Check> All { get; } = [.. Files.SelectMany(CheckReader.Read)];

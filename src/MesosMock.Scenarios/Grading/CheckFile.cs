@@ -23,12 +23,18 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// <summary>A KILL for a task that has ended does no harm.</summary>
     public static CheckStep NoKill { get; } = new(
         "never = 'call(KILL) and event(UPDATE, framework={framework}, state=KILLED)', "
-            + "because = 'it killed a healthy task'");
+            + "because = 'it killed a healthy task'")
+    {
+        IsGuard = true,
+    };
 
-    public static CheckStep NoCopy { get; } = new(
+    private static CheckStep NoCopy { get; } = new(
         "never = 'copies(task(framework={framework})) > 1', "
             + "because = 'it launched work again that still ran'",
-        Damage.Twice);
+        Damage.Twice)
+    {
+        IsGuard = true,
+    };
 
     /// <summary>Whether the scenario before it has just found the framework steady.</summary>
     public bool IsSteady { get; init; }
@@ -37,6 +43,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     public IReadOnlyList<CheckStep> Opening => facts.Kind switch
     {
         FrameworkKind.Batch => OpeningOfJob(facts.NeedsWork),
+        _ when check.Delay > TimeSpan.Zero => [Pause(check.Delay)],
         _ when check == CheckCatalogue.Peace || check.IsFromStart || IsSteady => [],
         _ => [new("wait = 'steady', within = '60s', hold = '1s'")],
     };
@@ -45,8 +52,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     public IReadOnlyList<CheckStep> OwnSteps =>
         [.. Opening, .. Guards, .. check.Steps.Where(step => step.Fits(facts)), .. Closing];
 
-    /// <summary>The last steps in <c>full</c>: a framework that sits still is steady, too.
-    /// </summary>
+    /// <summary>The last steps in <c>full</c>. A framework that sits still is steady, too, and
+    /// only a restart shows what it has stored.</summary>
     public IReadOnlyList<CheckStep> Liveness =>
         plan.Profile != Profile.Full
         || facts is not { Kind: FrameworkKind.Service, ReplacesTasks: true }
@@ -54,14 +61,19 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             ? []
             :
             [
-                new("need = 'steady', within = '0s'"),
-                new("do = 'tasks force task(state=RUNNING,framework={framework}) FAILED "
-                    + "--mode one'"),
-                new("expect = 'steady', within = '{patience}'"
-                    + (check.CausesBackoff ? ", otherwise = 'weak'" : "")),
+                .. LastTrouble(
+                    "do = 'tasks force task(state=RUNNING,framework={framework}) FAILED "
+                        + $"--mode one'{(facts.Seen.HasPods ? ", id = 'failure'" : "")}"),
+                .. facts.SurvivesRestart && check.IsDeep ? LastTrouble("do = 'restart'") : [],
             ];
 
-    public IReadOnlyList<CheckStep> Steps => [.. OwnSteps, .. Liveness];
+    /// <summary>The linter waits 15 s before it calls a volume abandoned.</summary>
+    public IReadOnlyList<CheckStep> WaitForLinter =>
+        facts.Seen.HasVolumes && check.Ending != Ending.Open
+            ? [Pause(TimeSpan.FromSeconds(12))]
+            : [];
+
+    public IReadOnlyList<CheckStep> Steps => [.. OwnSteps, .. Liveness, .. WaitForLinter];
 
     /// <summary>How long the framework may take to recover, from the end of the trouble.</summary>
     public TimeSpan Patience => Extra
@@ -112,6 +124,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
         // The other containers of a pod must be killed when one of them fails.
         : facts.Seen.HasPods && check.Needs.HasFlag(Needs.Retry) ? [NoCopy]
+        : facts.Seen.HasPods && Liveness is not []
+            ? [NoKill with { Text = $"{NoKill.Text}, until = 'failure'" }, NoCopy]
         : [NoKill, NoCopy];
 
     private CheckStep[] Closing => check.Ending == Ending.Open
@@ -132,6 +146,10 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         .. needsWork ? [Work] : (CheckStep[])[],
         new($"wait = '{Runs}', within = '60s', because = 'no task ran in 60 s'"),
     ];
+
+    /// <summary>A step that only lets time pass.</summary>
+    public static CheckStep Pause(TimeSpan time) =>
+        new($"after = '{DurationText.Format(time)}', need = 'count(agent(*)) >= 0'");
 
     /// <summary>The text of a scenario file, with those variables that its steps use.</summary>
     public static string Write(
@@ -156,4 +174,12 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             + Write([.. Opening, .. lint, .. Steps.Skip(Opening.Count)], Variables)
             + $"\n[cluster]\n{string.Concat(GradeCluster.Lines.Select(line => $"{line}\n"))}";
     }
+
+    private CheckStep[] LastTrouble(string step) =>
+    [
+        new("need = 'steady', within = '0s'"),
+        new(step),
+        new("expect = 'steady', within = '{patience}'"
+            + (check.CausesBackoff ? ", otherwise = 'weak'" : "")),
+    ];
 }

@@ -17,7 +17,7 @@ internal sealed partial class CheckJudge(
     /// <summary>The last step before those of the liveness probe.</summary>
     private StepResult Closing => result.Steps[file.OwnSteps.Count - 1];
 
-    private bool HasDied => Framework.HasExited && check.Ending != Ending.Open
+    private bool HasDied => Framework.HasExited && !check.MayExit
         && (!IsJob || Framework.ExitCode != facts.Seen.ExitCode);
 
     /// <summary>The findings about the framework under test that fail something.</summary>
@@ -80,7 +80,8 @@ internal sealed partial class CheckJudge(
             HasRecovered = check.Ending != Ending.Open
                 && Closing is { Verdict: Verdict.Pass or Verdict.Weak, Problem: null },
         };
-        if (result.Steps.Take(file.Opening.Count).Any(step => step.Verdict != Verdict.Pass))
+        if (result.HasNoFramework
+            || result.Steps.Take(file.Opening.Count).Any(step => step.Verdict != Verdict.Pass))
         {
             return OfFailedStart(check, result);
         }
@@ -105,17 +106,23 @@ internal sealed partial class CheckJudge(
         ? judged with { Sentence = $"{DescribeRecovery()}, but {judged.Sentence}" }
         : judged;
 
-    /// <returns>Null if the framework has replaced the task, or was not asked to.</returns>
+    /// <returns>Null if the framework has passed the last steps, or had none.</returns>
     private CheckResult? JudgeLiveness(CheckResult plain)
     {
-        if (file.Liveness is [] || result.Steps[^1] is not
-            { Verdict: Verdict.Weak or Verdict.Fail, Problem: { } problem } step)
+        StepResult[] steps =
+        [
+            .. result.Steps.Skip(file.OwnSteps.Count)
+                .Where(step => step is { Step.Verb: Verb.Expect }),
+        ];
+        if (Array.Find(steps, step => step.Verdict is Verdict.Weak or Verdict.Fail) is not
+            { Problem: { } problem } step)
         {
             return null;
         }
 
-        var sentence = $"it seemed to have recovered, but then a task failed: {problem.Text}; "
-            + $"waited for {DurationText.Format(file.Patience)}";
+        var sentence = "it seemed to have recovered, but then "
+            + (step == steps[0] ? "a task failed" : "its process was restarted")
+            + $": {Describe(problem)}";
         plain = plain with { HasRecovered = false, HasFailedLiveness = true, IsAboutWork = true };
         return step.Verdict == Verdict.Fail
             ? Failed(plain, problem.Damage, sentence)
@@ -211,7 +218,7 @@ internal sealed partial class CheckJudge(
         ({ Verdict: Verdict.Fail } step, var source) =>
             Failed(plain, source.Damage, Explain(step) + DescribeLaunches(source.Damage)) with
             {
-                HasReplacedHealthyTask = source == CheckFile.NoKill || source == CheckFile.NoCopy,
+                HasReplacedHealthyTask = source.IsGuard,
             },
         ({ Step.Late: null } step, _) => Weak(plain, WeakReason.Other, Explain(step)),
         ({ Because: not null } step, _) => Weak(plain, WeakReason.Slow, Explain(step)),
@@ -241,8 +248,7 @@ internal sealed partial class CheckJudge(
 
     private CheckResult JudgeProblem(CheckResult plain, Problem problem)
     {
-        var sentence = problem.Text
-            + (problem.IsFinal ? "" : $"; waited for {DurationText.Format(file.Patience)}");
+        var sentence = Describe(problem);
         plain = plain with
         {
             IsAboutWork =
@@ -263,6 +269,9 @@ internal sealed partial class CheckJudge(
 
         return Failed(plain, Damage.Lost, $"{sentence}; {DescribeOffers()}");
     }
+
+    private string Describe(Problem problem) => problem.Text
+        + (problem.IsFinal ? "" : $"; waited for {DurationText.Format(file.Patience)}");
 
     private CheckResult JudgeEarlyEnd(CheckResult plain) =>
         Framework.Job.CompareWith(facts.Seen.Job) is { } problem

@@ -20,13 +20,23 @@ internal sealed class FreshPlayer(
     private readonly CancellationTokenSource _stop =
         CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
 
+    // A job that was cut short may have noted its progress outside its folder for state.
+    private bool _isJobHalfDone;
+
     /// <summary>Why copies of the framework cannot run side by side; null if they seem to. Once
     /// that is known, all checks are cancelled.</summary>
     public string? Conflict { get; private set; }
 
     public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts)
     {
-        var result = await UseAsync(check, bed => PlayAsync(bed, check, facts));
+        var result = await UseAsync(check, async bed =>
+        {
+            var isInDoubt = _isJobHalfDone;
+            var first = await PlayAsync(bed, check, facts);
+            return isInDoubt && first.Verdict != Verdict.Pass
+                ? await PlayAsync(bed, check, facts)
+                : first;
+        });
         if (plan.Jobs > 1 && result.HasFailedToStart)
         {
             // One failed start may be the fault of a busy computer.
@@ -74,6 +84,8 @@ internal sealed class FreshPlayer(
             await bed.StartAsync(facts.Kind);
             var result = await bed.PlayAsync(check, facts, isSteady: false);
             await CheckStateAsync(result.Played!); // it was played
+            _isJobHalfDone =
+                plan.Jobs == 1 && facts.Kind == FrameworkKind.Batch && !result.HasRecovered;
             return result;
         }
 
@@ -104,13 +116,27 @@ internal sealed class FreshPlayer(
 /// <param name="listener">Hears when a check begins.</param>
 internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : ICheckPlayer
 {
+    private readonly Lock _lock = new();
+    private Task _playing = Task.CompletedTask;
     private CheckResult? _last;
 
     // Why no more checks can be done; null while they can.
     private string? _abortReason;
 
-    public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts)
+    public Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts)
     {
+        // A check may require several others, which are asked for at once.
+        lock (_lock)
+        {
+            var result = PlayAfterAsync(_playing, check, facts);
+            _playing = result;
+            return result;
+        }
+    }
+
+    private async Task<CheckResult> PlayAfterAsync(Task earlier, Check check, FrameworkFacts facts)
+    {
+        await earlier;
         listener.OnBegin(check);
         _abortReason ??= _last is null ? null : await HealAsync(_last, facts);
         var result = _abortReason is null

@@ -4,18 +4,27 @@ namespace MesosMock.Scenarios.Grading;
 /// Reads a file of the folder <c>Checks</c>: a table <c>[check]</c> with the properties of
 /// <see cref="Check"/>, and the steps of a scenario. A step may also have <c>damage</c> and
 /// <c>only_for</c>. Each <c>[[variant]]</c> is a check of its own, whose <c>values</c> replace
-/// names in braces. <see cref="CheckFile"/> adds the steps that wait for <c>steady</c>, and the
-/// values of variables such as <c>{patience}</c>.
+/// names in braces. A file with <c>interrupts</c> has a variant for each <c>{interruption}</c>.
+/// <see cref="CheckFile"/> adds the steps that wait for <c>steady</c>, and the values of variables
+/// such as <c>{patience}</c>.
 /// </summary>
 internal static class CheckReader
 {
     private const string DamageKey = "damage";
     private const string OnlyForKey = "only_for";
 
-    private static readonly OptionType<string?> OptionalText = OptionTypes.OptionalText("a text");
+    public static readonly OptionType<string?> OptionalText = OptionTypes.OptionalText("a text");
 
     public static readonly OptionType<IReadOnlyList<string>> Ids =
         OptionTypes.List(OptionTypes.AnyText, "a list of names");
+
+    private static readonly (string Id, string Text, string Check, string Line)[] Interruptions =
+    [
+        ("reconnect", "the stream ends", "stream-closed",
+            "frameworks disconnect framework({framework})"),
+        ("failover", "the master fails over", "master-failover", "master failover --gap 2s"),
+        ("restart", "the process is restarted", "scheduler-restart", Step.Restart),
+    ];
 
     private static readonly OptionType<Ending> Endings = OptionTypes.Choice(
         ("steady", Ending.Steady),
@@ -32,7 +41,6 @@ internal static class CheckReader
             ("no-volumes", facts => !facts.Seen.HasVolumes),
             ("no-pods", facts => !facts.Seen.HasPods),
             ("partition-aware", facts => facts.IsPartitionAware),
-            ("restart", facts => facts.SurvivesRestart),
             ("signals", facts => facts.FindUnmetNeed(Needs.Signals) is null),
             ("process", facts => facts.HasProcess),
             ("no-process", facts => !facts.HasProcess));
@@ -98,27 +106,41 @@ internal static class CheckReader
             CausesBackoff = table.Read("causes_backoff", false, OptionTypes.Boolean),
             PassSentence = table.Read("if_passed", null, OptionalText),
         };
+        var pending = table.Read("interrupts", null, OptionalText);
         table.Finish();
         root.RefuseOthersThan(["check", "step", "variant"]);
         Check[] variants = [.. root.Sections("variant").Select(part => ReadVariant(part, check))];
-        return variants is [] ? [check] : variants;
+        return pending is not null ? Interrupt(check, pending)
+            : variants is [] ? [check]
+            : variants;
     }
+
+    private static Check[] Interrupt(Check check, string pending) => Array.ConvertAll(
+        Interruptions,
+        by => Fill(check, name => name == "interruption" ? by.Line : null) with
+        {
+            Id = $"{check.Id}-{by.Id}",
+            Description = $"{pending}, and {by.Text}.",
+            Requires = [.. check.Requires.Prepend(by.Check).Distinct()],
+        });
+
+    private static Check Fill(Check check, Func<string, string?> value) => check with
+    {
+        Steps = Array.ConvertAll(
+            check.Steps, step => step with { Text = Template.Fill(step.Text, value) }),
+    };
 
     private static Check ReadVariant(SectionReader variant, Check check)
     {
         variant.RefuseOthersThan(["id", "description", "requires", "shown_by", "values"]);
         var values = variant.Table("values")?.Entries
             .ToDictionary(entry => entry.Key, entry => TomlText.TextOf(entry.Value)) ?? [];
-        return check with
+        return Fill(check, values.GetValueOrDefault) with
         {
             Id = variant.ReadRequired("id", "", OptionTypes.AnyText),
             Description = variant.ReadRequired("description", "", OptionTypes.AnyText),
             Requires = [.. variant.Read("requires", [], Ids), .. check.Requires],
             ShownBy = variant.Read("shown_by", null, OptionalText),
-            Steps = Array.ConvertAll(check.Steps, step => step with
-            {
-                Text = Template.Fill(step.Text, values.GetValueOrDefault),
-            }),
         };
     }
 

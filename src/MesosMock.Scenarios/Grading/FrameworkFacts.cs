@@ -23,6 +23,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
             HasProcess = true,
         },
         ReplacesTasks = true,
+        SurvivesRestart = true,
     };
 
     /// <summary>Of a run that was interrupted before it knew the framework.</summary>

@@ -84,7 +84,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         var extra = _plan.Profile == Profile.Full ? LivenessTime : TimeSpan.Zero;
         double[] rests =
         [
-            .. _open.Select(check => Math.Max(5, (check.Estimate + extra
+            .. _open.Select(check => Math.Max(5, (check.Estimate + (extra * (check.IsDeep ? 2 : 1))
                 - (_running.Find(other => other.Check == check) is { Check: not null } begun
                     ? _time.GetElapsedTime(begun.Start)
                     : -WaitFor(check, jobs))).TotalSeconds)),

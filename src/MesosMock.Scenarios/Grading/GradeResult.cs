@@ -89,7 +89,7 @@ internal sealed partial record CheckResult(Check Check, Verdict Verdict, string 
     /// <summary>Whether it is unclear because the framework was not steady before.</summary>
     public bool HasFailedToStart { get; init; }
 
-    /// <summary>Whether only the task that failed at its end showed the damage.</summary>
+    /// <summary>Whether only the failed task or the restart at its end showed the damage.</summary>
     public bool HasFailedLiveness { get; init; }
 
     /// <summary>Whether it has killed a healthy task, or launched it again.</summary>
@@ -101,7 +101,10 @@ internal sealed partial record CheckResult(Check Check, Verdict Verdict, string 
     /// <summary>Its scenario; null if none was played.</summary>
     public ScenarioResult? Played { get; init; }
 
-    /// <summary>Whether a second run failed, too; null without one.</summary>
+    /// <summary>What it has assumed about the framework; null if it was not played.</summary>
+    public FrameworkFacts? Facts { get; init; }
+
+    /// <summary>Whether a second run failed with the same damage; null without one.</summary>
     public bool? HasFailedAgain { get; init; }
 
     public string? Repetition =>

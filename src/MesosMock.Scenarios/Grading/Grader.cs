@@ -41,8 +41,13 @@ internal sealed class Grader(
         {
             // Ctrl-C stops the run, and the results so far are reported.
         }
+        catch (IOException error) when (_peace is not null)
+        {
+            // The command of --reset has failed. That must not lose the results so far.
+            return Conclude(bed.Findings, Verdict.Broken, error.Message);
+        }
 
-        return Conclude(bed.Findings);
+        return Conclude(bed.Findings, Verdict.Skipped, "the run was interrupted");
     }
 
     private async Task JudgeFreshAsync(GradePlan current)
@@ -92,19 +97,20 @@ internal sealed class Grader(
 
         var repeated = await Task.WhenAll(failures.Select(async first => first with
         {
-            HasFailedAgain = (await player.PlayAsync(first.Check, FactsFor(first.Check))).Verdict
-                == Verdict.Fail,
+            HasFailedAgain =
+                (await player.PlayAsync(first.Check, first.Facts ?? _facts)).Damage == first.Damage,
         }));
         Array.ForEach(repeated, result => _results[result.Check] = Task.FromResult(result));
     }
 
-    private GradeResult Conclude(IEnumerable<ProvenFinding> findings)
+    /// <summary>The checks without a result get a verdict and its reason.</summary>
+    private GradeResult Conclude(IEnumerable<ProvenFinding> findings, Verdict rest, string why)
     {
         var results = Results.ToDictionary(result => result.Check);
         var counted = Results.SelectMany(result => result.Findings)
             .Where(proven => !proven.IsLate).Select(proven => proven.Finding.Rule).ToHashSet();
-        var checks = plan.Checks.Select(check => results.GetValueOrDefault(check)
-            ?? new(check, Verdict.Skipped, "the run was interrupted"));
+        var checks =
+            plan.Checks.Select(check => results.GetValueOrDefault(check) ?? new(check, rest, why));
         return new(plan, _facts, [.. checks])
         {
             HasNoFramework = _peace is not null && _facts.Seen.Info is null,
@@ -145,36 +151,36 @@ internal sealed class Grader(
             .. check.Needs == Needs.Retry ? [CheckCatalogue.TaskFailed] : (Check[])[],
         ];
         Task<CheckResult>[] earlier = [.. required.Select(other => ResultOfAsync(other, player))];
-        var replacement = HasLiveness(check)
-            ? ResultOfAsync(CheckCatalogue.TaskFailed, player)
-            : null;
-        return _results[check] = JudgeAsync(check, player, earlier, replacement);
+        return _results[check] = JudgeAsync(check, player, earlier, FactsForAsync(check, player));
     }
 
-    private bool HasLiveness(Check check) => plan.Profile == Profile.Full
-        && _facts.Kind == FrameworkKind.Service && check != CheckCatalogue.TaskFailed;
-
-    private FrameworkFacts FactsFor(Check check) => _facts with
+    /// <summary>Adds what the last steps of a check in <c>full</c> may demand.</summary>
+    private async Task<FrameworkFacts> FactsForAsync(Check check, ICheckPlayer player)
     {
-        ReplacesTasks =
-            HasLiveness(check) && _results[CheckCatalogue.TaskFailed].Result.HasRecovered,
-    };
+        if (plan.Profile != Profile.Full || _facts.Kind != FrameworkKind.Service
+            || check == CheckCatalogue.TaskFailed)
+        {
+            return _facts;
+        }
+
+        var failed = ResultOfAsync(CheckCatalogue.TaskFailed, player);
+        var restarted = check.IsDeep ? ResultOfAsync(CheckCatalogue.Restart, player) : null;
+        return _facts with
+        {
+            ReplacesTasks = (await failed).HasRecovered,
+            SurvivesRestart = restarted is not null && (await restarted).Verdict == Verdict.Pass,
+        };
+    }
 
     private async Task<CheckResult> JudgeAsync(
-        Check check,
-        ICheckPlayer player,
-        Task<CheckResult>[] earlier,
-        Task<CheckResult>? replacement)
+        Check check, ICheckPlayer player, Task<CheckResult>[] earlier, Task<FrameworkFacts> known)
     {
         if (FindLack(check, await Task.WhenAll(earlier)) is { } lack)
         {
             return Tell(new(check, Verdict.NotApplicable, lack));
         }
 
-        var facts = _facts with
-        {
-            ReplacesTasks = replacement is not null && (await replacement).HasRecovered,
-        };
+        var facts = await known;
         var result = await player.PlayAsync(check, facts);
         if (result.HasReplacedHealthyTask && await KillsWithoutTroubleAsync(result, player))
         {
@@ -203,14 +209,12 @@ internal sealed class Grader(
     /// </summary>
     private async Task<bool> KillsWithoutTroubleAsync(CheckResult result, ICheckPlayer player)
     {
-        var time = DurationText.Format(
-            TimeSpan.FromSeconds(Math.Ceiling(result.Duration.TotalSeconds)) + ControlMargin);
-        var control = new Check(result.Check.Id, Profile.Quick, "", [
-            CheckFile.NoKill, new($"after = '{time}', need = 'count(agent(*)) > 0'"),
-        ])
-        {
-            Ending = Ending.Open,
-        };
+        var time = TimeSpan.FromSeconds(Math.Ceiling(result.Duration.TotalSeconds)) + ControlMargin;
+        var control =
+            new Check(result.Check.Id, Profile.Quick, "", [CheckFile.NoKill, CheckFile.Pause(time)])
+            {
+                Ending = Ending.Open,
+            };
         return player is FreshPlayer
             && (await player.PlayAsync(control, _facts)).HasReplacedHealthyTask;
     }

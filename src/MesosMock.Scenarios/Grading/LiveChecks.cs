@@ -44,7 +44,8 @@ internal sealed record LiveChecks(
         ];
     }
 
-    public LiveRunner CreateRunner(LiveFramework framework) => new(Server, Setup, framework, Time);
+    public LiveRunner CreateRunner(LiveFramework framework) =>
+        new(new(Server, Setup, new(null, null), Time), framework);
 
     private static bool NeedsProcess(Check check) =>
         check.Needs is Needs.Restart or Needs.Signals

@@ -17,6 +17,7 @@ internal sealed class LivePlay(
     // A higher speed shortens the learning, but the framework itself gets no faster.
     private const double LearningSpeedMax = 5;
 
+    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan LearningTimeMax = TimeSpan.FromSeconds(60);
 
     // The steps that tidy up, or keep the cluster as large as it was.
@@ -77,8 +78,9 @@ internal sealed class LivePlay(
             }
 
             await (clock.IsPaused
-                ? stop.CancelAsync()
-                : Task.Delay(2 * LookTimer.Interval, live.Time, CancellationToken.None));
+                    ? stop.CancelAsync()
+                    : Task.Delay(LookInterval, live.Time, stop.Token))
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -86,7 +88,6 @@ internal sealed class LivePlay(
     private async Task<string?> LearnAsync(CancellationToken cancellationToken)
     {
         var (elapsed, calmSince) = (TimeSpan.Zero, TimeSpan.Zero);
-        var timer = new LookTimer(live.Time);
         int? last = null;
         string? why = null;
         while (elapsed < LearningTimeMax)
@@ -104,7 +105,8 @@ internal sealed class LivePlay(
                 break;
             }
 
-            elapsed += await timer.PauseAsync(cancellationToken);
+            await Task.Delay(LookInterval, live.Time, cancellationToken);
+            elapsed += LookInterval;
         }
 
         return why;
@@ -121,7 +123,7 @@ internal sealed class LivePlay(
         await bed.StartAsync(_framework.Facts.Kind);
 
         // A runner's first scenario counts all earlier events and findings as its own.
-        await bed.PlayAsync(new Assumptions(), new CheckStep("need = 'steady', within = '0s'"));
+        await bed.PlayAsync(new Assumptions(), CheckFile.Pause(TimeSpan.Zero));
         var before = await Server.TakeViewAsync();
         var facts = _framework.Facts with { RulesOfPeace = FindUsualRules(before, start) };
         _firstEntry = Server.Journal.Last;

@@ -27,8 +27,9 @@ internal sealed class MockLauncher(
         {
             var own = run with { OnOutput = logs.Open(name) };
             return runner = plan.Jobs == 1
-                ? await StartOnSamePortsAsync(options, own)
-                : await ScenarioRunner.StartAsync(WithOwnNode(options), own, time);
+                ? await StartOnSamePortsAsync(options, own, cancellationToken)
+                : await ScenarioRunner.StartAsync(
+                    WithOwnNode(options), own, time, cancellationToken);
         }
         finally
         {
@@ -50,7 +51,7 @@ internal sealed class MockLauncher(
 
     /// <summary>Each mock has the ports of the first one, as far as that is possible.</summary>
     private async Task<ScenarioRunner> StartOnSamePortsAsync(
-        MasterServerOptions options, RunPlan own)
+        MasterServerOptions options, RunPlan own, CancellationToken cancellationToken)
     {
         ScenarioRunner runner;
         try
@@ -61,13 +62,13 @@ internal sealed class MockLauncher(
                 FollowerPorts = _followerPorts ?? options.Cluster.FollowerPorts,
             };
             runner = await ScenarioRunner.StartAsync(
-                options with { Port = _port, Cluster = cluster }, own, time);
+                options with { Port = _port, Cluster = cluster }, own, time, cancellationToken);
         }
         catch (Exception error) when (
             error.GetBaseException() is SocketException && options.Port == 0 && _port != 0)
         {
             // Another program has taken it meanwhile. The framework is told the new one.
-            runner = await ScenarioRunner.StartAsync(options, own, time);
+            runner = await ScenarioRunner.StartAsync(options, own, time, cancellationToken);
         }
 
         _port = runner.EndPoint.Port;

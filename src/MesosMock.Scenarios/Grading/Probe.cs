@@ -145,7 +145,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             + "--kind service";
         if (await RunJobAsync(How) is { } job)
         {
-            // A job that notes on disk what is done had one task less to do in that run.
+            // A job that notes outside its folder what is done had one task less to do.
             return job.AbortReason is null ? await RunJobAsync(How) ?? Aborted(NoEnd) : job;
         }
 
@@ -170,8 +170,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         var job = Last.Framework.Job;
         if (Last is { Verdict: Verdict.Broken, Framework: { HasExited: true, ExitCode: 0 } })
         {
-            return Aborted("it exited before a task ran; if the job saves its progress, make its "
-                + "command delete that state first");
+            return Aborted("it exited before a task ran; if the job saves its progress, let it "
+                + "use {state_dir}, or delete that state with --reset CMD");
         }
 
         if (!isOver)

@@ -59,23 +59,23 @@ internal sealed class TestBed(
             Job = facts.Seen.Job,
 
             // These checks expect an exit, which a supervisor would hide.
-            IsSupervised = plan.IsSupervised && check.Ending != Ending.Open,
+            IsSupervised = plan.IsSupervised && !check.MayExit,
         };
         var played = await PlayAsync(assumptions, CheckFile.Write(file.Steps, file.Variables));
-        return new CheckJudge(check, file, facts, played).Judge();
+        return new CheckJudge(check, file, facts, played).Judge() with { Facts = facts };
     }
 
     /// <summary>Plays a file as <c>scenario run</c> does, on a mock that was just started.
     /// </summary>
-    public Task<ScenarioResult> PlayFileAsync(string text) =>
-        PlayAsync(new() { IsSupervised = plan.IsSupervised }, text);
+    public Task<ScenarioResult> PlayFileAsync(string text) => PlayAsync(null, text);
 
-    private async Task<ScenarioResult> PlayAsync(Assumptions assumptions, string text)
+    private async Task<ScenarioResult> PlayAsync(Assumptions? assumptions, string text)
     {
         var loaded = ScenarioReader.Read(
             "grade", text, ScenarioOverrides.None with { IsLearned = true });
         var scenario = loaded.Scenario
             ?? throw new InvalidOperationException(string.Join("; ", loaded.Problems));
+        assumptions ??= scenario.Assumptions with { IsSupervised = plan.IsSupervised };
         assumptions = assumptions with { Name = plan.Framework, EndsAtFailure = true };
         var result = await _runner!.PlayAsync( // all callers start one first
             scenario with { Assumptions = assumptions }, cancellationToken);

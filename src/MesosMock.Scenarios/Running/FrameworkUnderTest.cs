@@ -15,11 +15,11 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// service that is slow to launch again is not to look like one.</summary>
     public static readonly TimeSpan JobEndTime = TimeSpan.FromSeconds(35);
 
+    /// <summary>How long a level that is known from before must hold at a start.</summary>
+    public static readonly TimeSpan StartTime = TimeSpan.FromSeconds(2);
+
     // The end of a process and that of its stream are seen this far apart, in either order.
     private static readonly TimeSpan ExitTime = TimeSpan.FromSeconds(2);
-
-    // How long a level that is known from before must hold at a start.
-    private static readonly TimeSpan StartTime = TimeSpan.FromSeconds(2);
 
     private readonly JournalCursor _cursor = new(journal, 0);
     private readonly Queue<TimeSpan> _calls = new();
@@ -136,7 +136,10 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         var isConnected = Record is { IsConnected: true };
         var running = Running.Aggregate(
             (Count: 0, Hash: 0), (sum, task) => (sum.Count + 1, sum.Hash ^ task.GetHashCode()));
-        if (running != _running || !isConnected || isDown)
+        var hasChanged = Assumptions.FindProblem is { } find
+            ? find(_simulator) is not null
+            : running != _running;
+        if (hasChanged || !isConnected || isDown)
         {
             (_running, _calmSince) = (running, now);
         }
@@ -164,6 +167,13 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
 
     public bool? IsSteady(out string whyNot)
     {
+        if (Assumptions.FindProblem is { } find)
+        {
+            Problem = find(_simulator) ?? FindRecentChange(Steadiness.CalmTime);
+            whyNot = Problem?.Text ?? "";
+            return Problem is null;
+        }
+
         var isJob = Assumptions.Kind == FrameworkKind.Batch;
         if (Level is null && _isDisturbed && !isJob)
         {

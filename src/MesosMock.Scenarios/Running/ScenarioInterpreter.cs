@@ -452,7 +452,9 @@ internal sealed class ScenarioInterpreter
         _subject.MarkStart(line);
         if (line is Step.Restart or Step.Pause)
         {
-            return _process.StopAsync(line == Step.Pause, step.Down);
+            return step.IsOptional && _subject.ExitCode is not null
+                ? Task.FromResult(new LineOutcome(null, "the process has exited"))
+                : _process.StopAsync(line == Step.Pause, step.Down);
         }
 
         // A variable may come from the framework, so the reader's check is not enough.
@@ -543,7 +545,8 @@ internal sealed class ScenarioInterpreter
         _results.Record(ResultOf(step, verdict, _began) with
         {
             Problem = problem,
-            IsLeftOut = step.IsOptional && (details.Count > 0 || _notes.Count >= step.Lines.Count),
+            IsLeftOut = step.IsOptional
+                && (details.Count > 0 || _notes.Count >= Math.Max(1, step.Lines.Count)),
             Details = [.. details, .. _notes],
             Evidence = verdict == Verdict.Pass ? [] : _results.EvidenceSince(since),
         });

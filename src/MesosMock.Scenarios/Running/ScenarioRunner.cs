@@ -101,9 +101,13 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     /// <param name="options">The mock.</param>
     /// <param name="plan">The programs, and who hears of the progress.</param>
     /// <param name="time">Real time.</param>
+    /// <param name="cancellationToken">Ends the command of <c>--reset</c>.</param>
     /// <exception cref="IOException">The command of <c>--reset</c> has failed.</exception>
     public static async Task<ScenarioRunner> StartAsync(
-        MasterServerOptions options, RunPlan plan, TimeProvider time)
+        MasterServerOptions options,
+        RunPlan plan,
+        TimeProvider time,
+        CancellationToken cancellationToken = default)
     {
         options = options with
         {
@@ -121,9 +125,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             OwnsServer = true,
             ZooKeeper = options.ZooKeeper,
         };
-        if (plan.Reset is { } reset && await runner.RunShellAsync("--reset", reset) is { } failure)
+        if (plan.Reset is { } reset
+            && await runner.RunShellAsync("--reset", reset, cancellationToken) is { } failure)
         {
             await runner.DisposeAsync();
+            cancellationToken.ThrowIfCancellationRequested();
             throw new IOException(failure);
         }
 
@@ -343,16 +349,17 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private async Task<LineOutcome> WorkAsync() => new(
         null,
         _plan.GiveWork is { } give ? await give()
-        : _plan.Work is { } line ? await RunShellAsync("--work", line)
+        : _plan.Work is { } line ? await RunShellAsync("--work", line, CancellationToken.None)
         : "work needs --work CMD");
 
     /// <returns>Why the command of an option has failed; null if it has not.</returns>
-    private async Task<string?> RunShellAsync(string option, string line)
+    private async Task<string?> RunShellAsync(
+        string option, string line, CancellationToken cancellationToken)
     {
         var start = ProgramStart.OfShell(line, Settings.FillWithAddress);
         var worker = new ChildProcess(start, Settings, _time, new());
         _workers[worker] = true;
-        await worker.WaitAsync().WaitAsync(_plan.WorkTimeMax, _time)
+        await worker.WaitAsync().WaitAsync(_plan.WorkTimeMax, _time, cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (worker.ExitCode is null)
         {

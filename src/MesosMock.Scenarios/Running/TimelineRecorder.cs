@@ -30,12 +30,14 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     private readonly List<Lane> _tasks = [];
     private readonly List<Moment> _marks = [];
     private readonly List<Moment> _messages = [];
-    private readonly List<FinishedTask> _finished = [];
+
+    // A new master hears again of a finished task whose update was not acknowledged.
+    private readonly OrderedDictionary<(TaskId, Instant), FinishedTask> _finished = [];
     private double _now;
     private bool _isIncomplete;
     private bool _hasLooked;
 
-    public IReadOnlyList<FinishedTask> Finished => _finished;
+    public IReadOnlyList<FinishedTask> Finished => _finished.Values;
 
     /// <summary>Looks at the cluster after a turn.</summary>
     /// <param name="simulator">The cluster.</param>
@@ -134,9 +136,14 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
             : task.Place != TaskPlace.Tracked || task.State == TaskState.Unreachable ? Phase.Away
             : task.State == TaskState.Running ? Phase.Well
             : Phase.Changing;
-        if (keepsFinished && task.State == TaskState.Finished && !lane.HasEnded)
+        if (keepsFinished && task.State == TaskState.Finished)
         {
-            _finished.Add(new(task.Info.Name, lane.WasLost));
+            // If its agent goes before the update is acknowledged, the framework may never hear.
+            var key = (task.Id, task.LaunchedAt);
+            _finished[key] = new(
+                task.Info.Name,
+                lane.WasLost || task.Agent.Status != AgentStatus.Registered
+                    || _finished.GetValueOrDefault(key)?.WasLost == true);
         }
 
         lane.HasEnded = task.State == TaskState.Finished || hasEnded;

@@ -87,7 +87,8 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
 
         // The time counts from the first burst.
         var start = new Lazy<long>(time.GetTimestamp);
-        progress.Status = () => $"{Counts.Of(explorer.Judged, "burst")}, {explorer.Causes} failed, "
+        progress.Status = () => $"{Counts.Of(explorer.Judged, "burst")}, "
+            + $"{Counts.Of(explorer.Causes, "finding")}, "
             + (Left() > TimeSpan.Zero ? $"{GradeProgress.Text(Left())} left" : "finishing");
         progress.OnNote(GradeText.Observing + (plan.Jobs > 1 ? "" : ". --jobs 16 searches 16 times "
             + "as fast, if the framework has no fixed port and keeps its state in {state_dir}"));

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using MesosMock.Server.ZooKeeper;
 
 namespace MesosMock.CommandLine;
 
@@ -17,6 +18,10 @@ internal sealed class FrameworkOptions
         Description = "Start the framework again 1 s after it has exited, as a supervisor does.",
     };
 
+    private readonly Option<string?> _zk = TextOptions.Create(
+        "--zk", "URL", "A ZooKeeper, as in zk://localhost:2181/mesos, for a framework that is "
+            + "given {zk}.");
+
     private Option<string?>[] Commands => [_work, _reset];
 
     /// <summary>The names and values of those options that were given.</summary>
@@ -25,11 +30,16 @@ internal sealed class FrameworkOptions
             line.GetValue(option) is { } value ? [option.Name, value] : (string[])[]);
 
     public void AddTo(Command command) =>
-        Array.ForEach<Option>([.. Commands, _supervise], command.Add);
+        Array.ForEach<Option>([.. Commands, _supervise, _zk], command.Add);
 
     public bool HasWork(ParseResult line) => line.GetValue(_work) is not null;
 
     public bool IsSupervised(ParseResult line) => line.GetValue(_supervise);
+
+    public string? ZooKeeperOf(ParseResult line) => line.GetValue(_zk);
+
+    /// <summary>Whether the command of <c>--reset</c> is the same for all mocks.</summary>
+    public bool HasSharedReset(ParseResult line) => line.GetValue(_reset)?.Contains('{') == false;
 
     public RunPlan Read(ParseResult line, string[]? framework, PrivateFolder folder) =>
         new(framework, line.GetValue(_work))
@@ -44,6 +54,11 @@ internal sealed class FrameworkOptions
     [
         .. WordsOf(line, Commands),
         .. IsSupervised(line) ? [_supervise.Name] : (string[])[],
+
+        // Reports are shared, so the password is masked.
+        .. ZooKeeperOf(line) is { } text && ZooKeeperUrl.TryParse(text, out var url, out _)
+            ? [_zk.Name, $"{url}"]
+            : (string[])[],
         .. framework?.Prepend("--") ?? [],
     ];
 
@@ -53,6 +68,17 @@ internal sealed class FrameworkOptions
         foreach (var option in Commands.Where(option => line.GetValue(option) is ""))
         {
             yield return $"{option.Name}: is empty";
+        }
+
+        if (ZooKeeperOf(line) is { } url && !ZooKeeperUrl.TryParse(url, out _, out var mistake))
+        {
+            yield return $"{_zk.Name}: {mistake}";
+        }
+
+        if (ZooKeeperOf(line) is null && WordsOf(line, Commands).Concat(framework ?? [])
+            .Any(word => word.Contains("{zk}", StringComparison.Ordinal)))
+        {
+            yield return $"{{zk}} needs {_zk.Name} URL";
         }
 
         if (IsSupervised(line) && framework is null)

@@ -112,11 +112,13 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         GradeResult grade;
         using (WorkflowCommands.Stop(context.Output, isGitHub))
         {
-            grade = await GradeAsync(line, plan, cancellationToken) with
+            grade = await GradeAsync(line, plan, cancellationToken);
+            grade = grade with
             {
                 Baseline = plan.Known,
                 FailOn = failOn,
-                IsInterrupted = cancellationToken.IsCancellationRequested,
+                IsInterrupted =
+                    cancellationToken.IsCancellationRequested && grade.Count(Verdict.Skipped) > 0,
             };
             Print(context.Output, GradeText.Summary(grade));
         }

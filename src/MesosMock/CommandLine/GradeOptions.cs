@@ -1,5 +1,4 @@
 using System.CommandLine;
-using MesosMock.Server.ZooKeeper;
 
 namespace MesosMock.CommandLine;
 
@@ -52,17 +51,12 @@ internal sealed class GradeOptions(string name)
         "--jobs", "N", "How many mocks and frameworks run side by side. Default 1, because copies "
             + "must not share a port or state.");
 
-    private readonly Option<string?> _zk = TextOptions.Create(
-        "--zk", "URL", "A ZooKeeper, as in zk://localhost:2181/mesos, for a framework that is "
-            + "given {zk}.");
-
     private readonly Option<string?> _output = TextOptions.Create(
         "--output", "DIR", $"Where the files of the run go. Default {name}-output.");
 
     public FrameworkOptions Programs { get; } = new();
 
-    private Option<string?>[] Settings =>
-        [_kind, _level, _patience, _framework, _config, _seed, _zk];
+    private Option<string?>[] Settings => [_kind, _level, _patience, _framework, _config, _seed];
 
     /// <summary>The message for a word that names no check.</summary>
     public static string Unknown(string id) => $"no check is called \"{id}\""
@@ -103,8 +97,9 @@ internal sealed class GradeOptions(string name)
                 ? $"{_jobs.Name}: needs a port and a process for each mock, so it cannot be "
                     + $"combined with {(plan.IsByHand ? _wait.Name : _port.Name)}"
                 : null,
-            plan.Server.ZooKeeper is null && framework?.Any(word => word.Contains("{zk}")) == true
-                ? $"{{zk}} needs {_zk.Name} URL"
+            plan.Jobs > 1 && Programs.HasSharedReset(line)
+                ? $"{_jobs.Name}: --reset would delete the state of the copies that run; give each "
+                    + "copy a store of its own, and name it by {port} in both commands"
                 : null,
             line.GetValue(_output) is { } folder && (folder.Length == 0 || File.Exists(folder))
                 ? $"{_output.Name}: \"{folder}\" is no directory"
@@ -128,7 +123,7 @@ internal sealed class GradeOptions(string name)
         server = server with
         {
             Cluster = server.Cluster with { ChangedKeys = ChangedKeys.Of(loaded.Rows) },
-            ZooKeeper = ReadZooKeeper(line, problems),
+            ZooKeeper = Programs.ZooKeeperOf(line),
             Port = TextOptions.Read(line, _port, OptionTypes.Port.Text, problems) ?? 0,
         };
         var kind = TextOptions.Read(line, _kind, TextTypes.Choice<FrameworkKind>(), problems);
@@ -170,17 +165,6 @@ internal sealed class GradeOptions(string name)
         Description = $"{description} Separate ids by commas; * is a wildcard.",
         HelpName = "ID,…",
     };
-
-    private string? ReadZooKeeper(ParseResult line, List<string> problems)
-    {
-        var url = line.GetValue(_zk);
-        if (url is not null && !ZooKeeperUrl.TryParse(url, out _, out var problem))
-        {
-            problems.Add($"{_zk.Name}: {problem}");
-        }
-
-        return url;
-    }
 
     private TimeSpan ReadPatience(ParseResult line, List<string> problems)
     {

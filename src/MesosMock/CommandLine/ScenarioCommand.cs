@@ -91,15 +91,14 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             _ => results.Count == 0 || !cancellationToken.IsCancellationRequested))
         {
             Print(context.Output, TextReport.Begin(scenario));
-            await using (var runner =
-                await ScenarioRunner.StartAsync(scenario.Server, plan, TimeProvider.System))
+            var server = scenario.Server with { ZooKeeper = _programs.ZooKeeperOf(line) };
+            var assumptions =
+                scenario.Assumptions with { IsSupervised = _programs.IsSupervised(line) };
+            await using (var runner = await ScenarioRunner.StartAsync(
+                server, plan, TimeProvider.System, cancellationToken))
             {
                 results.Add(await runner.PlayAsync(
-                    scenario with
-                    {
-                        Assumptions = new() { IsSupervised = _programs.IsSupervised(line) },
-                    },
-                    cancellationToken));
+                    scenario with { Assumptions = assumptions }, cancellationToken));
             }
 
             Print(context.Output, TextReport.End(results[^1], Again(line, scenario)));

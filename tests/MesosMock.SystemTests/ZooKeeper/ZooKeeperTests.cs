@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -258,6 +259,43 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
 
         await Patience.UntilAsync(() => Task.FromResult(end.IsCompleted ? null : "the end"));
         Assert.True(end.IsCompletedSuccessfully);
+    }
+
+    [FactWithZooKeeper]
+    public async Task A_framework_that_knows_only_ZooKeeper_is_graded_on_mocks_side_by_side()
+    {
+        using var folder = new TemporaryFolder("samples/python/framework.py");
+        await File.WriteAllTextAsync(folder.PathOf("detect.py"), """
+            import json, os, sys, time
+            from kazoo.client import KazooClient
+            servers, path = sys.argv[1][len("zk://"):].split("/", 1)
+            zk = KazooClient(servers)
+            zk.start(60)
+            zk.ensure_path(path)
+            while not (nodes := [n for n in zk.get_children(path) if n.startswith("json.info_")]):
+                time.sleep(0.1)
+            leader = json.loads(zk.get(f"{path}/{min(nodes)}")[0])["address"]
+            url = f"http://{leader['ip']}:{leader['port']}"
+            os.execv(sys.executable, [sys.executable, "framework.py", url])
+            """);
+        var start = new ProcessStartInfo(
+            "sh",
+            [
+                "-c",
+                "mesosmock grade --only task-failed,stream-closed --kind service --jobs 2 "
+                    + $"--zk zk://127.0.0.1:{server.Port}{_path} -- "
+                    + "/usr/bin/python3 detect.py {zk}",
+            ])
+        {
+            WorkingDirectory = folder.Path,
+            Environment = { ["PATH"] = MockProgram.SearchPath, ["GITHUB_ACTIONS"] = "" },
+        };
+
+        var (exitCode, output, errors) =
+            await Programs.RunAsync(start, timeMax: TimeSpan.FromMinutes(5));
+
+        Assert.True(exitCode == 0, output + errors);
+        Assert.Contains("survived  2 of 2", output);
     }
 
     private static MasterInfo Master(string id) => new() { Id = id, Ip = 16777343, Port = 5050 };

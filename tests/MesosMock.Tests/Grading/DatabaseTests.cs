@@ -4,6 +4,21 @@ namespace MesosMock.Tests.Grading;
 public sealed class DatabaseTests
 {
     [Fact]
+    public async Task A_move_to_an_empty_volume_is_found_although_the_old_agent_is_well()
+    {
+        var traits = new FrameworkTraits(Bug.MovesToEmptyVolume)
+        {
+            Design = Design.Database,
+            IdOf = (work, launch) => $"{work}.k{launch}x",
+        };
+
+        // The task that fails at the end of the check moves.
+        var grade = await SimulatedGrade.RunAsync(traits, SimulatedGrade.Only("stream-closed"));
+
+        Assert.Equal("VOLUME-ABANDONED", grade.Checks[0].Rule);
+    }
+
+    [Fact]
     public async Task A_database_that_waits_for_its_volume_has_no_finding()
     {
         var grade = await RunAsync(

@@ -30,15 +30,24 @@ public sealed class DeepBugTests
         [Bug.DropsIdAtBrokenHandshake] = "away-handshake lost",
         [Bug.DropsRepeatedUpdates] = "unknown-event dead",
         [Bug.CountsRepeatedFinish] = "update-twice lost",
+        [Bug.SavesOnlyItsFirstId] = "down-new-id lost",
         [Bug.DropsIdWhenRefusedAtStart] = "down-refused lost",
         [Bug.HasNoHandshakeTimeout] = "away-mute dead",
         [Bug.RefusesStoreWithOpenLaunch] = "crash-accept dead",
         [Bug.WaitsForEndedTaskToReconcile] = "down-task-failed lost",
-        [Bug.StaysSuppressedAfterLostRevive] = "pending-revive lost",
-        [Bug.LosesGraceTimerAtRestart] = "pending-loss lost",
+        [Bug.StaysSuppressedAfterLostRevive] = "refused-revive lost",
+        [Bug.LosesGraceTimerAtRestart] = "pending-loss-restart lost",
         [Bug.TakesUnreachableTaskAsKilled] = "pending-flap twice",
         [Bug.ClearsStoreBeforeTeardown] = "crash-teardown twice",
         [Bug.CountsJobsFromSavedWork] = "pending-offer-restart twice",
+        [Bug.OrdersUpdatesByTimestamp] = "pending-acknowledge-reconnect lost",
+        [Bug.CrashesAtSubscribeWithWaitingWork] = "crash-first-accept dead",
+        [Bug.TruncatesIdBeforeSubscribing] = "crash-subscribe lost",
+        [Bug.PinsRetryToItsAgent] = "pending-home lost",
+        [Bug.SkipsRelaunchDuringRecovery] = "refused-accept lost",
+        [Bug.CrashesAtFailedAcknowledge] = "refused-acknowledge dead",
+        [Bug.AdoptsUnknownTaskByName] = "pending-return-restart twice",
+        [Bug.LosesBackoffTimerAtRestart] = "pending-backoff-restart lost",
     };
 
     private static readonly Bug[] OfJobs =
@@ -62,7 +71,7 @@ public sealed class DeepBugTests
 
     [Fact]
     public void The_bugs_that_no_check_finds_are_known() => Assert.Equal(
-        [Bug.SavesOnlyItsFirstId],
+        [Bug.ExpungesUnknownTasks, Bug.RerunsJobFinishedWhileAway],
         Enum.GetValues<Bug>().Where(bug => bug >= First).Except(Found.Keys));
 
     [Fact]

@@ -33,6 +33,14 @@ public sealed class DesignTests
     }
 
     [Fact]
+    public async Task A_correct_batch_job_has_no_failed_and_no_unclear_check()
+    {
+        var grade = await RunAsync(new(Purpose: Purpose.Batch));
+
+        Assert.Equal("", Trouble(grade));
+    }
+
+    [Fact]
     public async Task A_framework_that_exits_without_its_stream_is_told_of_supervise_once()
     {
         var grade = await RunAsync(

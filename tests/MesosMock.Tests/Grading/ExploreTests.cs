@@ -10,10 +10,12 @@ public sealed class ExploreTests
     [Fact]
     public async Task A_correct_service_has_no_finding_and_meets_every_trouble()
     {
-        var result = await ExploreAsync(new(), minutes: 2, Plan);
+        var result = await ExploreAsync(new(), minutes: 3, Plan);
 
         Assert.Empty(result.Findings);
-        Assert.Empty(result.Unreached);
+
+        // The framework holds no offer that could time out.
+        Assert.Empty(result.Unreached.Except(["offer.timeout"]));
         Assert.Equal(0, result.ExitCode);
     }
 
@@ -28,15 +30,9 @@ public sealed class ExploreTests
         Assert.StartsWith("crash-", $"{finding.Burst}");
         Assert.Equal((1, 3, 1), (finding.Burst.Parts.Count, finding.Failures, result.ExitCode));
         Assert.True(finding.Bursts > 1);
-        var loaded = ScenarioReader.Read("a.toml", finding.Text, ScenarioOverrides.None);
-        Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
-        var scenario = loaded.Scenario!;
-        Assert.Equal(3, scenario.Steps.Count);
-        Assert.Equal(Verdict.Fail, await PlayAsync(traits));
-        Assert.Equal(Verdict.Pass, await PlayAsync(new()));
-
-        async Task<Verdict> PlayAsync(FrameworkTraits framework) => (await new SimulatedRunner(
-            scenario.Server, framework).PlayAsync(scenario, CancellationToken.None)).Verdict;
+        Assert.Equal(3, finding.File.Split("\n  { ").Length - 1);
+        Assert.Equal(Verdict.Fail, await PlayAsync(finding, traits));
+        Assert.Equal(Verdict.Pass, await PlayAsync(finding, new()));
     }
 
     [Fact]
@@ -46,7 +42,7 @@ public sealed class ExploreTests
         Assert.NotEqual(Draw(1), Draw(2));
 
         static string[] Draw(ulong seed) =>
-            [.. Burst.Draw(seed, FrameworkFacts.Typical).Take(20).Select(burst => $"{burst}")];
+            [.. Burst.Draw(seed, _ => true).Take(20).Select(burst => $"{burst}")];
     }
 
     [Fact]
@@ -59,11 +55,30 @@ public sealed class ExploreTests
     }
 
     [Fact]
-    public async Task A_batch_job_is_sent_to_grade()
+    public async Task A_correct_batch_job_has_no_finding()
     {
-        var result = await ExploreAsync(new(Purpose: Purpose.Batch), minutes: 1, Plan);
+        var result = await ExploreAsync(new(Purpose: Purpose.Batch), minutes: 2, Plan);
 
-        Assert.Equal(4, result.ExitCode);
-        Assert.Contains(result.Summarize(_ => []), line => line.Contains("use grade"));
+        Assert.Equal((0, 0), (result.Findings.Count, result.ExitCode));
+    }
+
+    [Fact]
+    public async Task The_file_of_a_batch_job_says_what_work_is_to_finish()
+    {
+        var traits = new FrameworkTraits(Bug.AcknowledgesBeforeSaving, Purpose.Batch);
+
+        var finding = Assert.Single((await ExploreAsync(traits, minutes: 1, Plan)).Findings);
+
+        Assert.Contains("[job]\nfinishes = [\"work-0\",", finding.Text);
+        Assert.Equal(Verdict.Fail, await PlayAsync(finding, traits));
+        Assert.Equal(Verdict.Pass, await PlayAsync(finding, traits with { Bug = Bug.None }));
+    }
+
+    private static async Task<Verdict> PlayAsync(ExploreFinding finding, FrameworkTraits traits)
+    {
+        var loaded = ScenarioReader.Read("a.toml", finding.Text, ScenarioOverrides.None);
+        Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
+        var runner = new SimulatedRunner(loaded.Scenario!.Server, traits);
+        return (await runner.PlayAsync(loaded.Scenario, CancellationToken.None)).Verdict;
     }
 }

@@ -7,12 +7,12 @@ namespace MesosMock.Tests.Grading;
 /// <summary>A correct framework with bugs behind switches. Times are seconds.</summary>
 internal sealed class FlawedFramework(
     SimulatedRunner master, FrameworkTraits traits, FrameworkStore store)
+    : FlawedClient(master, traits, store)
 {
     private const int SlotsMax = 3;
     private const int JobsOfBatch = 6;
     private const double AskAgain = 15;
     private const double Grace = 5;
-    private const double Never = double.MaxValue;
 
     private static readonly Filters Long = new() { RefuseSeconds = 60 };
 
@@ -22,74 +22,37 @@ internal sealed class FlawedFramework(
     private readonly Dictionary<TaskId, WorkSlot> _failed = [];
     private readonly Dictionary<TaskId, WorkSlot> _ended = [];
     private readonly Dictionary<TaskId, double> _graceEnds = [];
+    private readonly Dictionary<TaskId, double?> _newest = [];
     private readonly HashSet<TaskId> _forgotten = [];
     private readonly HashSet<TaskId> _unreconciled = [];
     private readonly HashSet<string> _seenUpdates = [];
+    private readonly HashSet<string> _pinned = [];
     private readonly List<WireOffer> _offers = [];
-    private readonly List<double> _breaks = [];
-    private readonly bool _foundOpenLaunch = store.Saved.HasOpenLaunch;
-    private FrameworkId? _id = traits.Bug == Bug.ForgetsItsId ? null : store.Id;
     private bool _hasWork =
         store.HasWork || traits.Purpose is not (Purpose.OnDemand or Purpose.Idle);
-    private bool _hasStream;
-    private bool _isSubscribed;
     private bool? _wantsOffers;
     private int _jobs =
         traits.Bug == Bug.CountsJobsFromSavedWork ? NextJobOf(store.Saved) : store.Saved.Jobs;
     private int _launches = store.Saved.Launches;
     private int _finishes = store.Saved.Jobs - store.Saved.Slots.Count;
-    private int _subscriptions;
-    private int _refusals;
     private int _ends;
-    private int _unhandled;
-    private double _subscribeAt;
-    private double _heardAt;
     private double _reviveAt;
     private double _pollAt;
     private double _askAllAt = Never;
 
-    public int? ExitCode { get; private set; }
+    public void TakeWork() => _hasWork = Store.HasWork = true;
 
-    private double Now => master.Now.TotalSeconds;
-
-    public void TakeWork() => _hasWork = store.HasWork = true;
-
-    public void Tick()
+    protected override void OnTick()
     {
-        _unhandled = 0;
-        ExitIf(traits.HasFixedPort && master.HasNeighbours);
-        ExitIf(Has(Bug.RefusesStoreWithOpenLaunch) && _foundOpenLaunch);
-        ExitIf(Has(Bug.ExitsSoonAfterItsStream) && _breaks.Count > 0 && Now >= _subscribeAt);
-        if (ExitCode is null && !_hasStream && Now >= _subscribeAt)
-        {
-            Subscribe();
-        }
-        else if (_hasStream && Now - _heardAt > 15 && !Has(Bug.IgnoresHeartbeats)
-            && (_isSubscribed || !Has(Bug.HasNoHandshakeTimeout)))
-        {
-            Disconnect();
-        }
-        else if (_isSubscribed)
-        {
-            FillSlots();
-            UseOffers();
-            AskAndKill();
-        }
+        FillSlots();
+        UseOffers();
+        AskAndKill();
     }
 
-    public void Receive(Event message, bool isUnknown, bool isSplit)
+    protected override void OnEvent(Event message)
     {
-        _heardAt = Now;
-        ExitIf(Has(Bug.OverflowsItsQueue) && ++_unhandled > 500);
-        if ((isUnknown && Has(Bug.ChokesOnUnknown)) || (isSplit && Has(Bug.ChokesOnSplitRecords)))
-        {
-            Disconnect();
-        }
-
         switch (message)
         {
-            case var _ when !_hasStream:
-                break;
             case { Subscribed.FrameworkId: var id }:
                 OnSubscribed(id);
                 break;
@@ -102,91 +65,48 @@ internal sealed class FlawedFramework(
             case { Update.Status: var status }:
                 OnUpdate(status);
                 break;
-            case { Error.Message: var text }:
-                OnError(text);
-                break;
         }
     }
 
-    public void Disconnect()
-    {
-        master.Close();
-        _id = Has(Bug.DropsIdAtBrokenHandshake) && _hasStream && !_isSubscribed ? null : _id;
-        (_hasStream, _isSubscribed) = (false, false);
-        _subscribeAt = Has(Bug.NeverResubscribes) ? Never : Now + 0.5;
-        _breaks.Add(Now);
+    protected override void OnDisconnected() =>
         _slots.FindAll(slot => Has(Bug.CancelsWaitingWorkAtDisconnect) && slot.Task is null)
             .ForEach(slot => slot.Due = Never);
-        ExitIf(traits.NeedsSupervisor);
-        ExitIf(Has(Bug.QuitsAtThirdBreak) && _breaks.Count(at => Now - at < 8) == 3);
-    }
 
     private static int NextJobOf(SavedWork saved) => saved.Slots
         .Select(slot => Enumerable.Range(0, saved.Jobs).First(job => slot.Name == $"work-{job}"))
         .DefaultIfEmpty(-1)
         .Max() + 1;
 
-    private bool Has(Bug bug) => traits.Bug == bug || traits.Bug switch
-    {
-        Bug.HammersOneAgent => bug is Bug.StaysOnItsAgent or Bug.RelaunchesWithoutPause,
-        Bug.RelaunchesWhenSubscribed => bug is Bug.ReconcilesOnlyExplicitly,
-        Bug.IgnoresRescind => bug is Bug.HoldsOffers,
-        Bug.ExitsSoonAfterItsStream => bug is Bug.HasNoFailoverTimeout,
-        _ => false,
-    };
-
-    private void ExitIf(bool isDue, int code = 1)
-    {
-        if (isDue && ExitCode is null)
-        {
-            ExitCode = code;
-            Disconnect();
-        }
-    }
-
     /// <summary>Writes what a restart finds.</summary>
     private void Save()
     {
         var slots = _slots.Where(slot => slot.Task is not null || !Has(Bug.SavesOnlyLaunchedWork));
-        store.Saved = new([.. slots.Select(slot => slot with { })], _jobs, _launches);
-    }
-
-    private void Subscribe()
-    {
-        var info = TestCluster.InfoOf(
-            traits.Name,
-            _design.Roles,
-            traits.IsPartitionAware ? [FrameworkInfoCapabilityType.PartitionAware] : []) with
-        {
-            Id = _id,
-            FailoverTimeout = Has(Bug.HasNoFailoverTimeout) ? 0 : 3600,
-            Checkpoint = !Has(Bug.IgnoresLossByRestart),
-        };
-        _heardAt = Now;
-        _hasStream = master.Subscribe(new()
-        {
-            Type = CallType.Subscribe,
-            FrameworkId = _id,
-            Subscribe = new() { FrameworkInfo = info },
-        });
-        _refusals = _hasStream ? 0 : _refusals + 1;
-        _id = Has(Bug.DropsIdWhenRefusedAtStart) && !_hasStream && _subscriptions == 0 ? null : _id;
-        var pause = Math.Min(1 << _refusals, 30) / 2;
-        _subscribeAt = Now + (Has(Bug.ResubscribesWithoutPause) ? 1.5 : pause);
-        ExitIf(Has(Bug.QuitsAtFifthRefusal) && _refusals == 5);
+        Store.Saved = new([.. slots.Select(slot => slot with { })], _jobs, _launches);
     }
 
     private void OnSubscribed(FrameworkId id)
     {
-        if (_id is null || Has(Bug.RelaunchesWhenSubscribed))
+        if (Has(Bug.CrashesAtSubscribeWithWaitingWork) && _slots.Exists(slot => slot.Task is null))
+        {
+            ExitIf(isDue: true);
+            return;
+        }
+
+        if (Has(Bug.LosesBackoffTimerAtRestart) && Subscriptions == 0)
+        {
+            _slots.FindAll(slot => slot.Task is null && slot.Pause > 0)
+                .ForEach(slot => slot.Due = Never);
+        }
+
+        if (Id is null || Has(Bug.RelaunchesWhenSubscribed))
         {
             _slots.ForEach(slot => Free(slot, 0));
         }
 
-        (_id, _isSubscribed, _reviveAt) = (id, true, 0);
+        (Id, _reviveAt) = (id, 0);
         var keepsSavedId = Has(Bug.SavesIdAtFirstUpdate)
-            || (Has(Bug.SavesOnlyItsFirstId) && store.Id is not null);
-        store.Id = keepsSavedId ? store.Id : _id;
+            || (Has(Bug.SavesOnlyItsFirstId) && Store.Id is not null);
+        Store.Id = keepsSavedId ? Store.Id : Id;
         _wantsOffers = null;
         _unreconciled.Clear();
         _offers.Clear();
@@ -196,7 +116,7 @@ internal sealed class FlawedFramework(
             _strays.Clear();
         }
 
-        var isFirst = _subscriptions++ == 0;
+        var isFirst = Subscriptions++ == 0;
         foreach (var slot in _slots.Where(slot => slot.Task is not null))
         {
             var isLeftOut = Has(Bug.NeverReconciles) || Has(Bug.ReconcilesOnlyImplicitly)
@@ -219,13 +139,6 @@ internal sealed class FlawedFramework(
         }
     }
 
-    private void OnError(string text)
-    {
-        ExitIf(text.Contains("failed over") && !Has(Bug.FightsForItsId));
-        _id = text.Contains("removed") && !Has(Bug.InsistsOnRemovedId) ? null : _id;
-        Disconnect();
-    }
-
     private void OnUpdate(TaskStatusInfo status)
     {
         if (Has(Bug.DropsRepeatedUpdates) && status.Uuid is not null
@@ -236,7 +149,7 @@ internal sealed class FlawedFramework(
 
         if (Has(Bug.SavesIdAtFirstUpdate))
         {
-            store.Id = _id;
+            Store.Id = Id;
         }
 
         var isEarly = Has(Bug.AcknowledgesBeforeSaving);
@@ -250,10 +163,11 @@ internal sealed class FlawedFramework(
     {
         if (isDue && status is { Uuid: { } uuid, AgentId: { } agent })
         {
-            Send(CallType.Acknowledge, call => call with
+            var isTaken = Send(CallType.Acknowledge, call => call with
             {
                 Acknowledge = new() { AgentId = agent, TaskId = status.TaskId, Uuid = uuid },
             });
+            ExitIf(Has(Bug.CrashesAtFailedAcknowledge) && !isTaken);
         }
     }
 
@@ -282,6 +196,11 @@ internal sealed class FlawedFramework(
             {
                 TrackGrace(slot, status);
             }
+
+            if (Has(Bug.OrdersUpdatesByTimestamp) && !Ignores(status))
+            {
+                _newest[id] = status.Timestamp;
+            }
         }
         else if (slot is not null)
         {
@@ -299,6 +218,11 @@ internal sealed class FlawedFramework(
             {
                 _forgotten.Add(id);
             }
+        }
+        else if (Has(Bug.AdoptsUnknownTaskByName) && !_ended.ContainsKey(id)
+            && _slots.Find(other => id.Value.Split('.')[0] == other.Name) is { } owner)
+        {
+            (owner.Task, owner.Agent) = (id, status.AgentId);
         }
         else if (!Has(Bug.KeepsReplacedTasks) && !_forgotten.Contains(id) && !Spares(id)
             && !_slots.Exists(slot => TaskDesign.SidecarOf(slot) == id))
@@ -323,14 +247,14 @@ internal sealed class FlawedFramework(
         slot.UnreachableId = isUnreachable ? status.TaskId : null;
     }
 
-    private bool Spares(TaskId id) => traits.Bug switch
+    private bool Spares(TaskId id) => Traits.Bug switch
     {
         Bug.SparesTaskWithoutReplacement => _ended.GetValueOrDefault(id) is { Task: null },
         Bug.KillsOnlyWhatItRemembers => !_ended.ContainsKey(id),
         _ => false,
     };
 
-    private bool Ignores(TaskStatusInfo status) => traits.Bug switch
+    private bool Ignores(TaskStatusInfo status) => Traits.Bug switch
     {
         Bug.WaitsForUnreachable => status.State == TaskState.Unreachable,
         Bug.LosesGraceTimerAtRestart => status.State == TaskState.Unreachable,
@@ -341,6 +265,7 @@ internal sealed class FlawedFramework(
         Bug.IgnoresLost => status.State == TaskState.Lost,
         Bug.IgnoresDropped => status.State == TaskState.Dropped,
         Bug.IgnoresOldUpdates => status.Timestamp < SimulatedRunner.Epoch + Now - 5,
+        Bug.OrdersUpdatesByTimestamp => status.Timestamp < _newest.GetValueOrDefault(status.TaskId),
         Bug.TakesReconciledTaskAsAlive =>
             status.Reason == TaskStatusReason.Reconciliation && status.State != TaskState.Unknown,
         _ => false,
@@ -348,10 +273,11 @@ internal sealed class FlawedFramework(
 
     private void OnEnd(WorkSlot slot, TaskStatusInfo status)
     {
+        var isRecovering = !slot.IsConfirmed && _ended.ContainsValue(slot);
         _ended[status.TaskId] = slot;
-        if (traits.Design == Design.Pod && status.State != TaskState.Unreachable)
+        if (Traits.Design == Design.Pod && status.State != TaskState.Unreachable)
         {
-            _strays.TryAdd(TaskDesign.SidecarOf(slot), Now);
+            Kill(TaskDesign.SidecarOf(slot));
         }
 
         slot.HasLostVolume = status.State == TaskState.GoneByOperator;
@@ -361,10 +287,22 @@ internal sealed class FlawedFramework(
             waiting.Due = Never;
         }
 
-        if (status.State == TaskState.Finished && traits.Purpose != Purpose.Service)
+        var isTakenAsLost =
+            Has(Bug.RerunsJobFinishedWhileAway) && status.Reason == TaskStatusReason.Reconciliation;
+        var isExpunged = Has(Bug.ExpungesUnknownTasks) && status.State == TaskState.Unknown
+            && _unreconciled.Contains(status.TaskId);
+        if (isExpunged || (status.State == TaskState.Finished && Traits.Purpose != Purpose.Service
+            && !isTakenAsLost))
         {
             _slots.Remove(slot);
+            Traits.Checkpoint?.Add(slot.Name);
             return;
+        }
+
+        if (Has(Bug.PinsRetryToItsAgent) && !_pinned.Remove(slot.Name)
+            && status.State == TaskState.Failed)
+        {
+            _pinned.Add(slot.Name);
         }
 
         var hasCrashed = status.State == TaskState.Failed && Now - slot.LaunchedAt < 5;
@@ -376,10 +314,11 @@ internal sealed class FlawedFramework(
         var hasEnded = status.State is TaskState.Finished or TaskState.Lost;
         slot.EndedId = hasEnded ? status.TaskId : null;
         slot.Pause = hasCrashed ? Math.Clamp(2 * slot.Pause, 0.5, 16) : 0;
-        slot.Pause = Has(Bug.RelaunchesLate) ? traits.Lateness : slot.Pause;
+        slot.Pause = Has(Bug.RelaunchesLate) ? Traits.Lateness : slot.Pause;
         slot.Pause = Has(Bug.NeverForgetsFailures) ? Math.Pow(20, _ends) : slot.Pause;
         ExitIf(++_ends == 2 && Has(Bug.CrashesAtSecondEnd));
         Free(slot, Has(Bug.RelaunchesWithoutPause) ? 0 : slot.Pause);
+        slot.Due = Has(Bug.SkipsRelaunchDuringRecovery) && isRecovering ? Never : slot.Due;
     }
 
     private void Free(WorkSlot slot, double pause) =>
@@ -387,7 +326,7 @@ internal sealed class FlawedFramework(
 
     private void FillSlots()
     {
-        var jobs = traits.Purpose switch
+        var jobs = Traits.Purpose switch
         {
             Purpose.Service => SlotsMax,
             Purpose.Queue => int.MaxValue,
@@ -395,21 +334,23 @@ internal sealed class FlawedFramework(
         };
         while (_slots.Count < SlotsMax && _jobs < jobs)
         {
-            var due = Now + (traits.Ramp * _jobs);
-            _slots.Add(new($"work-{_jobs++}") { Due = due });
+            var due = Now + (Traits.Ramp * _jobs);
+            var slot = new WorkSlot($"work-{_jobs++}") { Due = due };
+            _slots.AddRange(Traits.Checkpoint?.Contains(slot.Name) == true ? [] : [slot]);
         }
 
         _slots.RemoveAll(slot =>
             Has(Bug.DropsWorkWithoutOffers) && slot.Task is null && Now > slot.Due + 15);
         var isDone = _slots.Count == 0
             || (Has(Bug.CountsRepeatedFinish) && _finishes >= JobsOfBatch);
-        if (traits.Purpose == Purpose.Batch && isDone)
+        if (Traits.Purpose == Purpose.Batch && isDone)
         {
             if (Has(Bug.ClearsStoreBeforeTeardown))
             {
-                store.Saved = new([], 0, 0);
+                Store.Saved = new([], 0, 0);
             }
 
+            Traits.Checkpoint?.Clear();
             Send(CallType.Teardown);
             ExitIf(isDue: true, 0);
         }
@@ -417,7 +358,7 @@ internal sealed class FlawedFramework(
 
     private bool IsWaiting(WorkSlot slot) => slot.Task is null && Now >= slot.Due
         && !(Has(Bug.WaitsForEndedTaskToReconcile) && _unreconciled.Count > 0)
-        && !(Has(Bug.StopsLaunchingAfterReconnect) && _subscriptions > 1);
+        && !(Has(Bug.StopsLaunchingAfterReconnect) && Subscriptions > 1);
 
     private void UseOffers()
     {
@@ -425,6 +366,7 @@ internal sealed class FlawedFramework(
         {
             var slot = _slots.Find(slot => IsWaiting(slot) && _design.Fits(slot, offer));
             var wanted = Has(Bug.StaysOnItsAgent) ? slot?.Agent : null;
+            wanted = slot is not null && _pinned.Contains(slot.Name) ? slot.Agent : wanted;
             if (slot is not null && (wanted ?? offer.AgentId) == offer.AgentId)
             {
                 Launch(slot, offer);
@@ -465,12 +407,12 @@ internal sealed class FlawedFramework(
     private void Launch(WorkSlot slot, WireOffer offer)
     {
         var isReused = Has(Bug.ReusesTaskIds) && slot.EndedId is not null;
-        var id = isReused ? slot.EndedId!.Value.Value : traits.IdOf(slot.Name, ++_launches);
-        var task = TestFramework.TaskOf(offer, id) with { Name = traits.TaskName ?? slot.Name };
+        var id = isReused ? slot.EndedId!.Value.Value : Traits.IdOf(slot.Name, ++_launches);
+        var task = TestFramework.TaskOf(offer, id) with { Name = Traits.TaskName ?? slot.Name };
         _offers.Remove(offer);
         (slot.Task, slot.Agent, slot.LaunchedAt, _reviveAt) = (task.TaskId, offer.AgentId, Now, 0);
         slot.Due = Has(Bug.HasNoLaunchTimeout) ? Never : Now + AskAgain;
-        var operations = _design.OperationsOf(slot, offer, task, _id!.Value); // subscribed
+        var operations = _design.OperationsOf(slot, offer, task, Id!.Value); // subscribed
         if (!Has(Bug.SavesLaunchAfterAccept))
         {
             Save();
@@ -478,7 +420,7 @@ internal sealed class FlawedFramework(
 
         if (Has(Bug.RefusesStoreWithOpenLaunch))
         {
-            store.Saved = store.Saved with { HasOpenLaunch = true };
+            Store.Saved = Store.Saved with { HasOpenLaunch = true };
         }
 
         var isAnswered = Send(CallType.Accept, call => call with
@@ -526,18 +468,13 @@ internal sealed class FlawedFramework(
         _slots.FindAll(slot => Has(Bug.ReplacesWhatIsUnanswered) && Now - slot.AskedAt > 5)
             .ForEach(slot => Free(slot, 0));
         foreach (var slot in _slots.FindAll(slot =>
-            slot.Task is not null && Now - slot.LaunchedAt > traits.TimeLimit))
+            slot.Task is not null && Now - slot.LaunchedAt > Traits.TimeLimit))
         {
             _strays.TryAdd(slot.Task!.Value, Now);
             Free(slot, 1);
         }
 
-        foreach (var id in _strays.Keys.Where(id => Now >= _strays[id]).ToArray())
-        {
-            _strays[id] = Has(Bug.KillsOnlyOnce) ? Never : Now + AskAgain;
-            Send(CallType.Kill, call => call with { Kill = new() { TaskId = id } });
-        }
-
+        Array.ForEach([.. _strays.Keys.Where(id => Now >= _strays[id])], Kill);
         if (Has(Bug.QuitsAtForbidden) && Now >= _pollAt)
         {
             _pollAt = Now + 10;
@@ -545,17 +482,9 @@ internal sealed class FlawedFramework(
         }
     }
 
-    /// <returns>Whether the master took the call.</returns>
-    private bool Send(CallType type, Func<Call, Call>? fill = null)
+    private void Kill(TaskId id)
     {
-        var call = new Call { Type = type, FrameworkId = _id };
-        var status = _isSubscribed ? master.Call(fill?.Invoke(call) ?? call) : 0;
-        if (status == 403)
-        {
-            ExitIf(Has(Bug.QuitsAtForbidden));
-            Disconnect();
-        }
-
-        return status == 202;
+        _strays[id] = Has(Bug.KillsOnlyOnce) ? Never : Now + AskAgain;
+        Send(CallType.Kill, call => call with { Kill = new() { TaskId = id } });
     }
 }

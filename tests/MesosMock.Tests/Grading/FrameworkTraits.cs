@@ -27,6 +27,12 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>State that all its copies share; null if each mock gives it a folder.</summary>
     public FrameworkStore? SharedStore { get; init; }
 
+    /// <summary>The finished work of a job, kept outside its folder until the job ends.</summary>
+    public HashSet<string>? Checkpoint { get; init; }
+
+    /// <summary>The check before which its state cannot be deleted; null for none.</summary>
+    public string? ResetFailsAt { get; init; }
+
     /// <summary>The seconds of <see cref="Bug.RelaunchesLate"/>.</summary>
     public double Lateness { get; init; } = 40;
 
@@ -69,7 +75,7 @@ public enum Design
     Database,
 }
 
-/// <summary>Each is one line of <see cref="FlawedFramework"/>.</summary>
+/// <summary>Each is a few lines of <see cref="FlawedFramework"/> or its base class.</summary>
 public enum Bug
 {
     None,
@@ -156,6 +162,18 @@ public enum Bug
     TakesUnreachableTaskAsKilled,
     ClearsStoreBeforeTeardown,
     CountsJobsFromSavedWork,
+
+    // A third such set.
+    ExpungesUnknownTasks,
+    OrdersUpdatesByTimestamp,
+    CrashesAtSubscribeWithWaitingWork,
+    TruncatesIdBeforeSubscribing,
+    PinsRetryToItsAgent,
+    SkipsRelaunchDuringRecovery,
+    CrashesAtFailedAcknowledge,
+    AdoptsUnknownTaskByName,
+    LosesBackoffTimerAtRestart,
+    RerunsJobFinishedWhileAway,
 }
 
 /// <summary>What outlives the framework's process.</summary>

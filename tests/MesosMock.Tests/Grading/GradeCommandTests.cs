@@ -19,6 +19,8 @@ public sealed class GradeCommandTests
     [InlineData("--jobs 2 --port 5050 -- x", "cannot be combined with --port")]
     [InlineData("--supervise --wait", "needs the framework's command")]
     [InlineData("-- x {zk}", "{zk} needs --zk URL")]
+    [InlineData("--work {zk} -- x", "{zk} needs --zk URL")]
+    [InlineData("--jobs 2 --reset wipe -- x", "would delete the state of the copies")]
     [InlineData("--zk host -- x", "--zk: ")]
     [InlineData("--seed x -- x", "--seed: ")]
     [InlineData("--fail-on error -- x", "--fail-on: ")]
@@ -62,7 +64,7 @@ public sealed class GradeCommandTests
     }
 
     [Theory]
-    [InlineData("--list", 85)]
+    [InlineData("--list", 123)]
     [InlineData("--list --profile quick", 11)]
     [InlineData("--list --only stream-* --skip *-way", 3)]
     public async Task The_list_has_the_checks_that_are_chosen(string line, int count)

@@ -79,6 +79,26 @@ public sealed class GraderTests
     }
 
     [Fact]
+    public async Task A_job_that_goes_on_from_a_checkpoint_is_not_judged_by_what_was_left_there()
+    {
+        var traits = new FrameworkTraits(Bug.IgnoresLost, Purpose.Batch) { Checkpoint = [] };
+
+        var grade = await RunAsync(traits, Only("task-failed", "task-lost", "update-twice"));
+
+        Assert.Equal("task-lost lost", Trouble(grade));
+    }
+
+    [Fact]
+    public async Task A_reset_that_fails_later_keeps_the_results_so_far()
+    {
+        var grade = await RunAsync(
+            new() { ResetFailsAt = "task-lost" }, Only("task-failed", "task-lost"));
+
+        Assert.Equal(("task-lost unclear", 4), (Trouble(grade), grade.ExitCode));
+        Assert.Contains("--reset", grade.Checks[1].Sentence);
+    }
+
+    [Fact]
     public async Task A_crash_loop_follows_tasks_that_share_a_name()
     {
         var traits = new FrameworkTraits(Bug.RelaunchesWithoutPause) { TaskName = "same" };

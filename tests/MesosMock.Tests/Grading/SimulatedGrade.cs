@@ -79,6 +79,11 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
     private Task<IScenarioRunner> StartAsync(
         MasterServerOptions options, string name, CancellationToken cancellationToken)
     {
+        if (name == traits.ResetFailsAt)
+        {
+            throw new IOException("the command of --reset exited with code 1");
+        }
+
         var runner = new SimulatedRunner(options, traits) { HasNeighbours = _hasNeighbours };
         _minutes += _minutesOfLast();
         _minutesOfLast = () => runner.Now.TotalMinutes;

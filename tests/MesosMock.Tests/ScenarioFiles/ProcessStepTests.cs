@@ -57,10 +57,22 @@ public sealed class ProcessStepTests
     [Theory]
     [InlineData("{ crash = 'count(task(*)) > 1' }", "must be one call or event")]
     [InlineData("{ do = 'pause' }", "pause needs its time")]
+    [InlineData("{ crash = 'call(KILL)', trigger = 'pause' }", "needs a step of its own")]
     [InlineData("{ do = 'panic', down = '1s' }", "down needs restart or pause")]
     [InlineData("{ wait = 'steady', trigger = 'panic' }", "it is for crash")]
     public void A_mistake_is_told(string step, string expected) =>
         Assert.Contains(expected, Assert.Single(Read(step).Problems));
+
+    [Theory]
+    [InlineData("exit_code = 0", "job: finishes is missing")]
+    [InlineData("finishes = ['a']\nexit_cod = 0", "did you mean")]
+    public void A_mistake_in_the_job_is_told(string keys, string expected)
+    {
+        var loaded = ScenarioReader.Read(
+            "a.toml", $"step = [{{ expect = 'steady' }}]\n[job]\n{keys}", ScenarioOverrides.None);
+
+        Assert.Contains(expected, Assert.Single(loaded.Problems));
+    }
 
     private static LoadedScenario Read(string steps) => ScenarioReader.Read(
         "a.toml", $"step = [{{ wait = 'steady' }},\n{steps}\n]", ScenarioOverrides.None);

@@ -44,13 +44,14 @@ public sealed class ExportedBugTests
         await AssertTellsApartAsync(run.Export(), bug);
     }
 
-    /// <summary>The failures that the console suggests are tried on every bug, until one shows.
-    /// </summary>
+    /// <summary>The failures that the console suggests are tried on every plain bug, until one
+    /// shows. They come one at a time, so they are not meant for the deep bugs.</summary>
     [Fact]
     public async Task Whatever_a_story_shows_to_be_wrong_becomes_a_test_that_fails()
     {
         var found = new List<string>();
-        foreach (var bug in Enum.GetValues<Bug>().Except([Bug.None]))
+        foreach (var bug in Enum.GetValues<Bug>()
+            .Where(bug => bug is > Bug.None and < DeepBugTests.First))
         {
             var run = new HandRun(bug);
             if (TryAll(run) is { } trial)

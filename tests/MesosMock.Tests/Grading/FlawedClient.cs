@@ -1,0 +1,161 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>The process and the subscription of a <see cref="FlawedFramework"/>, with their bugs.
+/// </summary>
+internal abstract class FlawedClient(
+    SimulatedRunner master, FrameworkTraits traits, FrameworkStore store)
+{
+    protected const double Never = double.MaxValue;
+
+    private readonly List<double> _breaks = [];
+    private readonly bool _foundOpenLaunch = store.Saved.HasOpenLaunch;
+    private bool _hasStream;
+    private bool _isSubscribed;
+    private int _refusals;
+    private int _unhandled;
+    private double _subscribeAt;
+    private double _heardAt;
+
+    public int? ExitCode { get; private set; }
+
+    protected FrameworkTraits Traits => traits;
+
+    protected FrameworkStore Store => store;
+
+    protected FrameworkId? Id { get; set; } = traits.Bug == Bug.ForgetsItsId ? null : store.Id;
+
+    protected int Subscriptions { get; set; }
+
+    protected double Now => master.Now.TotalSeconds;
+
+    public void Tick()
+    {
+        _unhandled = 0;
+        ExitIf(traits.HasFixedPort && master.HasNeighbours);
+        ExitIf(Has(Bug.RefusesStoreWithOpenLaunch) && _foundOpenLaunch);
+        ExitIf(Has(Bug.ExitsSoonAfterItsStream) && _breaks.Count > 0 && Now >= _subscribeAt);
+        if (ExitCode is null && !_hasStream && Now >= _subscribeAt)
+        {
+            Subscribe();
+        }
+        else if (_hasStream && Now - _heardAt > 15 && !Has(Bug.IgnoresHeartbeats)
+            && (_isSubscribed || !Has(Bug.HasNoHandshakeTimeout)))
+        {
+            Disconnect();
+        }
+        else if (_isSubscribed)
+        {
+            OnTick();
+        }
+    }
+
+    public void Receive(Event message, bool isUnknown, bool isSplit)
+    {
+        _heardAt = Now;
+        ExitIf(Has(Bug.OverflowsItsQueue) && ++_unhandled > 500);
+        if ((isUnknown && Has(Bug.ChokesOnUnknown)) || (isSplit && Has(Bug.ChokesOnSplitRecords)))
+        {
+            Disconnect();
+        }
+
+        if (_hasStream && message.Error is { } error)
+        {
+            OnError(error.Message);
+        }
+        else if (_hasStream)
+        {
+            _isSubscribed |= message.Subscribed is not null;
+            OnEvent(message);
+        }
+    }
+
+    public void Disconnect()
+    {
+        master.Close();
+        Id = Has(Bug.DropsIdAtBrokenHandshake) && _hasStream && !_isSubscribed ? null : Id;
+        (_hasStream, _isSubscribed) = (false, false);
+        _subscribeAt = Has(Bug.NeverResubscribes) ? Never : Now + 0.5;
+        _breaks.Add(Now);
+        OnDisconnected();
+        ExitIf(traits.NeedsSupervisor);
+        ExitIf(Has(Bug.QuitsAtThirdBreak) && _breaks.Count(at => Now - at < 8) == 3);
+    }
+
+    protected abstract void OnTick();
+
+    protected abstract void OnEvent(Event message);
+
+    protected abstract void OnDisconnected();
+
+    protected bool Has(Bug bug) => traits.Bug == bug || traits.Bug switch
+    {
+        Bug.HammersOneAgent => bug is Bug.StaysOnItsAgent or Bug.RelaunchesWithoutPause,
+        Bug.RelaunchesWhenSubscribed => bug is Bug.ReconcilesOnlyExplicitly,
+        Bug.IgnoresRescind => bug is Bug.HoldsOffers,
+        Bug.ExitsSoonAfterItsStream => bug is Bug.HasNoFailoverTimeout,
+        _ => false,
+    };
+
+    protected void ExitIf(bool isDue, int code = 1)
+    {
+        if (isDue && ExitCode is null)
+        {
+            ExitCode = code;
+            Disconnect();
+        }
+    }
+
+    /// <returns>Whether the master took the call.</returns>
+    protected bool Send(CallType type, Func<Call, Call>? fill = null)
+    {
+        var call = new Call { Type = type, FrameworkId = Id };
+        var status = _isSubscribed ? master.Call(fill?.Invoke(call) ?? call) : 0;
+        if (status == 403)
+        {
+            ExitIf(Has(Bug.QuitsAtForbidden));
+            Disconnect();
+        }
+
+        return status == 202;
+    }
+
+    private void Subscribe()
+    {
+        if (Has(Bug.TruncatesIdBeforeSubscribing))
+        {
+            store.Id = null;
+        }
+
+        var info = TestCluster.InfoOf(
+            traits.Name,
+            new TaskDesign(traits).Roles,
+            traits.IsPartitionAware ? [FrameworkInfoCapabilityType.PartitionAware] : []) with
+        {
+            Id = Id,
+            FailoverTimeout = Has(Bug.HasNoFailoverTimeout) ? 0 : 3600,
+            Checkpoint = !Has(Bug.IgnoresLossByRestart),
+        };
+        _heardAt = Now;
+        _hasStream = master.Subscribe(new()
+        {
+            Type = CallType.Subscribe,
+            FrameworkId = Id,
+            Subscribe = new() { FrameworkInfo = info },
+        });
+        _refusals = _hasStream ? 0 : _refusals + 1;
+        Id = Has(Bug.DropsIdWhenRefusedAtStart) && !_hasStream && Subscriptions == 0 ? null : Id;
+        var pause = Math.Min(1 << _refusals, 30) / 2;
+        _subscribeAt = Now + (Has(Bug.ResubscribesWithoutPause) ? 1.5 : pause);
+        ExitIf(Has(Bug.QuitsAtFifthRefusal) && _refusals == 5);
+    }
+
+    private void OnError(string text)
+    {
+        ExitIf(text.Contains("failed over") && !Has(Bug.FightsForItsId));
+        Id = text.Contains("removed") && !Has(Bug.InsistsOnRemovedId) ? null : Id;
+        Disconnect();
+    }
+}
