@@ -9,6 +9,13 @@ namespace MesosMock.Server.Endpoints;
 /// </summary>
 internal sealed class EndpointMap
 {
+    private static readonly HashSet<string> WithOldName =
+    [
+        "/master/state", "/master/tasks", "/master/roles", "/files/browse", "/files/debug",
+        "/files/download", "/files/read", $"/{WireNames.AgentProcess}/state",
+        $"/{WireNames.AgentProcess}/monitor/statistics",
+    ];
+
     private readonly string _main;
     private readonly Dictionary<string, ServedEndpoint> _endpoints = [];
     private readonly Dictionary<string, ServedEndpoint>.AlternateLookup<ReadOnlySpan<char>> _lookup;
@@ -33,6 +40,10 @@ internal sealed class EndpointMap
         {
             _endpoints.Add(row.Path, new(row, reads.Guard(row, row.Create(services))));
             _processes.Add(FirstSegment(row.Path).ToString());
+            if (HasOldNames(services.Version) && WithOldName.Contains(row.Path))
+            {
+                _endpoints.Add($"{row.Path}.json", _endpoints[row.Path]);
+            }
         }
     }
 
@@ -73,6 +84,10 @@ internal sealed class EndpointMap
 
         return _unknown;
     }
+
+    /// <summary>Mesos CHANGELOG, 1.8.0: the names that end in <c>.json</c> are removed.</summary>
+    private static bool HasOldNames(string version) =>
+        Version.TryParse($"{version}.0", out var parsed) && parsed < new Version(1, 8);
 
     private static ReadOnlySpan<char> FirstSegment(ReadOnlySpan<char> path)
     {

@@ -43,6 +43,21 @@ public sealed class AgentEndpointTests
     }
 
     [Theory]
+    [InlineData("1.7.3", "/state.json", 200)]
+    [InlineData("1", "/monitor/statistics.json", 200)]
+    [InlineData("1.8.0", "/state.json", 404)]
+    [InlineData("1.7.3", "/flags.json", 404)]
+    public async Task An_old_version_has_the_old_names(string version, string path, int expected)
+    {
+        using var agent =
+            new EndpointHarness(new(TestCluster.Options() with { Version = version }));
+
+        var (status, _) = await agent.AskAgentAsync(path);
+
+        Assert.Equal(expected, status);
+    }
+
+    [Theory]
     [Trait("Fact", "P-095, P-096")]
     [InlineData("GET_STATE", "")]
     [InlineData("GET_CONTAINERS", ",\"get_containers\":{\"show_nested\":true}")]
