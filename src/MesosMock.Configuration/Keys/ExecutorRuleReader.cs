@@ -1,3 +1,7 @@
+using System.Buffers.Text;
+using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Emulation;
+
 namespace MesosMock.Configuration.Keys;
 
 /// <summary>Reads one <c>[[executor_rule]]</c> table.</summary>
@@ -18,8 +22,19 @@ internal static class ExecutorRuleReader
             : OptionTypes.Duration.Format(value.Value),
     };
 
+    private static readonly OptionType<string> Data = OptionTypes.Text(
+        "bytes in Base64, such as \"b2s=\"", text => Base64.IsValid(text) ? null : "is not Base64");
+
+    private static readonly string[] States =
+        [.. ExecutorScript.States.Select(EnumNames<TaskState>.ShortName)];
+
     public static ExecutorRuleOptions Read(SectionReader section) =>
-        ReadKeys(section, new() { Match = TaskRuleReader.ReadMatch(section, Match) });
+        ReadKeys(section, new() { Match = TaskRuleReader.ReadMatch(section, Match) }) with
+        {
+            Message = ReadByState(section.Section("message"), OptionTypes.AnyText),
+            Data = ReadByState(section.Section("data"), Data),
+            Labels = section.Section("labels").ReadAll("", OptionTypes.AnyText),
+        };
 
     /// <summary>Reads the keys that have a default.</summary>
     public static ExecutorRuleOptions ReadKeys(SectionReader section, ExecutorRuleOptions rule) =>
@@ -32,5 +47,11 @@ internal static class ExecutorRuleReader
             CrashAfter = section.Read(
                 "crash_after", rule.CrashAfter, OptionTypes.DistributionOrOff),
             Echo = section.Read("echo", rule.Echo, OptionTypes.Boolean),
+            SendStarting = section.Read("send_starting", rule.SendStarting, OptionTypes.Boolean),
         };
+
+    private static List<KeyValuePair<string, string>> ReadByState(
+        SectionReader table, OptionType<string> type) =>
+        TaskRuleReader.ByState(
+            table, table.ReadAll("", type), States, "a state that an executor reports");
 }

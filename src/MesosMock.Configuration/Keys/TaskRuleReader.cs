@@ -31,7 +31,12 @@ internal static class TaskRuleReader
 
         var reasons = section.Section("reason");
         var reason = reasons.ReadAll("", Reason);
-        return rule with { End = ByState(ends, end), Reason = ByState(reasons, reason) };
+        const string What = "an end state";
+        return rule with
+        {
+            End = ByState(ends, end, EndStates, What),
+            Reason = ByState(reasons, reason, EndStates, What),
+        };
     }
 
     /// <summary>Reads the keys that have a default.</summary>
@@ -52,8 +57,12 @@ internal static class TaskRuleReader
         return match;
     }
 
-    private static List<KeyValuePair<string, T>> ByState<T>(
-        SectionReader section, IReadOnlyList<KeyValuePair<string, T>> entries)
+    /// <summary>Gives the entries of a table the short names of their states.</summary>
+    public static List<KeyValuePair<string, T>> ByState<T>(
+        SectionReader section,
+        IReadOnlyList<KeyValuePair<string, T>> entries,
+        string[] states,
+        string what)
     {
         var named = new List<KeyValuePair<string, T>>();
         foreach (var (key, value) in entries)
@@ -61,12 +70,12 @@ internal static class TaskRuleReader
             var state = EnumNames<TaskState>.TryParse(key, out var known)
                 ? EnumNames<TaskState>.ShortName(known)
                 : key;
-            if (!EndStates.Contains(state, StringComparer.Ordinal))
+            if (!states.Contains(state, StringComparer.Ordinal))
             {
                 section.Problem(
                     key,
-                    $"is not an end state; allowed: {string.Join(", ", EndStates)}"
-                        + NearestName.Suggest(state, EndStates));
+                    $"is not {what}; allowed: {string.Join(", ", states)}"
+                        + NearestName.Suggest(state, states));
             }
 
             named.Add(new(state, value));

@@ -86,6 +86,9 @@ internal static class ClusterTables
         [
             ("match", ScenarioWriter.Quote(rule.Match)),
             .. Changed(ExecutorRuleReader.ReadKeys, rule, new() { Match = "" }),
+            ("message", Inline(rule.Message, ScenarioWriter.Quote)),
+            ("data", Inline(rule.Data, ScenarioWriter.Quote)),
+            ("labels", Inline(rule.Labels, ScenarioWriter.Quote)),
         ]);
 
     /// <summary>The keys of a table's reader in which options differ from the usual ones.</summary>

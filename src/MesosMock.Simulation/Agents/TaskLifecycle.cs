@@ -345,8 +345,12 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
         task.Executor?.HadTask = true;
         task.Stage = TaskStage.Starting;
-        simulator.StatusUpdateManager.Report(
-            task, simulator.Statuses.FromExecutor(task, TaskState.Starting));
+        if (task.Executor is not { IsDefault: false, Plan.SendsStarting: false })
+        {
+            simulator.StatusUpdateManager.Report(
+                task, simulator.Statuses.FromExecutor(task, TaskState.Starting));
+        }
+
         Wait(task, "delay_running", Ratios.DelayTaskNextState);
     }
 
@@ -499,7 +503,7 @@ internal enum TaskStage
     /// <summary>TASK_STAGING was reached.</summary>
     Staging,
 
-    /// <summary>The executor has it and reported TASK_STARTING.</summary>
+    /// <summary>The executor has it, and may have reported TASK_STARTING.</summary>
     Starting,
 
     /// <summary>TASK_RUNNING was reported.</summary>

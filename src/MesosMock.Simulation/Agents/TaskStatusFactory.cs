@@ -16,8 +16,9 @@ internal sealed class TaskStatusFactory(Simulator simulator)
     public const string Killed = "Killed";
 
     /// <summary>An executor's status (src/launcher/executor.cpp), completed by its agent.</summary>
-    public TaskStatusInfo FromExecutor(
-        ClusterTask task, TaskState state, string? message = null) => new()
+    public TaskStatusInfo FromExecutor(ClusterTask task, TaskState state, string? message = null)
+    {
+        var status = new TaskStatusInfo
         {
             TaskId = task.Id,
             State = state,
@@ -31,6 +32,10 @@ internal sealed class TaskStatusFactory(Simulator simulator)
             CheckStatus = TaskChecks.StatusOf(task),
             ContainerStatus = simulator.Containers.Of(task, state),
         };
+        return task.Executor is { IsDefault: false, Plan: var plan }
+            ? (plan?.Script ?? ExecutorScript.Silent).Reword(status)
+            : status;
+    }
 
     /// <summary>A status that an agent creates itself (src/slave/slave.cpp).</summary>
     public TaskStatusInfo FromAgent(

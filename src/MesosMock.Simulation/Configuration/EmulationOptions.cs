@@ -214,6 +214,24 @@ public sealed record ExecutorRuleOptions
     /// <summary>Whether a custom executor sends each message of its framework back.</summary>
     /// <value>Default false.</value>
     public bool Echo { get; init; }
+
+    /// <summary>Whether a custom executor sends TASK_STARTING before TASK_RUNNING.</summary>
+    /// <value>Default false, as most executors do not.</value>
+    public bool SendStarting { get; init; }
+
+    /// <summary>The <c>message</c> of a custom executor's updates, by the name of their state
+    /// without <c>TASK_</c>.</summary>
+    /// <value>Default none.</value>
+    public IReadOnlyList<KeyValuePair<string, string>> Message { get; init; } = [];
+
+    /// <summary>The <c>data</c> of a custom executor's updates, by the name of their state without
+    /// <c>TASK_</c>.</summary>
+    /// <value>Each in Base64. Default none.</value>
+    public IReadOnlyList<KeyValuePair<string, string>> Data { get; init; } = [];
+
+    /// <summary>The <c>labels</c> of all updates of a custom executor.</summary>
+    /// <value>Default none.</value>
+    public IReadOnlyList<KeyValuePair<string, string>> Labels { get; init; } = [];
 }
 
 /// <summary>A rule for a fault: one <c>[[fault]]</c> table.</summary>

@@ -22,6 +22,11 @@ internal sealed record ExecutorPlan
 
     /// <summary>Whether the executor sends each message of its framework back.</summary>
     public bool Echo { get; init; }
+
+    /// <summary>Whether a custom executor reports TASK_STARTING.</summary>
+    public bool SendsStarting { get; init; }
+
+    public ExecutorScript Script { get; init; } = ExecutorScript.Silent;
 }
 
 /// <summary>
@@ -30,8 +35,11 @@ internal sealed record ExecutorPlan
 /// </summary>
 internal sealed class ExecutorRules(ClusterOptions options)
 {
-    private readonly List<(Selector Match, ExecutorRuleOptions Rule)> _rules =
-        [.. options.ExecutorRules.Select(rule => (Selector.Of(rule.Match), rule))];
+    private readonly List<(Selector Match, ExecutorRuleOptions Rule, ExecutorScript Says)> _rules =
+    [
+        .. options.ExecutorRules.Select(
+            rule => (Selector.Of(rule.Match), rule, ExecutorScript.Of(rule))),
+    ];
 
     /// <summary>The plan of an executor.</summary>
     /// <param name="executor">A custom or default executor.</param>
@@ -39,8 +47,8 @@ internal sealed class ExecutorRules(ClusterOptions options)
     /// <param name="simulator">Is told of labels that are invalid.</param>
     public ExecutorPlan PlanOf(Executor executor, ClusterTask first, Simulator simulator)
     {
-        var plan = _rules.Find(rule => rule.Match.Matches(first)).Rule is { } rule
-            ? PlanOf(rule, executor, first)
+        var plan = _rules.Find(rule => rule.Match.Matches(first)) is (_, { } rule, var script)
+            ? PlanOf(rule, executor, first) with { Script = script }
             : new() { IdleTimeout = UsualIdleTimeout(executor, first) };
         if (options.AllowTaskDirectives)
         {
@@ -62,6 +70,7 @@ internal sealed class ExecutorRules(ClusterOptions options)
             RunFor = rule.RunFor,
             CrashAfter = rule.CrashAfter,
             Echo = rule.Echo,
+            SendsStarting = rule.SendStarting,
         };
 
     /// <summary>
@@ -95,9 +104,8 @@ internal sealed class ExecutorRules(ClusterOptions options)
 }
 
 /// <summary>
-/// Reads the plan in the labels of an executor and of its first task:
-/// <c>mesosmock.executor_idle_timeout</c>, <c>…_register_after</c>, <c>…_run_for</c>,
-/// <c>…_crash_after</c> and <c>…_echo</c>. An invalid label is logged and ignored.
+/// Reads the plan in the labels of an executor and of its first task: <c>mesosmock.executor_</c>
+/// and a key of <c>[[executor_rule]]</c>. An invalid label is logged and ignored.
 /// </summary>
 internal static class ExecutorDirectives
 {
@@ -122,7 +130,9 @@ internal static class ExecutorDirectives
                     simulator.Warn($"Ignoring label {label.Key}={label.Value} of executor "
                         + $"{executor.Id.Value}: allowed are executor_idle_timeout (duration or "
                         + "never), executor_register_after, executor_run_for, executor_crash_after "
-                        + "(duration), executor_echo (true or false)");
+                        + "(duration), executor_echo, executor_send_starting (true or false), "
+                        + "executor_message.STATE, executor_labels.KEY (text), "
+                        + "executor_data.STATE (Base64)");
                 }
 
                 plan = changed ?? plan;
@@ -142,7 +152,9 @@ internal static class ExecutorDirectives
         "crash_after" when Duration(value) is { } time => plan with { CrashAfter = time },
         "echo" when TextTypes.Boolean.Read(value, out var isOn) is null =>
             plan with { Echo = isOn },
-        _ => null,
+        "send_starting" when TextTypes.Boolean.Read(value, out var isOn) is null =>
+            plan with { SendsStarting = isOn },
+        _ => plan.Script.With(name, value) is { } script ? plan with { Script = script } : null,
     };
 
     private static DurationDistribution? Duration(string text) =>

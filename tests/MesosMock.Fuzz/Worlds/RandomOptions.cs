@@ -91,6 +91,7 @@ internal static class RandomOptions
         RunFor = random.Next(3) == 0 ? HalfAMinute : null,
         CrashAfter = random.Next(3) == 0 ? HalfAMinute : null,
         Echo = random.Next(2) == 0,
+        SendStarting = random.Next(2) == 0,
     };
 
     private static double Ratio(Random random) => random.Next(3) == 0 ? random.NextDouble() / 6 : 0;

@@ -78,9 +78,7 @@ public sealed class ShutdownTests
         Assert.Equal(TaskState.Killing, story.Last.State);
         story.Advance(0.1);
 
-        Assert.Equal(
-            (TaskState.Killed, "Command terminated with signal Killed"),
-            (story.Last.State, story.Last.Message));
+        Assert.Equal((TaskState.Killed, null), (story.Last.State, story.Last.Message));
     }
 
     [Fact]

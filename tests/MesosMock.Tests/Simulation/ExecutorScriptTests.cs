@@ -1,0 +1,78 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Tests.Simulation;
+
+/// <summary>What an emulated custom executor says in its updates.</summary>
+public sealed class ExecutorScriptTests
+{
+    private const string Rule = """
+        [[executor_rule]]
+        match = "all"
+        send_starting = true
+        message = { task_finished = "done" }
+        data = { FINISHED = "b2s=" }
+        labels = { wallTime = "1.5" }
+        """;
+
+    [Fact]
+    public void Without_a_rule_it_sends_no_TASK_STARTING_and_no_message()
+    {
+        var story = new TaskStory([]).Launch(TaskStory.WithExecutor).Advance(202);
+
+        Assert.Equal([TaskState.Running, TaskState.Finished], story.States);
+        Assert.Null(story.Last.Message);
+    }
+
+    [Fact]
+    public void A_rule_sets_its_states_and_the_fields_of_its_updates()
+    {
+        var story = StoryOf(Rule).Launch(TaskStory.WithExecutor).Advance(202);
+
+        Assert.Equal(
+            [(TaskState.Starting, null), (TaskState.Running, null), (TaskState.Finished, "done")],
+            story.Framework.Updates.Select(status => (status.State, status.Message)));
+        Assert.Equal("ok"u8.ToArray(), story.Last.Data?.Span.ToArray());
+        Assert.All(
+            story.Framework.Updates, status => Assert.Equal("1.5", status.Labels?.Items[0].Value));
+    }
+
+    [Fact]
+    public void A_rule_leaves_the_command_executor_alone()
+    {
+        var story = StoryOf(Rule).Launch().Advance(202);
+
+        Assert.Equal("Command exited with status 0", story.Last.Message);
+        Assert.Null(story.Last.Labels);
+    }
+
+    [Fact]
+    public void A_label_of_the_first_task_sets_a_message()
+    {
+        Label label = new() { Key = "mesosmock.executor_message.finished", Value = "mine" };
+        Labels labels = new() { Items = [label] };
+        var options = TaskStory.Options() with { AllowTaskDirectives = true };
+
+        var story = new TaskStory([], options: options)
+            .Launch(task => TaskStory.WithExecutor(task with { Labels = labels }))
+            .Advance(202);
+
+        Assert.Equal("mine", story.Last.Message);
+    }
+
+    [Theory]
+    [InlineData("data = { FINISHED = '?' }", "Base64")]
+    [InlineData("message = { LOST = 'x' }", "is not a state that an executor reports")]
+    public void A_mistake_in_a_rule_is_told(string line, string expected) => Assert.Contains(
+        expected, Assert.Single(Load($"[[executor_rule]]\nmatch = 'all'\n{line}").Problems));
+
+    private static LoadedConfiguration Load(string text)
+    {
+        using var file = new TemporaryFile(text);
+        return ConfigurationLoader.Load(file.Path, []);
+    }
+
+    private static TaskStory StoryOf(string text) => new([], options: TaskStory.Options() with
+    {
+        ExecutorRules = Load(text).Settings!.Server.Cluster.ExecutorRules,
+    });
+}
