@@ -147,6 +147,10 @@ internal static class AgentGroupReader
             DefaultRole = section.Read("default_role", group.DefaultRole, Role),
             HasHttpCommandExecutor = section.Read(
                 "http_command_executor", group.HasHttpCommandExecutor, OptionTypes.Boolean),
+            ExecutorRegistrationTimeout = section.Read(
+                "executor_registration_timeout",
+                group.ExecutorRegistrationTimeout,
+                OptionTypes.Interval),
             Revocable = section.Read("revocable", group.Revocable, Revocable),
             Region = section.Read("region", group.Region, DomainName),
             Zone = section.Read("zone", group.Zone, DomainName),

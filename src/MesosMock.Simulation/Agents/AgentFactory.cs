@@ -67,6 +67,7 @@ internal sealed class AgentFactory
             RegisteredAt = _simulator.Now,
             IsRemote = IsRemote(_simulator, _domain),
             HasHttpCommandExecutor = _group.HasHttpCommandExecutor,
+            ExecutorRegistrationTimeout = _group.ExecutorRegistrationTimeout,
         };
     }
 
@@ -83,6 +84,7 @@ internal sealed class AgentFactory
             RegisteredAt = simulator.Now,
             IsRemote = former.IsRemote,
             HasHttpCommandExecutor = former.HasHttpCommandExecutor,
+            ExecutorRegistrationTimeout = former.ExecutorRegistrationTimeout,
         };
     }
 

@@ -9,9 +9,6 @@ internal sealed class Executors(Simulator simulator)
     /// <summary>Mesos src/slave/constants.hpp: how long an executor may shut down.</summary>
     private static readonly TimeSpan ShutdownGrace = TimeSpan.FromSeconds(5);
 
-    /// <summary>Mesos src/slave/constants.hpp: EXECUTOR_REGISTRATION_TIMEOUT.</summary>
-    private static readonly TimeSpan RegistrationTimeout = TimeSpan.FromMinutes(1);
-
     /// <summary>The wait status of a process ended by SIGKILL.</summary>
     private const int KilledStatus = 9;
 
@@ -317,9 +314,10 @@ internal sealed class Executors(Simulator simulator)
 
         var register = Sample("executor_register", plan.RegisterAfter) ?? TimeSpan.Zero;
         executor.RegistersAt += register;
+        var timeout = executor.Agent.ExecutorRegistrationTimeout;
         (TimeSpan? After, int? Status)[] ends =
         [
-            (register > RegistrationTimeout ? RegistrationTimeout : null, null),
+            (register > timeout ? timeout : null, null),
             (Sample("executor_run_for", plan.RunFor), 0),
             (Sample("executor_crash", plan.CrashAfter), CrashedStatus),
         ];

@@ -146,8 +146,10 @@ internal sealed class TaskReasons(Simulator simulator)
                 Destroyed(task, "Container preempted by QoS correction"),
             TaskStatusReason.ContainerUpdateFailed =>
                 Destroyed(task, "Failed to update resources for container: emulated"),
-            TaskStatusReason.ExecutorRegistrationTimeout =>
-                Destroyed(task, "Executor did not register within 1mins"),
+            TaskStatusReason.ExecutorRegistrationTimeout => Destroyed(
+                task,
+                "Executor did not register within "
+                    + MasterFlags.Print(task.Agent.ExecutorRegistrationTimeout)),
             TaskStatusReason.ExecutorReregistrationTimeout =>
                 Destroyed(task, "Executor did not reregister within 2secs"),
             TaskStatusReason.IoSwitchboardExited => "'IOSwitchboard' exited with status 1",

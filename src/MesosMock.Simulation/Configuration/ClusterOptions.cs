@@ -431,6 +431,13 @@ public sealed record AgentGroupOptions
     public bool HasHttpCommandExecutor { get; init; }
 
     /// <summary>
+    /// How long an executor may take to register. Mesos flag
+    /// <c>--executor_registration_timeout</c>.
+    /// </summary>
+    /// <value>1 ms and above. Default 1 min.</value>
+    public TimeSpan ExecutorRegistrationTimeout { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>
     /// Resources that tasks may use until the agent wants them back, as its resource estimator
     /// tells them; in the form of <see cref="Resources"/>.
     /// </summary>

@@ -200,7 +200,8 @@ public sealed record ExecutorRuleOptions
     public TimeSpan? IdleTimeout { get; init; }
 
     /// <summary>Time from an executor's launch until it registers with its agent.</summary>
-    /// <value>Default null: none. After 1 min its agent kills it.</value>
+    /// <value>Default null: none. Its agent kills it after
+    /// <see cref="AgentGroupOptions.ExecutorRegistrationTimeout"/>.</value>
     public DurationDistribution? RegisterAfter { get; init; }
 
     /// <summary>Time after which an executor exits with code 0, whatever it runs.</summary>

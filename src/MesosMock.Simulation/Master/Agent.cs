@@ -94,6 +94,9 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>The agent's flag <c>--http_command_executor</c>.</summary>
     public bool HasHttpCommandExecutor { get; init; }
 
+    /// <summary>The agent's flag <c>--executor_registration_timeout</c>.</summary>
+    public required TimeSpan ExecutorRegistrationTimeout { get; init; }
+
     public Instant RegisteredAt
     {
         get;

@@ -18,6 +18,7 @@ public sealed class AgentProcessView
         Agent = agent.View;
         Listener = agent.Listener;
         HasHttpCommandExecutor = agent.HasHttpCommandExecutor;
+        ExecutorRegistrationTimeout = agent.ExecutorRegistrationTimeout;
         Now = simulator.Now;
         Options = simulator.Options;
         LoggingLevel = simulator.LoggingLevel.Current;
@@ -46,6 +47,8 @@ public sealed class AgentProcessView
     public AgentEndPoint? Listener { get; }
 
     internal bool HasHttpCommandExecutor { get; }
+
+    internal TimeSpan ExecutorRegistrationTimeout { get; }
 
     /// <summary>The simulated time of the snapshot.</summary>
     public Instant Now { get; }

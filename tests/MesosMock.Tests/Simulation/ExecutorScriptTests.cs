@@ -59,6 +59,28 @@ public sealed class ExecutorScriptTests
         Assert.Equal("mine", story.Last.Message);
     }
 
+    [Fact]
+    public void An_agent_waits_for_a_registration_as_long_as_its_key_says()
+    {
+        var cluster = Load("""
+            [[agents]]
+            count = 1
+            executor_registration_timeout = "5s"
+            [[executor_rule]]
+            match = "all"
+            register_after = "6s"
+            """).Settings!.Server.Cluster;
+        var options = TaskStory.Options() with
+        {
+            Agents = cluster.Agents,
+            ExecutorRules = cluster.ExecutorRules,
+        };
+
+        var story = new TaskStory([], options: options).Launch(TaskStory.WithExecutor).Advance(5);
+
+        Assert.Equal("Executor did not register within 5secs", story.Last.Message);
+    }
+
     [Theory]
     [InlineData("data = { FINISHED = '?' }", "Base64")]
     [InlineData("message = { LOST = 'x' }", "is not a state that an executor reports")]

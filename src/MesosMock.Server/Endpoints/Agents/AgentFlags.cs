@@ -43,7 +43,6 @@ internal static class AgentFlags
         ("docker_volume_checkpoint_dir", "/var/run/mesos/isolators/docker/volume"),
         ("docker_volume_chown", "false"),
         ("enforce_container_disk_quota", "false"),
-        ("executor_registration_timeout", "1mins"),
         ("executor_reregistration_timeout", "2secs"),
         ("executor_shutdown_grace_period", "5secs"),
         ("fetcher_cache_dir", "/tmp/mesos/fetch"),
@@ -97,6 +96,9 @@ internal static class AgentFlags
             Defaults.ToDictionary(), StringComparer.Ordinal);
         var (agent, master) = (process.Agent, process.Options);
         var listener = process.Listener ?? new(agent.Ip, agent.Port);
+        flags.Add(
+            "executor_registration_timeout",
+            MasterFlags.Print(process.ExecutorRegistrationTimeout));
         flags.Add("hostname", agent.Hostname);
         flags.Add("http_command_executor", process.HasHttpCommandExecutor ? "true" : "false");
         flags.Add("ip", listener.Ip);
