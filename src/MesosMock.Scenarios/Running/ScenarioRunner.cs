@@ -223,7 +223,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
                 : "restart, pause and crash need the framework's command after --";
         }
 
-        _server.PauseLinter(_isPaused = isPause);
+        // On a busy computer a kill takes seconds, in which the stream is still open.
+        _isPaused = isPause;
+        _server.PauseLinter(true);
         Interlocked.Add(ref _kills, isPause ? 0 : 1);
         _ = ChangeAsync(isPause ? () => Task.FromResult(_framework?.TrySuspend(true)) : KillAsync);
         return null;
@@ -231,9 +233,12 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     public Task ContinueAsync()
     {
-        _server.PauseLinter(false);
         return _isPaused
-            ? ChangeAsync(() => Task.FromResult(_framework?.TrySuspend(false)))
+            ? ChangeAsync(() =>
+            {
+                _server.PauseLinter(false);
+                return Task.FromResult(_framework?.TrySuspend(false));
+            })
             : ChangeAsync(() =>
             {
                 StartProcess();
@@ -344,6 +349,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         var old = _framework;
         _framework = null;
         await (old?.KillAsync() ?? ValueTask.CompletedTask);
+        _server.PauseLinter(_isPaused);
     }
 
     private async Task<LineOutcome> WorkAsync() => new(
