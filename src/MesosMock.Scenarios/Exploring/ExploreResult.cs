@@ -40,8 +40,8 @@ internal sealed record ExploreResult(
             Unreached.Count > 0
                 ? $"never reached (not drawn, or without effect): {string.Join(", ", Unreached)}"
                 : null,
-            "never injected, since a correct framework may rightly fail with them, or they need "
-                + "another setup: "
+            "faults that are never injected, since a correct framework may fail with them, or "
+                + "they need another setup: "
                 + string.Join(", ", Trouble.UnusedFaults),
         ];
 }
@@ -76,7 +76,10 @@ internal sealed record ExploreFinding(int Number, Burst Burst, CheckResult Resul
     [
         "",
         .. Wrap($"{Result.Word.ToUpperInvariant(),-9}", $"{Burst}: {Result.Sentence}"),
+        .. Burst.Parts.Where(part => part.Trouble.StopsProcess).SelectMany(part =>
+            Wrap(Indent, $"{part.Trouble.Name} stops its process: {part.Trouble.Step.Text}")),
         .. GradeText.Evidence(Result),
-        .. Wrap(Indent, $"{Counts.Of(Bursts, "burst")} failed like this. {Repetition}"),
+        .. Wrap(Indent, $"{Counts.Of(Bursts, "burst")} failed like this. {Repetition} The "
+            + $"framework's output is in {Result.Check.Id}.log."),
     ];
 }

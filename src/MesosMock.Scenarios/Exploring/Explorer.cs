@@ -139,11 +139,13 @@ internal sealed class Explorer(
     {
         // Ctrl-C must not lose a failure that is still being shrunk.
         var finding = _findings[first.Symptom] = FindingOf(number, burst, first);
+        var tries = 0;
         while (true)
         {
             Burst[] smaller = [.. burst.Smaller()];
             var results = await Task.WhenAll(
-                smaller.Select(other => player.PlayAsync(other.ToCheck(first.Check.Id), _facts)));
+                smaller.Select(other => player.PlayAsync(other.ToCheck(NextId()), _facts)));
+            Array.ForEach([.. smaller.Zip(results)], pair => NoteReached(pair.First, pair.Second));
             var at = Array.FindIndex(results, other => other.Symptom == first.Symptom);
             if (at < 0)
             {
@@ -156,7 +158,7 @@ internal sealed class Explorer(
 
         // The file is run as the user will run it.
         var runs = await Task.WhenAll(Enumerable.Range(0, RepeatsMax).Select(_ => player.UseAsync(
-            first.Check,
+            first.Check with { Id = NextId() },
             async bed =>
             {
                 await bed.StartAsync(_facts.Kind);
@@ -172,6 +174,9 @@ internal sealed class Explorer(
             Interlocked.Increment(ref _unconfirmed);
             listener.OnNote($"{first.Check.Id} did not fail again in {runs.Length} runs");
         }
+
+        // The id names the file for the framework's output, which runs must not share.
+        string NextId() => $"{first.Check.Id}.{++tries}";
     }
 
     private ExploreFinding FindingOf(int number, Burst burst, CheckResult result) =>

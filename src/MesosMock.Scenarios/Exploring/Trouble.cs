@@ -18,6 +18,9 @@ internal sealed record Trouble(string Name, CheckStep Step, TimeSpan Lasts, Time
     /// <summary>The check from which the framework must recover; null for none.</summary>
     public string? Requires { get; init; }
 
+    /// <summary>The journal does not show these, since the cluster does not see them.</summary>
+    public bool StopsProcess => Requires == CheckCatalogue.Restart.Id || Name == Files.Step.Pause;
+
     public bool FailsTasks => Step.Text.Contains(" FAILED", StringComparison.Ordinal);
 
     /// <summary>Whether it fails so many tasks that a long backoff afterwards is right.</summary>

@@ -25,8 +25,8 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
         var counts = $"{Counts.Of(Finished.Count, "task")} finished, not {calm.Finished.Count}";
         string?[] parts = [Tell(lost, "did not finish"), Tell(twice, "finished twice")];
         var text = hasNames ? string.Join("; ", parts.OfType<string>()) : counts;
-        return lost.Length > 0 ? new(Damage.Lost, text)
-            : twice.Length > 0 ? new(Damage.Twice, text, IsFinal: true)
+        return lost.Length > 0 ? new(Damage.Lost, text) { Tasks = lost }
+            : twice.Length > 0 ? new(Damage.Twice, text, IsFinal: true) { Tasks = twice }
             : null;
 
         static string Name(KeyValuePair<string, int> work) => work.Key;

@@ -69,6 +69,8 @@ public sealed class ExploreTests
 
         var finding = Assert.Single((await ExploreAsync(traits, minutes: 1, Plan)).Findings);
 
+        Assert.Matches(
+            "(?s)stops its process.*work-0.1 TASK_FINISHED", string.Join(' ', finding.Explain()));
         Assert.Contains("[job]\nfinishes = [\"work-0\",", finding.Text);
         Assert.Equal(Verdict.Fail, await PlayAsync(finding, traits));
         Assert.Equal(Verdict.Pass, await PlayAsync(finding, traits with { Bug = Bug.None }));
