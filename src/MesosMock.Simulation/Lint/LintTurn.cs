@@ -11,6 +11,7 @@ internal sealed class LintTurn(Linter linter)
 {
     private readonly List<(Effect Effect, long Entry, bool IsGenuine)> _effects = [];
     private List<(TaskInfo Task, string Why)>? _invalid;
+    private DroppedOperation? _dropped;
     private Event? _original;
     private bool _isIntercepted;
     private bool _isTouched;
@@ -47,6 +48,10 @@ internal sealed class LintTurn(Linter linter)
     /// <summary>The master refuses a task for its content.</summary>
     public void OnInvalid(TaskInfo task, string why) => (_invalid ??= []).Add((task, why));
 
+    /// <summary>The master drops an operation. Later ones may only follow from the first.</summary>
+    public void OnDropped(OfferOperation operation, string why) =>
+        _dropped ??= new(operation, why);
+
     /// <summary>An effect leaves the simulator; its entry is the journal's newest.</summary>
     public void OnEffect(Effect effect)
     {
@@ -79,6 +84,7 @@ internal sealed class LintTurn(Linter linter)
                 IsIntercepted = _isIntercepted,
                 IsTouched = _isTouched || _isIntercepted,
                 Invalid = _invalid,
+                Dropped = _dropped,
             });
         }
         else if (command is Command.Knock { Call.Subscribe: { } subscribe }
@@ -98,7 +104,7 @@ internal sealed class LintTurn(Linter linter)
         }
 
         _effects.Clear();
-        (_invalid, _original) = (null, null);
+        (_invalid, _dropped, _original) = (null, null, null);
         _isIntercepted = _isTouched = _isOfFault = false;
     }
 

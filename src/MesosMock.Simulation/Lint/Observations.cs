@@ -44,6 +44,10 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
     /// <summary>The tasks that the master found invalid, with its words; null for none.</summary>
     public IReadOnlyList<(TaskInfo Task, string Why)>? Invalid { get; init; }
 
+    /// <summary>The first operation that the master dropped for its content; null for none.
+    /// </summary>
+    public DroppedOperation? Dropped { get; init; }
+
     /// <summary>Whether the master accepted the call, and the framework got the answer.</summary>
     public bool IsTaken => Reply.IsSuccess && !IsIntercepted;
 
@@ -84,6 +88,9 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
             _ => Traffic.None,
         };
 }
+
+/// <summary>An operation that the master has dropped, with its words.</summary>
+internal sealed record DroppedOperation(OfferOperation Operation, string Why);
 
 /// <summary>An event that was sent to a framework.</summary>
 /// <param name="Event">The event.</param>

@@ -50,6 +50,13 @@ internal sealed class OfferOperations(Simulator simulator)
         SendFirst(operation);
     }
 
+    /// <summary>The master refuses an operation for its content, and not for its offers.</summary>
+    public void RefuseInvalid(Framework framework, OfferOperation info, string message)
+    {
+        simulator.Linter?.Turn.OnDropped(info, message);
+        Refuse(framework, info, message);
+    }
+
     /// <summary>The master refuses an operation (src/master/master.cpp, Master::drop).</summary>
     public void Refuse(Framework framework, OfferOperation info, string message)
     {

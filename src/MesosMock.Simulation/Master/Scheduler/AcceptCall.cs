@@ -106,7 +106,7 @@ internal static class AcceptHandler
         }
         else
         {
-            simulator.Operations.Refuse(grant.Framework, operation, malformed);
+            simulator.Operations.RefuseInvalid(grant.Framework, operation, malformed);
         }
     }
 

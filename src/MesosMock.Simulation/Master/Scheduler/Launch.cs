@@ -374,14 +374,15 @@ internal static class ResourceOperation
     {
         if (OperationValidation.Validate(operation, ContextOf(grant)) is { } invalid)
         {
-            simulator.Operations.Refuse(grant.Framework, operation, invalid + OnAgent(grant.Agent));
+            simulator.Operations.RefuseInvalid(
+                grant.Framework, operation, invalid + OnAgent(grant.Agent));
             return;
         }
 
         if (Caller.Of(grant.Framework, simulator).RefuseOperation(operation, grant.Role)
             is { } unauthorized)
         {
-            simulator.Operations.Refuse(grant.Framework, operation, unauthorized);
+            simulator.Operations.RefuseInvalid(grant.Framework, operation, unauthorized);
             return;
         }
 
@@ -392,7 +393,7 @@ internal static class ResourceOperation
 
         if (Refuse(operation, grant) is { } missing)
         {
-            simulator.Operations.Refuse(grant.Framework, operation, missing);
+            simulator.Operations.RefuseInvalid(grant.Framework, operation, missing);
             return;
         }
 

@@ -1,0 +1,29 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class OfferOperationDropped : FrameworkRule
+{
+    public override LintRuleInfo Info => field ??= new()
+    {
+        Id = "OFFER-OPERATION-DROPPED",
+        Severity = Severity.Hint,
+        Fires = "The master drops an operation such as CREATE or RESERVE for its content. The "
+            + "operation has no id, so the framework is not told.",
+        Spares = "An operation with an id; one on an offer that is no longer valid.",
+        Remedy = "Correct the operation as the message says. Give it an id to get its status.",
+        Source = "docs/persistent-volume.md",
+    };
+
+    public override Traffic Watches => Traffic.Use;
+
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen is { Dropped: ({ Id: null } operation, var why), IsTouched: false })
+        {
+            var type =
+                EnumNames<OfferOperationType>.Name(operation.Type ?? OfferOperationType.Unknown);
+            Report(type, $"a {type} of {Name} was dropped: \"{why}\"", seen.Entry);
+        }
+    }
+}

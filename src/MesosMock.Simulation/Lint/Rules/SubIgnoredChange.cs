@@ -1,0 +1,35 @@
+namespace MesosMock.Simulation.Lint;
+
+internal sealed class SubIgnoredChange : FrameworkRule
+{
+    public override LintRuleInfo Info => field ??= new()
+    {
+        Id = "SUB-IGNORED-CHANGE",
+        Severity = Severity.Hint,
+        Fires = "A framework subscribes again with another user or checkpoint. The master keeps "
+            + "the old value, and does not say so.",
+        Spares = "A change of any other field; a new framework id.",
+        Remedy = "Set user in each task's command, or subscribe as a new framework.",
+        Source = "src/master/master.cpp",
+    };
+
+    public override void OnSubscribed(SeenStream stream)
+    {
+        var (wanted, kept) = (stream.Attempt.Info, Framework.Record.Info);
+        if (wanted.User != kept.User)
+        {
+            Report(
+                "user",
+                $"{Name} asked for the user \"{wanted.User}\", but keeps \"{kept.User}\"",
+                stream.Attempt.Entry);
+        }
+
+        if (wanted.Checkpoint != kept.Checkpoint)
+        {
+            Report(
+                "checkpoint",
+                $"{Name} changed checkpoint, but it stays {(kept.Checkpoint ? "true" : "false")}",
+                stream.Attempt.Entry);
+        }
+    }
+}
