@@ -217,8 +217,8 @@ public sealed record ExecutorRuleOptions
     public bool Echo { get; init; }
 
     /// <summary>Whether a custom executor sends TASK_STARTING before TASK_RUNNING.</summary>
-    /// <value>Default false, as most executors do not.</value>
-    public bool SendStarting { get; init; }
+    /// <value>Default true.</value>
+    public bool SendStarting { get; init; } = true;
 
     /// <summary>The <c>message</c> of a custom executor's updates, by the name of their state
     /// without <c>TASK_</c>.</summary>

@@ -24,7 +24,7 @@ internal sealed record ExecutorPlan
     public bool Echo { get; init; }
 
     /// <summary>Whether a custom executor reports TASK_STARTING.</summary>
-    public bool SendsStarting { get; init; }
+    public bool SendsStarting { get; init; } = true;
 
     public ExecutorScript Script { get; init; } = ExecutorScript.Silent;
 }

@@ -61,9 +61,9 @@ public sealed class AcceptTests
         var executor = TaskStory.CustomExecutor with { Resources = [] };
 
         Accept(TestFramework.LaunchOf(Task("t") with { Command = null, Executor = executor }));
-        _cluster.Advance(6);
+        _cluster.Advance(1);
 
-        Assert.Equal(TaskState.Running, _framework.Updates.First().State);
+        Assert.Equal(TaskState.Starting, _framework.Updates.Single().State);
     }
 
     private void Accept(params OfferOperation[] operations) =>

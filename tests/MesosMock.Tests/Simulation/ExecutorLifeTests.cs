@@ -266,7 +266,7 @@ public sealed class ExecutorLifeTests
     [Fact]
     public void Tasks_wait_for_an_executor_that_takes_its_time_to_register()
     {
-        var story = Launch("e", Registering(40) with { SendStarting = true }).Advance(39);
+        var story = Launch("e", Registering(40)).Advance(39);
         Assert.Empty(story.Framework.Updates);
 
         story.Advance(1);

@@ -8,18 +8,18 @@ public sealed class ExecutorScriptTests
     private const string Rule = """
         [[executor_rule]]
         match = "all"
-        send_starting = true
+        send_starting = false
         message = { task_finished = "done" }
         data = { FINISHED = "b2s=" }
         labels = { wallTime = "1.5" }
         """;
 
     [Fact]
-    public void Without_a_rule_it_sends_no_TASK_STARTING_and_no_message()
+    public void Without_a_rule_it_sends_no_message()
     {
         var story = new TaskStory([]).Launch(TaskStory.WithExecutor).Advance(202);
 
-        Assert.Equal([TaskState.Running, TaskState.Finished], story.States);
+        Assert.Equal([TaskState.Starting, TaskState.Running, TaskState.Finished], story.States);
         Assert.Null(story.Last.Message);
     }
 
@@ -29,7 +29,7 @@ public sealed class ExecutorScriptTests
         var story = StoryOf(Rule).Launch(TaskStory.WithExecutor).Advance(202);
 
         Assert.Equal(
-            [(TaskState.Starting, null), (TaskState.Running, null), (TaskState.Finished, "done")],
+            [(TaskState.Running, null), (TaskState.Finished, "done")],
             story.Framework.Updates.Select(status => (status.State, status.Message)));
         Assert.Equal("ok"u8.ToArray(), story.Last.Data?.Span.ToArray());
         Assert.All(
