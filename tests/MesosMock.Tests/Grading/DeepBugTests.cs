@@ -43,7 +43,7 @@ public sealed class DeepBugTests
         [Bug.OrdersUpdatesByTimestamp] = "pending-acknowledge-reconnect lost",
         [Bug.CrashesAtSubscribeWithWaitingWork] = "crash-first-accept dead",
         [Bug.TruncatesIdBeforeSubscribing] = "crash-subscribe lost",
-        [Bug.PinsRetryToItsAgent] = "pending-home lost",
+        [Bug.PinsRetryToItsAgent] = "pending-same-agent lost",
         [Bug.SkipsRelaunchDuringRecovery] = "refused-accept lost",
         [Bug.CrashesAtFailedAcknowledge] = "refused-acknowledge dead",
         [Bug.AdoptsUnknownTaskByName] = "pending-return-restart twice",
