@@ -157,7 +157,7 @@ internal static class ScenarioReader
     private static JobOutcome ReadJob(ScenarioTable table)
     {
         table.RefuseOthersThan(["finishes", "exit_code"]);
-        if (table.Find("finishes") is null)
+        if (table.Find("finishes") is null or TomlArray { Items: [] })
         {
             table.Report("", "finishes is missing: the names of the tasks that the job runs");
         }

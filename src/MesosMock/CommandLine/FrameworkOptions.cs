@@ -6,6 +6,10 @@ namespace MesosMock.CommandLine;
 /// <summary>The options that say how the framework under test is run.</summary>
 internal sealed class FrameworkOptions
 {
+    // The placeholders whose values differ from mock to mock.
+    private static readonly string[] OfOneMock =
+        ["{port}", "{url}", "{address}", "{state_dir}", "{zk}"];
+
     private readonly Option<string?> _work = TextOptions.Create(
         "--work", "CMD", "Shell command that gives work to a framework that works on demand.");
 
@@ -39,7 +43,8 @@ internal sealed class FrameworkOptions
     public string? ZooKeeperOf(ParseResult line) => line.GetValue(_zk);
 
     /// <summary>Whether the command of <c>--reset</c> is the same for all mocks.</summary>
-    public bool HasSharedReset(ParseResult line) => line.GetValue(_reset)?.Contains('{') == false;
+    public bool HasSharedReset(ParseResult line) => line.GetValue(_reset) is { } command
+        && !Array.Exists(OfOneMock, name => command.Contains(name, StringComparison.Ordinal));
 
     public RunPlan Read(ParseResult line, string[]? framework, PrivateFolder folder) =>
         new(framework, line.GetValue(_work))

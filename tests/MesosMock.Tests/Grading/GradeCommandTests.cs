@@ -21,6 +21,7 @@ public sealed class GradeCommandTests
     [InlineData("-- x {zk}", "{zk} needs --zk URL")]
     [InlineData("--work {zk} -- x", "{zk} needs --zk URL")]
     [InlineData("--jobs 2 --reset wipe -- x", "would delete the state of the copies")]
+    [InlineData("--jobs 2 --reset ${WIPE} -- x", "would delete the state of the copies")]
     [InlineData("--zk host -- x", "--zk: ")]
     [InlineData("--seed x -- x", "--seed: ")]
     [InlineData("--fail-on error -- x", "--fail-on: ")]

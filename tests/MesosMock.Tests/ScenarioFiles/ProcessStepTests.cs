@@ -64,6 +64,7 @@ public sealed class ProcessStepTests
         Assert.Contains(expected, Assert.Single(Read(step).Problems));
 
     [Theory]
+    [InlineData("finishes = []", "job: finishes is missing")]
     [InlineData("exit_code = 0", "job: finishes is missing")]
     [InlineData("finishes = ['a']\nexit_cod = 0", "did you mean")]
     public void A_mistake_in_the_job_is_told(string keys, string expected)
