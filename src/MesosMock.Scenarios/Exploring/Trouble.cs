@@ -18,7 +18,7 @@ internal sealed record Trouble(string Name, CheckStep Step, TimeSpan Lasts, Time
     /// <summary>The check from which the framework must recover; null for none.</summary>
     public string? Requires { get; init; }
 
-    /// <summary>The journal does not show these, since the cluster does not see them.</summary>
+    /// <summary>Whether it kills or pauses the process, which the journal does not show.</summary>
     public bool StopsProcess => Requires == CheckCatalogue.Restart.Id || Name == Files.Step.Pause;
 
     public bool FailsTasks => Step.Text.Contains(" FAILED", StringComparison.Ordinal);
