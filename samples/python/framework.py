@@ -170,7 +170,7 @@ class Framework:
         slot.task = {"task_id": {"value": task_id}, "agent_id": offer["agent_id"]}
         slot.launched_at, slot.due, self.revive_at = now(), now() + ASK_AGAIN, 0
         self.save()  # before the call: a launch that is not stored would be made twice
-        task = {**slot.task, "name": slot.name, "command": {"value": "sleep 1000000"},
+        task = {**slot.task, "name": slot.name, **self.work_of(slot),
                 "resources": [{"name": name, "type": "SCALAR", "scalar": {"value": need}}
                               for name, need in NEEDS.items()]}
         log(f"{task_id} launching on {offer['hostname']}")
@@ -178,6 +178,9 @@ class Framework:
         if not self.call("ACCEPT", {"offer_ids": [offer["id"]], "operations": [launch],
                                     "filters": FILTERS}):
             self.unused.append(offer["id"])  # reconciliation tells whether the task exists
+
+    def work_of(self, slot):
+        return {"command": {"value": "sleep 1000000"}}
 
     def on_update(self, status):
         task_id, state = status["task_id"]["value"], status.get("state")
@@ -274,9 +277,13 @@ def read_records(stream, events):
         events.put(ConnectionError(f"the stream broke: {error}"))
 
 
-if __name__ == "__main__":
-    framework = Framework(sys.argv[1] if len(sys.argv) > 1
-                          else os.environ.get("MESOSMOCK_URL") or "http://127.0.0.1:5050")
+def main(kind):
+    framework = kind(sys.argv[1] if len(sys.argv) > 1
+                     else os.environ.get("MESOSMOCK_URL") or "http://127.0.0.1:5050")
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda *_: setattr(framework, "stopping", True))
     framework.run()
+
+
+if __name__ == "__main__":
+    main(Framework)

@@ -8,7 +8,10 @@ internal sealed record ConfigurationChanges(
 {
     // Tables whose keys can all change during a run, and single such keys of other tables.
     private static readonly string[] LiveTables =
-        ["emulation.task_state", "emulation.agent", "fault", "task_rule", "executor_rule"];
+    [
+        "emulation.task_state", "emulation.agent", "fault", "task_rule", "executor_rule",
+        "run_tasks",
+    ];
 
     private static readonly string[] LiveKeys =
     [

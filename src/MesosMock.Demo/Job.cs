@@ -17,7 +17,10 @@ internal sealed class Job(string name, bool isService)
 
     public bool IsService => isService;
 
-    public string Command => isService ? $"serve {name}" : $"work {name}";
+    /// <summary>A shell command; only a mock with <c>--run-tasks</c> runs it.</summary>
+    public string Command => isService
+        ? $"while echo {name} is serving; do sleep 5; done"
+        : $"echo {name} is working; sleep 5";
 
     public double Cpus => isService ? 1 : 0.5;
 

@@ -20,6 +20,7 @@ public sealed class MasterServer : IAsyncDisposable
     private readonly CommandLog? _log;
     private readonly CancellationTokenSource _stopping;
     private readonly ZooKeeperGroup? _zooKeeper;
+    private ZooKeeperRelay? _relay;
     private bool _isDisposed;
 
     private MasterServer(
@@ -94,6 +95,13 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>Whether other computers can use the control API without a token.</summary>
     public bool IsControlOpen { get; private set; }
 
+    /// <summary>The directory with the sandboxes of real tasks; null if all are simulated.
+    /// </summary>
+    internal string? WorkDirectory => _services.Options.Cluster.WorkDirectory;
+
+    /// <summary>ZooKeeper's URL through the relay; null without one.</summary>
+    internal ZooKeeperUrl? ZooKeeperRelayUrl => _relay?.Url;
+
     /// <summary>Starts a server.</summary>
     /// <param name="options">The server's options.</param>
     /// <param name="loggers">Creates the server's loggers.</param>
@@ -101,7 +109,7 @@ public sealed class MasterServer : IAsyncDisposable
     /// <returns>The server, which already listens.</returns>
     /// <exception cref="SocketException">The address or the port is not available.</exception>
     /// <exception cref="IOException">The record file cannot be written, or the address of the
-    /// control API is not available.</exception>
+    /// control API is not available, or real tasks are not safe with these options.</exception>
     public static async Task<MasterServer> StartAsync(
         MasterServerOptions options, ILoggerFactory loggers, TimeProvider time)
     {
@@ -118,6 +126,7 @@ public sealed class MasterServer : IAsyncDisposable
 
         // A bound socket has an address.
         var endPoints = Array.ConvertAll(sockets, socket => (IPEndPoint)socket.LocalEndPoint!);
+        options = options.Cluster.RunsTasks ? RealTaskSetup.Complete(options) : options;
         options = options with { Cluster = Complete(options, endPoints) };
         var stopping = opened.Add(new CancellationTokenSource());
         var (services, log) = Assemble(options, loggers, time, opened, stopping.Token);
@@ -137,23 +146,14 @@ public sealed class MasterServer : IAsyncDisposable
         foreach (var (index, socket) in sockets.Index())
         {
             var own = services.OfMaster(index + 1, endPoints[index].Port);
-            await web.StartAsync(socket, new(EndpointTable.Create(own), own.Pages, new(own)))
+            var gate = new MasterGate(own);
+            await web.StartAsync(socket, new(EndpointTable.Create(own), own.Pages, gate))
                 .ConfigureAwait(false);
         }
 
         opened.Release();
         var server = opened.Add(new MasterServer(endPoints, web, services, log, stopping));
-        if (agents is not null)
-        {
-            await web.StartAsync(agents, new(AgentEndpointTable.Create(services), services.Pages))
-                .ConfigureAwait(false);
-        }
-
-        if (options.HasControlListener)
-        {
-            await server.StartControlAsync().ConfigureAwait(false);
-        }
-
+        await server.StartOtherListenersAsync().ConfigureAwait(false);
         server.IsControlOpen = options.IsControlEnabled
             && !services.ControlAccess.IsRequired
             && !IPAddress.IsLoopback((server.ControlEndPoint ?? server.EndPoint).Address);
@@ -204,6 +204,12 @@ public sealed class MasterServer : IAsyncDisposable
             await _zooKeeper.DisposeAsync().ConfigureAwait(false);
         }
 
+        // Before their agents go, which would make executors complain.
+        if (_services.Loop.Processes is { } processes)
+        {
+            await processes.DisposeAsync().ConfigureAwait(false);
+        }
+
         // First, so that a busy computer does not spend the web servers' half second on this.
         await _services.Hub.StopAsync().ConfigureAwait(false);
         await _stopping.CancelAsync().ConfigureAwait(false);
@@ -220,6 +226,11 @@ public sealed class MasterServer : IAsyncDisposable
 
         _isDisposed = true;
         await StopAsync().ConfigureAwait(false);
+        if (_relay is not null)
+        {
+            await _relay.DisposeAsync().ConfigureAwait(false);
+        }
+
         _web.Dispose();
         _services.Loop.Dispose();
         _log?.Dispose();
@@ -242,6 +253,8 @@ public sealed class MasterServer : IAsyncDisposable
         {
             Speed = options.Speed,
             HasTls = options.Tls.IsEnabled,
+            ZooKeeperRelayPort =
+                options.ZooKeeper is null ? null : options.Cluster.ZooKeeperRelayPort,
             HasFile = options.SaveRatios is not null,
             HostFlags = [.. options.Cluster.HostFlags, .. options.Authentication.Flags()],
         };
@@ -259,6 +272,8 @@ public sealed class MasterServer : IAsyncDisposable
         var logger = loggers.CreateLogger("MesosMock.Server");
         var fault = new TaskCompletionSource<Exception>(
             TaskCreationOptions.RunContinuationsAsynchronously);
+        var processes = opened.Add(
+            options.Cluster.RunsTasks ? new ProcessHost(options, fault, logger) : null);
         var hub = new StreamHub(logger);
         var clock = new SimulationClock(time, start, options.Speed);
         var log = opened.Add(CommandLog.Create(options, start, logger));
@@ -271,6 +286,7 @@ public sealed class MasterServer : IAsyncDisposable
         var loop = opened.Add(new ClusterLoop(cluster, clock, hub, fault, log, waits)
         {
             Agents = agents,
+            Processes = processes,
             Lint = options.Lint.IsEnabled
                 ? new(cluster.StartLinter(options.Lint), hub, time, logger)
                 : null,
@@ -303,6 +319,7 @@ public sealed class MasterServer : IAsyncDisposable
     private void OnMastersChanged(IReadOnlyList<MasterStatus> masters, HttpFaults faults)
     {
         _web.Tls?.Certificates.Flaw = faults.Certificates.LastOrDefault();
+        _relay?.SetAway(faults.ZooKeeperOutages > 0);
         _zooKeeper?.Update(
         [
             .. from master in masters
@@ -310,6 +327,31 @@ public sealed class MasterServer : IAsyncDisposable
                orderby master.Place
                select master.Info,
         ]);
+    }
+
+    /// <summary>Starts those of the agents, the control API and the relay, if there are any.
+    /// </summary>
+    private async Task StartOtherListenersAsync()
+    {
+        var options = _services.Options;
+        if (_services.Loop.Agents is { } agents)
+        {
+            var application = new MasterApplication(
+                AgentEndpointTable.Create(_services), _services.Pages, new AgentGate(_services));
+            await _web.StartAsync(agents, application).ConfigureAwait(false);
+        }
+
+        if (options.HasControlListener)
+        {
+            await StartControlAsync().ConfigureAwait(false);
+        }
+
+        if (options.Cluster.ZooKeeperRelayPort is { } port
+            && ZooKeeperUrl.TryParse(options.ZooKeeper ?? "", out var url, out _))
+        {
+            _relay = new(url, port);
+            _relay.SetAway(_services.Loop.Masters.Faults.ZooKeeperOutages > 0);
+        }
     }
 
     private async Task StartControlAsync()

@@ -86,6 +86,7 @@ public sealed class Cluster
             _simulator.Journal.BeginTimer(timer);
             _simulator.Linter?.Turn.Begin(timer);
             timer.Fire(_simulator);
+            _simulator.RealTasks?.EndTurn();
             _simulator.Linter?.Turn.End();
             _simulator.AgentProcesses.Report();
             _simulator.Stories.EndTurn();
@@ -107,6 +108,7 @@ public sealed class Cluster
         var turn = _simulator.Linter?.Turn;
         var entry = turn?.Begin(command) ?? 0;
         var reply = Handle(command);
+        _simulator.RealTasks?.EndTurn();
         turn?.End(command, entry, reply);
         _simulator.AgentProcesses.Report();
         _simulator.Stories.EndTurn();
@@ -144,7 +146,7 @@ public sealed class Cluster
             case Command.Knock { Call: var knock }:
                 return FaultInjector.Subscribe(_simulator.Faults.Subscribes, knock);
             case Command.Ask { Endpoint: var endpoint }:
-                return FaultInjector.Read(_simulator.Faults.Reads, endpoint);
+                return FaultInjector.Read(_simulator.Faults.Reads, endpoint, null);
             case Command.Inherit { State: var state }:
                 _simulator.Inheritance.Take(state);
                 break;
@@ -189,6 +191,28 @@ public sealed class Cluster
                 return new(200, "", new ReplyContent.Forecasts(Predict(lines)));
             case Command.Act act:
                 return _simulator.Actions.Act(act.Line);
+            default:
+                return HandleAtAgent(command);
+        }
+
+        return CallReply.Accepted;
+    }
+
+    private CallReply HandleAtAgent(Command command)
+    {
+        switch (command)
+        {
+            case Command.AskAtAgent(var endpoint, var id)
+                when _simulator.AgentTable.TryFind(new(id), out var agent):
+                return FaultInjector.Read(_simulator.Faults.Reads, endpoint, agent);
+            case Command.Executor call when _simulator.RealTasks is { } real:
+                return real.Calls.Handle(call);
+            case Command.ExecutorStreamClosed { StreamId: var id }:
+                _simulator.RealTasks?.Calls.FindByStream(id)?.OnStreamClosed();
+                break;
+            case Command.ProcessStarted or Command.ProcessEnded or Command.CheckDone:
+                _simulator.RealTasks?.Apply(command);
+                break;
             default:
                 _simulator.Agents.Apply(command);
                 break;

@@ -43,6 +43,9 @@ public abstract record Command
     /// <param name="Endpoint">One of <see cref="ReadEndpoints.All"/>.</param>
     public sealed record Ask(string Endpoint) : Command;
 
+    /// <summary>The same as <see cref="Ask"/>, for a request to an agent.</summary>
+    internal sealed record AskAtAgent(string Endpoint, string Agent) : Command;
+
     /// <summary>
     /// Agents tell of frameworks and tasks of an earlier master, as after its failover. The
     /// frameworks have not subscribed to this one.
@@ -154,6 +157,49 @@ public abstract record Command
     /// <param name="Cause">The last entry of its evidence; 0 for none.</param>
     public sealed record Report(
         string Rule, Severity Severity, string Framework, string Message, long Cause) : Command;
+
+    /// <summary>A real executor made a call to its agent.</summary>
+    /// <param name="AgentId">The agent.</param>
+    /// <param name="StreamId">Names the stream that a SUBSCRIBE opened; null for other calls.
+    /// </param>
+    /// <param name="Call">The call; validated except against the cluster's state.</param>
+    internal sealed record Executor(
+        AgentId AgentId, string? StreamId, Protocol.V1.Executor.Call Call) : Command;
+
+    /// <summary>A real executor or the server closed the executor's stream.</summary>
+    internal sealed record ExecutorStreamClosed(string StreamId) : Command;
+
+    /// <summary>The host has carried out an <see cref="Effect.StartProcess"/>.</summary>
+    /// <param name="Process">The number in that effect.</param>
+    /// <param name="Id">The process id; 0 for a program that could not be executed.</param>
+    internal sealed record ProcessStarted(long Process, int Id) : Command;
+
+    /// <summary>A process has ended with all that it had started, or it never started.</summary>
+    /// <param name="Process">The number in its <see cref="Effect.StartProcess"/>.</param>
+    /// <param name="Status">The raw wait status.</param>
+    /// <param name="Failure">Why it was not started; null if it was.</param>
+    /// <param name="IsOfFetch">Whether the failure is that of a URI.</param>
+    /// <param name="LastError">The last line of its stderr; empty unless it exited with an error.
+    /// </param>
+    internal sealed record ProcessEnded(
+        long Process,
+        int Status,
+        string? Failure = null,
+        bool IsOfFetch = false,
+        string LastError = "") : Command
+    {
+        /// <summary>Such as <c>exited with status 127: sh: x: not found</c>.</summary>
+        internal string Describe() => Failure is not null ? "did not start"
+            : WaitStatus.Describe(Status) + (LastError.Length > 0 ? $": {LastError}" : "");
+    }
+
+    /// <summary>The host has carried out an <see cref="Effect.RunCheck"/>.</summary>
+    /// <param name="Number">The number in that effect.</param>
+    /// <param name="Result">
+    /// The exit code of a command, the status of an HTTP response, or for TCP 0 if it connected and
+    /// 1 if not. Null if the check gave no result in time.
+    /// </param>
+    internal sealed record CheckDone(long Number, int? Result) : Command;
 
     // The commands below change agents without an action or an operator call. They are for drivers
     // of the simulator, such as a fuzzer.

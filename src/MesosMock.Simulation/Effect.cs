@@ -72,6 +72,39 @@ public abstract record Effect
     /// <param name="IsOpen">Whether it listens from now on.</param>
     public sealed record Listen(string AgentId, AgentEndPoint EndPoint, bool IsOpen) : Effect;
 
+    /// <summary>Sends an event to a real executor.</summary>
+    internal sealed record SendToExecutor(string StreamId, Protocol.V1.Executor.Event Event)
+        : Effect;
+
+    /// <summary>Ends the stream of a real executor, after everything that was sent before.
+    /// </summary>
+    internal sealed record EndExecutorStream(string StreamId) : Effect;
+
+    /// <summary>What the host does for real tasks. A replay carries out none of it.</summary>
+    internal abstract record OfProcesses : Effect;
+
+    /// <summary>Makes a sandbox, fetches files into it, and starts a program there.</summary>
+    /// <param name="Process">Names the process in later commands and effects.</param>
+    /// <param name="Program">The program.</param>
+    /// <param name="Fetches">The files.</param>
+    /// <param name="OutputBytesMax">Bytes that are kept of stdout, and of stderr.</param>
+    internal sealed record StartProcess(
+        long Process, ProgramLaunch Program, IReadOnlyList<FileFetch> Fetches, int OutputBytesMax)
+        : OfProcesses;
+
+    /// <summary>Sends a signal; a process that has ended meanwhile gets none.</summary>
+    internal sealed record SignalProcess(long Process, ProcessSignal Signal) : OfProcesses;
+
+    /// <summary>Runs a check of a task once; <see cref="Command.CheckDone"/> follows.</summary>
+    internal sealed record RunCheck(long Check, CheckTarget Target) : OfProcesses;
+
+    /// <summary>Puts a symbolic link into a sandbox, and makes its target if it is missing.
+    /// </summary>
+    internal sealed record LinkDirectory(string Path, string Target) : OfProcesses;
+
+    /// <summary>Deletes the data of a persistent volume.</summary>
+    internal sealed record DeleteDirectory(string Path) : OfProcesses;
+
     /// <summary>Writes settings to the configuration file.</summary>
     public sealed record SaveRatios(IReadOnlyList<SavedRatio> Values) : Effect;
 

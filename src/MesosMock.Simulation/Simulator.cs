@@ -35,10 +35,12 @@ internal sealed class Simulator
         Reasons = new(this);
         StatusUpdateManager = new(this);
         TaskLifecycle = new(this);
+        TaskKills = new(this);
         TaskRules = new(options);
         ExecutorRules = new(options);
         TaskChecks = new(this);
         Executors = new(this);
+        RealTasks = options.RunsTasks ? new(this) : null;
         Operations = new(this);
         Frameworks = new(this);
         Agents = new(this);
@@ -134,9 +136,14 @@ internal sealed class Simulator
 
     public TaskLifecycle TaskLifecycle { get; }
 
+    public TaskKills TaskKills { get; }
+
     public TaskChecks TaskChecks { get; }
 
     public Executors Executors { get; }
+
+    /// <summary>The tasks that run as processes; null unless the host may start any.</summary>
+    public RealTasks? RealTasks { get; }
 
     public OfferOperations Operations { get; }
 

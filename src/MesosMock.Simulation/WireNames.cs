@@ -40,4 +40,10 @@ internal static class WireNames
     public static ReadOnlySpan<byte> DeactivatedAgents => "deactivated_slaves"u8;
 
     public static ReadOnlySpan<byte> UnreachableAgents => "unreachable_slaves"u8;
+
+    /// <summary>The variable in which an executor finds its agent's id.</summary>
+    internal const string AgentIdVariable = "MESOS_SLAVE_ID";
+
+    /// <summary>The variable in which an executor finds its agent's process.</summary>
+    internal const string AgentProcessVariable = "MESOS_SLAVE_PID";
 }

@@ -64,6 +64,18 @@ public sealed record MockClusterOptions
     /// <value>Default false. <see cref="Configure"/> can change each of these again.</value>
     public bool Realistic { get; init; }
 
+    /// <summary>
+    /// Whether commands and custom executors run as processes of this computer, without isolation.
+    /// They end with the cluster. Linux only.
+    /// </summary>
+    /// <value>Default false: all tasks are simulated.</value>
+    public bool RunTasks { get; init; }
+
+    /// <summary>Variables for real tasks, which inherit only <c>PATH</c>.</summary>
+    /// <value>Default none.</value>
+    public IReadOnlyDictionary<string, string> TaskEnvironment { get; init; } =
+        ReadOnlyDictionary<string, string>.Empty;
+
     /// <summary>Changes other settings: delays, ratios, groups of agents, ACLs.</summary>
     /// <value>Gets the defaults with seed and agents set. Default null: no change.</value>
     public Func<ClusterOptions, ClusterOptions>? Configure { get; init; }

@@ -32,7 +32,11 @@ public static class MockScenario
         options ??= new();
         var scenario = Load(file, options);
         var cluster = await MockCluster.StartAsync(
-            ServerOptions.WithOpenControl(scenario.Server),
+            ServerOptions.WithOpenControl(scenario.Server) with
+            {
+                Cluster = scenario.Server.Cluster with { RunsTasks = options.RunTasks },
+                TaskEnvironment = [.. options.TaskEnvironment],
+            },
             new() { JournalFolder = options.JournalFolder, Loggers = options.Loggers },
             TestRun.FindName()).ConfigureAwait(false);
         await using (cluster.ConfigureAwait(false))
@@ -145,4 +149,11 @@ public sealed record MockScenarioOptions
     /// <summary>Logger factory for the mock.</summary>
     /// <value>Default null: no logs.</value>
     public ILoggerFactory? Loggers { get; init; }
+
+    /// <inheritdoc cref="MockClusterOptions.RunTasks"/>
+    public bool RunTasks { get; init; }
+
+    /// <inheritdoc cref="MockClusterOptions.TaskEnvironment"/>
+    public IReadOnlyDictionary<string, string> TaskEnvironment { get; init; } =
+        ReadOnlyDictionary<string, string>.Empty;
 }

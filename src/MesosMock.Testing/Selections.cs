@@ -291,6 +291,30 @@ public sealed class TaskSelection : Selection<TaskSelection>
         string text, CancellationToken cancellationToken = default) =>
         ActAsync("tasks message", new() { { "text", text } }, cancellationToken);
 
+    /// <summary>Sends SIGKILL to the task's process, or to that of its custom executor.</summary>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> CrashAsync(CancellationToken cancellationToken = default) =>
+        ActAsync("tasks crash", [], cancellationToken);
+
+    /// <summary>Sends SIGSTOP to the processes of a real task, or of its executor.</summary>
+    /// <param name="lasting">Simulated time until they are resumed; null for never.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> PauseAsync(
+        TimeSpan? lasting = null, CancellationToken cancellationToken = default) =>
+        ActAsync("tasks pause", new() { { "for", lasting } }, cancellationToken);
+
+    /// <summary>Sends SIGCONT to paused processes.</summary>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> ResumeAsync(CancellationToken cancellationToken = default) =>
+        ActAsync("tasks resume", [], cancellationToken);
+
+    /// <summary>Ends the stream of the task's real custom executor.</summary>
+    /// <param name="error">The text of an ERROR that is sent first; null for none.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> DisconnectAsync(
+        string? error = null, CancellationToken cancellationToken = default) =>
+        ActAsync("tasks disconnect", new() { { "error", error } }, cancellationToken);
+
     /// <summary>Sends status updates more than once.</summary>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for no limit.</param>

@@ -25,6 +25,7 @@ internal static class ServerOptions
         {
             Speed = options.Speed == Usual.Speed ? server.Speed : options.Speed,
             Cluster = ClusterOf(options, server.Cluster),
+            TaskEnvironment = [.. options.TaskEnvironment],
             Tls = server.Tls with
             {
                 IsEnabled = server.Tls.IsEnabled || options.Tls || options.RequireClientCertificate,
@@ -73,6 +74,7 @@ internal static class ServerOptions
 
         cluster = cluster with
         {
+            RunsTasks = options.RunTasks,
             Seed = options.Seed == Usual.Seed ? cluster.Seed : options.Seed,
             FollowerPorts = options.Masters == Usual.Masters
                 ? cluster.FollowerPorts
@@ -94,6 +96,11 @@ internal static class ServerOptions
             {
                 throw new ArgumentException($"Task rule {rule.Match}: {error}");
             }
+        }
+
+        if (!Simulation.Targets.Selector.TryParse(cluster.RealTasks.Match, out _, out var mistake))
+        {
+            throw new ArgumentException($"Real tasks {cluster.RealTasks.Match}: {mistake}");
         }
 
         cluster = cluster with { Seed = TestRun.Seed ?? cluster.Seed };

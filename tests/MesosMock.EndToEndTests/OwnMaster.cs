@@ -53,7 +53,7 @@ internal sealed class OwnMaster(MasterServer server, TimeProvider time) : IAsync
         return server.DisposeAsync();
     }
 
-    private static async Task<OwnMaster> StartAsync(
+    public static async Task<OwnMaster> StartAsync(
         TimeProvider time, Func<MasterServerOptions, MasterServerOptions>? configure)
     {
         var options = new MasterServerOptions

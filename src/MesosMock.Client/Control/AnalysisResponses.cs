@@ -134,3 +134,9 @@ public sealed record MockStoryStep
 }
 
 internal sealed record StoryList(IReadOnlyList<MockStory> Stories);
+
+/// <summary>The end of what a real task has written.</summary>
+/// <param name="Sandbox">The directory with the whole files, on the mock's computer.</param>
+/// <param name="Stdout">The end of <c>stdout</c>.</param>
+/// <param name="Stderr">The end of <c>stderr</c>.</param>
+public sealed record MockOutput(string Sandbox, string Stdout, string Stderr);

@@ -178,6 +178,18 @@ public sealed class ControlClient : IDisposable
         (await GetAsync<StoryList>("stories", cancellationToken).ConfigureAwait(false))
             .Stories;
 
+    /// <summary>The last 64 KiB of what a real task, or its custom executor, has written.</summary>
+    /// <param name="task">The id of the task; of several with this id, the newest counts.</param>
+    /// <param name="framework">The id or the name of its framework; null for any.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    /// <exception cref="ControlException">No such task was started as a process.</exception>
+    public Task<MockOutput> GetOutputAsync(
+        string task, string? framework = null, CancellationToken cancellationToken = default) =>
+        GetAsync<MockOutput>(
+            $"output?task={Uri.EscapeDataString(task)}"
+                + (framework is null ? "" : $"&framework={Uri.EscapeDataString(framework)}"),
+            cancellationToken);
+
     /// <summary>Entries of the journal, oldest first.</summary>
     /// <param name="after">Only entries with a higher number.</param>
     /// <param name="limit">Maximum number of entries, up to 100000; null for 1000.</param>

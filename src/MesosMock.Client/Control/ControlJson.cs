@@ -9,6 +9,7 @@ namespace MesosMock.Client.Control;
 /// here, because the native program has no reflection.</summary>
 [JsonSerializable(typeof(ActionReport))]
 [JsonSerializable(typeof(LineChecks))]
+[JsonSerializable(typeof(MockOutput))]
 [JsonSerializable(typeof(MockState))]
 [JsonSerializable(typeof(ControlError))]
 internal sealed partial class ControlJson : JsonSerializerContext

@@ -151,6 +151,10 @@ internal static class AgentGroupReader
                 "executor_registration_timeout",
                 group.ExecutorRegistrationTimeout,
                 OptionTypes.Interval),
+            ExecutorReregistrationTimeout = section.Read(
+                "executor_reregistration_timeout",
+                group.ExecutorReregistrationTimeout,
+                OptionTypes.Between(TimeSpan.FromMilliseconds(1), TimeSpan.FromSeconds(15))),
             Revocable = section.Read("revocable", group.Revocable, Revocable),
             Region = section.Read("region", group.Region, DomainName),
             Zone = section.Read("zone", group.Zone, DomainName),

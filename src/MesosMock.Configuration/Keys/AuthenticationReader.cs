@@ -8,6 +8,7 @@ internal static class AuthenticationReader
     private const string FrameworksKey = "authenticate_http_frameworks";
     private const string ReadWriteKey = "authenticate_http_readwrite";
     private const string ReadOnlyKey = "authenticate_http_readonly";
+    private const string AgentsKey = "authenticate_http_at_agents";
     private const string CredentialsKey = "credentials";
     private const string JwtKey = "jwt_secret_key";
 
@@ -32,6 +33,7 @@ internal static class AuthenticationReader
             AuthenticatesFrameworks = section.Read(FrameworksKey, false, OptionTypes.Boolean),
             AuthenticatesReadWrite = section.Read(ReadWriteKey, false, OptionTypes.Boolean),
             AuthenticatesReadOnly = section.Read(ReadOnlyKey, false, OptionTypes.Boolean),
+            AuthenticatesAtAgents = section.Read(AgentsKey, false, OptionTypes.Boolean),
             Schemes = ReadSchemes(section, "http_authenticators", defaults.Schemes),
             FrameworkSchemes =
                 ReadSchemes(section, "http_framework_authenticators", defaults.FrameworkSchemes),
@@ -64,6 +66,7 @@ internal static class AuthenticationReader
         Require(FrameworksKey, options.AuthenticatesFrameworks, options.FrameworkSchemes);
         Require(ReadWriteKey, options.AuthenticatesReadWrite, options.Schemes);
         Require(ReadOnlyKey, options.AuthenticatesReadOnly, options.Schemes);
+        Require(AgentsKey, options.AuthenticatesAtAgents, options.Schemes);
 
         void Require(string key, bool isOn, IReadOnlyList<AuthenticationScheme> schemes)
         {

@@ -133,6 +133,7 @@ internal static class SettingsReader
             TaskRules = [.. root.Sections("task_rule").Select(TaskRuleReader.Read)],
             ExecutorRules =
                 [.. root.Sections("executor_rule").Select(ExecutorRuleReader.Read)],
+            RealTasks = RealTaskReader.Read(root.Section("run_tasks")),
         };
         CheckCounts(root, cluster);
         server = ReadControl(root.Section("control"), server with { Cluster = cluster });

@@ -15,6 +15,9 @@ internal static class ZooKeeperReader
         Format = value => TomlText.Quote(value is null ? "" : Shown(value)),
     };
 
+    private static readonly OptionType<int?> RelayPort =
+        OptionTypes.OrWord(OptionTypes.Port, "off", value => (int?)value);
+
     public static MasterServerOptions Read(SectionReader section, MasterServerOptions server)
     {
         var given = section.Read(UrlKey, server.ZooKeeper, Url);
@@ -37,7 +40,12 @@ internal static class ZooKeeperReader
         {
             ZooKeeper = given is not null && IsFile(given) ? ReadFile(section, given) : given,
             ZooKeeperSessionTimeout = timeout,
-            Cluster = server.Cluster with { HostFlags = flags },
+            Cluster = server.Cluster with
+            {
+                HostFlags = flags,
+                ZooKeeperRelayPort =
+                    section.Read("zk_relay_port", server.Cluster.ZooKeeperRelayPort, RelayPort),
+            },
         };
     }
 

@@ -16,6 +16,9 @@ internal abstract record Intent
         Action<IReadOnlyList<string?>> TakeReasons,
         Action<IReadOnlyList<string?>>? TakeEffects = null) : Intent;
 
+    /// <summary>Read what a real task has written; null if it has no sandbox.</summary>
+    public sealed record ReadOutput(TaskView Task, Action<TaskOutput?> Take) : Intent;
+
     public sealed record Quit : Intent;
 
     public sealed record Suspend : Intent;

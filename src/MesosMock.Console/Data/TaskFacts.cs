@@ -13,8 +13,16 @@ internal static class TaskFacts
             ("framework", $"{NameOf(task, view)}{task.FrameworkId.Value}"),
             ("name", task.Info.Name),
         ],
-        [("resources", task.Resources.Text)],
+        [("resources", task.Resources.Text), .. ProcessOf(task)],
     ];
+
+    private static (string Label, string Value)[] ProcessOf(TaskView task) => task.Process switch
+    {
+        null => [],
+        { Id: { } id, IsPaused: var isPaused } when task.HoldsResources =>
+            [("process", isPaused ? $"{id}, paused" : $"{id}")],
+        _ => [("process", "none now")],
+    };
 
     private static string NameOf(TaskView task, ClusterView? view) =>
         view?.FindFramework(task.FrameworkId) is { } framework ? $"{framework.Info.Name}  " : "";

@@ -149,7 +149,7 @@ internal sealed class TimelineFeed(int rowsMax)
             case JournalKind.Action or JournalKind.Fault or JournalKind.Operator
                 or JournalKind.Stream or JournalKind.End or JournalKind.Refusal or JournalKind.Lint:
                 return true;
-            case JournalKind.Note:
+            case JournalKind.Note when entry.Type != ProcessEntries.Type:
                 return entry.Framework is not null || entry.Agent is not null
                     || entry.Type == JournalEntry.OfMaster;
             case JournalKind.Draw when entry.State != "TASK_FINISHED":

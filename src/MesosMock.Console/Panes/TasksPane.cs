@@ -139,6 +139,7 @@ internal sealed class TasksPane : TablePane<TaskView>
             OnTargets((keys, context) => context.Open(ChaosMenus.ForStates(keys, context)))),
         new("open", "Enter", "why", "explains the state and shows the whole history",
             OnRow((row, context) => Explain(row, View!, context))),
+        OutputPage.KeyFor(() => Model.TrySelected(out var row) ? row : null),
         new("all", "a", "ended", "shows or hides ended tasks", ToggleEnded),
         new("findings", "l", "", "shows the linter's findings about the object",
             OnRow((row, context) => ShowFindings(row, View!, context))),

@@ -43,6 +43,22 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
         }
     }
 
+    /// <returns>Null if the task has no sandbox, or the mock does not answer.</returns>
+    public async Task<TaskOutput?> ReadOutputAsync(TaskView task, CancellationToken cancellation)
+    {
+        try
+        {
+            var (sandbox, stdout, stderr) = await control
+                .GetOutputAsync(task.Id.Value, task.FrameworkId.Value, cancellation)
+                .ConfigureAwait(false);
+            return new(sandbox, stdout, stderr);
+        }
+        catch (Exception error) when (RefusalOf(error, cancellation) is not null)
+        {
+            return null;
+        }
+    }
+
     // A newer mock may send values that this console does not know.
     private static T WordOf<T>(string word)
         where T : struct, Enum =>

@@ -7,7 +7,7 @@ namespace MesosMock.Console.Remote;
 /// <summary>A mock in another process, with the interface of a local one. Nothing here blocks.
 /// After a connection error it reconnects with exponential backoff and keeps the last
 /// snapshot.</summary>
-internal sealed class RemoteCluster : IClusterConsole, IAsyncDisposable
+internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
@@ -85,6 +85,9 @@ internal sealed class RemoteCluster : IClusterConsole, IAsyncDisposable
 
     public void Act(string line, Action<CallReply> take) =>
         Post(() => _actions.ActAsync(line, _stop.Token), take);
+
+    public void ReadOutput(TaskView task, Action<TaskOutput?> take) =>
+        Post(() => _actions.ReadOutputAsync(task, _stop.Token), take);
 
     public async ValueTask DisposeAsync()
     {

@@ -383,6 +383,9 @@ internal sealed class ConsoleHost : IDisposable
                 case Intent.Check check:
                     Check(check);
                     break;
+                case Intent.ReadOutput(var task, var take):
+                    (_cluster as ITaskOutputs)?.ReadOutput(task, read => Post(() => take(read)));
+                    break;
                 case Intent.Quit:
                     _isStopped = true;
                     break;

@@ -117,6 +117,7 @@ internal static class ScenarioReader
             Ip = $"{IPAddress.Loopback}",
             Hostname = new ClusterOptions().Hostname,
             AgentPort = null,
+            ZooKeeperRelayPort = server.Cluster.ZooKeeperRelayPort is null ? null : 0,
             FollowerPorts = [.. server.Cluster.FollowerPorts.Select(_ => 0)],
         },
     };

@@ -123,7 +123,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         {
             Refusals = refusals,
             OwnsServer = true,
-            ZooKeeper = options.ZooKeeper,
+            ZooKeeper = server.ZooKeeperRelayUrl?.Reveal() ?? options.ZooKeeper,
         };
         if (plan.Reset is { } reset
             && await runner.RunShellAsync("--reset", reset, cancellationToken) is { } failure)

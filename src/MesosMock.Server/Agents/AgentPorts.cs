@@ -27,11 +27,14 @@ internal static class AgentPorts
         }
 
         var count = options.Agents.Sum(group => group.Count) + Spare;
+
+        // The agents of real tasks have addresses of their own, which the wildcard stands for.
+        var probed = options.RunsTasks ? IPAddress.Any : listening;
         return options with
         {
             AgentIp = $"{listening}",
             AgentAdvertiseIp = FindAdvertised(listening, options.Hostname)?.ToString(),
-            AgentPort = port == 0 ? FindFree(listening, count) : port,
+            AgentPort = port == 0 ? FindFree(probed, count) : port,
         };
     }
 

@@ -25,6 +25,7 @@ internal sealed class ControlEndpoint(EndpointServices services)
         new("/lint", HttpMethods.Get, services => new LintHandlers(services).FindingsAsync),
         new("/lint/rules", HttpMethods.Get, _ => LintHandlers.RulesAsync),
         new("/stories", HttpMethods.Get, services => new StoryHandlers(services).ListAsync),
+        new("/output", HttpMethods.Get, services => new OutputHandler(services).ReadAsync),
         new("/wait", HttpMethods.Post, services => new WaitHandler(services).WaitAsync),
         new("/openapi.json", HttpMethods.Get, _ => OpenApiDocument.SendAsync),
     ];

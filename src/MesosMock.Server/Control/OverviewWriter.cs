@@ -73,8 +73,8 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         JournalKind.Event => entry.Type is "FAILURE" or "ERROR"
             || (entry.Type is "UPDATE" && entry.Reason is not "REASON_RECONCILIATION"
                 && entry.State is not ("TASK_STAGING" or "TASK_STARTING")),
-        JournalKind.Refusal or JournalKind.Fault or JournalKind.End or JournalKind.Note
-            or JournalKind.Lint => true,
+        JournalKind.Note => entry.Type != ProcessEntries.Type,
+        JournalKind.Refusal or JournalKind.Fault or JournalKind.End or JournalKind.Lint => true,
         _ => false,
     };
 

@@ -11,9 +11,9 @@ namespace MesosMock.Server.Endpoints;
 /// </summary>
 /// <param name="endpoints">The endpoints of the listener.</param>
 /// <param name="pages">Keeps other web pages out.</param>
-/// <param name="gate">What a master does first; null for agents and the control API.</param>
+/// <param name="gate">What a master or an agent does first; null for the control API.</param>
 internal sealed class MasterApplication(
-    EndpointMap endpoints, PageGuard pages, MasterGate? gate = null)
+    EndpointMap endpoints, PageGuard pages, IRequestGate? gate = null)
     : IHttpApplication<DefaultHttpContext>
 {
     public DefaultHttpContext CreateContext(IFeatureCollection contextFeatures)
@@ -85,4 +85,12 @@ internal sealed class MasterApplication(
         await Task.Yield();
         await endpoint.HandleAsync(context);
     }
+}
+
+/// <summary>What happens to a request before its endpoint sees it.</summary>
+internal interface IRequestGate
+{
+    /// <summary>Answers a request that does not go straight to its endpoint.</summary>
+    /// <returns>The answer; null if the endpoint gives it.</returns>
+    Task? Answer(ServedEndpoint endpoint, HttpContext context);
 }

@@ -10,7 +10,7 @@ namespace MesosMock.Server.Endpoints;
 /// (3rdparty/libprocess/src/process.cpp, ProcessBase::_consume), then it redirects unless it leads
 /// (the first lines of the handlers in src/master/http.cpp).
 /// </summary>
-internal sealed class MasterGate(EndpointServices services)
+internal sealed class MasterGate(EndpointServices services) : IRequestGate
 {
     private readonly RedirectEndpoint _redirects = new(services);
     private readonly CallReader _calls = new(services);
@@ -18,8 +18,6 @@ internal sealed class MasterGate(EndpointServices services)
     // Each cause is logged once. They are few: a handful, and two for each known principal.
     private readonly ConcurrentDictionary<(Realm, string), bool> _logged = new();
 
-    /// <summary>Answers a request that does not go straight to its endpoint.</summary>
-    /// <returns>The answer; null if the endpoint gives it.</returns>
     public Task? Answer(ServedEndpoint endpoint, HttpContext context)
     {
         var self = services.OwnStatus;

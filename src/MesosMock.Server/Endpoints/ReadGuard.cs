@@ -5,7 +5,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace MesosMock.Server.Endpoints;
 
 /// <summary>
-/// Lets faults change what is read of the master. Without such a fault a request costs no command.
+/// Lets faults change what is read of a master or an agent. Without such a fault a request costs no
+/// command.
 /// </summary>
 internal sealed class ReadGuard(EndpointServices services)
 {
@@ -42,7 +43,10 @@ internal sealed class ReadGuard(EndpointServices services)
     private async Task AskAsync(HttpContext context, string endpoint, RequestDelegate answer)
     {
         var time = services.Streams.Time;
-        var reply = await services.Loop.PostAsync(new Command.Ask(endpoint));
+        var reply = await services.Loop.PostAsync(
+            context.Features.Get<AgentConnection>() is { } agent
+                ? new Command.AskAtAgent(endpoint, agent.AgentId)
+                : new Command.Ask(endpoint));
         switch (reply.Content)
         {
             case ReplyContent.Spoilt spoilt when !reply.IsSuccess:

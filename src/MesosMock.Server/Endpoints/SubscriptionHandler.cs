@@ -2,11 +2,13 @@ using MesosMock.Protocol.V1.Scheduler;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
+using ExecutorCall = MesosMock.Protocol.V1.Executor.Call;
 using MasterCall = MesosMock.Protocol.V1.Master.Call;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>Runs the streams of schedulers and operators, from SUBSCRIBE to the end.</summary>
+/// <summary>Runs the streams of schedulers, operators and executors, from SUBSCRIBE to the end.
+/// </summary>
 internal sealed class SubscriptionHandler(EndpointServices services)
 {
     private static readonly CallReply Opened = new(StatusCodes.Status200OK, "");
@@ -58,15 +60,32 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             new Command.Watch(streamId));
     }
 
+    /// <summary>Opens an executor's stream and waits for its end.</summary>
+    /// <returns>Completes when the stream has ended and the simulator knows.</returns>
+    public async Task ServeAsync(
+        HttpContext context, Protocol.V1.AgentId agent, ExecutorCall call, WireFormat format)
+    {
+        var streamId = Guid.NewGuid().ToString();
+        var output = await RecordOutput.StartAsync(context, format);
+        using var stream = new ExecutorStream(streamId, format, output, services.Streams);
+        await RunAsync(
+            context,
+            stream,
+            output,
+            null,
+            () => WireText.Of(call),
+            new Command.Executor(agent, streamId, call));
+    }
+
     private async Task RunAsync(
         HttpContext context,
         EventStream stream,
         RecordOutput output,
-        TrafficMessage call,
+        TrafficMessage? call,
         Func<string> textOfCall,
         Command opening)
     {
-        if (services.Traffic.IsOn)
+        if (services.Traffic.IsOn && call is not null)
         {
             var framework = (stream as SchedulerStream)?.Framework;
             services.Traffic.End(context, call, stream.Id, Opened, framework);
@@ -120,7 +139,9 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         // The simulator knows the streams that it ended; all others are reported to it.
         if (end is not (StreamEnd.ByMaster or StreamEnd.ByFault))
         {
-            await services.Loop.PostAsync(new Command.StreamClosed(stream.Id));
+            await services.Loop.PostAsync(stream is ExecutorStream
+                ? new Command.ExecutorStreamClosed(stream.Id)
+                : new Command.StreamClosed(stream.Id));
         }
     }
 

@@ -16,6 +16,10 @@ internal sealed class VirtualFiles : IFiles
     /// <summary>The attached virtual paths, with their real paths.</summary>
     public IReadOnlyDictionary<string, string> Attached => _attached;
 
+    /// <summary>Where attached directories are, with all that their links may lead to; null if
+    /// only logs are attached.</summary>
+    public WorkDirectory? WorkDirectory { get; init; }
+
     public static VirtualFiles Of(MasterServerOptions options)
     {
         var files = new VirtualFiles();
@@ -74,14 +78,22 @@ internal sealed class VirtualFiles : IFiles
             ];
     }
 
-    private static string? Below(string root, string rest)
+    private string? Below(string root, string rest)
     {
+        if (rest.Contains('\0'))
+        {
+            return null;
+        }
+
         if (Directory.Exists(root))
         {
             // A path must not lead out of the attached directory.
             var path = Path.GetFullPath(Path.Combine(root, rest));
             var isInside = path == root || path.StartsWith(root + '/', StringComparison.Ordinal);
-            return isInside && Path.Exists(path) ? path : null;
+            return isInside && Path.Exists(path)
+                && (WorkDirectory is null || WorkDirectory.Resolve(path) is not null)
+                    ? path
+                    : null;
         }
 
         return rest.Length == 0 ? NewestPart(root) : null;
@@ -171,8 +183,7 @@ internal abstract record FoundFile(string Name, bool IsDirectory)
 internal sealed record RealFile(string RealPath)
     : FoundFile(Path.GetFileName(RealPath), Directory.Exists(RealPath))
 {
-    public override Stream Open() => new FileStream(
-        RealPath, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+    public override Stream Open() => WorkDirectory.OpenRegular(RealPath);
 }
 
 /// <summary>A file or a directory as a listing shows it (src/common/http.cpp, model).</summary>

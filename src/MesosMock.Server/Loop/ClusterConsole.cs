@@ -1,7 +1,7 @@
 namespace MesosMock.Server.Loop;
 
 /// <summary>Gives a console in this process access to the loop.</summary>
-internal sealed class ClusterConsole(ClusterLoop loop) : IClusterConsole
+internal sealed class ClusterConsole(ClusterLoop loop) : IClusterConsole, ITaskOutputs
 {
     private readonly Lock _lock = new();
     private Task _last = Task.CompletedTask;
@@ -16,6 +16,11 @@ internal sealed class ClusterConsole(ClusterLoop loop) : IClusterConsole
 
     public void Act(string line, Action<CallReply> take) =>
         Post(() => loop.PostAsync(new Command.Act(line)), take);
+
+    public void ReadOutput(TaskView task, Action<TaskOutput?> take) => Post(
+        async () => await TaskOutputs.ReadAsync(loop, task.FrameworkId.Value, task.Id.Value)
+            .ConfigureAwait(false),
+        take);
 
     // One command at a time, so that two quick keys keep their order.
     private void Post<T>(Func<ValueTask<T>> post, Action<T> take)

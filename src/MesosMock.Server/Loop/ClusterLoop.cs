@@ -73,6 +73,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>The sockets of agents; null if agents do not listen.</summary>
     public AgentListeners? Agents { get; init; }
 
+    /// <summary>Runs the processes of real tasks; null if all tasks are simulated.</summary>
+    public ProcessHost? Processes { get; init; }
+
     /// <summary>Runs the linter; null if there is none.</summary>
     public LintDriver? Lint { get; init; }
 
@@ -323,6 +326,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
                     break;
                 case Effect.Listen listen:
                     Agents?.Take(listen);
+                    break;
+                case Effect.OfProcesses ofProcesses:
+                    Processes?.Take(ofProcesses, this);
                     break;
                 default:
                     _hub.Take(effect);

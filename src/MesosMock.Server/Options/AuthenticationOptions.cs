@@ -20,6 +20,13 @@ public sealed record AuthenticationOptions
     public bool AuthenticatesReadOnly { get; init; }
 
     /// <summary>
+    /// For operators and readers at agents, with the master's credentials. Mesos agent flags
+    /// <c>--authenticate_http_readonly</c> and <c>--authenticate_http_readwrite</c>.
+    /// </summary>
+    /// <value>Default false.</value>
+    public bool AuthenticatesAtAgents { get; init; }
+
+    /// <summary>
     /// Principals with their secrets. The control API asks for one of them, too. Mesos flag
     /// <c>--credentials</c>.
     /// </summary>

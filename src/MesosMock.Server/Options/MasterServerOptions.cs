@@ -129,6 +129,17 @@ public sealed record MasterServerOptions
     /// <value>Default none.</value>
     public IReadOnlyList<Protocol.V1.Master.GetStateResponse> Inherited { get; init; } = [];
 
+    /// <summary>
+    /// Variables for all real tasks, which inherit only <c>PATH</c>. Flag <c>--task-env</c>.
+    /// </summary>
+    internal IReadOnlyList<KeyValuePair<string, string>> TaskEnvironment { get; init; } = [];
+
+    /// <summary>
+    /// The folder in which the sandboxes of real tasks are kept; null for a temporary one that is
+    /// deleted. Flag <c>--sandboxes</c>.
+    /// </summary>
+    internal string? SandboxFolder { get; init; }
+
     /// <summary>The cluster; its port is replaced by the one that the server got.</summary>
     public ClusterOptions Cluster { get; init; } = new();
 }

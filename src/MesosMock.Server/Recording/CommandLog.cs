@@ -207,6 +207,11 @@ internal sealed class CommandLog : IDisposable
             case Command.Inherit { State: var state }:
                 WriteCall(state);
                 break;
+            case Command.Executor executor:
+                _json.WriteString(RecordJson.Agent, executor.AgentId.Value);
+                _json.WriteString(RecordJson.StreamId, executor.StreamId);
+                WriteCall(executor.Call);
+                break;
             case Command.StreamClosed closed:
                 _json.WriteString(RecordJson.StreamId, closed.StreamId);
                 break;
@@ -267,6 +272,7 @@ internal static class RecordJson
     public const string Command = "command";
     public const string StreamId = "stream_id";
     public const string Master = "master";
+    public const string Agent = "agent";
     public const string Principal = "principal";
     public const string Call = "call";
     public const string Parts = "parts";

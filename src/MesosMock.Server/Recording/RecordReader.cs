@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -12,6 +13,8 @@ internal sealed class RecordReader(Stream file) : IDisposable
 {
     /// <summary>The longest line, in bytes. JSON makes a large call a few times larger.</summary>
     public const int LineMax = 256 << 20;
+
+    private const BindingFlags AnyAccess = BindingFlags.Public | BindingFlags.NonPublic;
 
     private readonly StreamReader _lines = new(
         new LineLimitStream(file, LineMax), new UTF8Encoding(false, throwOnInvalidBytes: true));
@@ -159,7 +162,11 @@ internal sealed class RecordReader(Stream file) : IDisposable
                 CallOf<Protocol.V1.Master.GetStateResponse>(line)),
             nameof(Command.StreamClosed) =>
                 new Command.StreamClosed(Text(line, RecordJson.StreamId)),
-            _ when typeof(Command).GetNestedType(name) is { } type =>
+            nameof(Command.Executor) => new Command.Executor(
+                new(Text(line, RecordJson.Agent)),
+                line.GetProperty(RecordJson.StreamId).GetString(),
+                CallOf<Protocol.V1.Executor.Call>(line)),
+            _ when typeof(Command).GetNestedType(name, AnyAccess) is { } type =>
                 RecordedParts.Read<Command>(line.GetProperty(RecordJson.Parts), type),
             _ => throw new FormatException($"\"{name}\" is no command"),
         };
@@ -212,7 +219,7 @@ internal static class RecordedParts
     private static readonly Dictionary<Type, object> Defaults = new object[]
     {
         new ClusterOptions(), new AgentGroupOptions(), new TaskStateOptions(),
-        new AgentEmulationOptions(), new ResourceEmulationOptions(),
+        new AgentEmulationOptions(), new ResourceEmulationOptions(), new RealTaskOptions(),
         new FaultOptions { Fault = "" }, new TaskRuleOptions { Match = "" },
         new ExecutorRuleOptions { Match = "" }, LiveOptions.Of(new()),
     }.ToDictionary(options => options.GetType());

@@ -195,6 +195,10 @@ internal sealed class RunDigest : IDisposable
                 Message(sent.Event);
                 Json(sent.Damage);
                 break;
+            case Effect.SendToExecutor send:
+                Text(send.StreamId);
+                Message(send.Event);
+                break;
             case Effect.Publish publish:
                 Message(publish.Event);
                 break;

@@ -10,6 +10,8 @@ internal sealed record Realm(string Name)
     public static readonly Realm Scheduler = new("mesos-master-scheduler");
     public static readonly Realm ReadWrite = new("mesos-master-readwrite");
     public static readonly Realm ReadOnly = new("mesos-master-readonly");
+    public static readonly Realm AgentReadWrite = new("mesos-agent-readwrite");
+    public static readonly Realm AgentReadOnly = new("mesos-agent-readonly");
 
     /// <summary>The schemes that it takes, in order; none if it is open to everybody.</summary>
     public IReadOnlyList<AuthenticationScheme> SchemesIn(AuthenticationOptions options)
@@ -17,6 +19,14 @@ internal sealed record Realm(string Name)
         if (this == Scheduler)
         {
             return options.AuthenticatesFrameworks ? options.FrameworkSchemes : [];
+        }
+
+        if (this == AgentReadWrite || this == AgentReadOnly)
+        {
+            // An agent takes whatever proves who a client is at the master.
+            return !options.AuthenticatesAtAgents ? []
+                : options.Credentials.Count == 0 ? [AuthenticationScheme.Jwt]
+                : options.Schemes;
         }
 
         var isOn = this == ReadOnly

@@ -127,6 +127,13 @@ internal sealed class StreamHub(ILogger logger)
             case Effect.EndStream end:
                 Find(end.StreamId)?.Finish(StreamEnd.ByMaster);
                 break;
+            case Effect.SendToExecutor send when Find(send.StreamId) is ExecutorStream executor:
+                executor.Send(send.Event);
+                Touch(executor);
+                break;
+            case Effect.EndExecutorStream end:
+                Find(end.StreamId)?.Finish(StreamEnd.ByMaster);
+                break;
             case Effect.Note { Level: NoteLevel.Warning } note:
                 logger.MasterWarns(note.Text);
                 break;

@@ -67,6 +67,14 @@ public sealed class ZooKeeperUrl
         ? $"{Scheme}{_servers}{Path}"
         : $"{Scheme}{Credentials.Split(':')[0]}:***@{_servers}{Path}";
 
+    /// <summary>The URL with its password.</summary>
+    internal string Reveal() =>
+        $"{Scheme}{(Credentials is null ? "" : $"{Credentials}@")}{_servers}{Path}";
+
+    /// <summary>The same credentials and path at another server.</summary>
+    internal ZooKeeperUrl At(IPEndPoint server) =>
+        new(Credentials, $"{server}", [new($"{server.Address}", server.Port)], Path);
+
     private static string? FindProblem(string? credentials, DnsEndPoint?[] hosts, string path)
     {
         if (path.Contains('@'))

@@ -15,6 +15,7 @@ public static class ActionCatalogue
         new AddAgents(),
         AgentAction.Heal,
         .. TaskAction.All,
+        .. ProcessActions.All,
         .. OfferAction.All,
         .. AgentAction.OnOffers,
         .. FrameworkAction.All,

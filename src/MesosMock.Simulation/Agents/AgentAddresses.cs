@@ -24,11 +24,15 @@ internal sealed class AgentAddresses(ClusterOptions options)
     /// <summary>The address of the next agent of a group.</summary>
     /// <param name="group">Its group.</param>
     /// <param name="index">Its index among all agents.</param>
-    public AgentAddress Take(AgentGroupOptions group, int index)
+    /// <param name="hostname">Its host name.</param>
+    public AgentAddress Take(AgentGroupOptions group, int index, string hostname)
     {
         _given++;
         var listens = options.AgentPort is not null;
-        var ip = group.Ip ?? (listens ? options.AgentIp : null);
+
+        // Frameworks find the agent of a real task under its host name, at the port of all agents.
+        var hasOwnIp = options.RunsTasks && group.Hostname == AgentTexts.Loopback;
+        var ip = group.Ip ?? (hasOwnIp ? hostname : listens ? options.AgentIp : null);
         var port = group.Port ?? options.AgentPort ?? AgentGroupOptions.PortDefault;
         var listener = ip is null
             ? new AgentEndPoint(OwnIpOf(index), port)

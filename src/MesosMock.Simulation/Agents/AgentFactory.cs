@@ -12,8 +12,7 @@ internal sealed class AgentFactory
     private readonly string[] _ids;
     private readonly string[] _advertised;
     private readonly int _first;
-    private readonly ResourceSet _resources;
-    private readonly Repeated<Resource> _wireResources;
+    private readonly (Repeated<Resource> Wire, ResourceSet Total) _resources;
     private readonly Repeated<AgentAttribute> _attributes;
     private readonly DomainInfo? _domain;
 
@@ -29,12 +28,7 @@ internal sealed class AgentFactory
         _advertised = AgentTexts.Split(group.AdvertiseIp ?? "");
         _first = first;
 
-        // The reader of a configuration rejects invalid texts. Records of old runs may contain some
-        // and are replayed as they ran then.
-        var resources = ResourceSetText.Parse(group.Resources, group.DefaultRole).Resources;
-        _wireResources = resources.ToWire(new(null, HasRefinement: true));
-        _resources = resources.Add(
-            ResourceSetText.Parse(group.Revocable).Resources.ToRevocable());
+        _resources = ResourcesOf(group.Resources);
         _attributes = AttributesText.Parse(group.Attributes).Attributes;
         _domain = FaultDomains.Of(group.Region, group.Zone);
     }
@@ -49,17 +43,20 @@ internal sealed class AgentFactory
         var group = _advertised.Length > 1
             ? _group with { AdvertiseIp = AgentTexts.Of(_advertised, number - _first) }
             : _group;
-        var address = _simulator.AgentAddresses.Take(group, index);
+        var hostname = AgentTexts.HostnameOf(_hostnames, number - _first, number);
+        var address = _simulator.AgentAddresses.Take(group, index, hostname);
+        var resources =
+            _simulator.Options.RunsTasks ? ResourcesOf(WithOwnPorts(index)) : _resources;
         var info = new AgentInfo
         {
-            Hostname = AgentTexts.HostnameOf(_hostnames, number - _first, number),
+            Hostname = hostname,
             Port = address.Port,
-            Resources = _wireResources,
+            Resources = resources.Wire,
             Attributes = _attributes,
             Id = id,
             Domain = _domain,
         };
-        return new(index, id, info, _resources)
+        return new(index, id, info, resources.Total)
         {
             Ip = address.Ip,
             Listener = address.Listener,
@@ -68,6 +65,7 @@ internal sealed class AgentFactory
             IsRemote = IsRemote(_simulator, _domain),
             HasHttpCommandExecutor = _group.HasHttpCommandExecutor,
             ExecutorRegistrationTimeout = _group.ExecutorRegistrationTimeout,
+            ExecutorReregistrationTimeout = _group.ExecutorReregistrationTimeout,
         };
     }
 
@@ -85,7 +83,37 @@ internal sealed class AgentFactory
             IsRemote = former.IsRemote,
             HasHttpCommandExecutor = former.HasHttpCommandExecutor,
             ExecutorRegistrationTimeout = former.ExecutorRegistrationTimeout,
+            ExecutorReregistrationTimeout = former.ExecutorReregistrationTimeout,
         };
+    }
+
+    /// <summary>
+    /// The reader of a configuration rejects invalid texts. Records of old runs may contain some
+    /// and are replayed as they ran then.
+    /// </summary>
+    private (Repeated<Resource> Wire, ResourceSet Total) ResourcesOf(string text)
+    {
+        var resources = ResourceSetText.Parse(text, _group.DefaultRole).Resources;
+        return (
+            resources.ToWire(new(null, HasRefinement: true)),
+            resources.Add(ResourceSetText.Parse(_group.Revocable).Resources.ToRevocable()));
+    }
+
+    /// <summary>The real tasks of all agents bind ports of one computer, so each agent gets a part
+    /// of the default range.</summary>
+    private string WithOwnPorts(int index)
+    {
+        const int First = 31_000;
+        const int Count = 1000;
+        const int PartsMin = 10;
+        var agents = _simulator.Options.Agents.Sum(group => group.Count);
+        var parts = Math.Clamp(agents, PartsMin, Count);
+        var size = Count / parts;
+        var first = First + (index % parts * size);
+        return _group.Resources.Replace(
+            $"ports:[{First}-{First + Count}]",
+            $"ports:[{first}-{first + size - 1}]",
+            StringComparison.Ordinal);
     }
 
     private static bool IsRemote(Simulator simulator, DomainInfo? domain) =>

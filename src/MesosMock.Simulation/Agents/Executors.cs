@@ -9,14 +9,16 @@ internal sealed class Executors(Simulator simulator)
     /// <summary>Mesos src/slave/constants.hpp: how long an executor may shut down.</summary>
     private static readonly TimeSpan ShutdownGrace = TimeSpan.FromSeconds(5);
 
-    /// <summary>The wait status of a process ended by SIGKILL.</summary>
-    private const int KilledStatus = 9;
-
     /// <summary>The wait status of a process that exited with code 1.</summary>
     private const int CrashedStatus = 256;
 
     /// <summary>The status of an executor that was never launched.</summary>
     private const int NoStatus = -1;
+
+    /// <summary>How long an executor may take to shut down; null stands for a command executor.
+    /// </summary>
+    public static TimeSpan ShutdownGraceOf(Executor? executor) =>
+        executor?.Info.ShutdownGracePeriod?.ToTimeSpan() ?? ShutdownGrace;
 
     public static void Add(Executor executor)
     {
@@ -109,6 +111,11 @@ internal sealed class Executors(Simulator simulator)
             return false;
         }
 
+        if (executor.Process?.Connection is { } connection)
+        {
+            return connection.TryAssign(task);
+        }
+
         if (executor.RegistersAt > simulator.Now)
         {
             simulator.Timers.Set(task.StageTimer, executor.RegistersAt);
@@ -155,11 +162,11 @@ internal sealed class Executors(Simulator simulator)
         }
         else if (FindCommandTask(agent, frameworkId, executorId) is { } task)
         {
-            simulator.TaskLifecycle.ShutDown(task);
+            simulator.TaskKills.ShutDown(task);
         }
     }
 
-    public void Destroy(Executor executor) => End(executor, KilledStatus);
+    public void Destroy(Executor executor) => End(executor, WaitStatus.Killed);
 
     /// <summary>
     /// The process of an executor or of a command task exited by itself.
@@ -199,12 +206,18 @@ internal sealed class Executors(Simulator simulator)
     /// </summary>
     public void Receive(Agent agent, FrameworkId frameworkId, MessageCall call)
     {
-        if (agent.IsReachable
-            && agent.Executors.Find((frameworkId, call.ExecutorId)) is
-            {
-                Plan.Echo: true, IsClosed: false,
-            } executor
-            && executor.RegistersAt <= simulator.Now)
+        if (!agent.IsReachable
+            || agent.Executors.Find((frameworkId, call.ExecutorId)) is not
+            { IsClosed: false } executor)
+        {
+            return;
+        }
+
+        if (executor.Process?.Connection is { } connection)
+        {
+            connection.SendMessage(call.Data);
+        }
+        else if (executor.Plan is { Echo: true } && executor.RegistersAt <= simulator.Now)
         {
             Deliver(new(frameworkId, agent.Id, executor.Id, call.Data));
         }
@@ -305,6 +318,10 @@ internal sealed class Executors(Simulator simulator)
 
     private void Begin(Executor executor, ClusterTask first, ExecutorPlan plan)
     {
+        // A real executor decides by itself when it registers, and when it has had enough.
+        plan = executor.Process is null
+            ? plan
+            : plan with { IdleTimeout = null, RegisterAfter = null };
         executor.Plan = plan;
         executor.RegistersAt = simulator.Now;
         if (plan is { RegisterAfter: null, RunFor: null, CrashAfter: null })
@@ -366,13 +383,19 @@ internal sealed class Executors(Simulator simulator)
             return;
         }
 
-        var grace = executor.Info.ShutdownGracePeriod is { } given
-            ? given.ToTimeSpan()
-            : ShutdownGrace;
-        simulator.Timers.Set(executor.Shutdown = new(executor), simulator.Now + grace);
+        var grace = ShutdownGraceOf(executor);
+        executor.Shutdown = new(executor);
+        if (executor.Process?.Connection is { } connection)
+        {
+            simulator.RealTasks?.Host.SetRealTimer(executor.Shutdown, grace);
+            connection.ShutDown();
+            return;
+        }
+
+        simulator.Timers.Set(executor.Shutdown, simulator.Now + grace);
         foreach (var task in executor.LiveTasks.ToArray())
         {
-            simulator.TaskLifecycle.ShutDown(task);
+            simulator.TaskKills.ShutDown(task);
         }
 
         ExitWhenIdle(executor);

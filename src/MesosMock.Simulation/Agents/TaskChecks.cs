@@ -5,15 +5,28 @@ namespace MesosMock.Simulation.Agents;
 /// <summary>
 /// What an executor watches while a task runs: its check, its health check and its time limit
 /// (src/launcher/executor.cpp, src/checks). Every emulated check succeeds and reports that once;
-/// health checks fail while the task is set to be unhealthy.
+/// health checks fail while the task is set to be unhealthy. The host runs the checks of real
+/// commands.
 /// </summary>
 internal sealed class TaskChecks(Simulator simulator)
 {
+    /// <summary>With no time between its checks, simulated time would stand still.</summary>
+    private static readonly TimeSpan IntervalMin = TimeSpan.FromMilliseconds(100);
+
     public void Begin(ClusterTask task)
     {
+        if (IsWatchedByRealExecutor(task))
+        {
+            BeginFlap(task);
+            return;
+        }
+
         if (task.Info.Check is { } check)
         {
-            Set(task, new CheckTimer(task), check.DelaySeconds);
+            Set(
+                task,
+                task.Process is null ? new CheckTimer(task) : new RealCheck(task, check),
+                check.DelaySeconds);
         }
 
         if (task.Info.HealthCheck is { } healthCheck)
@@ -57,7 +70,10 @@ internal sealed class TaskChecks(Simulator simulator)
     public void Pause(ClusterTask task)
     {
         task.CheckTimers =
-            [.. task.CheckTimers.Where(timer => timer.IsWaiting || timer is HealthChecker)];
+        [
+            .. task.CheckTimers.Where(
+                timer => timer.IsWaiting || timer is HealthChecker or RealCheck),
+        ];
         foreach (var timer in task.CheckTimers)
         {
             simulator.Timers.Cancel(timer);
@@ -74,25 +90,27 @@ internal sealed class TaskChecks(Simulator simulator)
     }
 
     /// <summary>
-    /// The check status in all updates of a checked task before its first result, and then.
+    /// The check status in the updates of a checked task; null for other tasks.
     /// </summary>
-    public static CheckStatusInfo? StatusOf(ClusterTask task, bool hasResult = false) =>
+    /// <param name="task">The task.</param>
+    /// <param name="result">As in <see cref="Command.CheckDone"/>; null before the first.</param>
+    public static CheckStatusInfo? StatusOf(ClusterTask task, int? result = null) =>
         task.Info.Check?.Type switch
         {
             CheckInfoType.Command => new()
             {
                 Type = CheckInfoType.Command,
-                Command = new() { ExitCode = hasResult ? 0 : null },
+                Command = new() { ExitCode = result },
             },
             CheckInfoType.Http => new()
             {
                 Type = CheckInfoType.Http,
-                Http = new() { StatusCode = hasResult ? 200u : null },
+                Http = new() { StatusCode = (uint?)result },
             },
             CheckInfoType.Tcp => new()
             {
                 Type = CheckInfoType.Tcp,
-                Tcp = new() { Succeeded = hasResult ? true : null },
+                Tcp = new() { Succeeded = result is null ? null : result == 0 },
             },
             _ => null,
         };
@@ -101,12 +119,15 @@ internal sealed class TaskChecks(Simulator simulator)
     public static TimeSpan Span(double seconds) =>
         TimeSpan.FromSeconds(Math.Clamp(seconds, 0, TimeSpan.MaxValue.TotalSeconds / 2));
 
+    public static TimeSpan IntervalOf(double seconds) =>
+        Span(seconds) is var span && span > IntervalMin ? span : IntervalMin;
+
     /// <summary>
     /// Whether a task is unhealthy: what its next health check finds, or what was reported last if
     /// it has none.
     /// </summary>
     public static bool FailsHealthChecks(ClusterTask task) =>
-        task.Info.HealthCheck is null ? task.Healthy is false : task.FailsHealthChecks;
+        HasHealthChecker(task) ? task.FailsHealthChecks : task.Healthy is false;
 
     /// <summary>
     /// Makes a task healthy or unhealthy. Its health check detects that; without a check, the
@@ -114,7 +135,7 @@ internal sealed class TaskChecks(Simulator simulator)
     /// </summary>
     public void SetHealth(ClusterTask task, bool isHealthy)
     {
-        if (task.Info.HealthCheck is null)
+        if (!HasHealthChecker(task))
         {
             ReportHealth(task, isHealthy);
             return;
@@ -124,10 +145,16 @@ internal sealed class TaskChecks(Simulator simulator)
         task.CheckTimers.OfType<HealthChecker>().FirstOrDefault()?.OnHealthChanged(simulator);
     }
 
+    private static bool IsWatchedByRealExecutor(ClusterTask task) =>
+        task.Process?.Connection is not null;
+
+    private static bool HasHealthChecker(ClusterTask task) =>
+        task.Info.HealthCheck is not null && !IsWatchedByRealExecutor(task);
+
     private void Set(ClusterTask task, Timer timer, double seconds)
     {
         task.CheckTimers = [.. task.CheckTimers, timer];
-        simulator.Timers.Set(timer, simulator.Now + Span(seconds));
+        simulator.TaskLifecycle.SetTimer(task, timer, Span(seconds));
     }
 
     /// <summary>Every result repeats the latest health and check status.</summary>
@@ -139,9 +166,9 @@ internal sealed class TaskChecks(Simulator simulator)
             CheckStatus = task.CheckStatus ?? StatusOf(task),
         };
 
-    private void ReportCheck(ClusterTask task)
+    public void ReportCheck(ClusterTask task, CheckStatusInfo? status)
     {
-        task.CheckStatus = StatusOf(task, hasResult: true);
+        task.CheckStatus = status;
         simulator.StatusUpdateManager.Report(
             task, Result(task, TaskStatusReason.TaskCheckStatusUpdated));
     }
@@ -155,11 +182,12 @@ internal sealed class TaskChecks(Simulator simulator)
 
     private sealed class CheckTimer(ClusterTask task) : Timer
     {
-        public override void Fire(Simulator simulator) => simulator.TaskChecks.ReportCheck(task);
+        public override void Fire(Simulator simulator) => simulator.TaskChecks.ReportCheck(
+            task, StatusOf(task, task.Info.Check?.Type == CheckInfoType.Http ? 200 : 0));
     }
 
     private sealed class CompletionTimer(ClusterTask task) : Timer
     {
-        public override void Fire(Simulator simulator) => simulator.TaskLifecycle.EndForTime(task);
+        public override void Fire(Simulator simulator) => simulator.TaskKills.EndForTime(task);
     }
 }

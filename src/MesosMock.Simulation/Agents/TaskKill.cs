@@ -12,7 +12,7 @@ internal sealed class TaskKill(ClusterTask task, Instant startedAt, KillTrigger 
     /// <summary>Whether the process needs SIGKILL, because it outlives its grace period.</summary>
     public bool IsEscalated { get; set; }
 
-    public override void Fire(Simulator simulator) => simulator.TaskLifecycle.EndKilled(task);
+    public override void Fire(Simulator simulator) => simulator.TaskKills.OnKillDue(task, this);
 }
 
 internal enum KillTrigger

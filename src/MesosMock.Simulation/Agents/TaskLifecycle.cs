@@ -3,11 +3,14 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Agents;
 
 /// <summary>
-/// The emulated lifecycle of tasks: staging, starting, running, and the outcome that the ratios
-/// give. It continues while the framework is disconnected, too.
+/// The lifecycle of tasks: staging, starting, running, and the outcome that the ratios or a real
+/// process give. It continues while the framework is disconnected, too.
 /// </summary>
 internal sealed class TaskLifecycle(Simulator simulator)
 {
+    private static readonly DurationDistribution NoDelay =
+        DurationDistribution.Constant(TimeSpan.Zero);
+
     private readonly EmulatedTaskLoss _losses = new(simulator);
     private readonly CommandExecutorExits _exits = new(simulator);
 
@@ -36,17 +39,25 @@ internal sealed class TaskLifecycle(Simulator simulator)
             return;
         }
 
-        if (task.Executor is { } executor)
-        {
-            simulator.Executors.Launch(executor, task);
-        }
-        else if (_exits.IsIdInUse(task))
+        if (task.Executor is null && _exits.IsIdInUse(task))
         {
             Finish(task, simulator.Statuses.FromAgent(
                 task,
                 task.Framework.StateFor(TaskState.Dropped),
                 TaskStatusReason.TaskInvalid,
                 CommandExecutorExits.IdInUse));
+            return;
+        }
+
+        var refusal = simulator.RealTasks?.Admit(task);
+        if (task.Executor is { } executor)
+        {
+            simulator.Executors.Launch(executor, task);
+        }
+
+        if (refusal is not null)
+        {
+            End(task, refusal);
             return;
         }
 
@@ -123,10 +134,10 @@ internal sealed class TaskLifecycle(Simulator simulator)
         switch (stage)
         {
             case TaskStage.Staging:
-                Wait(task, "delay_starting", task.Plan?.Staging ?? Ratios.DelayTaskStarting);
+                WaitInStaging(task);
                 break;
             case TaskStage.Starting:
-                Wait(task, "delay_running", Ratios.DelayTaskNextState);
+                WaitInStarting(task);
                 break;
             default:
                 simulator.TaskChecks.Begin(task);
@@ -135,106 +146,53 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
     }
 
-    /// <summary>Starts to kill a task whose TASK_KILLING was already reported.</summary>
-    public void AdvanceKilling(ClusterTask task)
+    /// <summary>The executor has the task, and the process of a real command is started.</summary>
+    public void ReportStarting(ClusterTask task)
     {
-        AdvanceFrom(task, TaskStage.Running);
-        BeginKill(task, KillGrace.Of(task, null), isTold: true);
+        task.Stage = TaskStage.Starting;
+        if (task.Executor is not { IsDefault: false, Plan.SendsStarting: false })
+        {
+            simulator.StatusUpdateManager.Report(
+                task, simulator.Statuses.FromExecutor(task, TaskState.Starting));
+        }
+
+        WaitInStarting(task);
     }
 
-    /// <summary>A KILL reaches the agent (src/slave/slave.cpp, Slave::kill).</summary>
-    public void Kill(ClusterTask task, KillPolicy? policy) =>
-        KillWithin(task, KillGrace.Of(task, policy));
-
-    /// <summary>Kills a task with this grace period, whatever its executor would make of it.
+    /// <summary>The process of a real command has ended (src/launcher/executor.cpp, reaped).
     /// </summary>
-    public void KillWithin(ClusterTask task, TimeSpan grace)
+    public void OnExit(ClusterTask task, int waitStatus)
     {
-        if (task.Stage is TaskStage.Ended or TaskStage.TemporarilyLost
-            || task.Executor is { IsClosed: true })
-        {
-            return;
-        }
-
-        if (task.Stage < TaskStage.Starting)
-        {
-            KillBeforeDelivery(task);
-            return;
-        }
-
-        BeginKill(task, grace);
-    }
-
-    /// <summary>
-    /// The task's executor shuts down. Tasks that have not reached it yet wait for its exit; a
-    /// command task is its own executor.
-    /// </summary>
-    public void ShutDown(ClusterTask task)
-    {
-        if (task.Stage == TaskStage.Ended)
-        {
-            return;
-        }
-
-        if (task.Stage == TaskStage.TemporarilyLost)
-        {
-            Discard(task);
-        }
-        else if (task.Stage >= TaskStage.Starting)
-        {
-            // The default executor does not change a kill that is under way.
-            if (task.Kill is null || task.Executor is null)
-            {
-                BeginKill(task, KillGrace.OfShutdown(task));
-            }
-        }
-        else if (task.Executor is null)
-        {
-            Finish(task, simulator.Statuses.ExecutorTerminated(task));
-        }
-    }
-
-    /// <summary>The process of a killed task exited.</summary>
-    public void EndKilled(ClusterTask task)
-    {
-        var kill = task.Kill!; // its timer fired
-        var status = simulator.Statuses.Terminated(
+        var status = simulator.Statuses.FromExecutor(
             task,
-            task.Plan?.KilledAs ?? TaskState.Killed,
-            kill.IsEscalated ? "Killed" : "Terminated");
-        Finish(task, kill.Trigger == KillTrigger.TimeLimit
-            ? status with
-            {
-                State = TaskState.Failed,
-                Reason = TaskStatusReason.MaxCompletionTimeReached,
-            }
-            : status);
-    }
-
-    /// <summary>
-    /// The task ran for its `max_completion_time`: killed without a grace period and without
-    /// TASK_KILLING (src/launcher/executor.cpp, CommandExecutor::taskCompletionTimeout).
-    /// </summary>
-    public void EndForTime(ClusterTask task)
-    {
-        if (task.Stage == TaskStage.Running && task.Kill is null)
+            waitStatus == 0 ? TaskState.Finished : TaskState.Failed,
+            $"Command {WaitStatus.Describe(waitStatus)}");
+        if (task.Kill is { } kill)
         {
-            BeginKill(task, TimeSpan.Zero, KillTrigger.TimeLimit);
+            simulator.TaskKills.EndKilled(task, kill, status);
+        }
+        else
+        {
+            Finish(task, status);
         }
     }
 
-    /// <summary>
-    /// Its health checks failed too often in a row (src/launcher/executor.cpp and
-    /// src/launcher/default_executor.cpp, taskHealthUpdated).
-    /// </summary>
-    public void EndForHealth(ClusterTask task)
+    /// <summary>A real executor reports a state of its task.</summary>
+    public void OnReport(ClusterTask task, TaskStatusInfo status)
     {
-        if (task.Executor is { IsDefault: true } executor)
+        task.Container = status.ContainerStatus;
+        task.Healthy = status.Healthy ?? task.Healthy;
+        if (status.State.IsTerminal())
         {
-            executor.IsUnhealthy = true;
+            Finish(task, status);
+            return;
         }
 
-        BeginKill(task, KillGrace.Of(task, null), KillTrigger.Health);
+        simulator.StatusUpdateManager.Report(task, status);
+        if (status.State == TaskState.Running && task.Stage != TaskStage.Running)
+        {
+            AdvanceFrom(task, TaskStage.Running);
+        }
     }
 
     /// <summary>Ends a task that was just launched after a delay, whatever its plan.</summary>
@@ -285,14 +243,22 @@ internal sealed class TaskLifecycle(Simulator simulator)
         simulator.Executors.OnTaskEnded(task);
         if (isByExecutor
             && status.State != TaskState.Finished
-            && task.Executor is not { IsTerminating: true })
+            && task.Executor is not ({ IsTerminating: true } or { Process: not null }))
         {
-            KillRestOfGroup(task);
+            simulator.TaskKills.KillRestOfGroup(task);
         }
     }
 
     public void Wait(ClusterTask task, string rule, DurationDistribution delay) =>
         simulator.Timers.Set(task.StageTimer, simulator.Now + delay.Sample(Draw(task, rule)));
+
+    /// <summary>Sets a timer of a task's executor, such as that of a grace period.</summary>
+    public void SetTimer(ClusterTask task, Timer timer, TimeSpan span) =>
+        simulator.Timers.Set(timer, simulator.Now + SpanFor(task, span));
+
+    /// <summary>A time that a task is given, in simulated time.</summary>
+    public TimeSpan SpanFor(ClusterTask task, TimeSpan span) =>
+        task.Process is null ? span : HostProcesses.AsSimulated(span, simulator);
 
     /// <summary>Cancels everything that a task would still do by itself.</summary>
     public void Stop(ClusterTask task)
@@ -311,13 +277,21 @@ internal sealed class TaskLifecycle(Simulator simulator)
     private void Stage(ClusterTask task)
     {
         task.Stage = TaskStage.Staging;
-        if (Ratios.SendTaskStaging && task.Place == TaskPlace.Tracked)
+        if (Ratios.SendTaskStaging && task is { Place: TaskPlace.Tracked, Process: null })
         {
             simulator.Tasks.SendMasterUpdate(task, simulator.Statuses.Staging(task));
         }
 
-        Wait(task, "delay_starting", task.Plan?.Staging ?? Ratios.DelayTaskStarting);
+        WaitInStaging(task);
     }
+
+    private void WaitInStaging(ClusterTask task) => Wait(
+        task,
+        "delay_starting",
+        task.Plan?.Staging ?? (task.Process is null ? Ratios.DelayTaskStarting : NoDelay));
+
+    private void WaitInStarting(ClusterTask task) =>
+        Wait(task, "delay_running", task.Process is null ? Ratios.DelayTaskNextState : NoDelay);
 
     private void Start(ClusterTask task)
     {
@@ -344,14 +318,19 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
 
         task.Executor?.HadTask = true;
-        task.Stage = TaskStage.Starting;
-        if (task.Executor is not { IsDefault: false, Plan.SendsStarting: false })
+        if (task.Process is { Connection: not null })
         {
-            simulator.StatusUpdateManager.Report(
-                task, simulator.Statuses.FromExecutor(task, TaskState.Starting));
+            // The connection sends the task, and the executor tells the rest.
+            task.Stage = TaskStage.Starting;
         }
-
-        Wait(task, "delay_running", Ratios.DelayTaskNextState);
+        else if (task.Process is { Id: null } process)
+        {
+            simulator.RealTasks?.Start(process);
+        }
+        else
+        {
+            ReportStarting(task);
+        }
     }
 
     private void Run(ClusterTask task)
@@ -394,80 +373,15 @@ internal sealed class TaskLifecycle(Simulator simulator)
     {
         var draw = Draw(task, "end");
         var end = task.Plan?.Choose(draw) ?? TaskOutcomes.Choose(draw, Ratios);
-        simulator.Tasks.Ends.CountDraw(end);
-        simulator.Journal.Draw("task_end", task, draw, end);
-        End(task, simulator.Reasons.StatusOfEnd(task, end, LiteralOrLost(task, end)));
-    }
-
-    private void KillBeforeDelivery(ClusterTask task)
-    {
-        foreach (var member in task.Group ?? [task])
+        if (end == TaskState.Finished && task.Process is not null)
         {
-            if (member.Stage < TaskStage.Starting)
-            {
-                Finish(member, simulator.Reasons.StatusOf(
-                    member, TaskState.Killed, TaskStatusReason.TaskKilledDuringLaunch));
-            }
-        }
-
-        KillRestOfGroup(task);
-    }
-
-    /// <summary>
-    /// SIGTERM now, SIGKILL after the grace period. Another KILL can only shorten it
-    /// (src/launcher/executor.cpp, CommandExecutor::kill); the default executor ignores it
-    /// (src/launcher/default_executor.cpp, killTask).
-    /// </summary>
-    private void BeginKill(
-        ClusterTask task,
-        TimeSpan grace,
-        KillTrigger trigger = KillTrigger.Request,
-        bool isTold = false)
-    {
-        if (task.Kill is { } under)
-        {
-            var earlier = under.StartedAt + grace;
-            if (earlier < under.Due && task.Executor is not { IsDefault: true }
-                && task.Plan?.IgnoresGrace is not true)
-            {
-                under.IsEscalated = true;
-                simulator.Timers.Set(under, earlier < simulator.Now ? simulator.Now : earlier);
-            }
-
+            // A draw can break a real task, but only its process can finish it.
             return;
         }
 
-        var kill = task.Kill = new TaskKill(task, simulator.Now, trigger);
-        simulator.Timers.Cancel(task.StageTimer);
-        simulator.TaskChecks.Stop(task);
-        if (trigger != KillTrigger.TimeLimit && !isTold
-            && task.Framework.Has(Capabilities.TaskKillingState))
-        {
-            simulator.StatusUpdateManager.Report(
-                task, simulator.Statuses.FromExecutor(task, TaskState.Killing));
-        }
-
-        kill.IsEscalated = task.ExitAfterKill > grace && task.Plan?.IgnoresGrace is not true;
-        simulator.Timers.Set(kill, simulator.Now + (kill.IsEscalated ? grace : task.ExitAfterKill));
-    }
-
-    /// <summary>
-    /// A default executor ends the whole group when one task fails or is killed, whatever grace
-    /// period the others ask for (src/launcher/default_executor.cpp, waited).
-    /// </summary>
-    private void KillRestOfGroup(ClusterTask task)
-    {
-        foreach (var member in task.Group ?? [])
-        {
-            if (member.Stage == TaskStage.TemporarilyLost)
-            {
-                Discard(member);
-            }
-            else if (member.Stage != TaskStage.Ended && member.Kill is null)
-            {
-                BeginKill(member, KillGrace.Default);
-            }
-        }
+        simulator.Tasks.Ends.CountDraw(end);
+        simulator.Journal.Draw("task_end", task, draw, end);
+        End(task, simulator.Reasons.StatusOfEnd(task, end, LiteralOrLost(task, end)));
     }
 
     private TaskState LiteralOrLost(ClusterTask task, TaskState drawn) =>
@@ -493,43 +407,4 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
     private double Draw(ClusterTask task, string rule) =>
         simulator.Random.Uniform(rule, task.Subject, task.IdUse);
-}
-
-internal enum TaskStage
-{
-    /// <summary>The agent has it; nothing was reported yet.</summary>
-    Launched,
-
-    /// <summary>TASK_STAGING was reached.</summary>
-    Staging,
-
-    /// <summary>The executor has it, and may have reported TASK_STARTING.</summary>
-    Starting,
-
-    /// <summary>TASK_RUNNING was reported.</summary>
-    Running,
-
-    /// <summary>The task was lost by a random draw and will be recovered.</summary>
-    TemporarilyLost,
-
-    /// <summary>Nothing more happens to it.</summary>
-    Ended,
-}
-
-internal sealed class NextTaskStage(ClusterTask task) : Timer
-{
-    public override string Name => nameof(NextTaskStage);
-
-    public override void Fire(Simulator simulator) => simulator.TaskLifecycle.Advance(task);
-}
-
-internal sealed class EarlyEnd(ClusterTask task, Func<TaskStatusInfo> makeStatus) : Timer
-{
-    public override void Fire(Simulator simulator)
-    {
-        if (task.Stage != TaskStage.Ended)
-        {
-            simulator.TaskLifecycle.End(task, makeStatus());
-        }
-    }
 }

@@ -150,8 +150,10 @@ internal sealed class TaskReasons(Simulator simulator)
                 task,
                 "Executor did not register within "
                     + MasterFlags.Print(task.Agent.ExecutorRegistrationTimeout)),
-            TaskStatusReason.ExecutorReregistrationTimeout =>
-                Destroyed(task, "Executor did not reregister within 2secs"),
+            TaskStatusReason.ExecutorReregistrationTimeout => Destroyed(
+                task,
+                "Executor did not reregister within "
+                    + MasterFlags.Print(task.Agent.ExecutorReregistrationTimeout)),
             TaskStatusReason.IoSwitchboardExited => "'IOSwitchboard' exited with status 1",
             TaskStatusReason.ExecutorTerminated or TaskStatusReason.CommandExecutorFailed
                 or TaskStatusReason.ExecutorUnregistered => Containers.IsInDocker(task)

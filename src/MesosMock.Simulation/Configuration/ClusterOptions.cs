@@ -68,6 +68,13 @@ public sealed record ClusterOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public bool HasTls { get; init; }
 
+    /// <summary>
+    /// Port of 127.0.0.1 at which the host passes connections on to its ZooKeeper, so that the
+    /// fault <c>zookeeper.away</c> can cut them.
+    /// </summary>
+    /// <value>0 to 65535; 0 picks a free one. Default null: there is no relay.</value>
+    public int? ZooKeeperRelayPort { get; init; }
+
     /// <summary>Who may do what, as JSON text. Mesos flag <c>--acls</c>.</summary>
     /// <value>Default null: everybody may do everything.</value>
     public string? Acls { get; init; }
@@ -176,6 +183,23 @@ public sealed record ClusterOptions
     /// </summary>
     /// <value>Default none.</value>
     public IReadOnlyList<ExecutorRuleOptions> ExecutorRules { get; init; } = [];
+
+    /// <summary>
+    /// Whether commands and custom executors run as processes of this computer, which lets every
+    /// framework run programs. No file sets it, only the flag <c>--run-tasks</c> or code. Linux
+    /// only.
+    /// </summary>
+    /// <value>Default false: all tasks are simulated.</value>
+    public bool RunsTasks { get; init; }
+
+    /// <summary>Which tasks run as processes if <see cref="RunsTasks"/>, and their limits.
+    /// </summary>
+    public RealTaskOptions RealTasks { get; init; } = new();
+
+    /// <summary>The directory with the sandboxes of real tasks; the host fills it in.</summary>
+    /// <value>A full path. Default null: there is none.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public string? WorkDirectory { get; init; }
 
     /// <summary>
     /// Whether labels <c>mesosmock.*</c> on a task control its life, and that of its executor.
@@ -326,6 +350,11 @@ public sealed record LiveOptions
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ExecutorRuleOptions>? ExecutorRules { get; init; }
 
+    /// <summary>Which tasks run as processes: <c>[run_tasks]</c>.</summary>
+    /// <value>Null if no task may, as in records of versions that ran none.</value>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RealTaskOptions? RealTasks { get; init; }
+
     /// <summary>Selects them from the options of a cluster.</summary>
     public static LiveOptions Of(ClusterOptions options)
     {
@@ -338,6 +367,7 @@ public sealed record LiveOptions
             Faults = options.Faults,
             TaskRules = options.TaskRules,
             ExecutorRules = options.ExecutorRules.Count == 0 ? null : options.ExecutorRules,
+            RealTasks = options.RunsTasks ? options.RealTasks : null,
         };
     }
 }
@@ -436,6 +466,13 @@ public sealed record AgentGroupOptions
     /// </summary>
     /// <value>1 ms and above. Default 1 min.</value>
     public TimeSpan ExecutorRegistrationTimeout { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>
+    /// How long a restarted agent waits for its real executors. Mesos flag
+    /// <c>--executor_reregistration_timeout</c>.
+    /// </summary>
+    /// <value>1 ms to 15 s. Default 2 s.</value>
+    public TimeSpan ExecutorReregistrationTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>
     /// Resources that tasks may use until the agent wants them back, as its resource estimator

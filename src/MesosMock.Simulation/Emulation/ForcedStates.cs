@@ -163,7 +163,7 @@ internal sealed class ForcedStates(Simulator simulator)
     {
         if (state == TaskState.Killing)
         {
-            simulator.TaskLifecycle.AdvanceKilling(task);
+            simulator.TaskKills.AdvanceKilling(task);
             return;
         }
 

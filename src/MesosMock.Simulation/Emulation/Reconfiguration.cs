@@ -23,10 +23,12 @@ internal static class Reconfiguration
             Faults = options.Faults,
             TaskRules = options.TaskRules,
             ExecutorRules = options.ExecutorRules ?? [],
+            RealTasks = options.RealTasks ?? before.RealTasks,
         };
         simulator.SettingOverrides.Configure(new(options.TaskState, options.Agent));
         simulator.TaskRules = new(simulator.Options);
         simulator.ExecutorRules = new(simulator.Options);
+        simulator.RealTasks?.Reconfigure();
         simulator.ResourcePressure.Continue();
         simulator.Faults.Reconfigure(options.Faults);
     }

@@ -23,6 +23,8 @@ internal static class CommandEntries
             Framework = knock.Call.Subscribe?.FrameworkInfo.Name,
         },
         Command.Ask ask => new() { Kind = JournalKind.Operator, Type = $"read {ask.Endpoint}" },
+        Command.AskAtAgent ask =>
+            new() { Kind = JournalKind.Operator, Type = $"read {ask.Endpoint}", Agent = ask.Agent },
         Command.Scheduler scheduler => OfCall(
             scheduler.Call, NameOf(scheduler.Call.FrameworkId, simulator)),
         Command.AtDeposed { Call: var call, Master: var master } => new()
@@ -46,6 +48,8 @@ internal static class CommandEntries
             State = Severities.NameOf(report.Severity),
             Detail = report.Message,
         },
+        _ when simulator.RealTasks is { } real && ProcessEntries.Of(command, real) is { } entry =>
+            entry,
         _ => new() { Kind = JournalKind.Operator, Type = command.GetType().Name },
     };
 

@@ -78,6 +78,15 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         }
     }
 
+    /// <summary>An agent does something to a real process.</summary>
+    public void OfProcess(RealProcess process, string text)
+    {
+        if (journal is not null)
+        {
+            Add(ProcessEntries.Of(process, text));
+        }
+    }
+
     public void Leave(Effect effect)
     {
         if (journal is null)

@@ -97,6 +97,9 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>The agent's flag <c>--executor_registration_timeout</c>.</summary>
     public required TimeSpan ExecutorRegistrationTimeout { get; init; }
 
+    /// <summary>The agent's flag <c>--executor_reregistration_timeout</c>.</summary>
+    public required TimeSpan ExecutorReregistrationTimeout { get; init; }
+
     public Instant RegisteredAt
     {
         get;

@@ -273,7 +273,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         agent.PendingKills.Clear();
         foreach (var task in kills)
         {
-            simulator.TaskLifecycle.Kill(task, null);
+            simulator.TaskKills.Kill(task, null);
         }
 
         GoOnDraining(agent);
@@ -431,7 +431,7 @@ internal sealed class AgentRegistration(Simulator simulator)
             }
             else
             {
-                simulator.TaskLifecycle.Kill(task, null);
+                simulator.TaskKills.Kill(task, null);
             }
         }
     }

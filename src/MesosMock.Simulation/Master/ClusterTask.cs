@@ -151,6 +151,14 @@ internal sealed class ClusterTask
     /// </summary>
     public StatusUpdateStream? Updates { get; set; }
 
+    /// <summary>The process of the task or of its custom executor; null if it is simulated.
+    /// </summary>
+    public RealProcess? Process
+    {
+        get;
+        set => Set(ref field, value);
+    }
+
     // ---- its emulated lifecycle ----
 
     /// <summary>The key of its random draws: framework name and task id.</summary>

@@ -50,6 +50,9 @@ internal sealed class Executor
     /// <summary>How the executor behaves; null until its agent launches it.</summary>
     public ExecutorPlan? Plan { get; set; }
 
+    /// <summary>The process of a real custom executor; null for all others.</summary>
+    public RealProcess? Process { get; set; }
+
     /// <summary>When the executor registers with its agent; it is given no tasks before.</summary>
     public Instant RegistersAt { get; set; }
 

@@ -19,6 +19,7 @@ public sealed class AgentProcessView
         Listener = agent.Listener;
         HasHttpCommandExecutor = agent.HasHttpCommandExecutor;
         ExecutorRegistrationTimeout = agent.ExecutorRegistrationTimeout;
+        ExecutorReregistrationTimeout = agent.ExecutorReregistrationTimeout;
         Now = simulator.Now;
         Options = simulator.Options;
         LoggingLevel = simulator.LoggingLevel.Current;
@@ -49,6 +50,8 @@ public sealed class AgentProcessView
     internal bool HasHttpCommandExecutor { get; }
 
     internal TimeSpan ExecutorRegistrationTimeout { get; }
+
+    internal TimeSpan ExecutorReregistrationTimeout { get; }
 
     /// <summary>The simulated time of the snapshot.</summary>
     public Instant Now { get; }
@@ -161,6 +164,7 @@ public sealed class AgentExecutorView
         Container = tasks.Select(task => task.ExecutorContainer)
             .FirstOrDefault(container => container is not null);
         ContainerId = Container?.ContainerId?.Value ?? first.NextContainerId;
+        Sandbox = tasks.Select(task => task.ExecutorSandbox).OfType<string>().LastOrDefault();
         _isAlive = isAlive;
     }
 
@@ -174,6 +178,7 @@ public sealed class AgentExecutorView
         Role = executor.Role;
         Container = executor.Container;
         ContainerId = Container?.ContainerId?.Value ?? executor.Id.Value;
+        Sandbox = executor.Process?.Program?.Directory;
         _isAlive = true;
     }
 
@@ -214,6 +219,10 @@ public sealed class AgentExecutorView
     /// <summary>Whether the agent keeps it for its history only.</summary>
     public bool IsCompleted => !_isAlive && !Tasks.Any(task => task.IsKept);
 
+    /// <summary>The directory of the executor's newest real run; null if it is simulated.
+    /// </summary>
+    internal string? Sandbox { get; }
+
     /// <summary>The executor's description as the master passed it on.</summary>
     internal ExecutorInfo Record => Info with
     {
@@ -240,6 +249,9 @@ public sealed class AgentTaskView
         Container = task.Container;
         ExecutorContainer = task.Executor is { } executor ? executor.Container : task.Container;
         NextContainerId = simulator.Containers.NextExecutorId(task);
+        ExecutorSandbox = task.Process?.Program is null
+            ? null
+            : ProcessLaunch.ExecutorSandboxOf(task.Process.First, simulator);
         CpuShare = simulator.Random.Uniform("cpu_share", task.Subject, task.IdUse);
         MemoryShare = simulator.Random.Uniform("memory_share", task.Subject, task.IdUse);
     }
@@ -288,6 +300,10 @@ public sealed class AgentTaskView
 
     /// <summary>The task as a v1 message (src/common/protobuf_utils.cpp, createTask).</summary>
     public TaskRecord Record => Task.Record with { State = State, Statuses = Statuses };
+
+    /// <summary>The directory of the task's executor; null unless a process was started in it.
+    /// </summary>
+    internal string? ExecutorSandbox { get; }
 
     /// <summary>Whether the task is queued or launched, and so holds resources.</summary>
     internal bool IsLive => IsKept && !HasEnded;

@@ -30,6 +30,7 @@ public sealed partial class TaskView
         StatusUpdateState = task.StatusUpdateState;
         StatusUpdateUuid = task.StatusUpdateUuid;
         HoldsResources = task.HoldsResources;
+        Process = task.Process?.View;
     }
 
     /// <summary>What the scheduler launched: name, labels, checks, container and so on.</summary>
@@ -75,6 +76,10 @@ public sealed partial class TaskView
 
     /// <summary>Whether the task's resources count as used.</summary>
     public bool HoldsResources { get; }
+
+    /// <summary>The process of the task or of its custom executor; null if it is simulated.
+    /// </summary>
+    internal ProcessView? Process { get; }
 
     /// <summary>
     /// The task's states, oldest first, with those that the master has forgotten.

@@ -113,6 +113,10 @@ public sealed partial class TaskView
         StatusUpdateUuid = codec.BytesOrNull(source?.StatusUpdateUuid);
         HoldsResources = codec.Flag(source?.HoldsResources);
         _earlier = codec.List(source?._earlier, RecordCopies.Of);
+        Process = codec.PartOrNull<ProcessView>(source?.Process, (part, process) => new(
+            part.TextOrNull(process?.Sandbox),
+            part.NumberOrNull(process?.Id),
+            part.Flag(process?.IsPaused)));
     }
 }
 

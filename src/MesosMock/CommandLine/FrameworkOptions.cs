@@ -1,4 +1,5 @@
 using System.CommandLine;
+using MesosMock.Server.Processes;
 using MesosMock.Server.ZooKeeper;
 
 namespace MesosMock.CommandLine;
@@ -26,6 +27,8 @@ internal sealed class FrameworkOptions
         "--zk", "URL", "A ZooKeeper, as in zk://localhost:2181/mesos, for a framework that is "
             + "given {zk}.");
 
+    private readonly RealTaskFlags _realTasks = new();
+
     private Option<string?>[] Commands => [_work, _reset];
 
     /// <summary>The names and values of those options that were given.</summary>
@@ -33,8 +36,19 @@ internal sealed class FrameworkOptions
         options.SelectMany(option =>
             line.GetValue(option) is { } value ? [option.Name, value] : (string[])[]);
 
-    public void AddTo(Command command) =>
+    public void AddTo(Command command)
+    {
         Array.ForEach<Option>([.. Commands, _supervise, _zk], command.Add);
+        _realTasks.AddTo(command);
+    }
+
+    /// <summary>Gives a mock what only the command line may set.</summary>
+    public MasterServerOptions Apply(ParseResult line, MasterServerOptions server) =>
+        _realTasks.Apply(line, server with { ZooKeeper = ZooKeeperOf(line) });
+
+    /// <summary>The line that says that real tasks are on; none if they are not.</summary>
+    public IEnumerable<string> Announce(ParseResult line) =>
+        _realTasks.RunsTasks(line) ? [RealTaskSetup.Warning] : [];
 
     public bool HasWork(ParseResult line) => line.GetValue(_work) is not null;
 
@@ -59,6 +73,7 @@ internal sealed class FrameworkOptions
     [
         .. WordsOf(line, Commands),
         .. IsSupervised(line) ? [_supervise.Name] : (string[])[],
+        .. _realTasks.Again(line),
 
         // Reports are shared, so the password is masked.
         .. ZooKeeperOf(line) is { } text && ZooKeeperUrl.TryParse(text, out var url, out _)
@@ -70,6 +85,11 @@ internal sealed class FrameworkOptions
     /// <summary>What keeps a mock and its framework from starting.</summary>
     public IEnumerable<string> FindProblems(ParseResult line, string[]? framework)
     {
+        foreach (var unfit in _realTasks.FindProblems(line, null))
+        {
+            yield return unfit;
+        }
+
         foreach (var option in Commands.Where(option => line.GetValue(option) is ""))
         {
             yield return $"{option.Name}: is empty";

@@ -120,12 +120,12 @@ internal sealed class GradeOptions(string name)
         var profile = TextOptions.Read(line, _profile, TextTypes.Choice<Profile>(), problems)
             ?? Profile.Standard;
         var server = GradeCluster.Calm(loaded.Settings?.Server ?? new());
-        server = server with
+        server = Programs.Apply(line, server with
         {
             Cluster = server.Cluster with { ChangedKeys = ChangedKeys.Of(loaded.Rows) },
-            ZooKeeper = Programs.ZooKeeperOf(line),
             Port = TextOptions.Read(line, _port, OptionTypes.Port.Text, problems) ?? 0,
-        };
+        });
+        warnings.AddRange(Programs.Announce(line));
         var kind = TextOptions.Read(line, _kind, TextTypes.Choice<FrameworkKind>(), problems);
         var level = TextOptions.Read(line, _level, TextTypes.Integer(1, 1_000_000), problems);
         problems.AddRange(line.GetValue(_framework) is "" ? [$"{_framework.Name}: is empty"] : []);

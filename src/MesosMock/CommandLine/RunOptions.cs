@@ -67,6 +67,8 @@ internal sealed class RunOptions
         HelpName = "PID",
     };
 
+    private readonly RealTaskFlags _realTasks = new();
+
     private readonly StateOption _state = new();
 
     private readonly FlagsOption _masterFlags = new();
@@ -134,6 +136,7 @@ internal sealed class RunOptions
 
         command.Add(_realistic);
         command.Add(_keepsTasks);
+        _realTasks.AddTo(command);
         command.Add(_headless);
         command.Add(_portFile);
         command.Add(_json);
@@ -197,31 +200,36 @@ internal sealed class RunOptions
                where string.IsNullOrWhiteSpace(result.GetValue(option) ?? "-")
                select $"{option.Name}: is empty; allowed: the path of a file",
             .. FindSharedFiles(result, path, loaded.Settings),
+            .. _realTasks.FindProblems(result, loaded.Settings?.Server is { } server
+                ? server with { ControlToken = server.ControlToken ?? MockAddress.Token }
+                : null),
         ];
         if (problems.Length > 0)
         {
             return loaded with { Settings = null, Problems = [.. loaded.Problems, .. problems] };
         }
 
-        return loaded.Settings is not { } settings
-            ? loaded
-            : loaded with
-            {
-                Settings = settings with
-                {
-                    IsHeadless = result.GetValue(_headless) || result.GetValue(_json),
-                    PortFile = result.GetValue(_portFile),
-                    ExitWith = (int?)owner,
-                    FailOn = Severities.Find(failOn),
-                    PrintsJson = result.GetValue(_json),
-                    Server = settings.Server with { RecordFile = result.GetValue(_record) },
-                    Cluster = result.GetValue(_keepsTasks)
-                        ? settings.Cluster.KeepingTasksRunning()
-                        : settings.Cluster,
-                    File = result.GetValue(_config),
-                },
-            };
+        return loaded.Settings is { } settings
+            ? loaded with { Settings = Complete(settings, result) with { ExitWith = (int?)owner } }
+            : loaded;
     }
+
+    /// <summary>Adds the options that are no keys of a file.</summary>
+    private Settings Complete(Settings settings, ParseResult result) => settings with
+    {
+        IsHeadless = result.GetValue(_headless) || result.GetValue(_json),
+        PortFile = result.GetValue(_portFile),
+        FailOn = Severities.Find(result.GetValue(_failOn)),
+        PrintsJson = result.GetValue(_json),
+        Server = _realTasks.Apply(result, settings.Server with
+        {
+            RecordFile = result.GetValue(_record),
+            Cluster = result.GetValue(_keepsTasks)
+                ? settings.Cluster.KeepingTasksRunning()
+                : settings.Cluster,
+        }),
+        File = result.GetValue(_config),
+    };
 
     /// <summary>A file that the run writes must not be another of its files.</summary>
     private IEnumerable<string> FindSharedFiles(

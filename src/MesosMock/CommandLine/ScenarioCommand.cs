@@ -77,6 +77,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             return ExitCodes.Usage;
         }
 
+        Print(context.Error, _programs.Announce(line));
         using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
         using var folder = new PrivateFolder();
         var plan = _programs.Read(line, framework, folder) with
@@ -91,7 +92,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             _ => results.Count == 0 || !cancellationToken.IsCancellationRequested))
         {
             Print(context.Output, TextReport.Begin(scenario));
-            var server = scenario.Server with { ZooKeeper = _programs.ZooKeeperOf(line) };
+            var server = _programs.Apply(line, scenario.Server);
             var assumptions =
                 scenario.Assumptions with { IsSupervised = _programs.IsSupervised(line) };
             await using (var runner = await ScenarioRunner.StartAsync(

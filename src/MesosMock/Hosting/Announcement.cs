@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using MesosMock.Server.Processes;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
@@ -79,9 +80,19 @@ internal sealed class Announcement(
 
     private IEnumerable<string> AccessLines()
     {
+        if (server.WorkDirectory is { } sandboxes)
+        {
+            yield return $"{RealTaskSetup.Warning}; sandboxes are in {sandboxes}";
+        }
+
         if (setup.Masters.Count > 1)
         {
             yield return $"{setup.Masters.Count} masters: {string.Join(", ", setup.Masters)}";
+        }
+
+        if (server.ZooKeeperRelayUrl is { } relay)
+        {
+            yield return $"frameworks can lose ZooKeeper at {relay} (fault zookeeper.away)";
         }
 
         if (CaFile is { } authority)
@@ -137,6 +148,7 @@ internal sealed class Announcement(
 
         (string Key, string? Path)[] files =
         [
+            ("sandboxes", server.WorkDirectory),
             ("ca_file", CaFile),
             ("cert_file", CertFile),
             ("credential_file", production?.WriteCredential(setup)),

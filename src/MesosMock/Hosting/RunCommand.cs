@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using System.Security.Cryptography;
+using MesosMock.Server.Processes;
 using Serilog.Core;
 using Serilog.Extensions.Logging;
 
@@ -123,7 +124,10 @@ internal static class RunCommand
         else
         {
             announcement.LogAccess(loggers.CreateLogger("MesosMock"));
-            ConsoleSession.Warn(console, settings.Warnings, loggers.CreateLogger("MesosMock"));
+            string[] warnings = settings.Cluster.RunsTasks
+                ? [RealTaskSetup.Warning, .. settings.Warnings]
+                : [.. settings.Warnings];
+            ConsoleSession.Warn(console, warnings, loggers.CreateLogger("MesosMock"));
         }
 
         if (server.IsControlOpen)

@@ -10,6 +10,7 @@ namespace MesosMock.EndToEndTests.Control;
 /// <summary><c>openapi.json</c> says what the control API does: no more and no less.</summary>
 public sealed class OpenApiTests : IDisposable
 {
+    private const string Output = "GET output";
     private const string Json = "application/json";
 
     private readonly HttpClient _http = new();
@@ -21,7 +22,7 @@ public sealed class OpenApiTests : IDisposable
         var api = await DescribeAsync(master.Port);
 
         var state = JsonNode.Parse(await AskAsync(api, "GET state", 200))!.AsObject();
-        foreach (var (name, operation) in api.Operations)
+        foreach (var (name, operation) in api.Operations.Where(one => one.Key != Output))
         {
             var example = operation["requestBody"]?["content"]?[Json]?["example"];
             await AskAsync(api, name, 200, example?.ToJsonString());
@@ -33,7 +34,19 @@ public sealed class OpenApiTests : IDisposable
             state.Where(part => part.Value is not JsonArray { Count: 0 }).Select(part => part.Key));
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task The_output_of_a_real_task_fits_its_schema()
+    {
+        await using var scheduler = await RealTasks.RealScheduler.StartAsync();
+        await scheduler.LaunchAsync(RealTasks.RealScheduler.Shell("echo hello"));
+        await scheduler.WaitForOutputAsync();
+
+        await AskAsync(await DescribeAsync(scheduler.Master.Port), $"{Output}?task=t", 200);
+    }
+
     [Theory]
+    [InlineData(Output, 400, null)]
+    [InlineData($"{Output}?task=none", 404, null)]
     [InlineData("GET state?only=agnts", 400, null)]
     [InlineData("GET journal?kind=none", 400, null)]
     [InlineData("GET stories?seq=x", 400, null)]

@@ -21,6 +21,9 @@ internal sealed class EffectHash : IDisposable
             case Effect.Publish publish:
                 WireCodec.Write(publish.Event, WireFormat.Json, _buffer);
                 break;
+            case Effect.SendToExecutor send:
+                WireCodec.Write(send.Event, WireFormat.Protobuf, _buffer);
+                break;
             default:
                 Add(effect.ToString());
                 break;

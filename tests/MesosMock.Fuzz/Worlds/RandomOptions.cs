@@ -23,12 +23,17 @@ internal static class RandomOptions
         Resources = isQuiet || random.Next(2) == 0 ? new() : ResourcesThatVanish(random),
         Faults = HasFaults(seed) && !isQuiet ? RandomFaults.Make(seed, random) : [],
         ExecutorRules = isQuiet || random.Next(2) == 0 ? [] : [ExecutorsThatEnd(random)],
+        RunsTasks = RunsTasks(seed) && !isQuiet,
+        AgentPort = RunsTasks(seed) && !isQuiet ? 5051 : null,
     };
 
     /// <summary>
     /// Every third seed; in the others everything has to hold that faults break on purpose.
     /// </summary>
     public static bool HasFaults(int seed) => seed % 3 == 0;
+
+    /// <summary>Every seventh seed has real tasks, on a host that only pretends.</summary>
+    private static bool RunsTasks(int seed) => seed % 7 == 1;
 
     private static AgentGroupOptions[] Groups(Random random) =>
     [

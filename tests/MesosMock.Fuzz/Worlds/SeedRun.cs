@@ -16,6 +16,7 @@ internal sealed class SeedRun : IDisposable
     private readonly World _world;
     private readonly Rule[] _rules;
     private readonly Happenings _happenings;
+    private readonly PretendedHost _host;
     private readonly CallMaker _calls;
     private readonly WireMutator _mutator;
     private readonly List<Scheduler> _schedulers = [];
@@ -35,6 +36,7 @@ internal sealed class SeedRun : IDisposable
         _ = _world.Cluster.StartLinter(new());
         _rules = [.. MakeRules(_world), .. more is null ? [] : (Rule[])[more(_world)]];
         _happenings = new(_world, _random);
+        _host = new(_world, _random);
         _calls = new(_random, new OperationMaker(_random));
         _mutator = new(_random);
         for (var number = _random.Next(1, 6); number > 0; number--)
@@ -77,10 +79,10 @@ internal sealed class SeedRun : IDisposable
         new ListsAreBounded(world),
         new IdsAreUnique(world),
         new WaitsHaveAReason(world),
-        .. world.Options.Faults.Count > 0 ? [] : StrictRules(world),
+        .. world.Options is { Faults.Count: > 0 } or { RunsTasks: true } ? [] : StrictRules(world),
     ];
 
-    /// <summary>What faults break on purpose.</summary>
+    /// <summary>What faults break on purpose, and real executors may.</summary>
     private static Rule[] StrictRules(World world) =>
     [
         new StreamsAreInOrder(world),
@@ -95,6 +97,15 @@ internal sealed class SeedRun : IDisposable
         for (var step = 0; step < steps; step++)
         {
             Simulator();
+            while (_world.Options.RunsTasks && _random.Next(3) > 0 && _host.Next() is { } command)
+            {
+                Apply(command);
+            }
+        }
+
+        if (_world.Options.RunsTasks)
+        {
+            EndAllProcesses();
         }
 
         if (_isQuiet)
@@ -259,6 +270,7 @@ internal sealed class SeedRun : IDisposable
                 rule.OnEffect(effect);
             }
 
+            _host.Take(effect);
             Deliver(effect);
         }
 
@@ -283,6 +295,18 @@ internal sealed class SeedRun : IDisposable
                 _schedulers.Find(scheduler => scheduler.StreamId == end.StreamId)?.OnStreamEnded();
                 break;
         }
+    }
+
+    /// <summary>No process may outlive its agent.</summary>
+    private void EndAllProcesses()
+    {
+        foreach (var agent in _world.Agents.ToArray())
+        {
+            Apply(new Command.MarkAgentGone(agent.Id));
+        }
+
+        AdvanceTo(_world.Cluster.Now + TimeSpan.FromMinutes(1));
+        _host.RequireAllKilled();
     }
 
     /// <summary>Nobody launches any more, everybody acknowledges: every task must end.</summary>

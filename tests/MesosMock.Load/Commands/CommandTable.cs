@@ -24,6 +24,7 @@ internal static class CommandTable
         ["churn"] = ChurnCommand.RunAsync,
         ["cores"] = CoresCommand.RunAsync,
         ["start"] = StartCommand.RunAsync,
+        ["real"] = RealCommand.RunAsync,
         ["yardstick"] = ServeAsync,
     };
 

@@ -75,7 +75,7 @@ public sealed class SchemaTests
     [Fact]
     public void All_messages_of_the_v1_api_are_there()
     {
-        Assert.Equal(329, WireType.All.Count);
+        Assert.Equal(341, WireType.All.Count);
     }
 
     private static string Union<T>()

@@ -23,6 +23,7 @@ public sealed class ControlClientTests
         await control.GetLintRulesAsync();
         await control.GetJournalAsync();
         await control.GetStoriesAsync();
+        await control.GetOutputAsync("web-1");
         await control.WaitAsync("count(agent(*)) == 2");
         await control.GetOpenApiAsync();
         await foreach (var entry in control.StreamJournalAsync())

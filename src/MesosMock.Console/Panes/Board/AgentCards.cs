@@ -9,6 +9,9 @@ namespace MesosMock.Console.Panes;
 /// <param name="kept">The task under the cursor, which stays although it may have ended.</param>
 internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView? kept)
 {
+    /// <summary>Stands before a task that runs as a process, like a shell's prompt.</summary>
+    private const string RealMark = "$ ";
+
     private const int WidthMin = 15;
     private const int HeightMin = 5;
 
@@ -195,14 +198,18 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     private void DrawTask(TaskView task, AgentView agent, BoardSpot spot)
     {
         var isOnDead = InForceText.ToneOf(agent.Condition) == Tone.Failed;
-        var own = TaskStateText.IsUnhealthy(task) ? Tone.Failed : TaskStateText.ToneOf(task.State);
+        var own = TaskStateText.IsUnhealthy(task) ? Tone.Failed
+            : task.Process is { IsPaused: true } ? Tone.Changing
+            : TaskStateText.ToneOf(task.State);
         var tone = isOnDead ? Tone.Failed : own;
         var isAlarm = tone is Tone.Failed or Tone.Lost
             || (tone == Tone.Unreachable && spot.Target == picture.Cursor);
         var line = new TextLine().Add(tone, TaskStateText.SignOf(own)).Add(' ')
+            .Add(Tone.Accent, task.Process is null ? "" : RealMark)
             .Add(tone == Tone.Running ? Tone.Text : tone, LabelOf(task));
 
-        var word = task.State != TaskState.Running ? TaskStateText.WordOf(task.State)
+        var word = task.Process is { IsPaused: true } ? "paused"
+            : task.State != TaskState.Running ? TaskStateText.WordOf(task.State)
             : own == Tone.Failed ? "unhealthy"
             : data.View.Frameworks.Count > 1 ? data.View.FindFramework(task.FrameworkId)?.Info.Name
             : null;

@@ -131,6 +131,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         OnAgent("kill", "K", "kill", "kills the agent; asks first",
             context => ActOnAgents("agents kill", context)),
         OnAgent("rescind", "r", "rescind", "rescinds the agent's offers", Rescind),
+        OutputPage.KeyFor(() => _cursor.Kind == BoardKind.Task ? _task : null),
         new("ratio", "R", "ratio", "sets the share of tasks that fail", ratios.AskForFailures),
         new("chaos", "x", "more", "opens the menu of actions", OpenMenu),
         new("group-by", "b", "group", "groups the agents by the next attribute, or by state",

@@ -39,7 +39,7 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
         {
             GetFlags = new()
             {
-                Flags = [.. AgentFlags.Of(agent, services.Options.LogFile)
+                Flags = [.. AgentFlags.Of(agent, services.Options)
                     .Select(flag => new Flag { Name = flag.Key, Value = flag.Value })],
             },
         },
@@ -81,7 +81,7 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
     };
 
     private FileCalls FilesOf(AgentProcessView agent) =>
-        new(new SandboxFiles(agent, services.Options));
+        new(new SandboxFiles(agent, services));
 
     private static (CallReply, Response?) List(FileCalls files, ListFilesCall call) =>
         files.List(call.Path) is { } found

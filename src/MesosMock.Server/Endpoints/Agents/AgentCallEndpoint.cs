@@ -13,40 +13,53 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
     private const string MessageContentType = "Message-Content-Type";
     private const string MessageAccept = "Message-Accept";
 
+    private readonly ReadGuard _reads = new(services);
+
     public async Task HandleAsync(HttpContext context)
     {
         var accepted = AcceptedFormat.Of(context);
-        var (reply, response) = await AnswerAsync(context, accepted);
+        var (call, refusal) = await CheckAsync(context, accepted);
+        await (call is null
+            ? PlainResponse.SendReply(context, refusal)
+            : _reads.AnswerAsync(
+                context,
+                ReadEndpoints.OfPath(AgentCallRules.NameOf(call)),
+                request => AnswerAsync(request, call, accepted)));
+    }
+
+    private async Task AnswerAsync(HttpContext context, Call call, WireFormat? accepted)
+    {
+        var (reply, response) = await new AgentAnswers(services, context).OfAsync(call);
         await (response is null
             ? PlainResponse.SendReply(context, reply)
             : PlainResponse.SendMessage(
                 context, reply.Status, response, accepted ?? WireFormat.Json));
     }
 
-    private async ValueTask<(CallReply Reply, Response? Response)> AnswerAsync(
+    private async ValueTask<(Call? Call, CallReply Refusal)> CheckAsync(
         HttpContext context, WireFormat? accepted)
     {
         if ((RefuseContent(context.Request) ?? RefuseAccept(context.Request, accepted))
             is { } refusal)
         {
-            return (refusal, null);
+            return (null, refusal);
         }
 
         if (RequestHeader.ValueOf(context.Request.Headers.ContentType) == RecordIo)
         {
             // Only ATTACH_CONTAINER_INPUT comes like this.
-            return (CallReply.NotImplemented(), null);
+            return (null, CallReply.NotImplemented());
         }
 
         var (call, problem) = await ReadAsync(context);
         if (call is null)
         {
-            return (problem, null);
+            return (null, problem);
         }
 
         return AgentCallRules.RefuseStream(call, isStream: accepted is null) is { } unfit
-            ? (unfit, null)
-            : await new AgentAnswers(services, context).OfAsync(call);
+            ? (null, unfit)
+            : (call, default);
     }
 
     private async ValueTask<(Call? Call, CallReply Refusal)> ReadAsync(HttpContext context)
@@ -151,11 +164,13 @@ internal static class AgentCallRules
         return wanted.Body is null ? $"Expecting '{wanted.Name}' to be present" : null;
     }
 
+    public static string NameOf(Call call) =>
+        Encoding.UTF8.GetString(CallTypeCodec.Table.NameOf(call.Type ?? CallType.Unknown));
+
     /// <summary>Only some calls have streams as request or response.</summary>
     public static CallReply? RefuseStream(Call call, bool isStream)
     {
-        var name = Encoding.UTF8.GetString(
-            CallTypeCodec.Table.NameOf(call.Type ?? CallType.Unknown));
+        var name = NameOf(call);
         if (call.Type == CallType.AttachContainerInput)
         {
             return new(

@@ -21,7 +21,8 @@ internal static class AgentEndpointTable
             services => new AgentMetricsEndpoint(services).HandleAsync),
         new($"{Process}/api/v1", ["POST"], "The v1 API for operators.",
             services => new AgentCallEndpoint(services).HandleAsync),
-        new($"{Process}/api/v1/executor", ["POST"], "", _ => NotImplementedAsync),
+        new(ExecutorEndpoint.Path, ["POST"], "The v1 API for executors.",
+            services => new ExecutorEndpoint(services).HandleAsync),
         new($"{Process}/api/v1/resource_provider", ["POST"], "", _ => NotImplementedAsync),
         new($"{Process}/containerizer/debug", Any, "What the containerizer waits for: nothing.",
             _ => context => JsonResponse.SendObjectAsync(
@@ -48,9 +49,9 @@ internal static class AgentEndpointTable
     private static FilesEndpoint FilesOf(EndpointServices services) => new(
         async context => new SandboxFiles(
             await AgentReader.ReadAsync(services, context),
-            services.Options));
+            services));
 
-    /// <summary>Executors and resource providers are emulated and never call.</summary>
+    /// <summary>Resource providers are emulated and never call.</summary>
     private static Task NotImplementedAsync(HttpContext context) =>
         PlainResponse.SendReply(context, CallReply.NotImplemented());
 }
@@ -73,6 +74,6 @@ internal sealed class AgentFlagsEndpoint(EndpointServices services)
     public async Task HandleAsync(HttpContext context)
     {
         var agent = await AgentReader.ReadAsync(services, context);
-        await FlagsEndpoint.SendAsync(context, AgentFlags.Of(agent, services.Options.LogFile));
+        await FlagsEndpoint.SendAsync(context, AgentFlags.Of(agent, services.Options));
     }
 }

@@ -13,8 +13,6 @@ internal static class AgentFlags
         ("appc_simple_discovery_uri_prefix", "http://"),
         ("appc_store_dir", "/tmp/mesos/store/appc"),
         ("authenticate_http_executors", "false"),
-        ("authenticate_http_readonly", "false"),
-        ("authenticate_http_readwrite", "false"),
         ("authenticatee", "crammd5"),
         ("authentication_backoff_factor", "1secs"),
         ("authentication_timeout_max", "1mins"),
@@ -43,7 +41,6 @@ internal static class AgentFlags
         ("docker_volume_checkpoint_dir", "/var/run/mesos/isolators/docker/volume"),
         ("docker_volume_chown", "false"),
         ("enforce_container_disk_quota", "false"),
-        ("executor_reregistration_timeout", "2secs"),
         ("executor_shutdown_grace_period", "5secs"),
         ("fetcher_cache_dir", "/tmp/mesos/fetch"),
         ("fetcher_cache_size", "2GB"),
@@ -83,14 +80,14 @@ internal static class AgentFlags
         ("systemd_enable_support", "true"),
         ("systemd_runtime_directory", "/run/systemd/system"),
         ("version", "false"),
-        ("work_dir", SandboxPaths.WorkDirectory),
         ("zk_session_timeout", "10secs"),
     ];
 
     /// <summary>All flags with a value, by name.</summary>
     /// <param name="process">The agent.</param>
-    /// <param name="logFile">The file of its log; null if there is none.</param>
-    public static IReadOnlyDictionary<string, string> Of(AgentProcessView process, string? logFile)
+    /// <param name="options">The options of its server.</param>
+    public static IReadOnlyDictionary<string, string> Of(
+        AgentProcessView process, MasterServerOptions options)
     {
         var flags = new SortedDictionary<string, string>(
             Defaults.ToDictionary(), StringComparer.Ordinal);
@@ -99,6 +96,12 @@ internal static class AgentFlags
         flags.Add(
             "executor_registration_timeout",
             MasterFlags.Print(process.ExecutorRegistrationTimeout));
+        flags["executor_reregistration_timeout"] =
+            MasterFlags.Print(process.ExecutorReregistrationTimeout);
+        flags["work_dir"] = process.Options.WorkDirectory ?? SandboxPaths.WorkDirectory;
+        var authenticates = options.Authentication.AuthenticatesAtAgents ? "true" : "false";
+        flags.Add("authenticate_http_readonly", authenticates);
+        flags.Add("authenticate_http_readwrite", authenticates);
         flags.Add("hostname", agent.Hostname);
         flags.Add("http_command_executor", process.HasHttpCommandExecutor ? "true" : "false");
         flags.Add("ip", listener.Ip);
@@ -115,9 +118,9 @@ internal static class AgentFlags
             flags.Add("advertise_port", Print(agent.Port));
         }
 
-        if (logFile is not null)
+        if (options.LogFile is not null)
         {
-            flags.Add("external_log_file", logFile);
+            flags.Add("external_log_file", options.LogFile);
         }
 
         return flags;

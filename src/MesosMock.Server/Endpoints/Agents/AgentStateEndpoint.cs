@@ -91,7 +91,7 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
 
         Json.Optional("external_log_file"u8, services.Options.LogFile, ref json);
         json.Name("flags"u8);
-        Json.Texts(AgentFlags.Of(process, services.Options.LogFile), ref json);
+        Json.Texts(AgentFlags.Of(process, services.Options), ref json);
     }
 }
 

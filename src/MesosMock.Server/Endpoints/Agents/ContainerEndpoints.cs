@@ -47,7 +47,7 @@ internal sealed class StatisticsEndpoint(EndpointServices services)
         var agent = await AgentReader.ReadAsync(services, context);
         await JsonResponse.SendObjectsAsync(
             context,
-            ExecutorUsage.Running(agent),
+            ExecutorUsage.Running(agent).Where(ExecutorUsage.HasStatistics),
             (executor, ref json) => ExecutorUsage.WriteMembers(executor, agent.Now, ref json));
     }
 }
@@ -67,6 +67,13 @@ internal static class ExecutorUsage
         agent.Frameworks.SelectMany(framework => framework.Executors)
             .Where(executor => executor.IsRunning);
 
+    /// <summary>
+    /// Docker cannot tell the usage of a container that it has not started, as while it pulls the
+    /// image (src/slave/containerizer/docker.cpp, DockerContainerizerProcess::usage).
+    /// </summary>
+    public static bool HasStatistics(AgentExecutorView executor) =>
+        executor.Container is not null || executor.Info.Container?.Type != ContainerInfoType.Docker;
+
     /// <summary>Writes whose container it is and what it uses; keys in alphabetical order.
     /// </summary>
     public static void WriteMembers(AgentExecutorView executor, Instant now, ref JsonOutput json)
@@ -75,8 +82,11 @@ internal static class ExecutorUsage
         Json.Member("executor_name"u8, executor.Info.Name ?? "", ref json);
         Json.Member("framework_id"u8, executor.FrameworkId.Value, ref json);
         Json.Member("source"u8, executor.Info.Source ?? "", ref json);
-        json.Name("statistics"u8);
-        SortedJson.Write(Of(executor, now), ref json);
+        if (HasStatistics(executor))
+        {
+            json.Name("statistics"u8);
+            SortedJson.Write(Of(executor, now), ref json);
+        }
     }
 
     /// <summary>

@@ -6,17 +6,21 @@ namespace MesosMock.Server.Endpoints;
 
 /// <summary>
 /// The sandboxes of an agent's executors, and its log (src/slave/slave.cpp, Framework::addExecutor;
-/// src/slave/paths.cpp). Nothing of it is on a disk: files are written when somebody reads them.
+/// src/slave/paths.cpp). Only the sandboxes of real tasks are on a disk. The files of the others
+/// are written when somebody reads them.
 /// </summary>
 internal sealed class SandboxFiles : IFiles
 {
-    private readonly VirtualFiles _log = new();
+    private readonly VirtualFiles _files;
     private readonly SortedDictionary<string, string> _attached = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Sandbox> _sandboxes = [];
 
-    public SandboxFiles(AgentProcessView agent, MasterServerOptions options)
+    public SandboxFiles(AgentProcessView agent, EndpointServices services)
     {
-        // The log is the master's, too, and an agent never asks for credentials.
+        var options = services.Options;
+        _files = new() { WorkDirectory = services.Loop.Processes?.Directory };
+
+        // The log is the master's, too, and an agent may not ask for credentials.
         if (options is
             {
                 LogFile: { } log,
@@ -24,8 +28,8 @@ internal sealed class SandboxFiles : IFiles
                 Cluster.Acls: null,
             })
         {
-            _log.Attach(WireNames.AgentLog, log);
-            _attached[WireNames.AgentLog] = _log.Attached[WireNames.AgentLog];
+            _files.Attach(WireNames.AgentLog, log);
+            _attached[WireNames.AgentLog] = _files.Attached[WireNames.AgentLog];
         }
 
         foreach (var executor in agent.Frameworks.SelectMany(framework => framework.Executors))
@@ -34,7 +38,15 @@ internal sealed class SandboxFiles : IFiles
             foreach (var path in sandbox.Paths)
             {
                 // Of several runs the last one is the latest.
-                _sandboxes[path] = sandbox;
+                if (executor.Sandbox is { } real)
+                {
+                    _files.Attach(path, real);
+                }
+                else
+                {
+                    _sandboxes[path] = sandbox;
+                }
+
                 _attached[path] = sandbox.Directory;
             }
         }
@@ -47,7 +59,7 @@ internal sealed class SandboxFiles : IFiles
         var path = virtualPath.TrimEnd('/');
         if (!TryResolve(path, out var sandbox, out var rest))
         {
-            return _log.Browse(virtualPath);
+            return _files.Browse(virtualPath);
         }
 
         return sandbox.Entries.ContainsKey(rest) ? []
@@ -59,7 +71,7 @@ internal sealed class SandboxFiles : IFiles
     {
         if (!TryResolve(path.TrimEnd('/'), out var sandbox, out var rest))
         {
-            return _log.Find(path);
+            return _files.Find(path);
         }
 
         return sandbox.Entries.TryGetValue(rest, out var write) ? new WrittenFile(rest, write)
@@ -131,7 +143,7 @@ internal sealed class Sandbox
     ];
 
     public static string DirectoryOf(AgentExecutorView executor) =>
-        $"{RunsOf(executor)}/{executor.ContainerId}";
+        executor.Sandbox ?? $"{RunsOf(executor)}/{executor.ContainerId}";
 
     public bool IsDirectory(string path) => path.Length == 0
         || Entries.Keys.Any(name => name.StartsWith($"{path}/", StringComparison.Ordinal));
@@ -159,7 +171,8 @@ internal sealed class Sandbox
     }
 
     private static string RunsOf(AgentExecutorView executor) =>
-        SandboxPaths.RunsOf(executor.AgentId, executor.FrameworkId, executor.Id);
+        Path.GetDirectoryName(executor.Sandbox)
+            ?? SandboxPaths.RunsOf(executor.AgentId, executor.FrameworkId, executor.Id);
 }
 
 /// <summary>

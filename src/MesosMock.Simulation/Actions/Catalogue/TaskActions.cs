@@ -73,7 +73,7 @@ internal sealed class TaskAction(ActionInfo info)
                     + (Delay(tasks) is { Length: > 0 } delay ? $", told{delay}" : "")
                 : null,
             Describe = (_, _) => "killed",
-            Act = (task, context) => context.Simulator.TaskLifecycle.KillWithin(
+            Act = (task, context) => context.Simulator.TaskKills.KillWithin(
                 task, context.Arguments.OptionalDuration(Grace) ?? KillGrace.Of(task, null)),
         },
         new(new(

@@ -169,6 +169,11 @@ internal sealed class PanicAction : ClusterAction
 
         HealAgents(context.Simulator, done, touched);
         HealFrameworks(context.Simulator, done, touched);
+        if (context.Simulator.RealTasks?.Host.ResumeAll() is > 0 and var resumed)
+        {
+            done.Add($"{Counts.Of(resumed, "paused program")} resumed");
+        }
+
         var temporary = context.Simulator.SettingOverrides.EndTemporaries();
         if (temporary > 0)
         {

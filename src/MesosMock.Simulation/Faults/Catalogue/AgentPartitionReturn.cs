@@ -70,7 +70,7 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
         if (Value(KillNonAware) && !framework.Has(Capabilities.PartitionAware)
             && framework.Tasks.Find(taskId) is { } task)
         {
-            Simulator.TaskLifecycle.Kill(task, null);
+            Simulator.TaskKills.Kill(task, null);
         }
     }
 }

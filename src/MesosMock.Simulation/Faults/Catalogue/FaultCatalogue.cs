@@ -67,6 +67,7 @@ public static class FaultCatalogue
             Of<MasterFollowerLost>(),
             Of<AuthExpire>(),
             Of<TlsExpire>(),
+            Of<ZookeeperAway>(),
             Of<ReadSlow>(),
             Of<ReadCut>(),
             Of<ReadStale>(),

@@ -19,7 +19,7 @@ internal sealed class ReadCut : ReadFault
         Must = "Detect the incomplete JSON, keep the last known state, and retry.",
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["src/master/master.cpp"],
-        Parameters = [Endpoints, Share, How],
+        Parameters = [Endpoints, Share, How, Agents],
     };
 
     protected override CallReply Answer(in FaultSubject subject) =>

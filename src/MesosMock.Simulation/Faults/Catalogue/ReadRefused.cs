@@ -9,6 +9,9 @@ internal sealed class ReadRefused : ReadFault
     private const int Unavailable = 503;
     private const string NoLeader = "No leader elected";
 
+    // src/slave/http.cpp, Http::state.
+    private const string Recovering = "Agent has not finished recovery";
+
     private static readonly TypedParameter<IReadOnlyList<int>> Status = Parameter.Integers(
         "status", "503", First, Last, "HTTP statuses; each refusal picks one at random.");
 
@@ -22,7 +25,7 @@ internal sealed class ReadRefused : ReadFault
         Must = "Keep the last known state, and retry after a pause.",
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["src/master/http.cpp", "mesos/mesos_exporter#24"],
-        Parameters = [Endpoints, Status],
+        Parameters = [Endpoints, Status, Agents],
     };
 
     protected override CallReply Answer(in FaultSubject subject)
@@ -30,7 +33,7 @@ internal sealed class ReadRefused : ReadFault
         var status = Value(Status)[(int)(Rule.Draw("status", subject.Key) * Value(Status).Count)];
         return new(
             status,
-            status == Unavailable ? NoLeader : $"{status}",
+            status != Unavailable ? $"{status}" : subject.Agent is null ? NoLeader : Recovering,
             new ReplyContent.Spoilt(ReplySpoil.None));
     }
 }

@@ -17,7 +17,7 @@ internal sealed class ReadSlow : ReadFault
         Must = "Time out, continue with the last known state, and poll less often.",
         Heals = "Requests that already wait keep waiting.",
         Evidence = ["d2iq-archive/mesos-dns#341", "Capgemini/mesos-ui#43"],
-        Parameters = [Endpoints, Delay],
+        Parameters = [Endpoints, Delay, Agents],
     };
 
     protected override CallReply Answer(in FaultSubject subject) =>

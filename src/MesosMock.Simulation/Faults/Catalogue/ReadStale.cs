@@ -37,7 +37,8 @@ internal sealed class ReadStale : ReadFault
         return CallReply.Accepted with { Content = _snapshot };
     }
 
-    protected override bool AppliesTo(string endpoint) => ReadEndpoints.ShowsCluster(endpoint);
+    protected override bool AppliesTo(string endpoint, Agent? agent) =>
+        agent is null && ReadEndpoints.ShowsCluster(endpoint);
 
     private void Refresh()
     {

@@ -127,9 +127,9 @@ internal static class FaultInjector
             .FirstOrDefault(reply => reply is not null)
             ?? CallReply.Accepted;
 
-    public static CallReply Read(IReadFault[]? faults, string endpoint) =>
-        faults?.Select(fault => fault.OnRead(endpoint)).FirstOrDefault(reply => reply is not null)
-            ?? CallReply.Accepted;
+    public static CallReply Read(IReadFault[]? faults, string endpoint, Agent? agent) =>
+        faults?.Select(fault => fault.OnRead(endpoint, agent))
+            .FirstOrDefault(reply => reply is not null) ?? CallReply.Accepted;
 
     /// <summary>
     /// Whether a fault takes an opportunity; those after it are not asked. The opportunity is an

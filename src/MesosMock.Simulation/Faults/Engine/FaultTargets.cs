@@ -102,8 +102,12 @@ internal readonly record struct FaultSubject(
     }
 
     /// <summary>A request that only reads; nobody knows of whom.</summary>
-    public static FaultSubject OfRead(string endpoint) => new(
-        DeterministicRandom.Subject("read", endpoint), $"request for {endpoint}");
+    public static FaultSubject OfRead(string endpoint, Agent? agent) => agent is null
+        ? new(DeterministicRandom.Subject("read", endpoint), $"request for {endpoint}")
+        : new(
+            DeterministicRandom.Subject($"read at {agent.Index}", endpoint),
+            $"request for {endpoint} to agent {agent.Id.Value}",
+            Agent: agent);
 
     private static string Named(Framework framework) =>
         $"framework {framework.Id.Value} ({framework.Info.Name})";

@@ -20,6 +20,9 @@ public sealed record HttpFaults
 
     /// <summary>What is wrong with the certificate that new connections get.</summary>
     public ImmutableList<CertificateFlaw> Certificates { get; init; } = [];
+
+    /// <summary>How many faults keep frameworks from ZooKeeper.</summary>
+    internal int ZooKeeperOutages { get; init; }
 }
 
 /// <summary>A redirect that no master should give.</summary>

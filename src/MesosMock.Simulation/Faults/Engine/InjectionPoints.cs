@@ -41,8 +41,9 @@ internal interface IReadFault
 {
     /// <summary>Called when such a request arrives.</summary>
     /// <param name="endpoint">One of <see cref="ReadEndpoints.All"/>.</param>
+    /// <param name="agent">The agent that is asked; null for a master.</param>
     /// <returns>Another answer, or what happens to the usual one; null for nothing.</returns>
-    CallReply? OnRead(string endpoint);
+    CallReply? OnRead(string endpoint, Agent? agent);
 }
 
 /// <summary>A fault that intercepts events between the master and a framework's stream.</summary>

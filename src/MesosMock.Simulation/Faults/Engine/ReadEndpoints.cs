@@ -3,13 +3,13 @@ using MesosMock.Protocol.V1.Master;
 namespace MesosMock.Simulation.Faults;
 
 /// <summary>
-/// What can be read of a master: its endpoints by their paths without the process, and the calls of
-/// the operator API that change nothing, by their names.
+/// What can be read of a master or an agent: endpoints by their paths without the process, and the
+/// calls of the operator API that change nothing, by their names.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ReadEndpoints
 {
-    private const string Master = "master/";
+    private const string Master = "master";
 
     // These are written from a snapshot of the cluster.
     private static readonly string[] Shown =
@@ -28,6 +28,9 @@ public static class ReadEndpoints
             CallType.GetHealth, CallType.GetFlags, CallType.GetVersion, CallType.GetLoggingLevel,
             CallType.GetMaintenanceStatus, CallType.GetMaintenanceSchedule, CallType.GetWeights,
             CallType.GetQuota, CallType.ListFiles, CallType.ReadFile),
+
+        // Only agents have these.
+        "containers", "monitor/statistics", "GET_CONTAINERS",
     ];
 
     /// <summary>All names, those that show the cluster first.</summary>
@@ -82,7 +85,7 @@ public static class ReadEndpoints
     private static string? Find(IReadOnlyList<string> known, string text)
     {
         var name = text.TrimStart('/');
-        name = name.StartsWith(Master, StringComparison.Ordinal) ? name[Master.Length..] : name;
+        name = name.Split('/', 2) is [Master or WireNames.AgentProcess, var rest] ? rest : name;
         return known
             .FirstOrDefault(candidate => candidate.Equals(name, StringComparison.OrdinalIgnoreCase))
             ?? known.FirstOrDefault(candidate => $"{candidate}.json" == name);

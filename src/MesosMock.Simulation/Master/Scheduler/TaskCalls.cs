@@ -44,7 +44,7 @@ internal static class TaskCalls
             return;
         }
 
-        simulator.TaskLifecycle.Kill(task, call.KillPolicy);
+        simulator.TaskKills.Kill(task, call.KillPolicy);
     }
 
     public static void Acknowledge(AcknowledgeCall call, Framework framework, Simulator simulator)

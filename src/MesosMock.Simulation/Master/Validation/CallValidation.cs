@@ -96,7 +96,7 @@ public static class CallValidation
         (left?.Value ?? "") != (right?.Value ?? "");
 
     // stout uuid.hpp, UUID::fromBytes: the version is the upper half of the seventh byte.
-    private static string? ValidateUuid(Bytes uuid) =>
+    internal static string? ValidateUuid(Bytes uuid) =>
         uuid.Length == UuidLength && (uuid.Span[6] >> 4) is >= 1 and <= 5
             ? null
             : "Not a valid UUID";

@@ -125,6 +125,8 @@ internal sealed record CtlQuery(
     /// <summary>The query that waits and needs an expression.</summary>
     public const string Wait = "wait";
 
+    public const string Output = "output";
+
     public static IReadOnlyList<CtlQuery> All { get; } =
     [
         new("actions", "All actions with their parameters.", []),
@@ -138,6 +140,11 @@ internal sealed record CtlQuery(
         new("faults", "The fault rules.", []),
         new(CtlStories.Name, "What followed each action, and whether the frameworks recovered.",
             [new("seq", "only the action with this number")]),
+        new(Output, "The last 64 KiB of stdout and stderr of a real task: output --task ID.",
+            [
+                new("task", "the id of the task"),
+                new("framework", "the id or the name of its framework"),
+            ]),
         new("journal", "The journal, one line per entry.",
             [
                 new("after", "only entries with a higher number"),

@@ -21,7 +21,17 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         : request.IsLint ? PrintLint(request, answer)
         : request.Path.StartsWith(CtlStories.Name, StringComparison.Ordinal)
             ? Print(answer, root => CtlStories.LinesOf(root).ToList().ForEach(WriteLine))
+        : request.Path.StartsWith(CtlQuery.Output, StringComparison.Ordinal) ? PrintOutput(answer)
         : PrintAnswer(answer);
+
+    /// <summary>Each file goes to the stream that it came from, as with <c>docker logs</c>.
+    /// </summary>
+    private int PrintOutput(ControlResponse answer) => Print(answer, root =>
+    {
+        TaskOutput.LinesOf($"{root.GetProperty("stdout")}").ToList().ForEach(WriteLine);
+        TaskOutput.LinesOf($"{root.GetProperty("stderr")}").ToList()
+            .ForEach(Context.Error.WriteLine);
+    });
 
     private int PrintLint(CtlRequest request, ControlResponse answer)
     {

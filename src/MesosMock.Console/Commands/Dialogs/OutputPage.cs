@@ -1,0 +1,88 @@
+namespace MesosMock.Console.Commands;
+
+/// <summary>The end of a real task's stdout and stderr. It follows new lines until another line is
+/// selected.</summary>
+internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+
+    private readonly List<(Tone Tone, string Text)> _rows = [];
+    private TaskOutput? _output;
+    private bool _hasAnswer;
+    private bool _isFollowing = true;
+    private long? _answeredAt = 0;
+    private int _width;
+
+    public override string Title =>
+        $"output of {task.Id.Value} · {(_isFollowing ? "following ▼" : "End follows")}";
+
+    public override int Count => _rows.Count;
+
+    /// <summary>The key that opens it, for a list or the board.</summary>
+    /// <param name="selected">Gives the selected task; null if there is none.</param>
+    public static KeyBinding KeyFor(Func<TaskView?> selected) => new(
+        "output", "o", "output", "shows stdout and stderr of a real task", context =>
+        {
+            if (selected() is { } task)
+            {
+                context.Open(new OutputPage(task, context));
+            }
+        })
+    {
+        Applies = () => selected()?.Process is not null,
+    };
+
+    public override void Write(int place, TextLine line) =>
+        line.Add(_rows[place].Tone, _rows[place].Text);
+
+    public override void Select(int place)
+    {
+        _isFollowing = place >= Count - 1;
+        base.Select(place);
+    }
+
+    public override void Synchronize()
+    {
+        var time = context.Sources.Time;
+        if (_answeredAt is { } last && _isFollowing
+            && (!_hasAnswer || time.GetElapsedTime(last) >= Interval))
+        {
+            _answeredAt = null;
+            context.Send(new Intent.ReadOutput(task, output =>
+            {
+                _width = _hasAnswer && output == _output ? _width : 0;
+                (_output, _hasAnswer, _answeredAt) = (output, true, time.GetTimestamp());
+            }));
+        }
+
+        base.Select(_isFollowing ? Count : Selected);
+    }
+
+    public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
+    {
+        if (_width == width)
+        {
+            return;
+        }
+
+        _width = width;
+        _rows.Clear();
+        if (_output is not { } output)
+        {
+            Add(Tone.Dim, _hasAnswer ? "the task has no sandbox" : "");
+        }
+        else
+        {
+            Add(Tone.Dim, output.Sandbox);
+            Add(Tone.Accent, output.Stdout.Length == 0 ? "stdout is empty" : "stdout");
+            Add(Tone.Text, output.Stdout);
+            Add(Tone.Accent, output.Stderr.Length == 0 ? "stderr is empty" : "stderr");
+            Add(Tone.Text, output.Stderr);
+        }
+
+        base.Select(_isFollowing ? Count : Selected);
+
+        void Add(Tone tone, string text) => _rows.AddRange(TaskOutput.LinesOf(text)
+            .SelectMany(line => wrap(line, width)).Select(line => (tone, line)));
+    }
+}

@@ -1,0 +1,29 @@
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Control;
+
+/// <summary><c>output</c>: what a real task has written.</summary>
+internal sealed class OutputHandler(EndpointServices services)
+{
+    public async Task<ControlAnswer?> ReadAsync(HttpContext context)
+    {
+        var query = RequestQuery.Of(context);
+        if (query["task"] is not { Length: > 0 } task)
+        {
+            return ControlAnswer.BadRequest("task must be the id of a task");
+        }
+
+        return await TaskOutputs.ReadAsync(services.Loop, query["framework"], task) is { } output
+            ? ControlAnswer.Of(json =>
+            {
+                json.WriteString("sandbox"u8, output.Sandbox);
+                json.WriteString("stdout"u8, output.Stdout);
+                json.WriteString("stderr"u8, output.Stderr);
+            })
+            : ControlAnswer.Refuse(
+                StatusCodes.Status404NotFound,
+                services.Options.Cluster.RunsTasks
+                    ? $"there is no real task {task} that was started"
+                    : "all tasks are simulated; real tasks need --run-tasks");
+    }
+}

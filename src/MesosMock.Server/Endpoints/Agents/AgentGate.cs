@@ -1,0 +1,50 @@
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Endpoints;
+
+/// <summary>What an agent does with a request before its endpoint sees it.</summary>
+internal sealed class AgentGate(EndpointServices services) : IRequestGate
+{
+    private const string Process = "/" + WireNames.AgentProcess;
+
+    private readonly CallReader _calls = new(services);
+    private readonly HostCheck _hosts = new(
+    [
+        services.Options.Cluster.Hostname,
+        .. services.Options.ControlHosts,
+        .. services.Options.Cluster.Agents.SelectMany(group => AgentTexts.Split(group.Hostname)),
+    ]);
+
+    public Task? Answer(ServedEndpoint endpoint, HttpContext context)
+    {
+        var options = services.Options;
+        if (RealmOf(endpoint.Row.Path) is not { } realm)
+        {
+            return null;
+        }
+
+        var expired = services.Loop.Masters.Faults.Credentials;
+        if (services.Authenticator.Authenticate(context, realm, expired) is { } failure)
+        {
+            context.Response.Headers.WWWAuthenticate = failure.Challenge;
+            return _calls.RefuseAsync(context, failure.Reply);
+        }
+
+        // A web page that lets its own name resolve to this computer could read real sandboxes.
+        return options is { Cluster.RunsTasks: true, Authentication.AuthenticatesAtAgents: false }
+            && !_hosts.IsOwnHost(context)
+                ? _calls.RefuseAsync(context, CallReply.Forbidden(
+                    $"\"{context.Request.Host.Host}\" is no address of this agent"))
+                : null;
+    }
+
+    /// <summary>src/slave/slave.cpp, Slave::initialize.</summary>
+    /// <returns>Null for an endpoint that never asks for credentials.</returns>
+    private static Realm? RealmOf(string path) => path switch
+    {
+        "" or "/help" or "/version" or "/system/stats.json" or $"{Process}/health"
+            or ExecutorEndpoint.Path => null,
+        $"{Process}/api/v1" or "/logging/toggle" => Realm.AgentReadWrite,
+        _ => Realm.AgentReadOnly,
+    };
+}

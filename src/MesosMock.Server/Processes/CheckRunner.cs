@@ -1,0 +1,71 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace MesosMock.Server.Processes;
+
+/// <summary>Runs the checks and health checks of real tasks.</summary>
+internal sealed class CheckRunner(ProcessTrees trees) : IDisposable
+{
+    // Timers take no longer time.
+    private static readonly TimeSpan TimeoutMax = TimeSpan.FromDays(30);
+
+    private readonly HttpClient _http = LocalHttp.Create(isTrusting: true);
+
+    /// <returns>The result, as in <see cref="Command.CheckDone"/>.</returns>
+    public async Task<int?> RunAsync(CheckTarget target, CancellationToken cancellationToken)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        if (target.Timeout > TimeSpan.Zero && target.Timeout < TimeoutMax)
+        {
+            limit.CancelAfter(target.Timeout);
+        }
+
+        try
+        {
+            return await (target switch
+            {
+                { Program: { } program } => RunAsync(program, limit.Token),
+                { Url: { } url } => GetAsync(url, limit.Token),
+                _ => ConnectAsync(target, limit.Token),
+            }).ConfigureAwait(false);
+        }
+        catch (Exception error) when (error is OperationCanceledException or HttpRequestException
+            or FormatException or ArgumentException or NotSupportedException or Win32Exception)
+        {
+            // The check has no result, which is a result for its task.
+            return null;
+        }
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    private static async Task<int?> ConnectAsync(
+        CheckTarget target, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var address = target.IsIPv6 ? IPAddress.IPv6Loopback : IPAddress.Loopback;
+            using var socket = await LocalHttp
+                .ConnectAsync([address], int.CreateSaturating(target.Port), cancellationToken)
+                .ConfigureAwait(false);
+            return 0;
+        }
+        catch (SocketException)
+        {
+            return 1;
+        }
+    }
+
+    private async Task<int?> RunAsync(ProgramLaunch program, CancellationToken cancellationToken) =>
+        WaitStatus.ExitCodeOf(await trees
+            .WaitAsync(trees.Start(program, null, null), cancellationToken)
+            .ConfigureAwait(false));
+
+    private async Task<int?> GetAsync(string url, CancellationToken cancellationToken)
+    {
+        using var response = await _http
+            .GetAsync(new Uri(url), HttpCompletionOption.ResponseHeadersRead, cancellationToken)
+            .ConfigureAwait(false);
+        return (int)response.StatusCode;
+    }
+}

@@ -1,0 +1,108 @@
+using System.IO.Compression;
+
+namespace MesosMock.Server.Processes;
+
+/// <summary>Puts the URIs of a command into its sandbox (src/launcher/fetcher.cpp).</summary>
+internal sealed class Fetcher(ProcessTrees trees) : IDisposable
+{
+    private static readonly string[] TarEndings =
+        [".tar", ".tgz", ".tar.gz", ".tbz2", ".tar.bz2", ".txz", ".tar.xz"];
+
+    private readonly HttpClient _http = LocalHttp.Create(isTrusting: false);
+
+    /// <returns>Why it failed; null if it worked.</returns>
+    public async Task<string?> FetchAsync(
+        FileFetch fetch, string sandbox, OutputFile errors, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var path = Path.GetFullPath(fetch.Name ?? Path.GetFileName(fetch.Uri), sandbox);
+            if (!WorkDirectory.IsBelow(sandbox, path))
+            {
+                throw new IOException("its file would not be in the sandbox");
+            }
+
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!); // it is below the sandbox
+            await CopyAsync(fetch.Uri, path, cancellationToken).ConfigureAwait(false);
+            if (fetch.IsExecutable)
+            {
+                SetMode(path, (UnixFileMode)0b111_101_101);
+            }
+            else if (fetch.IsExtracted)
+            {
+                await ExtractAsync(path, sandbox, errors, cancellationToken).ConfigureAwait(false);
+            }
+
+            return null;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException
+            or HttpRequestException or InvalidDataException or ArgumentException or FormatException
+            or Win32Exception)
+        {
+            // The task fails with this cause.
+            return $"Failed to fetch '{fetch.Uri}': {error.Message}";
+        }
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    private static void SetMode(string path, UnixFileMode mode)
+    {
+        if (OperatingSystem.IsLinux())
+        {
+            File.SetUnixFileMode(path, mode);
+        }
+    }
+
+    private async Task CopyAsync(string uri, string path, CancellationToken cancellationToken)
+    {
+        var local = uri.Split("://", 2) switch
+        {
+            ["http" or "https", _] => null,
+            ["file", var rest] =>
+                rest.StartsWith("localhost/", StringComparison.Ordinal) ? rest[9..] : rest,
+            [var only] => only,
+            _ => throw new IOException("MesosMock fetches paths, and file, http and https URLs"),
+        };
+        if (local?.StartsWith('/') == false)
+        {
+            throw new IOException("the path is not absolute");
+        }
+
+        using var source = local is null
+            ? await _http.GetStreamAsync(new Uri(uri), cancellationToken).ConfigureAwait(false)
+            : WorkDirectory.OpenRegular(local);
+        using var copy = File.Create(path);
+        await source.CopyToAsync(copy, cancellationToken).ConfigureAwait(false);
+        if (local is not null && OperatingSystem.IsLinux())
+        {
+            SetMode(path, File.GetUnixFileMode(local) & (UnixFileMode)0b111_111_111);
+        }
+    }
+
+    private async Task ExtractAsync(
+        string path, string sandbox, OutputFile errors, CancellationToken cancellationToken)
+    {
+        if (TarEndings.Any(ending => path.EndsWith(ending, StringComparison.Ordinal)))
+        {
+            var program = new ProgramLaunch("tar", ["tar", "-xf", path], sandbox, []);
+            var tar = trees.Start(program, null, errors.Handle);
+            if (await trees.WaitAsync(tar, cancellationToken).ConfigureAwait(false)
+                is not 0 and var status)
+            {
+                throw new IOException($"tar {WaitStatus.Describe(status)}");
+            }
+        }
+        else if (path.EndsWith(".zip", StringComparison.Ordinal))
+        {
+            await ZipFile.ExtractToDirectoryAsync(path, sandbox, true, cancellationToken)
+                .ConfigureAwait(false);
+        }
+        else if (path.EndsWith(".gz", StringComparison.Ordinal))
+        {
+            using var packed = new GZipStream(File.OpenRead(path), CompressionMode.Decompress);
+            using var file = File.Create(Path.ChangeExtension(path, null));
+            await packed.CopyToAsync(file, cancellationToken).ConfigureAwait(false);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+using System.IO.Pipes;
+using System.Text;
+
+namespace MesosMock.Server.Processes;
+
+/// <summary>
+/// A shell that kills all processes of tasks, and deletes their sandboxes, when the mock has ended.
+/// It waits for the end of its input, which comes even if the mock gets SIGKILL.
+/// </summary>
+internal sealed class ProcessGuard : IAsyncDisposable
+{
+    // It finds processes as ProcessTrees does. It stops them until it finds no more, so that none
+    // forks or loses its parent meanwhile. Its command line does not have the mock's name, which
+    // "pkill -f" would match.
+    private const string Script = """
+        read -r mark
+        sessions=' ' found=' ' known=
+        while read -r change id; do
+            case $change in
+                +) sessions="$sessions$id " ;;
+                -) sessions="${sessions%% $id *} ${sessions#* $id }" ;;
+            esac
+        done
+        until [ -z "$mark" ] || [ "$found" = "$known" ]; do
+            known=$found
+            marked=$(grep -lsF "$mark" /proc/[0-9]*/environ)
+            for path in /proc/[0-9]*; do
+                id=${path#/proc/}
+                case $found in *" $id "*) continue ;; esac
+                read -r line <"$path/stat" || continue
+                set -- ${line##*) }
+                is=
+                case $marked in *"$path/"*) is=marked ;; esac
+                case $sessions in *" $4 "*) is=in_session ;; esac
+                case $found in *" $2 "*) is=child ;; esac
+                [ -z "$is" ] || { kill -STOP "$id" && found="$found$id "; }
+            done
+        done
+        kill -KILL $found
+        [ -z "$DELETED" ] || { chmod -R u+rwX "$DELETED"; rm -rf "$DELETED"; }
+        """;
+
+    private readonly AnonymousPipeServerStream _input = new(PipeDirection.Out);
+    private readonly Lock _writing = new();
+    private readonly int _id;
+
+    /// <param name="mark">Text that the environments of all processes contain.</param>
+    /// <param name="deleted">The directory to delete; null for none.</param>
+    /// <exception cref="Win32Exception">There is no shell.</exception>
+    public ProcessGuard(string mark, string? deleted)
+    {
+        _id = Posix.Spawn(
+            new(
+                "/bin/sh",
+                ["sh", "-c", Script],
+                "/",
+                [new("PATH", ProcessTrees.SearchPath), new("DELETED", deleted ?? "")]),
+            _input.ClientSafePipeHandle);
+        _input.DisposeLocalCopyOfClientHandle();
+        TryWrite(mark);
+    }
+
+    /// <returns>Whether the guard still runs.</returns>
+    public bool TryAdd(int session) => TryWrite($"+ {session}");
+
+    /// <summary>Forgets a session before its id can be given to another process.</summary>
+    public void Remove(int session) => TryWrite($"- {session}");
+
+    /// <summary>Lets the guard do its work, and waits for that.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await _input.DisposeAsync().ConfigureAwait(false);
+        await Posix.WaitAsync(_id).ConfigureAwait(false);
+        Posix.Reap(_id);
+    }
+
+    private bool TryWrite(string line)
+    {
+        try
+        {
+            lock (_writing)
+            {
+                _input.Write(Encoding.ASCII.GetBytes($"{line}\n"));
+            }
+
+            return true;
+        }
+        catch (IOException)
+        {
+            // Somebody has killed the guard. The caller starts no more processes.
+            return false;
+        }
+    }
+}

@@ -1,0 +1,220 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Server.Processes;
+
+/// <summary>
+/// Carries out what the simulator asks of processes, and tells it what became of them. The
+/// simulator limits their number.
+/// </summary>
+internal sealed class ProcessHost : IAsyncDisposable
+{
+    private readonly ConcurrentDictionary<long, Job> _jobs = new();
+    private readonly TaskCompletionSource<Exception> _fault;
+    private readonly ILogger _logger;
+    private readonly ProcessTrees _trees;
+    private readonly Fetcher _fetcher;
+    private readonly CheckRunner _checks;
+    private readonly Lock _stopping = new();
+    private bool _isStopped;
+
+    /// <param name="options">The options, with the work directory.</param>
+    /// <param name="fault">Receives an internal error.</param>
+    /// <param name="logger">The log.</param>
+    public ProcessHost(
+        MasterServerOptions options, TaskCompletionSource<Exception> fault, ILogger logger)
+    {
+        var root = options.Cluster.WorkDirectory!; // set for every cluster that runs tasks
+        (_fault, _logger) = (fault, logger);
+        Directory = new(root);
+        _trees = new(options.TaskEnvironment, options.SandboxFolder is null ? root : null);
+        _fetcher = new(_trees);
+        _checks = new(_trees);
+    }
+
+    public WorkDirectory Directory { get; }
+
+    /// <summary>Carries out an effect, without waiting for a process. Call it in the loop's turn.
+    /// </summary>
+    public void Take(Effect.OfProcesses effect, ClusterLoop loop)
+    {
+        switch (effect)
+        {
+            case Effect.StartProcess start:
+                Begin(start.Process, loop, job => RunAsync(start, job, loop));
+                break;
+            case Effect.RunCheck(var number, var target):
+                Begin(number, loop, async job => new Command.CheckDone(
+                    number, await _checks.RunAsync(target, job.Kill.Token).ConfigureAwait(false)));
+                break;
+            case Effect.SignalProcess(var number, var signal)
+                when _jobs.TryGetValue(number, out var job):
+                Signal(job, signal);
+                break;
+
+            // These two are rare, and what follows in the same turn relies on them.
+            case Effect.LinkDirectory(var path, var target)
+                when Directory.TryLink(path, target) is { } why:
+                _logger.MasterWarns($"Cannot link a volume: {why}");
+                break;
+            case Effect.DeleteDirectory delete when Directory.TryDelete(delete.Path) is { } why:
+                _logger.MasterWarns($"Cannot delete a volume: {why}");
+                break;
+        }
+    }
+
+    /// <summary>Kills all processes, and deletes the sandboxes unless they are kept.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        Job[] jobs;
+        lock (_stopping)
+        {
+            if (_isStopped)
+            {
+                return;
+            }
+
+            (_isStopped, jobs) = (true, [.. _jobs.Values]);
+        }
+
+        Array.ForEach(jobs, job => job.Kill.Cancel());
+        await Task.WhenAll(jobs.Select(job => job.Done)).ConfigureAwait(false);
+        _fetcher.Dispose();
+        _checks.Dispose();
+        await _trees.DisposeAsync().ConfigureAwait(false);
+    }
+
+    private void Begin(long number, ClusterLoop loop, Func<Job, Task<Command>> work)
+    {
+        lock (_stopping)
+        {
+            if (!_isStopped)
+            {
+                var job = _jobs[number] = new();
+                job.Done = Task.Run(() => FinishAsync(number, loop, work(job)));
+            }
+        }
+    }
+
+    private async Task FinishAsync(long number, ClusterLoop loop, Task<Command> work)
+    {
+        try
+        {
+            await PostAsync(loop, await work.ConfigureAwait(false)).ConfigureAwait(false);
+        }
+        catch (Exception error)
+        {
+            // Nobody waits for this task before the end, so the server has to report the error.
+            _fault.TrySetResult(error);
+        }
+
+        _jobs.TryRemove(number, out _);
+    }
+
+    /// <summary>That the mock kills processes when it stops is no part of the run.</summary>
+    private Task PostAsync(ClusterLoop loop, Command command) =>
+        Volatile.Read(ref _isStopped) ? Task.CompletedTask : loop.PostAsync(command).AsTask();
+
+    private void Signal(Job job, ProcessSignal signal)
+    {
+        if (signal == ProcessSignal.Kill)
+        {
+            job.Kill.Cancel();
+        }
+        else if (job.Tree is { } tree)
+        {
+            var number = signal switch
+            {
+                ProcessSignal.Pause => Posix.SignalStop,
+                ProcessSignal.Resume => Posix.SignalContinue,
+                _ => Posix.SignalTerminate,
+            };
+            _trees.Signal(tree, number, isForAll: signal != ProcessSignal.TerminateFirst);
+        }
+    }
+
+    private async Task<Command> RunAsync(Effect.StartProcess start, Job job, ClusterLoop loop)
+    {
+        var sandbox = start.Program.Directory;
+        try
+        {
+            Directory.CreateSandbox(sandbox);
+            var end = await RunInSandboxAsync(start, job, loop).ConfigureAwait(false);
+            return WaitStatus.ExitCodeOf(end.Status) > 0
+                ? end with { LastError = TaskOutputs.ReadLastError(Directory, sandbox) }
+                : end;
+        }
+        catch (OperationCanceledException)
+        {
+            return new Command.ProcessEnded(start.Process, WaitStatus.Killed);
+        }
+        catch (Exception error) when (
+            error is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            // The disk is full, or the framework's ids make no valid path.
+            return new Command.ProcessEnded(start.Process, 0, error.Message);
+        }
+        finally
+        {
+            Directory.OnEnded(sandbox);
+        }
+    }
+
+    /// <summary>All output is in the files when this returns.</summary>
+    private async Task<Command.ProcessEnded> RunInSandboxAsync(
+        Effect.StartProcess start, Job job, ClusterLoop loop)
+    {
+        var (sandbox, kill) = (start.Program.Directory, job.Kill.Token);
+        var output = new OutputFile($"{sandbox}/stdout", start.OutputBytesMax);
+        await using var closingOutput = output.ConfigureAwait(false);
+        var errors = new OutputFile($"{sandbox}/stderr", start.OutputBytesMax);
+        await using var closingErrors = errors.ConfigureAwait(false);
+        foreach (var fetch in start.Fetches)
+        {
+            if (await _fetcher.FetchAsync(fetch, sandbox, errors, kill).ConfigureAwait(false)
+                is { } failure)
+            {
+                kill.ThrowIfCancellationRequested();
+                errors.WriteLine(failure);
+                return new(start.Process, 0, failure, IsOfFetch: true);
+            }
+        }
+
+        kill.ThrowIfCancellationRequested();
+        job.Tree = TryStart(start.Program, output, errors);
+        await PostAsync(loop, new Command.ProcessStarted(start.Process, job.Tree?.Id ?? 0))
+            .ConfigureAwait(false);
+        return new(start.Process, job.Tree is { } tree
+            ? await _trees.WaitAsync(tree, kill).ConfigureAwait(false)
+            : WaitStatus.OfExitCode(1));
+    }
+
+    /// <summary>
+    /// An agent forks first, so a program that cannot be executed starts, and exits with 1
+    /// (src/slave/containerizer/mesos/launch.cpp).
+    /// </summary>
+    private ProcessTrees.Tree? TryStart(ProgramLaunch program, OutputFile output, OutputFile errors)
+    {
+        try
+        {
+            return _trees.Start(program, output.Handle, errors.Handle);
+        }
+        catch (Win32Exception error)
+        {
+            errors.WriteLine($"Failed to execute '{program.File}': {error.Message}");
+            return null;
+        }
+    }
+
+    /// <summary>A process or a check, from its effect to its last command.</summary>
+    private sealed class Job
+    {
+        /// <summary>It has no timer, and so needs no disposal.</summary>
+        public CancellationTokenSource Kill { get; } = new();
+
+        public Task Done { get; set; } = Task.CompletedTask;
+
+        /// <summary>The process; null until it is started, and for a check.</summary>
+        public ProcessTrees.Tree? Tree { get; set; }
+    }
+}

@@ -1,0 +1,88 @@
+using System.Net;
+
+namespace MesosMock.Server.Processes;
+
+/// <summary>What a server needs before it may run tasks as processes.</summary>
+internal static class RealTaskSetup
+{
+    private const string Flag = "--run-tasks";
+
+    /// <summary>Tells the user what frameworks may do.</summary>
+    public static string Warning =>
+        $"real tasks are on: frameworks run programs as {Environment.UserName}, without isolation";
+
+    /// <summary>Why a server with these options must not start; null if it may.</summary>
+    public static string? FindProblem(MasterServerOptions options)
+    {
+        if (!options.Cluster.RunsTasks)
+        {
+            return null;
+        }
+
+        var authentication = options.Authentication;
+        var agents = options.Cluster.Agents.Sum(group => (long)group.Count);
+
+        // The control API can change a held ACCEPT, and so its command.
+        var isControlOpen = options is { IsControlEnabled: true, ControlToken: null }
+            && authentication is { Credentials.Count: 0, JwtSecretKey.IsEmpty: true }
+            && !IPAddress.IsLoopback(options.ControlAddress ?? options.Address);
+        return !OperatingSystem.IsLinux() ? $"{Flag} needs Linux"
+            : !IPAddress.IsLoopback(options.Address) && !authentication.AuthenticatesFrameworks
+                ? $"{Flag} would let everybody who reaches {options.Address} run programs; use "
+                    + "--ip 127.0.0.1, or set [master] authenticate_http_frameworks"
+            : isControlOpen
+                ? $"{Flag} would let everybody who reaches the control API at "
+                    + $"{options.ControlAddress} run programs; set [control] token, or another ip"
+            : agents > ClusterOptions.ListeningAgentsMax
+                ? $"{Flag} is for at most {ClusterOptions.ListeningAgentsMax} agents, and there "
+                    + $"are {agents}"
+            : null;
+    }
+
+    /// <summary>
+    /// Makes the work directory, lets agents listen under names that resolve, and keeps the files
+    /// of sandboxes from web pages and from other computers.
+    /// </summary>
+    /// <exception cref="IOException">The options are not safe, or there is no directory.
+    /// </exception>
+    public static MasterServerOptions Complete(MasterServerOptions options)
+    {
+        if (FindProblem(options) is { } problem)
+        {
+            throw new IOException(problem);
+        }
+
+        var cluster = options.Cluster;
+        var isLocal = IPAddress.IsLoopback(options.Address);
+        var hostname = isLocal
+            ? AgentTexts.Loopback
+            : $"{AgentPorts.FindAdvertised(options.Address, cluster.Hostname) ?? options.Address}";
+        var usual = new AgentGroupOptions().Hostname;
+        string[] replaced = [usual, $"{usual}.localhost", AgentTexts.Loopback];
+        var isExposed = !isLocal || cluster.Agents.Any(
+            group => group.Ip is { } ip && !IPAddress.IsLoopback(IPAddress.Parse(ip)));
+        return options with
+        {
+            IsJsonpEnabled = false,
+            Authentication = options.Authentication with
+            {
+                AuthenticatesAtAgents = options.Authentication.AuthenticatesAtAgents || isExposed,
+            },
+            Cluster = cluster with
+            {
+                // Frameworks such as Toil assume the port of Mesos.
+                AgentPort = cluster.AgentPort
+                    ?? (options.Port == new MasterServerOptions().Port && isLocal
+                        ? AgentGroupOptions.PortDefault
+                        : 0),
+                WorkDirectory = WorkDirectory.Create(options.SandboxFolder),
+                Agents =
+                [
+                    .. cluster.Agents.Select(group => replaced.Contains(group.Hostname)
+                        ? group with { Hostname = group.Ip ?? hostname }
+                        : group),
+                ],
+            },
+        };
+    }
+}

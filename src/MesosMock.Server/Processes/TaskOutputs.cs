@@ -1,0 +1,62 @@
+using System.Text;
+
+namespace MesosMock.Server.Processes;
+
+/// <summary>Reads the end of what real tasks have written.</summary>
+internal static class TaskOutputs
+{
+    /// <summary>Bytes that are read of each file.</summary>
+    public const int BytesMax = 64 * 1024;
+
+    /// <summary>Finds the newest real task with an id.</summary>
+    /// <param name="loop">The cluster.</param>
+    /// <param name="framework">The id or the name of its framework; null for any.</param>
+    /// <param name="task">Its id.</param>
+    /// <returns>Null if there is no such task with a sandbox.</returns>
+    public static async Task<TaskOutput?> ReadAsync(
+        ClusterLoop loop, string? framework, string task)
+    {
+        var view = await loop.TakeViewAsync().ConfigureAwait(false);
+        var found = view.Frameworks.Concat(view.CompletedFrameworks)
+            .Where(known => framework is null
+                || known.Id.Value == framework || known.Info.Name == framework)
+            .SelectMany(known =>
+                known.Tasks.Concat(known.UnreachableTasks).Concat(known.CompletedTasks))
+            .Where(known => known.Id.Value == task && known.Process?.Sandbox is not null)
+            .MaxBy(known => known.LaunchedAt.Ticks);
+        return found?.Process?.Sandbox is { } sandbox && loop.Processes is { } host
+            ? Read(host.Directory, sandbox)
+            : null;
+    }
+
+    /// <summary>The last line of a sandbox's stderr, for the log; empty if there is none.</summary>
+    public static string ReadLastError(WorkDirectory directory, string sandbox)
+    {
+        const int LengthMax = 200;
+        var line = TaskOutput.LinesOf(ReadEnd(directory.Resolve($"{sandbox}/stderr")))
+            .LastOrDefault("").Trim();
+        return string.Concat(line.EnumerateRunes().Take(LengthMax));
+    }
+
+    private static TaskOutput Read(WorkDirectory directory, string sandbox) => new(
+        sandbox,
+        ReadEnd(directory.Resolve($"{sandbox}/stdout")),
+        ReadEnd(directory.Resolve($"{sandbox}/stderr")));
+
+    private static string ReadEnd(string? path)
+    {
+        try
+        {
+            using var file = path is null ? Stream.Null : WorkDirectory.OpenRegular(path);
+            var bytes = new byte[Math.Min(file.Length, BytesMax)];
+            file.Position = Math.Max(0, file.Length - bytes.Length);
+            return Encoding.UTF8.GetString(
+                bytes, 0, file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The task has deleted or protected the file.
+            return "";
+        }
+    }
+}

@@ -1,0 +1,114 @@
+using System.Collections.Concurrent;
+
+namespace MesosMock.Server.Processes;
+
+/// <summary>The directory with the sandboxes and the volumes of real tasks.</summary>
+internal sealed class WorkDirectory(string root)
+{
+    /// <summary>The sandboxes of ended processes that are kept; older ones are deleted.</summary>
+    public const int EndedSandboxesMax = 1000;
+
+    private readonly ConcurrentQueue<string> _ended = new();
+
+    /// <summary>Makes a new directory that only this user can enter.</summary>
+    /// <param name="parent">Where to make it; null for the temporary folder.</param>
+    /// <returns>Its path without symbolic links.</returns>
+    /// <exception cref="IOException">It cannot be made.</exception>
+    public static string Create(string? parent)
+    {
+        parent ??= Path.GetTempPath();
+        try
+        {
+            var path = Path.Combine(
+                Directory.CreateDirectory(parent).FullName,
+                $"mesosmock-tasks-{Guid.NewGuid().ToString("N")[..12]}");
+            if (OperatingSystem.IsLinux())
+            {
+                Directory.CreateDirectory(path, (UnixFileMode)0b111_000_000);
+            }
+
+            return Posix.RealPath(path) ?? path;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw new IOException(
+                $"no sandboxes can be made in {parent}; name another folder with --sandboxes",
+                error);
+        }
+    }
+
+    /// <param name="directory">A full path.</param>
+    /// <param name="path">A full path without <c>..</c>.</param>
+    public static bool IsBelow(string directory, string path) =>
+        path.StartsWith($"{directory}/", StringComparison.Ordinal);
+
+    /// <summary>
+    /// Opens a file to read it. A named pipe would block the reader, and a device may never end.
+    /// Both have the length 0, and are read as empty.
+    /// </summary>
+    public static Stream OpenRegular(string path) =>
+        new FileInfo(Posix.RealPath(path) ?? path).Length == 0
+            ? new MemoryStream()
+            : new FileStream(
+                path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+
+    /// <summary>Follows the symbolic links of a path, which a task may have made.</summary>
+    /// <returns>The real path; null if there is none, or if it is outside this directory.</returns>
+    public string? Resolve(string path) =>
+        Posix.RealPath(path) is { } real && IsBelow(root, real) ? real : null;
+
+    /// <exception cref="IOException">It cannot be made, or would be elsewhere.</exception>
+    public void CreateSandbox(string path) => Directory.CreateDirectory(Confine(path));
+
+    /// <summary>Deletes the oldest sandbox if too many have ended.</summary>
+    public void OnEnded(string sandbox)
+    {
+        _ended.Enqueue(sandbox);
+        if (_ended.Count > EndedSandboxesMax && _ended.TryDequeue(out var oldest))
+        {
+            _ = TryDelete(oldest);
+        }
+    }
+
+    /// <returns>Why it failed; null if it worked.</returns>
+    public string? TryLink(string path, string target) => Try(() =>
+    {
+        var link = new FileInfo(Confine(path));
+        if (link.LinkTarget is not null)
+        {
+            link.Delete();
+        }
+
+        if (IsBelow(root, Path.GetFullPath(target)) && !Path.Exists(target))
+        {
+            Directory.CreateDirectory(target);
+        }
+
+        link.Directory?.Create();
+        link.CreateAsSymbolicLink(target);
+    });
+
+    /// <returns>Why it failed; null if it worked.</returns>
+    public string? TryDelete(string path) =>
+        Try(() => Directory.Delete(Confine(path), recursive: true));
+
+    private static string? Try(Action change)
+    {
+        try
+        {
+            change();
+            return null;
+        }
+        catch (Exception error) when (
+            error is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            // A task may have changed or protected its files. The caller decides who is told.
+            return error.Message;
+        }
+    }
+
+    /// <summary>Paths contain ids and names that frameworks choose.</summary>
+    private string Confine(string path) => !path.Split('/').Contains("..") && IsBelow(root, path)
+        ? path.TrimEnd('/')
+        : throw new IOException($"{path} leads out of its sandbox");
+}

@@ -1,0 +1,122 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace MesosMock.Server.ZooKeeper;
+
+/// <summary>
+/// Passes connections of frameworks on to ZooKeeper, so that a fault can cut them. It listens on
+/// 127.0.0.1 only, since ZooKeeper may trust whoever connects from this computer.
+/// </summary>
+internal sealed class ZooKeeperRelay : IAsyncDisposable
+{
+    /// <summary>Open connections; further ones are closed at once.</summary>
+    public const int ConnectionsMax = 1000;
+
+    private static readonly TimeSpan PauseAfterError = TimeSpan.FromMilliseconds(100);
+
+    private readonly ZooKeeperUrl _url;
+    private readonly TcpListener _listener;
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly Task _accepting;
+
+    // Cancelled while ZooKeeper is away. It has no timer, and so needs no disposal.
+    private volatile CancellationTokenSource _outage = new();
+
+    /// <exception cref="IOException">The port is not available.</exception>
+    public ZooKeeperRelay(ZooKeeperUrl url, int port)
+    {
+        (_url, _listener) = (url, new(IPAddress.Loopback, port));
+        try
+        {
+            _listener.Start();
+        }
+        catch (SocketException error)
+        {
+            _listener.Dispose();
+            throw new IOException(
+                $"the relay cannot listen on port {port}: {error.Message}; see zk_relay_port",
+                error);
+        }
+
+        Url = url.At((IPEndPoint)_listener.LocalEndpoint);
+        _accepting = AcceptAsync();
+    }
+
+    /// <summary>What a framework is given instead of ZooKeeper's own URL.</summary>
+    public ZooKeeperUrl Url { get; }
+
+    /// <summary>Closes all connections, and new ones until ZooKeeper is back.</summary>
+    public void SetAway(bool isAway)
+    {
+        if (isAway)
+        {
+            _outage.Cancel();
+        }
+        else if (_outage.IsCancellationRequested)
+        {
+            _outage = new();
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stopping.CancelAsync().ConfigureAwait(false);
+        await _accepting.ConfigureAwait(false);
+        _listener.Dispose();
+    }
+
+    private async Task AcceptAsync()
+    {
+        var connections = new List<Task>();
+        for (var number = 0; !_stopping.IsCancellationRequested; number++)
+        {
+            try
+            {
+                var client = await _listener.AcceptSocketAsync(_stopping.Token)
+                    .ConfigureAwait(false);
+                connections.RemoveAll(connection => connection.IsCompleted);
+                if (connections.Count < ConnectionsMax)
+                {
+                    // A client whose server is down comes again, and then gets the next one.
+                    connections.Add(PassOnAsync(client, _url.Hosts[number % _url.Hosts.Count]));
+                }
+                else
+                {
+                    client.Dispose();
+                }
+            }
+            catch (Exception error) when (error is SocketException or OperationCanceledException)
+            {
+                // The client is gone, this process has too many open files, or the mock stops.
+                await Task.Delay(PauseAfterError, _stopping.Token)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+        }
+
+        await Task.WhenAll(connections).ConfigureAwait(false);
+    }
+
+    private async Task PassOnAsync(Socket client, DnsEndPoint host)
+    {
+        using var near = new NetworkStream(client, ownsSocket: true);
+        using var server = new TcpClient { NoDelay = true };
+        using var ending =
+            CancellationTokenSource.CreateLinkedTokenSource(_outage.Token, _stopping.Token);
+        try
+        {
+            client.NoDelay = true;
+            await server.ConnectAsync(host.Host, host.Port, ending.Token).ConfigureAwait(false);
+            var far = server.GetStream();
+            Task[] copies =
+                [near.CopyToAsync(far, ending.Token), far.CopyToAsync(near, ending.Token)];
+            await Task.WhenAny(copies).ConfigureAwait(false);
+            await ending.CancelAsync().ConfigureAwait(false);
+            await Task.WhenAll(copies).ConfigureAwait(false);
+        }
+        catch (Exception error) when (error is SocketException or IOException
+            or OperationCanceledException or ArgumentException)
+        {
+            // Either side has gone, or a fault cuts them. The client sees its connection close.
+        }
+    }
+}

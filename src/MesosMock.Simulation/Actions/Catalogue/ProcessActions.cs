@@ -1,0 +1,134 @@
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>Actions on the process of a task, which is that of its custom executor if it has one.
+/// </summary>
+internal static class ProcessActions
+{
+    private const string For = "for";
+    private const string Error = "error";
+
+    public static readonly TaskAction[] All =
+    [
+        new(new(
+            "tasks crash",
+            "crash the process",
+            "Sends SIGKILL to the task's process, or to that of its custom executor. A simulated "
+            + "task ends in the same way.")
+        {
+            Danger = Danger.Lasting,
+            Key = '9',
+            WhyNoUndo = "the process is gone",
+        })
+        {
+            Refuse = (task, _) => task.Process is not null ? RefuseUnlessRunning(task)
+                : task.Stage is TaskStage.Starting or TaskStage.Running ? null
+                : $"task {task.Id.Value} has no process",
+            Describe = (_, _) => "crashed",
+            Act = (task, context) => Crash(task, context.Simulator),
+        },
+        new(new(
+            "tasks pause",
+            "pause the process",
+            "Sends SIGSTOP to the processes of a real task, or of its custom executor.")
+        {
+            Parameters = [new(For, ParameterType.Duration, "time until they are resumed")],
+            Key = 'p',
+            Undo = UndoKind.Healing,
+        })
+        {
+            Refuse = (task, _) => RefuseUnlessRunning(task)
+                ?? (task.Process is { IsPaused: true } ? $"task {task.Id.Value} is paused" : null),
+            ActOnAll = (tasks, context) => ForEach(tasks, context, "paused", (host, process) =>
+                host.Pause(process, context.Arguments.OptionalDuration(For))),
+            UndoneBy = _ => "tasks resume",
+        },
+        new(new("tasks resume", "resume the process", "Sends SIGCONT to paused processes.")
+        {
+            Danger = Danger.None,
+            Key = 'r',
+        })
+        {
+            Refuse = (task, _) => RefuseUnlessRunning(task)
+                ?? (task.Process is { IsPaused: true }
+                    ? null
+                    : $"task {task.Id.Value} is not paused"),
+            ActOnAll = (tasks, context) =>
+                ForEach(tasks, context, "resumed", (host, process) => host.Resume(process)),
+        },
+        new(new(
+            "tasks disconnect",
+            "end the executor's stream",
+            "Ends the stream of a real custom executor. Its events are lost until it subscribes "
+            + "again.")
+        {
+            Parameters = [new(Error, ParameterType.Text, "sends an ERROR with this text first")],
+            Key = 'x',
+            WhyNoUndo = "the executor has to subscribe again",
+        })
+        {
+            Refuse = (task, _) => RefuseUnlessRunning(task)
+                ?? (task.Process?.Connection is { StreamId: not null }
+                    ? null
+                    : $"task {task.Id.Value} has no custom executor that is subscribed"),
+            ActOnAll = (tasks, context) => ForEach(
+                tasks,
+                context,
+                "lost the executor's stream",
+                (_, process) => Disconnect(process, context.Arguments.Text(Error))),
+        },
+    ];
+
+    private static string? RefuseUnlessRunning(ClusterTask task) => task.Process switch
+    {
+        null => $"task {task.Id.Value} is simulated; real tasks need --run-tasks",
+        { IsRunning: true, Id: not null } when !ForcedStates.IsOver(task) => null,
+        _ => $"task {task.Id.Value} has no process",
+    };
+
+    /// <summary>Tasks of one executor share a process, which gets the action once.</summary>
+    private static string ForEach(
+        IReadOnlyList<ClusterTask> tasks,
+        ActionContext context,
+        string effect,
+        Action<HostProcesses, RealProcess> act)
+    {
+        foreach (var process in tasks.Select(task => task.Process).OfType<RealProcess>().Distinct())
+        {
+            act(context.Simulator.RealTasks!.Host, process); // a task has a process
+        }
+
+        return effect;
+    }
+
+    private static void Crash(ClusterTask task, Simulator simulator)
+    {
+        if (task.Process is { } process)
+        {
+            simulator.RealTasks?.Host.Signal(process, ProcessSignal.Kill);
+        }
+        else if (task.Stage == TaskStage.Ended)
+        {
+            // It has ended with an executor that it shared with an earlier target.
+            return;
+        }
+        else if (task.Executor is { IsDefault: false } executor)
+        {
+            simulator.Executors.Destroy(executor);
+        }
+        else
+        {
+            simulator.TaskLifecycle.Finish(task, simulator.Statuses.Terminated(
+                task, Protocol.V1.TaskState.Failed, TaskStatusFactory.Killed));
+        }
+    }
+
+    private static void Disconnect(RealProcess process, string? error)
+    {
+        if (error is not null)
+        {
+            process.Connection?.SendError(error);
+        }
+
+        process.Connection?.Disconnect();
+    }
+}

@@ -1,0 +1,449 @@
+using MesosMock.Protocol;
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Executor;
+
+namespace MesosMock.Simulation.Agents;
+
+/// <summary>
+/// An agent's side of one real executor: its stream, its tasks and its updates
+/// (src/slave/slave.cpp, Slave::subscribe and Slave::statusUpdate).
+/// </summary>
+internal sealed class ExecutorConnection(
+    RealProcess process, Executor executor, RealTasks real, Simulator simulator)
+{
+    /// <summary>
+    /// The updates by which a repeated one is known. An executor repeats only those that were not
+    /// acknowledged, so the oldest are forgotten.
+    /// </summary>
+    private const int UuidsMax = 10_000;
+
+    /// <summary>The year 5138. Later timestamps cannot be shown as times.</summary>
+    private const double TimestampMax = 1e11;
+
+    private readonly LinkedDictionary<TaskId, GivenTask> _tasks = new();
+    private readonly HashSet<Bytes> _uuids = [];
+    private readonly Queue<Bytes> _uuidOrder = new();
+
+    // Tasks that an action or a fault has ended, and of which the executor has not told an end.
+    private readonly HashSet<TaskId> _endedByMock = [];
+
+    // What the master sends while the agent waits for the executor after a restart. A real agent
+    // registers with the master only after that wait.
+    private readonly List<Event> _duringRecovery = [];
+    private RegistrationTimeout? _timeout;
+    private bool _isRecovering;
+    private bool _isShutDown;
+    private bool _isReleased;
+
+    public Executor Executor => executor;
+
+    /// <summary>The open stream; null if there is none.</summary>
+    public string? StreamId { get; private set; }
+
+    /// <summary>Whether the executor has subscribed since its agent's process started.</summary>
+    public bool IsRegistered { get; private set; }
+
+    public IEnumerable<ClusterTask> Tasks => _tasks.Select(given => given.Task);
+
+    private Agent Agent => executor.Agent;
+
+    /// <summary>The agent has received a task for this executor.</summary>
+    public void Add(ClusterTask task)
+    {
+        if (_tasks.Find(task.Id) is { } former)
+        {
+            Remove(former);
+        }
+
+        _tasks.Add(task.Id, new(task));
+        task.Process = process;
+    }
+
+    /// <summary>The executor's time to register begins when its URIs are fetched.</summary>
+    public void OnStarted()
+    {
+        executor.Container = process.WithId(executor.Container);
+        if (!IsRegistered && !_isRecovering && !_isReleased)
+        {
+            AwaitRegistration(Agent.ExecutorRegistrationTimeout);
+        }
+    }
+
+    /// <summary>Whether the executor can get a task now; if not, the task waits for it.</summary>
+    public bool TryAssign(ClusterTask task)
+    {
+        _tasks.Find(task.Id)?.IsQueued = !IsRegistered;
+        return IsRegistered;
+    }
+
+    /// <summary>Follows the agent's process, and passes on what waits in either direction.
+    /// </summary>
+    public void Update()
+    {
+        if (!Agent.IsRunning)
+        {
+            // Its sockets close with it.
+            (StreamId, IsRegistered, _isRecovering) = (null, false, true);
+            simulator.Timers.Cancel(_timeout);
+            return;
+        }
+
+        if (_isRecovering && _timeout is not { IsWaiting: true })
+        {
+            AwaitRegistration(Agent.ExecutorReregistrationTimeout);
+        }
+
+        List<GivenTask>? ended = null;
+        foreach (var given in _tasks)
+        {
+            if (!Update(given))
+            {
+                (ended ??= []).Add(given);
+            }
+        }
+
+        ended?.ForEach(Remove);
+    }
+
+    public void Subscribe(string streamId, Call call)
+    {
+        Disconnect();
+        StreamId = streamId;
+        if (_isShutDown)
+        {
+            Send(new() { Type = EventType.Shutdown });
+            Disconnect();
+            return;
+        }
+
+        (IsRegistered, _isRecovering) = (true, false);
+        simulator.Timers.Cancel(_timeout);
+        Send(new()
+        {
+            Type = EventType.Subscribed,
+            Subscribed = new()
+            {
+                ExecutorInfo = Allocated(executor.Info),
+                FrameworkInfo = executor.Framework.Info with { Id = executor.Framework.Id },
+                AgentInfo = Agent.Info,
+                ContainerId = executor.Container?.ContainerId,
+            },
+        });
+        TakeUnacknowledged(call);
+        _duringRecovery.ForEach(Send);
+        _duringRecovery.Clear();
+    }
+
+    /// <summary>Takes an UPDATE. The agent acknowledges it without waiting for the scheduler.
+    /// </summary>
+    public void Take(TaskStatusInfo status)
+    {
+        var uuid = status.Uuid!.Value; // validated
+        if (_isReleased)
+        {
+            return;
+        }
+
+        if (status.AgentId is { } other && other != Agent.Id)
+        {
+            simulator.Warn($"Ignoring status update for task {status.TaskId.Value} of "
+                + $"{process.Name}: it names agent {other.Value}, not {Agent.Id.Value}");
+            return;
+        }
+
+        if (!_uuids.Contains(uuid) && !TryTakeNew(status))
+        {
+            // The agent passes on the update of a task that it does not know.
+            if (Agent.IsReachable)
+            {
+                simulator.SendUpdate(executor.Framework, Complete(status));
+            }
+
+            return;
+        }
+
+        Remember(uuid);
+        Send(new()
+        {
+            Type = EventType.Acknowledged,
+            Acknowledged = new() { TaskId = status.TaskId, Uuid = uuid },
+        });
+    }
+
+    public void Kill(TaskId task, KillPolicy? policy) => Send(new()
+    {
+        Type = EventType.Kill,
+        Kill = new() { TaskId = task, KillPolicy = policy },
+    });
+
+    public void SendMessage(Bytes data) =>
+        Send(new() { Type = EventType.Message, Message = new() { Data = data } });
+
+    public void SendError(string message) =>
+        Send(new() { Type = EventType.Error, Error = new() { Message = message } });
+
+    public void ShutDown()
+    {
+        _isShutDown = true;
+        Send(new() { Type = EventType.Shutdown });
+    }
+
+    /// <summary>The executor's framework is removed. The agent ignores its updates from now on.
+    /// </summary>
+    public void ShutDownForGood()
+    {
+        _isReleased = true;
+        ShutDown();
+        real.Host.SetRealTimer(new LastGrace(this, process), Executors.ShutdownGraceOf(executor));
+        simulator.Timers.Cancel(_timeout);
+    }
+
+    /// <summary>Ends the stream. Events are lost until the executor subscribes again.</summary>
+    public void Disconnect()
+    {
+        if (StreamId is { } stream)
+        {
+            simulator.Emit(new Effect.EndExecutorStream(stream));
+        }
+
+        StreamId = null;
+    }
+
+    public void OnStreamClosed() => StreamId = null;
+
+    /// <summary>The executor is gone.</summary>
+    public void Close()
+    {
+        _isReleased = true;
+        Disconnect();
+        simulator.Timers.Cancel(_timeout);
+        real.Calls.Remove(this);
+
+        // Completed tasks keep this object.
+        _uuids.Clear();
+        _uuids.TrimExcess();
+        _uuidOrder.Clear();
+        _uuidOrder.TrimExcess();
+    }
+
+    private void AwaitRegistration(TimeSpan span) =>
+        real.Host.SetRealTimer(_timeout ??= new(this), span);
+
+    private void TakeUnacknowledged(Call call)
+    {
+        var subscribe = call.Subscribe!; // validated
+        foreach (var update in subscribe.UnacknowledgedUpdates)
+        {
+            var status = update.Status with { Source = TaskStatusSource.Executor };
+            if (ExecutorCalls.Validate(call, status) is { } mistake)
+            {
+                simulator.Warn($"Ignoring an unacknowledged update of {process.Name}: {mistake}");
+            }
+            else
+            {
+                Take(status);
+            }
+        }
+
+        var received = subscribe.UnacknowledgedTasks.Select(task => task.TaskId).ToHashSet();
+        foreach (var given in _tasks.ToArray())
+        {
+            var task = given.Task;
+            if (given.IsQueued && task.Stage == TaskStage.Staging)
+            {
+                given.IsQueued = false;
+                simulator.Timers.Set(task.StageTimer, simulator.Now);
+            }
+            else if (given is { IsSent: true, HasReported: false } && !received.Contains(task.Id)
+                && task.Stage == TaskStage.Starting)
+            {
+                // Its LAUNCH was lost.
+                _tasks.Remove(task.Id);
+                simulator.TaskLifecycle.Finish(task, simulator.Reasons.StatusOf(
+                    task,
+                    task.Framework.StateFor(TaskState.Dropped),
+                    TaskStatusReason.AgentRestarted));
+            }
+        }
+    }
+
+    /// <returns>Whether the agent takes the update as one of its tasks.</returns>
+    private bool TryTakeNew(TaskStatusInfo status)
+    {
+        if (_endedByMock.Contains(status.TaskId))
+        {
+            // The scheduler has heard of one end, and a real cluster would not tell it of another.
+            if (status.State.IsTerminal())
+            {
+                _endedByMock.Remove(status.TaskId);
+            }
+
+            return true;
+        }
+
+        if (status.State == TaskState.Unreachable)
+        {
+            // Differs from Mesos, whose master would free the resources of a task that runs on.
+            return false;
+        }
+
+        if (_tasks.Find(status.TaskId) is { IsSent: true } given)
+        {
+            given.HasReported = true;
+            given.Updates.Enqueue(Complete(status) with
+            {
+                ContainerStatus = status.ContainerStatus is { NetworkInfos.IsEmpty: false } own
+                    && executor.Container is { } container
+                        ? container with { NetworkInfos = own.NetworkInfos }
+                        : executor.Container,
+            });
+            return true;
+        }
+
+        return Agent.Tasks.Contains((executor.Framework.Id, status.TaskId));
+    }
+
+    private TaskStatusInfo Complete(TaskStatusInfo status) => status with
+    {
+        AgentId = Agent.Id,
+        Timestamp = status.Timestamp is >= 0 and < TimestampMax
+            ? status.Timestamp
+            : simulator.Now.UnixSeconds,
+    };
+
+    private void Remember(Bytes uuid)
+    {
+        if (_uuids.Add(uuid))
+        {
+            _uuidOrder.Enqueue(uuid);
+        }
+
+        if (_uuidOrder.Count > UuidsMax)
+        {
+            _uuids.Remove(_uuidOrder.Dequeue());
+        }
+    }
+
+    /// <returns>Whether the task goes on. Updates wait while the master takes it for lost.
+    /// </returns>
+    private bool Update(GivenTask given)
+    {
+        var task = given.Task;
+        if (!given.IsSent && IsRegistered && (task.Group ?? [task]).All(IsAssigned))
+        {
+            Launch(task);
+        }
+
+        while (task.Stage is TaskStage.Staging or TaskStage.Starting or TaskStage.Running
+            && given.Updates.TryDequeue(out var status))
+        {
+            given.HasEnded = status.State.IsTerminal();
+            simulator.TaskLifecycle.OnReport(task, status);
+        }
+
+        return task.Stage != TaskStage.Ended || Agent.TasksLostByMaster.Contains(task);
+    }
+
+    private static bool IsAssigned(ClusterTask task) =>
+        task.Stage is TaskStage.Starting or TaskStage.Running;
+
+    private void Launch(ClusterTask task)
+    {
+        foreach (var member in task.Group ?? [task])
+        {
+            _tasks.Find(member.Id)?.IsSent = true;
+            real.Volumes.Link(member);
+        }
+
+        Send(task.Group is { } group
+            ? new()
+            {
+                Type = EventType.LaunchGroup,
+                LaunchGroup = new() { TaskGroup = new() { Tasks = [.. group.Select(InfoOf)] } },
+            }
+            : new() { Type = EventType.Launch, Launch = new() { Task = InfoOf(task) } });
+    }
+
+    private TaskInfo InfoOf(ClusterTask task) => task.Info with
+    {
+        Resources = Allocated(task.Info.Resources),
+        Executor = task.Info.Executor is { } info ? Allocated(info) : null,
+    };
+
+    private ExecutorInfo Allocated(ExecutorInfo info) =>
+        info with { Resources = Allocated(info.Resources) };
+
+    private Repeated<Resource> Allocated(Repeated<Resource> resources) =>
+        WireResources.Upgrade(resources, executor.Role);
+
+    /// <summary>The executor has to stop the work of a task that the mock has ended.</summary>
+    private void Remove(GivenTask given)
+    {
+        _tasks.Remove(given.Task.Id);
+        if (given is { IsSent: true, HasEnded: false }
+            && !given.Updates.Any(status => status.State.IsTerminal()))
+        {
+            _endedByMock.Add(given.Task.Id);
+            Kill(given.Task.Id, null);
+        }
+    }
+
+    private void Send(Event message)
+    {
+        if (StreamId is { } stream)
+        {
+            simulator.Journal.OfProcess(process, ProcessEntries.Describe(process, message));
+            simulator.Emit(new Effect.SendToExecutor(stream, message));
+        }
+        else if (_isRecovering)
+        {
+            _duringRecovery.Add(message);
+        }
+    }
+
+    /// <summary>src/slave/slave.cpp, registerExecutorTimeout and reregisterExecutorTimeout.
+    /// </summary>
+    private void GiveUp()
+    {
+        executor.Termination = _isRecovering
+            ? simulator.Reasons.StatusOf(
+                process.First,
+                executor.Framework.StateFor(TaskState.Gone),
+                TaskStatusReason.ExecutorReregistrationTimeout)
+            : simulator.Reasons.StatusOf(
+                process.First, TaskState.Failed, TaskStatusReason.ExecutorRegistrationTimeout);
+        simulator.Executors.Destroy(executor);
+    }
+
+    private sealed class GivenTask(ClusterTask task)
+    {
+        public ClusterTask Task => task;
+
+        /// <summary>Whether it waits for the executor to subscribe.</summary>
+        public bool IsQueued { get; set; }
+
+        /// <summary>Whether its LAUNCH was sent; the executor may have missed it.</summary>
+        public bool IsSent { get; set; }
+
+        public bool HasReported { get; set; }
+
+        /// <summary>Whether the executor has reported its end.</summary>
+        public bool HasEnded { get; set; }
+
+        public Queue<TaskStatusInfo> Updates { get; } = new();
+    }
+
+    private sealed class RegistrationTimeout(ExecutorConnection connection) : Timer
+    {
+        public override void Fire(Simulator simulator) => connection.GiveUp();
+    }
+
+    private sealed class LastGrace(ExecutorConnection connection, RealProcess process) : Timer
+    {
+        public override void Fire(Simulator simulator)
+        {
+            simulator.RealTasks?.Host.Signal(process, ProcessSignal.Kill);
+            connection.Close();
+        }
+    }
+}

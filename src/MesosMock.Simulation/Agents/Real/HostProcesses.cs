@@ -1,0 +1,166 @@
+namespace MesosMock.Simulation.Agents;
+
+/// <summary>Asks the host to start, signal and check processes, and takes its answers.</summary>
+internal sealed class HostProcesses(Simulator simulator)
+{
+    private readonly Dictionary<long, RealProcess> _running = [];
+    private readonly Dictionary<long, Action<int?>> _checks = [];
+    private long _lastNumber;
+
+    public RealProcess Create(ClusterTask first) => new(++_lastNumber, first);
+
+    /// <summary>Starts a process, or notes in it why that fails.</summary>
+    public void Start(RealProcess process)
+    {
+        var options = simulator.Options.RealTasks;
+        var launch = new ProcessLaunch(process, simulator);
+        process.Program = launch.Program;
+        if (_running.Count >= options.ProcessesMax)
+        {
+            Fail(process, $"MesosMock runs at most {options.ProcessesMax} processes at once");
+        }
+        else if (launch.Problem is { } problem)
+        {
+            Fail(process, problem);
+        }
+        else
+        {
+            _running.Add(process.Number, process);
+            simulator.Emit(new Effect.StartProcess(
+                process.Number, launch.Program, launch.Fetches, options.OutputBytesMax));
+        }
+
+        process.Changed();
+    }
+
+    public void Signal(RealProcess process, ProcessSignal signal)
+    {
+        if (!process.IsRunning)
+        {
+            return;
+        }
+
+        simulator.Journal.OfProcess(process, $"{process.Name} gets " + signal switch
+        {
+            ProcessSignal.Kill => "SIGKILL",
+            ProcessSignal.Pause => "SIGSTOP",
+            ProcessSignal.Resume => "SIGCONT",
+            _ => "SIGTERM",
+        });
+        simulator.Emit(new Effect.SignalProcess(process.Number, signal));
+    }
+
+    /// <summary>Sends SIGKILL after a grace period.</summary>
+    public void KillAfter(RealProcess process, TimeSpan grace) =>
+        SetRealTimer(new SignalTimer(() => Signal(process, ProcessSignal.Kill)), grace);
+
+    /// <param name="process">A process that runs.</param>
+    /// <param name="span">Time until it is resumed; null for never.</param>
+    public void Pause(RealProcess process, TimeSpan? span)
+    {
+        SetPaused(process, true);
+        if (span is { } time)
+        {
+            process.PauseEnd = new SignalTimer(() => Resume(process));
+            simulator.Timers.Set(process.PauseEnd, simulator.Now + time);
+        }
+    }
+
+    public void Resume(RealProcess process) => SetPaused(process, false);
+
+    /// <returns>How many processes were paused.</returns>
+    public int ResumeAll()
+    {
+        var paused = _running.Values.Where(process => process.IsPaused)
+            .OrderBy(process => process.Number).ToList();
+        paused.ForEach(Resume);
+        return paused.Count;
+    }
+
+    /// <summary>Runs a check once.</summary>
+    /// <param name="target">What it looks at.</param>
+    /// <param name="take">Gets the result, as in <see cref="Command.CheckDone"/>.</param>
+    public void Check(CheckTarget target, Action<int?> take)
+    {
+        _checks.Add(++_lastNumber, take);
+        simulator.Emit(new Effect.RunCheck(_lastNumber, target));
+    }
+
+    /// <summary>
+    /// A time that a process is given, in simulated time. A process does not run faster when
+    /// simulated time does.
+    /// </summary>
+    public static TimeSpan AsSimulated(TimeSpan real, Simulator simulator) =>
+        TaskChecks.Span(real.TotalSeconds * simulator.Clock.Speed);
+
+    /// <summary>Sets a timer that a process has to beat.</summary>
+    public void SetRealTimer(Timer timer, TimeSpan span) =>
+        simulator.Timers.Set(timer, simulator.Now + AsSimulated(span, simulator));
+
+    public void Apply(Command command)
+    {
+        switch (command)
+        {
+            case Command.ProcessStarted started
+                when _running.TryGetValue(started.Process, out var process):
+                process.Id = started.Id;
+                process.Changed();
+                break;
+            case Command.ProcessEnded ended when _running.Remove(ended.Process, out var process):
+                OnEnded(process, ended);
+                break;
+            case Command.CheckDone done when _checks.Remove(done.Number, out var take):
+                take(done.Result);
+                break;
+        }
+    }
+
+    /// <summary>The process of a command; null if it is unknown.</summary>
+    public RealProcess? Find(long number) => _running.GetValueOrDefault(number);
+
+    private void OnEnded(RealProcess process, Command.ProcessEnded ended)
+    {
+        simulator.Timers.Cancel(process.PauseEnd);
+        if (ended.Failure is not { } failure)
+        {
+            process.Status = ended.Status;
+            if (WaitStatus.ExitCodeOf(ended.Status) > 0)
+            {
+                // The status update does not say why, and the sandbox may be gone after the run.
+                simulator.Warn($"The process of {process.Name} {ended.Describe()}");
+            }
+        }
+        else if (ended.IsOfFetch)
+        {
+            // src/slave/containerizer/fetcher.cpp, FetcherProcess::run: only stderr has the cause.
+            Fail(process, failure);
+            process.Failure = "Failed to fetch all URIs for container "
+                + $"'{process.First.Container?.ContainerId?.Value}': exited with status 1";
+        }
+        else
+        {
+            Fail(process, failure);
+        }
+
+        process.Changed();
+    }
+
+    private void Fail(RealProcess process, string cause)
+    {
+        process.Failure = cause;
+        simulator.Warn($"Cannot start {process.Name}: {cause}");
+    }
+
+    private void SetPaused(RealProcess process, bool isPaused)
+    {
+        simulator.Timers.Cancel(process.PauseEnd);
+        Signal(process, isPaused ? ProcessSignal.Pause : ProcessSignal.Resume);
+        process.IsPaused = isPaused;
+        process.Changed();
+    }
+
+    private sealed class SignalTimer(Action send) : Timer
+    {
+        public override void Fire(Simulator simulator) => send();
+    }
+}

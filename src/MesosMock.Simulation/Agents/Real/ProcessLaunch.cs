@@ -1,0 +1,137 @@
+using System.Text;
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Agents;
+
+/// <summary>
+/// The program, the sandbox and the environment of a command or a custom executor
+/// (src/slave/slave.cpp, executorEnvironment; src/launcher/executor.cpp, CommandExecutor::launch).
+/// </summary>
+internal sealed class ProcessLaunch
+{
+    private readonly Simulator _simulator;
+    private readonly ClusterTask _task;
+    private readonly CommandInfo _command;
+
+    public ProcessLaunch(RealProcess process, Simulator simulator)
+    {
+        (_simulator, _task) = (simulator, process.First);
+        _command = CommandOf(_task)!; // a task without one is simulated
+        var sandbox = SandboxOf(_task, simulator);
+        Program = ProgramOf(_command, sandbox, VariablesOf(sandbox));
+    }
+
+    public ProgramLaunch Program { get; }
+
+    public IReadOnlyList<FileFetch> Fetches =>
+    [
+        .. _command.Uris.Select(
+            uri => new FileFetch(uri.Value, uri.OutputFile, uri.Executable == true, uri.Extract)),
+    ];
+
+    /// <summary>Why an agent would not start it (src/secret/resolver.cpp); null if it would.
+    /// </summary>
+    public string? Problem =>
+        _command.Environment?.Variables.Any(variable => variable.Secret?.Reference is not null)
+            == true
+            ? "Default secret resolver cannot resolve references"
+            : null;
+
+    /// <summary>What has to be started for a task: its custom executor, or its own command.
+    /// </summary>
+    public static CommandInfo? CommandOf(ClusterTask task) =>
+        task.Executor is { IsDefault: false } executor ? executor.Info.Command : task.Info.Command;
+
+    /// <summary>A command with the variables that it inherits and its own.</summary>
+    public static ProgramLaunch ProgramOf(
+        CommandInfo command, string sandbox, IEnumerable<KeyValuePair<string, string>> inherited)
+    {
+        var value = command.Value ?? "";
+        return new(
+            command.Shell ? "/bin/sh" : value,
+            command.Shell ? ["sh", "-c", value]
+                : command.Arguments.IsEmpty ? [value]
+                : [.. command.Arguments],
+            sandbox,
+            [
+                .. inherited,
+                .. (command.Environment?.Variables ?? []).Select(variable => KeyValuePair.Create(
+                    variable.Name,
+                    variable.Secret?.Value is { } secret
+                        ? Encoding.UTF8.GetString(secret.Data.Span)
+                        : variable.Value ?? "")),
+            ]);
+    }
+
+    /// <summary>The sandbox of a task's executor. It gives the task its container.</summary>
+    public static string ExecutorSandboxOf(ClusterTask task, Simulator simulator)
+    {
+        var id = simulator.Containers.Of(task, TaskState.Running).ContainerId!; // each has one
+        return $"{simulator.Options.WorkDirectory}/{WireNames.Agents}/{task.Agent.Id.Value}"
+            + $"{SandboxPaths.RunsOf(task.Framework.Id, task.AgentExecutorId)}/"
+            + (id.Parent ?? id).Value;
+    }
+
+    /// <summary>A task of a group has a sandbox in that of the default executor
+    /// (src/slave/containerizer/mesos/paths.cpp, getSandboxPath).</summary>
+    public static string SandboxOf(ClusterTask task, Simulator simulator) =>
+        ExecutorSandboxOf(task, simulator) + (task.Executor is { IsDefault: true }
+            ? $"/containers/{task.Container?.ContainerId?.Value}"
+            : "");
+
+    private IEnumerable<KeyValuePair<string, string>> VariablesOf(string sandbox)
+    {
+        yield return new("MESOS_SANDBOX", sandbox);
+        yield return new("PWD", sandbox);
+        if (_task.Executor is not { IsDefault: false })
+        {
+            yield return new("MESOS_ALLOCATION_ROLE", _task.Role);
+        }
+
+        if (_task.Executor is { IsDefault: true })
+        {
+            // src/launcher/default_executor.cpp, _launchGroup.
+            yield return new("MESOS_CONTAINER_IP", _task.Agent.Ip);
+            yield break;
+        }
+
+        foreach (var (name, value) in VariablesOfExecutor(sandbox))
+        {
+            yield return new(name, value);
+        }
+    }
+
+    private IEnumerable<(string Name, string Value)> VariablesOfExecutor(string sandbox)
+    {
+        var agent = _task.Agent;
+        var listener = agent.Listener!; // the agents of real tasks listen
+        var ip = listener.Ip is "0.0.0.0" or "::" ? "127.0.0.1" : listener.Ip;
+        var endPoint = $"{(ip.Contains(':') ? $"[{ip}]" : ip)}:{listener.Port}";
+        var checkpoints = _task.Framework.Info.Checkpoint;
+        yield return ("LIBPROCESS_IP", ip);
+        yield return ("LIBPROCESS_PORT", "0");
+        yield return ("MESOS_AGENT_ENDPOINT", endPoint);
+        yield return ("MESOS_CHECKPOINT", checkpoints ? "1" : "0");
+        yield return ("MESOS_DIRECTORY", sandbox);
+        yield return ("MESOS_EXECUTOR_ID", _task.AgentExecutorId.Value);
+        yield return (
+            "MESOS_EXECUTOR_SHUTDOWN_GRACE_PERIOD",
+            MasterFlags.Print(Executors.ShutdownGraceOf(_task.Executor)));
+        yield return ("MESOS_FRAMEWORK_ID", _task.Framework.Id.Value);
+        yield return ("MESOS_HTTP_COMMAND_EXECUTOR", agent.HasHttpCommandExecutor ? "1" : "0");
+        yield return (WireNames.AgentIdVariable, agent.Id.Value);
+        yield return (WireNames.AgentProcessVariable, $"{WireNames.AgentProcess}@{endPoint}");
+        if (checkpoints)
+        {
+            yield return ("MESOS_RECOVERY_TIMEOUT", "15mins");
+            yield return (
+                "MESOS_SUBSCRIPTION_BACKOFF_MAX",
+                MasterFlags.Print(agent.ExecutorReregistrationTimeout));
+        }
+
+        if (_simulator.Options.HasTls)
+        {
+            yield return ("LIBPROCESS_SSL_ENABLED", "true");
+        }
+    }
+}

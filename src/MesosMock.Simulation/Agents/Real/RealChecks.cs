@@ -1,0 +1,73 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Agents;
+
+/// <summary>What the checks of real tasks look at (src/checks/checker_process.cpp).</summary>
+internal static class CheckTargets
+{
+    public static CheckTarget Of(HealthCheck check, ProgramLaunch task)
+    {
+        var isIPv6 = (check.Http?.Protocol ?? check.Tcp?.Protocol) == NetworkInfoProtocol.IPv6;
+        return new(TaskChecks.Span(check.TimeoutSeconds))
+        {
+            Program = check.Type == HealthCheckType.Command ? ProgramOf(check.Command, task) : null,
+            Url = check is { Type: HealthCheckType.Http, Http: { } http }
+                ? UrlOf(http.Scheme, isIPv6, http.Port, http.Path)
+                : null,
+            Port = check.Tcp?.Port ?? 0,
+            IsIPv6 = isIPv6,
+        };
+    }
+
+    public static CheckTarget Of(CheckInfo check, ProgramLaunch task) =>
+        new(TaskChecks.Span(check.TimeoutSeconds))
+        {
+            Program = check.Type == CheckInfoType.Command
+                ? ProgramOf(check.Command?.Command, task)
+                : null,
+            Url = check is { Type: CheckInfoType.Http, Http: { } http }
+                ? UrlOf(null, isIPv6: false, http.Port, http.Path)
+                : null,
+            Port = check.Tcp?.Port ?? 0,
+        };
+
+    /// <summary>src/checks/health_checker.cpp, interpretCheckStatusInfo.</summary>
+    public static bool IsHealthy(CheckTarget target, int? result) =>
+        target.Url is null ? result == 0 : result is >= 200 and < 400;
+
+    private static ProgramLaunch? ProgramOf(CommandInfo? command, ProgramLaunch task) =>
+        command is null ? null : ProcessLaunch.ProgramOf(command, task.Directory, task.Environment);
+
+    private static string UrlOf(string? scheme, bool isIPv6, uint port, string? path) =>
+        $"{scheme ?? "http"}://{(isIPv6 ? "[::1]" : "127.0.0.1")}:{port}{path}";
+}
+
+/// <summary>
+/// The check of a real task. Each result that differs from the one before is reported
+/// (src/checks/checker.cpp, Checker::processCheckResult).
+/// </summary>
+internal sealed class RealCheck(ClusterTask task, CheckInfo check) : Timer
+{
+    public override void Fire(Simulator simulator)
+    {
+        if (simulator.RealTasks?.Host is not { } host || task.Process?.Program is not { } program)
+        {
+            return;
+        }
+
+        host.Check(CheckTargets.Of(check, program), result =>
+        {
+            if (task.Stage != TaskStage.Running || !task.CheckTimers.Contains(this))
+            {
+                return;
+            }
+
+            host.SetRealTimer(this, TaskChecks.IntervalOf(check.IntervalSeconds));
+            var status = TaskChecks.StatusOf(task, result);
+            if (status != (task.CheckStatus ?? TaskChecks.StatusOf(task)))
+            {
+                simulator.TaskChecks.ReportCheck(task, status);
+            }
+        });
+    }
+}

@@ -1,0 +1,257 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Agents;
+
+/// <summary>
+/// Decides which tasks run as processes of the host, and keeps tasks and processes in step. Tasks
+/// end in many places, so no such place knows of processes: <see cref="EndTurn"/> finds those that
+/// have lost their task, and the tasks that have lost their process.
+/// </summary>
+internal sealed class RealTasks(Simulator simulator)
+{
+    private const string NoContainers = "MesosMock runs no images, networks or mounts";
+
+    private readonly List<RealProcess> _processes = [];
+    private readonly HashSet<string> _toldFrameworks = [];
+    private Selector _match = Selector.Of(simulator.Options.RealTasks.Match);
+
+    public HostProcesses Host { get; } = new(simulator);
+
+    public ExecutorCalls Calls { get; } = new(simulator);
+
+    public SandboxVolumes Volumes { get; } = new(simulator);
+
+    public void Reconfigure() => _match = Selector.Of(simulator.Options.RealTasks.Match);
+
+    /// <summary>An agent has received a task, and gives it a process unless it is simulated.
+    /// </summary>
+    /// <returns>The status with which the task fails; null if it goes on.</returns>
+    public TaskStatusInfo? Admit(ClusterTask task)
+    {
+        if (task.Executor is { IsDefault: false, Plan: not null } known)
+        {
+            known.Process?.Connection?.Add(task);
+            return null;
+        }
+
+        if (!IsChosen(task))
+        {
+            return null;
+        }
+
+        if ((task.Group ?? [task]).Any(NeedsContainer))
+        {
+            return TellOfContainer(task);
+        }
+
+        var process = Host.Create(task);
+        _processes.Add(process);
+        task.Process = process;
+        if (task.Executor is { IsDefault: false } executor)
+        {
+            executor.Process = process;
+            process.Connection = new(process, executor, this, simulator);
+            process.Connection.Add(task);
+            Calls.Add(process.Connection);
+            Start(process);
+        }
+
+        return null;
+    }
+
+    /// <summary>Starts a process unless it was started before.</summary>
+    public void Start(RealProcess process)
+    {
+        if (process.Program is null)
+        {
+            Volumes.Link(process.First);
+            Host.Start(process);
+        }
+    }
+
+    public void Apply(Command command)
+    {
+        var started = command is Command.ProcessStarted { Process: var number }
+            ? Host.Find(number)
+            : null;
+        Host.Apply(command);
+        if (started is not { First: var task })
+        {
+            return;
+        }
+
+        if (started.Connection is { } connection)
+        {
+            connection.OnStarted();
+        }
+        else if (task is { Stage: TaskStage.Staging, Kill: null, Executor: not { IsClosed: true } })
+        {
+            task.Container = started.WithId(task.Container);
+            simulator.TaskLifecycle.ReportStarting(task);
+        }
+    }
+
+    /// <summary>Draws the consequences of a command or a timer.</summary>
+    public void EndTurn()
+    {
+        // The end of one task may end others, such as the rest of its group.
+        var count = int.MaxValue;
+        while (_processes.Count < count)
+        {
+            count = _processes.Count;
+            _processes.RemoveAll(process => !Update(process));
+        }
+
+        Volumes.DeleteDestroyed();
+    }
+
+    private bool IsChosen(ClusterTask task) =>
+        !(task.Framework.StreamId is { } stream && simulator.InternalStreams.Contains(stream))
+        && _match.Matches(task)
+        && (ProcessLaunch.CommandOf(task)?.Value is not null || NeedsContainer(task));
+
+    private static bool NeedsContainer(ClusterTask task) =>
+        IsIsolated(task.Executor?.Info.Container)
+        || (task.Executor is not { IsDefault: false } && IsIsolated(task.Info.Container));
+
+    private static bool IsIsolated(ContainerInfo? container) => container is not null
+        && (container is { Type: ContainerInfoType.Docker } or { Mesos.Image: not null }
+            || container.NetworkInfos.Any(network => network.Name is not null)
+            || !container.Volumes.All(SandboxVolumes.IsLinkable));
+
+    private TaskStatusInfo? TellOfContainer(ClusterTask task)
+    {
+        var isRefused = simulator.Options.RealTasks.RefusesContainers;
+        if (_toldFrameworks.Add($"{isRefused} {task.Framework.Info.Name}"))
+        {
+            simulator.Warn($"Tasks of {task.Framework.Info.Name} that need a container, such as "
+                + $"{task.Id.Value}, are {(isRefused ? "refused" : "simulated")}: {NoContainers}; "
+                + "see [run_tasks] containers");
+        }
+
+        return isRefused ? LaunchFailed(task, NoContainers) : null;
+    }
+
+    private TaskStatusInfo LaunchFailed(ClusterTask task, string cause) =>
+        simulator.Statuses.FromAgent(
+            task,
+            TaskState.Failed,
+            TaskStatusReason.ContainerLaunchFailed,
+            $"Failed to launch container: {cause}");
+
+    /// <returns>Whether the process still has a task or an executor.</returns>
+    private bool Update(RealProcess process)
+    {
+        var (task, agent) = (process.First, process.Agent);
+        if (!IsWanted(process))
+        {
+            Release(process);
+            return false;
+        }
+
+        if (agent.Trouble is { Kind: AgentOutageKind.Killed })
+        {
+            agent.TasksLostByMaster.Remove(task);
+            simulator.Executors.End(
+                agent, task.Framework.Id, task.AgentExecutorId, WaitStatus.Killed);
+            Release(process);
+            return false;
+        }
+
+        return process.Connection is { } connection
+            ? UpdateExecutor(process, connection)
+            : UpdateCommand(process, task);
+    }
+
+    private static bool IsWanted(RealProcess process) =>
+        process.Agent is { IsPresent: true, IsReplaced: false } agent
+        && (process.Connection is { Executor: var executor }
+            ? agent.Executors.Find((executor.Framework.Id, executor.Id)) == executor
+            : process.First.Stage != TaskStage.Ended
+                || agent.TasksLostByMaster.Contains(process.First));
+
+    /// <summary>
+    /// An agent gives the executors of a removed framework time to shut down (src/slave/slave.cpp,
+    /// Slave::shutdownFramework). All other processes without a task are killed.
+    /// </summary>
+    private void Release(RealProcess process)
+    {
+        var task = process.First;
+        if (task.Framework.UnregisteredAt is null || !process.Agent.IsRunning
+            || process is not { IsRunning: true, Id: not null })
+        {
+            Host.Signal(process, ProcessSignal.Kill);
+            process.Connection?.Close();
+        }
+        else if (process.Connection is { } connection)
+        {
+            connection.ShutDownForGood();
+        }
+        else
+        {
+            Terminate(process);
+            Host.KillAfter(process, KillGrace.OfShutdown(task));
+        }
+    }
+
+    /// <summary>
+    /// The command executor signals all processes of its task, the default executor only the first
+    /// (src/launcher/executor.cpp, CommandExecutor::kill; src/launcher/default_executor.cpp, kill).
+    /// </summary>
+    public void Terminate(RealProcess process) => Host.Signal(
+        process,
+        process.First.Executor is null ? ProcessSignal.Terminate : ProcessSignal.TerminateFirst);
+
+    private bool UpdateExecutor(RealProcess process, ExecutorConnection connection)
+    {
+        connection.Update();
+
+        // An agent that is down learns of an exit when it is back.
+        if (process.IsRunning || !process.Agent.IsRunning)
+        {
+            return true;
+        }
+
+        if (process.Failure is { } failure)
+        {
+            connection.Executor.Termination = LaunchFailed(process.First, failure);
+        }
+
+        simulator.Executors.End(connection.Executor, process.Status ?? WaitStatus.Killed);
+        connection.Close();
+        return false;
+    }
+
+    private bool UpdateCommand(RealProcess process, ClusterTask task)
+    {
+        // The end of a task that the master has lost is reported when the task is back.
+        if (task.Stage is TaskStage.Launched or TaskStage.TemporarilyLost or TaskStage.Ended)
+        {
+            return true;
+        }
+
+        if (task is { Stage: not TaskStage.Staging, Kill: null })
+        {
+            // A forced state may have skipped the start.
+            Start(process);
+        }
+
+        if (process.Failure is { } failure)
+        {
+            // The default executor launches the containers of its tasks, and so reports for them.
+            var status = LaunchFailed(task, failure);
+            simulator.TaskLifecycle.Finish(task, task.Executor is null
+                ? status
+                : status with { Source = TaskStatusSource.Executor });
+            return false;
+        }
+
+        if (process.Status is { } end)
+        {
+            simulator.TaskLifecycle.OnExit(task, end);
+            return false;
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,115 @@
+using MesosMock.Protocol;
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Agents;
+
+/// <summary>
+/// The volumes of real tasks. They are symbolic links in sandboxes, as at an agent without mount
+/// namespaces (src/slave/containerizer/mesos/isolators/filesystem/posix.cpp, and
+/// volume/sandbox_path.cpp).
+/// </summary>
+internal sealed class SandboxVolumes(Simulator simulator)
+{
+    private readonly List<PersistentVolume> _persistent = [];
+
+    /// <summary>Whether a link can stand for a volume of a container.</summary>
+    public static bool IsLinkable(Volume volume) => !volume.ContainerPath.StartsWith('/')
+        && (volume.Source is { SandboxPath: not null } or { HostPath: not null }
+            || volume.HostPath is not null);
+
+    /// <summary>Links what a task and its executor ask for, before the task is started.</summary>
+    public void Link(ClusterTask task)
+    {
+        var outer = ProcessLaunch.ExecutorSandboxOf(task, simulator);
+        var own = ProcessLaunch.SandboxOf(task, simulator);
+        if (task.Executor is { } executor)
+        {
+            Link(task.Agent, executor.Info.Resources, outer);
+            Link(executor.Info.Container, outer, outer);
+        }
+
+        Link(task.Agent, task.Info.Resources, own);
+        if (task.Executor is not { IsDefault: false })
+        {
+            Link(task.Info.Container, own, outer);
+        }
+
+        if (own != outer)
+        {
+            // src/launcher/default_executor.cpp, __launchGroup.
+            simulator.Emit(new Effect.LinkDirectory($"{outer}/tasks/{task.Id.Value}", own));
+        }
+    }
+
+    /// <summary>Deletes the data of persistent volumes that were destroyed.</summary>
+    public void DeleteDestroyed() => _persistent.RemoveAll(volume =>
+    {
+        // A host keeps its disk when its agent gets a new id.
+        if (volume.Agent.IsReplaced)
+        {
+            var listener = volume.Agent.Listener;
+            volume.Agent = simulator.AgentTable.All.Last(agent => agent.Listener == listener);
+        }
+
+        if (ReferenceEquals(volume.SeenIn, volume.Agent.Total))
+        {
+            return false;
+        }
+
+        volume.SeenIn = volume.Agent.Total;
+        if (volume.Agent.Total.ToWire(new(null, HasRefinement: true))
+            .Any(resource => DirectoryOf(volume.Agent, resource) == volume.Directory))
+        {
+            return false;
+        }
+
+        simulator.Emit(new Effect.DeleteDirectory(volume.Directory));
+        return true;
+    });
+
+    private void Link(Agent agent, Repeated<Resource> resources, string sandbox)
+    {
+        foreach (var resource in WireResources.Upgrade(resources, RoleNames.Star))
+        {
+            if (resource.Disk?.Volume is { } volume && DirectoryOf(agent, resource) is { } data)
+            {
+                if (!_persistent.Exists(known => known.Directory == data))
+                {
+                    _persistent.Add(new(data) { Agent = agent });
+                }
+
+                simulator.Emit(new Effect.LinkDirectory($"{sandbox}/{volume.ContainerPath}", data));
+            }
+        }
+    }
+
+    private void Link(ContainerInfo? container, string sandbox, string parent)
+    {
+        foreach (var volume in container?.Volumes ?? [])
+        {
+            var source = volume.Source;
+            var path = source?.SandboxPath?.Path ?? source?.HostPath?.Path ?? volume.HostPath ?? "";
+            var root = source?.SandboxPath?.Type == VolumeSourceSandboxPathType.Parent
+                ? parent
+                : sandbox;
+            simulator.Emit(new Effect.LinkDirectory(
+                $"{sandbox}/{volume.ContainerPath}",
+                path.StartsWith('/') ? path : $"{root}/{path}"));
+        }
+    }
+
+    /// <summary>Where the data of a persistent volume is; null for another resource.</summary>
+    private string? DirectoryOf(Agent agent, Resource resource) =>
+        resource is { Disk.Persistence.Id: { } id, Reservations: [.., var reservation] }
+            ? $"{simulator.Options.WorkDirectory}/volumes/{agent.Listener?.Ip}-"
+                + $"{agent.Listener?.Port}/roles/{reservation.Role?.Replace('/', ' ')}/{id}"
+            : null;
+
+    private sealed record PersistentVolume(string Directory)
+    {
+        public required Agent Agent { get; set; }
+
+        /// <summary>The agent's resources when it last had this volume.</summary>
+        public ResourceSet? SeenIn { get; set; }
+    }
+}

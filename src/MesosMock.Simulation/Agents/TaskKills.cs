@@ -1,0 +1,217 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Agents;
+
+/// <summary>How agents and executors kill tasks, from the request to the last update.</summary>
+internal sealed class TaskKills(Simulator simulator)
+{
+    private TaskLifecycle Lifecycle => simulator.TaskLifecycle;
+
+    /// <summary>Starts to kill a task whose TASK_KILLING was already reported.</summary>
+    public void AdvanceKilling(ClusterTask task)
+    {
+        Lifecycle.AdvanceFrom(task, TaskStage.Running);
+        BeginKill(task, KillGrace.Of(task, null), isTold: true);
+    }
+
+    /// <summary>A KILL reaches the agent (src/slave/slave.cpp, Slave::kill).</summary>
+    public void Kill(ClusterTask task, KillPolicy? policy) =>
+        Kill(task, KillGrace.Of(task, policy), policy);
+
+    /// <summary>Kills a task with this grace period, whatever its executor would make of it.
+    /// </summary>
+    public void KillWithin(ClusterTask task, TimeSpan grace) => Kill(task, grace, PolicyOf(grace));
+
+    /// <summary>
+    /// The task's executor shuts down. Tasks that have not reached it yet wait for its exit; a
+    /// command task is its own executor.
+    /// </summary>
+    public void ShutDown(ClusterTask task)
+    {
+        if (task.Stage == TaskStage.Ended)
+        {
+            return;
+        }
+
+        if (task.Stage == TaskStage.TemporarilyLost)
+        {
+            Lifecycle.Discard(task);
+        }
+        else if (task.Stage >= TaskStage.Starting)
+        {
+            // The default executor does not change a kill that is under way.
+            if (task.Kill is null || task.Executor is null)
+            {
+                BeginKill(task, KillGrace.OfShutdown(task));
+            }
+        }
+        else if (task.Executor is null)
+        {
+            Lifecycle.Finish(task, simulator.Statuses.ExecutorTerminated(task));
+        }
+    }
+
+    /// <summary>A simulated process has exited, or the grace period of a real one is over.
+    /// </summary>
+    public void OnKillDue(ClusterTask task, TaskKill kill)
+    {
+        if (task.Process is { IsRunning: true } process)
+        {
+            simulator.RealTasks?.Host.Signal(process, ProcessSignal.Kill);
+            return;
+        }
+
+        EndKilled(task, kill, simulator.Statuses.Terminated(
+            task, TaskState.Killed, kill.IsEscalated ? "Killed" : "Terminated"));
+    }
+
+    /// <summary>Reports the exit of a killed process, whatever state the exit alone would mean.
+    /// </summary>
+    public void EndKilled(ClusterTask task, TaskKill kill, TaskStatusInfo exit) =>
+        Lifecycle.Finish(task, kill.Trigger == KillTrigger.TimeLimit
+            ? exit with
+            {
+                State = TaskState.Failed,
+                Reason = TaskStatusReason.MaxCompletionTimeReached,
+            }
+            : exit with { State = task.Plan?.KilledAs ?? TaskState.Killed });
+
+    /// <summary>
+    /// The task ran for its `max_completion_time`: killed without a grace period and without
+    /// TASK_KILLING (src/launcher/executor.cpp, CommandExecutor::taskCompletionTimeout).
+    /// </summary>
+    public void EndForTime(ClusterTask task)
+    {
+        if (task.Stage == TaskStage.Running && task.Kill is null)
+        {
+            BeginKill(task, TimeSpan.Zero, KillTrigger.TimeLimit);
+        }
+    }
+
+    /// <summary>
+    /// Its health checks failed too often in a row (src/launcher/executor.cpp and
+    /// src/launcher/default_executor.cpp, taskHealthUpdated).
+    /// </summary>
+    public void EndForHealth(ClusterTask task)
+    {
+        if (task.Executor is { IsDefault: true } executor)
+        {
+            executor.IsUnhealthy = true;
+        }
+
+        BeginKill(task, KillGrace.Of(task, null), KillTrigger.Health);
+    }
+
+    private void Kill(ClusterTask task, TimeSpan grace, KillPolicy? policy)
+    {
+        if (task.Stage is TaskStage.Ended or TaskStage.TemporarilyLost
+            || task.Executor is { IsClosed: true })
+        {
+            return;
+        }
+
+        if (task.Stage < TaskStage.Starting)
+        {
+            KillBeforeDelivery(task);
+        }
+        else if (task.Process?.Connection is { } connection)
+        {
+            var isCapped = task.Agent.DrainKnownToAgent?.MaxGracePeriod is not null;
+            connection.Kill(task.Id, isCapped ? PolicyOf(grace) : policy);
+        }
+        else
+        {
+            BeginKill(task, grace);
+        }
+    }
+
+    private static KillPolicy PolicyOf(TimeSpan grace) => new()
+    {
+        GracePeriod = new(long.CreateSaturating((Int128)grace.Ticks * TimeSpan.NanosecondsPerTick)),
+    };
+
+    private void KillBeforeDelivery(ClusterTask task)
+    {
+        foreach (var member in task.Group ?? [task])
+        {
+            if (member.Stage < TaskStage.Starting)
+            {
+                Lifecycle.Finish(member, simulator.Reasons.StatusOf(
+                    member, TaskState.Killed, TaskStatusReason.TaskKilledDuringLaunch));
+            }
+        }
+
+        KillRestOfGroup(task);
+    }
+
+    /// <summary>
+    /// SIGTERM now, SIGKILL after the grace period. Another KILL can only shorten it
+    /// (src/launcher/executor.cpp, CommandExecutor::kill); the default executor ignores it
+    /// (src/launcher/default_executor.cpp, killTask).
+    /// </summary>
+    private void BeginKill(
+        ClusterTask task,
+        TimeSpan grace,
+        KillTrigger trigger = KillTrigger.Request,
+        bool isTold = false)
+    {
+        if (task.Process?.Connection is { } connection)
+        {
+            connection.Kill(task.Id, null);
+            return;
+        }
+
+        if (task.Kill is { } under)
+        {
+            var earlier = under.StartedAt + Lifecycle.SpanFor(task, grace);
+            if (earlier < under.Due && task.Executor is not { IsDefault: true }
+                && task.Plan?.IgnoresGrace is not true)
+            {
+                under.IsEscalated = true;
+                simulator.Timers.Set(under, earlier < simulator.Now ? simulator.Now : earlier);
+            }
+
+            return;
+        }
+
+        var kill = task.Kill = new TaskKill(task, simulator.Now, trigger);
+        simulator.Timers.Cancel(task.StageTimer);
+        simulator.TaskChecks.Stop(task);
+        if (trigger != KillTrigger.TimeLimit && !isTold
+            && task.Framework.Has(Capabilities.TaskKillingState))
+        {
+            simulator.StatusUpdateManager.Report(
+                task, simulator.Statuses.FromExecutor(task, TaskState.Killing));
+        }
+
+        // A real process that has to exit slowly gets no SIGTERM, and SIGKILL when it is time.
+        if (task is { Process: { IsRunning: true } process, ExitAfterKill.Ticks: 0 })
+        {
+            simulator.RealTasks?.Terminate(process);
+            Lifecycle.SetTimer(task, kill, grace);
+            return;
+        }
+
+        kill.IsEscalated = task.ExitAfterKill > grace && task.Plan?.IgnoresGrace is not true;
+        simulator.Timers.Set(kill, simulator.Now + (kill.IsEscalated ? grace : task.ExitAfterKill));
+    }
+
+    /// <summary>
+    /// A default executor ends the whole group when one task fails or is killed, whatever grace
+    /// period the others ask for (src/launcher/default_executor.cpp, waited).
+    /// </summary>
+    public void KillRestOfGroup(ClusterTask task)
+    {
+        foreach (var member in task.Group ?? [])
+        {
+            if (member.Stage == TaskStage.TemporarilyLost)
+            {
+                Lifecycle.Discard(member);
+            }
+            else if (member.Stage != TaskStage.Ended && member.Kill is null)
+            {
+                BeginKill(member, KillGrace.Default);
+            }
+        }
+    }
+}

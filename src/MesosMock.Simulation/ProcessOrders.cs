@@ -1,0 +1,87 @@
+namespace MesosMock.Simulation;
+
+/// <summary>A program that the host starts for a task, an executor or a check.</summary>
+/// <param name="File">Its path, or a name that the <c>PATH</c> of its environment leads to.</param>
+/// <param name="Arguments">Its arguments, with its own name first.</param>
+/// <param name="Directory">The sandbox that it starts in.</param>
+/// <param name="Environment">Its variables; of two with one name the later counts.</param>
+internal sealed record ProgramLaunch(
+    string File,
+    IReadOnlyList<string> Arguments,
+    string Directory,
+    IReadOnlyList<KeyValuePair<string, string>> Environment);
+
+/// <summary>A file that the host puts into a sandbox, as in <c>CommandInfo.URI</c>.</summary>
+/// <param name="Uri">A path, or a URL of this computer.</param>
+/// <param name="Name">Its path in the sandbox; null for the last part of the URI.</param>
+/// <param name="IsExecutable">Whether it becomes executable.</param>
+/// <param name="IsExtracted">Whether it is unpacked if it is an archive.</param>
+internal sealed record FileFetch(string Uri, string? Name, bool IsExecutable, bool IsExtracted);
+
+/// <summary>What a check looks at. Without a program and a URL it connects to the port.</summary>
+/// <param name="Timeout">Real time until it fails; zero for no limit.</param>
+internal sealed record CheckTarget(TimeSpan Timeout)
+{
+    /// <summary>The program of a command check; null for others.</summary>
+    public ProgramLaunch? Program { get; init; }
+
+    /// <summary>The URL of an HTTP check; null for others.</summary>
+    public string? Url { get; init; }
+
+    public uint Port { get; init; }
+
+    public bool IsIPv6 { get; init; }
+}
+
+internal enum ProcessSignal
+{
+    /// <summary>SIGTERM for the process and all that it has started.</summary>
+    Terminate,
+
+    /// <summary>SIGTERM for the process alone.</summary>
+    TerminateFirst,
+
+    /// <summary>SIGKILL for all. A process that has not started yet never does.</summary>
+    Kill,
+
+    /// <summary>SIGSTOP for all.</summary>
+    Pause,
+
+    /// <summary>SIGCONT for all.</summary>
+    Resume,
+}
+
+/// <summary>Reads the status that <c>waitpid</c> gives.</summary>
+internal static class WaitStatus
+{
+    public const int Killed = 9;
+
+    private const int CoreFlag = 0x80;
+
+    // What strsignal of the GNU C library calls the signals 1 to 31.
+    private static readonly string[] Signals =
+    [
+        "Hangup", "Interrupt", "Quit", "Illegal instruction", "Trace/breakpoint trap", "Aborted",
+        "Bus error", "Floating point exception", "Killed", "User defined signal 1",
+        "Segmentation fault", "User defined signal 2", "Broken pipe", "Alarm clock", "Terminated",
+        "Stack fault", "Child exited", "Continued", "Stopped (signal)", "Stopped",
+        "Stopped (tty input)", "Stopped (tty output)", "Urgent I/O condition",
+        "CPU time limit exceeded", "File size limit exceeded", "Virtual timer expired",
+        "Profiling timer expired", "Window changed", "I/O possible", "Power failure",
+        "Bad system call",
+    ];
+
+    public static int OfExitCode(int code) => code << 8;
+
+    /// <summary>The exit code; null if a signal ended the process.</summary>
+    public static int? ExitCodeOf(int status) => SignalOf(status) == 0 ? (status >> 8) & 255 : null;
+
+    /// <summary>Mesos src/common/status_utils.hpp, WSTRINGIFY.</summary>
+    public static string Describe(int status) => ExitCodeOf(status) is { } code
+        ? $"exited with status {code}"
+        : "terminated with signal "
+            + (Signals.ElementAtOrDefault(SignalOf(status) - 1) ?? $"{SignalOf(status)}")
+            + ((status & CoreFlag) == 0 ? "" : " (core dumped)");
+
+    private static int SignalOf(int status) => status & (CoreFlag - 1);
+}

@@ -1,0 +1,28 @@
+namespace MesosMock.Simulation.Views;
+
+/// <summary>The process of a real task, or of its custom executor.</summary>
+/// <param name="Sandbox">Its directory; null until it is started.</param>
+/// <param name="Id">The process id; null unless it runs.</param>
+/// <param name="IsPaused">Whether it got SIGSTOP.</param>
+internal sealed record ProcessView(string? Sandbox, int? Id, bool IsPaused);
+
+/// <summary>The end of what a real task, or its custom executor, has written.</summary>
+/// <param name="Sandbox">The directory with the whole files.</param>
+/// <param name="Stdout">The end of <c>stdout</c>.</param>
+/// <param name="Stderr">The end of <c>stderr</c>.</param>
+internal sealed record TaskOutput(string Sandbox, string Stdout, string Stderr)
+{
+    /// <summary>The lines of a file, which a terminal can show as they are.</summary>
+    public static IEnumerable<string> LinesOf(string text) => text.Length == 0
+        ? []
+        : text.ReplaceLineEndings("\n").TrimEnd('\n').Split('\n')
+            .Select(line => SafeText.Of(line.Replace("\t", "    ", StringComparison.Ordinal)));
+}
+
+/// <summary>Gives a console the output of real tasks.</summary>
+internal interface ITaskOutputs
+{
+    /// <param name="task">A real task.</param>
+    /// <param name="take">Receives the output, on any thread; null if there is none.</param>
+    void ReadOutput(TaskView task, Action<TaskOutput?> take);
+}

@@ -1,0 +1,133 @@
+using System.Net;
+using MesosMock.Server.Processes;
+using MesosMock.Testing;
+using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
+
+namespace MesosMock.EndToEndTests.RealTasks;
+
+/// <summary>Who can make the mock run programs, and what is left when it ends.</summary>
+public sealed class SafetyTests
+{
+    private static readonly MasterServerOptions Real =
+        new() { Cluster = new() { RunsTasks = true } };
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("KILL")]
+    [InlineData("TERM")]
+    public async Task No_process_and_no_sandbox_outlives_the_mock(string signal)
+    {
+        await using var mock = await MockProcess.StartAsync("--run-tasks");
+        await using var scheduler = await SubscribeAsync(mock.Port, mock.Control);
+        await scheduler.LaunchAsync(Shell($"trap '' TERM HUP; {CommandTests.Family}; wait"));
+        var ids = await scheduler.WaitForIdsAsync();
+        var sandbox = (await scheduler.WaitForOutputAsync()).Text("sandbox");
+
+        var (_, _, errors) = await mock.StopAsync(signal);
+
+        Assert.Contains("real tasks are on: frameworks run programs as", errors);
+        await WaitForStateAsync('Z', ids);
+        await Patience.UntilAsync(() => Task.FromResult(Path.Exists(sandbox) ? sandbox : null));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_record_replays_without_starting_anything_and_sandboxes_can_be_kept()
+    {
+        using var folder = new TemporaryFolder();
+        var (record, runs) = (folder.PathOf("record"), folder.PathOf("runs"));
+        await using var mock = await MockProcess.StartAsync(
+            "--run-tasks", "--record", record, "--sandboxes", folder.Path,
+            "--task-env", "KEY=hush");
+        await using var scheduler = await SubscribeAsync(mock.Port, mock.Control);
+        await scheduler.LaunchAsync(Shell($"echo $KEY; echo ran >>{runs}"));
+        await scheduler.UpdateAsync("TASK_FINISHED");
+        var sandbox = (await scheduler.WaitForOutputAsync()).Text("sandbox");
+        var shown =
+            await MockProcess.RunAsync("ctl", "--port", $"{mock.Port}", "output", "--task", "t");
+        await mock.StopAsync("TERM");
+
+        var (exitCode, output, _) = await MockProcess.RunAsync("replay", record);
+
+        Assert.Equal((0, true), (exitCode, output.Contains("the same")));
+        Assert.Equal("ran\n", await File.ReadAllTextAsync(runs));
+        Assert.Equal("hush\n", await File.ReadAllTextAsync($"{sandbox}/stdout"));
+        Assert.Equal("hush\n", shown.Output);
+        Assert.DoesNotContain("hush", await File.ReadAllTextAsync(record));
+    }
+
+    [Fact]
+    public async Task A_file_does_not_turn_real_tasks_on()
+    {
+        using var file = new TemporaryFile("[run_tasks]\nmatch = \"task(*)\"");
+        await using var cluster = await MockCluster.StartAsync(new() { ConfigFile = file.Path });
+
+        var error = await Assert.ThrowsAsync<ControlException>(
+            () => cluster.Control.GetOutputAsync("t"));
+
+        Assert.Contains("all tasks are simulated", error.Message);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task The_test_library_runs_the_tasks_of_the_demo()
+    {
+        await using var cluster = await MockCluster.StartAsync(new() { RunTasks = true });
+        cluster.StartDemoFramework();
+        await cluster.WaitForAsync("count(task(web-1.1, state=RUNNING)) == 1", Patience.Max);
+
+        await Patience.UntilAsync(async () =>
+            (await cluster.Control.GetOutputAsync("web-1.1")).Stdout is "" ? "no output" : null);
+        await cluster.Tasks("web-1.1").CrashAsync();
+
+        await cluster.WaitForAsync("count(task(web-1.2, state=RUNNING)) == 1", Patience.Max);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public void Other_computers_must_authenticate()
+    {
+        var open = Real with { Address = IPAddress.Any };
+        var closed = open with
+        {
+            Authentication =
+                new() { AuthenticatesFrameworks = true, Credentials = [new("a", "b")] },
+        };
+        var control = Real with { ControlAddress = IPAddress.Any };
+
+        Assert.Contains("everybody who reaches 0.0.0.0", RealTaskSetup.FindProblem(open));
+        Assert.Contains("reaches the control API", RealTaskSetup.FindProblem(control));
+        Assert.Null(RealTaskSetup.FindProblem(closed));
+        Assert.Null(RealTaskSetup.FindProblem(control with { ControlToken = "t" }));
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("--run-tasks --ip 0.0.0.0", "--run-tasks would let everybody who reaches 0.0.0.0")]
+    [InlineData("--task-env A=1", "--task-env: needs --run-tasks")]
+    [InlineData("--run-tasks --task-env NO_SUCH", "--task-env: NO_SUCH is not set")]
+    public async Task Unsafe_or_useless_flags_are_refused(string flags, string problem)
+    {
+        var (exitCode, _, errors) =
+            await MockProcess.RunAsync(["--headless", "--port", "0", .. flags.Split(' ')]);
+
+        Assert.Equal(2, exitCode);
+        Assert.Contains(problem, errors);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task Web_pages_can_neither_launch_nor_read()
+    {
+        await using var scheduler = await StartAsync();
+        await scheduler.LaunchAsync(Shell("true"));
+        var (master, agent) = (scheduler.Master.Port, scheduler.AgentPort);
+        const string Page = "Origin: http://page.example";
+        using var rebound = new RawConnection(agent);
+
+        rebound.Send("GET /files/debug HTTP/1.1\r\nHost: page.example\r\n\r\n");
+        RawResponse[] responses =
+        [
+            await rebound.ReadResponseAsync(),
+            await RawConnection.AskAsync(master, "POST", Subscriber.Path, "{}", Page),
+            await RawConnection.AskAsync(agent, "POST", "/api/v1/executor", "{}", Page),
+            await RawConnection.AskAsync(agent, "GET", "/files/debug?jsonp=f"),
+        ];
+
+        Assert.All(responses, response => Assert.Equal(403, response.Status));
+    }
+}

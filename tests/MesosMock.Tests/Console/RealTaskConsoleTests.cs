@@ -1,0 +1,55 @@
+namespace MesosMock.Tests.Console;
+
+/// <summary>The console marks real tasks, and shows what they write.</summary>
+public sealed class RealTaskConsoleTests
+{
+    [Fact]
+    public void The_board_marks_a_real_task_and_says_that_it_is_paused()
+    {
+        using var console = new HeadlessConsole(100, 30);
+        var cluster = Start(console);
+        var running = console.Screen();
+
+        cluster.Act("tasks pause all");
+        console.Obey(cluster.Apply);
+
+        Assert.Contains("● $ web-1", running);
+        Assert.Matches(@"◐ \$ web-1 +paused", console.Screen());
+    }
+
+    [Fact]
+    public void The_output_page_shows_both_files_as_text_and_asks_again()
+    {
+        using var console = new HeadlessConsole(100, 30);
+        var cluster = Start(console);
+
+        Answer(console.Press("4", "o"), new("/work/run", "one\n\u001b[2Jtwo\n", ""));
+        console.Obey(cluster.Apply);
+        var first = console.Screen();
+        console.Time.Advance(TimeSpan.FromSeconds(1));
+        Answer(console.Press("End"), new("/work/run", "one\n", "broken\n"));
+        console.Obey(cluster.Apply);
+
+        Assert.Matches(@"(?s)output of web-1.*/work/run.*one.*\[2Jtwo.*stderr is empty", first);
+        Assert.DoesNotContain('\u001b', first);
+        Assert.Contains("broken", console.Screen());
+    }
+
+    private static void Answer(HeadlessConsole console, TaskOutput output) =>
+        Assert.Single(console.Intents().OfType<Intent.ReadOutput>()).Take(output);
+
+    private static TestCluster Start(HeadlessConsole console)
+    {
+        var cluster = new TestCluster(
+            TestCluster.Options() with { RunsTasks = true, AgentPort = 5051 });
+        var framework = cluster.Subscribe();
+        framework.Acknowledges = true;
+        cluster.Advance(1);
+        framework.Launch(framework.Offers.First(), "web-1");
+        cluster.Advance(1);
+        cluster.Apply(new Command.ProcessStarted(1, 4711));
+        cluster.Advance(1);
+        console.Obey(cluster.Apply);
+        return cluster;
+    }
+}

@@ -1,0 +1,415 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+using ExecutorApi = MesosMock.Protocol.V1.Executor;
+
+namespace MesosMock.Tests.Simulation;
+
+/// <summary>What the simulator asks of processes and executors. The test answers for them.
+/// </summary>
+public sealed class RealTaskTests
+{
+    private static readonly ExecutorInfo Custom =
+        new() { ExecutorId = new("x"), Command = new() { Value = "executor" } };
+
+    private static readonly ContainerInfo Docker =
+        new() { Type = ContainerInfoType.Docker, Docker = new() { Image = "nginx" } };
+
+    private TestCluster _cluster = null!; // each test calls Start
+    private TestFramework _framework = null!; // the same
+    private int _streams;
+    private byte _uuids = 0x40; // version 4
+
+    private string States => string.Join(
+        ' ', _framework.Updates.DistinctBy(update => (update.Uuid, update.State))
+            .Select(update => update.State));
+
+    private TaskStatusInfo Last => _framework.Updates.Last();
+
+    private IEnumerable<ProcessSignal> Signals =>
+        _cluster.Effects.OfType<Effect.SignalProcess>().Select(effect => effect.Signal);
+
+    private IEnumerable<ExecutorApi.Event> Events =>
+        _cluster.Effects.OfType<Effect.SendToExecutor>().Select(effect => effect.Event);
+
+    private int Starts => _cluster.Effects.OfType<Effect.StartProcess>().Count();
+
+    [Fact]
+    public void A_command_runs_until_its_process_ends()
+    {
+        RunCommand();
+        _cluster.Advance(seconds: 3600);
+        var before = States;
+
+        Apply(new Command.ProcessEnded(1, 0));
+
+        Assert.Equal(("Starting Running", "Starting Running Finished"), (before, States));
+        Assert.Equal(4711u, Last.ContainerStatus?.ExecutorPid);
+    }
+
+    [Fact]
+    public void A_cut_off_agent_runs_on_and_reports_when_it_is_back()
+    {
+        RunCommand();
+        _cluster.Act("agents partition all --detect 1h --return-after 60s");
+        Apply(new Command.ProcessEnded(1, 0));
+        var before = States;
+
+        _cluster.Advance(seconds: 61);
+
+        Assert.Equal(("Starting Running", "Starting Running Finished"), (before, States));
+        Assert.Empty(Signals);
+    }
+
+    [Fact]
+    public void A_killed_agent_has_lost_its_processes_when_it_is_healed()
+    {
+        RunCommand();
+
+        _cluster.Act("agents kill all --detect 1h");
+        _cluster.Act("agents heal all");
+
+        Assert.Equal([ProcessSignal.Kill], Signals);
+        Assert.Equal((TaskState.Failed, "Executor terminated"), (Last.State, Last.Message));
+    }
+
+    [Fact]
+    public void A_task_that_only_the_master_has_lost_keeps_its_process()
+    {
+        RunCommand();
+        _cluster.Act("tasks force all UNREACHABLE");
+        Apply(new Command.ProcessEnded(1, 0));
+
+        _cluster.Act("agents restart all --down 1s");
+        _cluster.Advance(seconds: 2);
+
+        Assert.Empty(Signals);
+        Assert.Equal(TaskState.Finished, Last.State);
+    }
+
+    [Fact]
+    public void A_ratio_breaks_a_real_task()
+    {
+        RunCommand();
+        _cluster.Act("ratio set task_failed=1");
+
+        _cluster.Advance(seconds: 6);
+
+        Assert.Equal("Starting Running Failed", States);
+        Assert.Equal([ProcessSignal.Kill], Signals);
+    }
+
+    [Fact]
+    public void A_grace_period_is_real_time_at_any_speed()
+    {
+        RunCommand();
+        _cluster.Act("time speed 10");
+
+        _framework.Kill("t");
+        _cluster.Advance(seconds: 29);
+        ProcessSignal[] early = [.. Signals];
+        _cluster.Advance(seconds: 2);
+
+        Assert.Equal([ProcessSignal.Terminate], early);
+        Assert.Equal([ProcessSignal.Terminate, ProcessSignal.Kill], Signals);
+    }
+
+    [Fact]
+    public void A_kill_during_the_fetch_stops_the_start()
+    {
+        Start();
+        Launch("t");
+
+        _framework.Kill("t");
+
+        Assert.Equal(TaskStatusReason.TaskKilledDuringLaunch, Last.Reason);
+        Assert.Equal([ProcessSignal.Kill], Signals);
+    }
+
+    [Fact]
+    public void One_process_too_many_fails_to_launch()
+    {
+        Start(new() { ProcessesMax = 1 });
+
+        Launch("a");
+        Launch("b");
+
+        Assert.Equal(1, Starts);
+        Assert.Equal(
+            "Failed to launch container: MesosMock runs at most 1 processes at once", Last.Message);
+    }
+
+    [Theory]
+    [InlineData(false, "simulated", "Starting Running Finished")]
+    [InlineData(true, "refused", "Failed")]
+    public void A_task_with_an_image_is_simulated_or_refused_and_the_user_is_told(
+        bool isRefused, string word, string states)
+    {
+        Start(new() { RefusesContainers = isRefused });
+
+        Launch("t", task => task with { Container = Docker });
+        _cluster.Advance(seconds: 20);
+
+        Assert.Equal((0, states), (Starts, States));
+        Assert.Contains($"such as t, are {word}", Assert.Single(_cluster.Warnings));
+    }
+
+    [Fact]
+    public void A_reload_narrows_the_real_tasks()
+    {
+        Start();
+
+        Apply(new Command.Reconfigure(LiveOptions.Of(
+            _cluster.Simulator.Options with { RealTasks = new() { Match = "task(b)" } })));
+        Launch("a");
+        var before = Starts;
+        Launch("b");
+
+        Assert.Equal((0, 1), (before, Starts));
+    }
+
+    [Fact]
+    public void A_reload_does_not_turn_real_tasks_on()
+    {
+        Start(runsTasks: false);
+
+        Apply(new Command.Reconfigure(LiveOptions.Of(new() { RunsTasks = true })));
+        Launch("t");
+        _cluster.Advance(seconds: 20);
+
+        Assert.Equal((0, TaskState.Finished), (Starts, Last.State));
+    }
+
+    [Fact]
+    public void A_simulated_task_can_crash_but_not_pause()
+    {
+        Start(runsTasks: false);
+        Launch("t");
+        _cluster.Advance(seconds: 7);
+
+        var pause = _cluster.Apply(new Command.Act("tasks pause all"));
+        _cluster.Act("tasks crash all");
+
+        Assert.Contains("task t is simulated; real tasks need --run-tasks", pause.Body);
+        Assert.Equal("Command terminated with signal Killed", Last.Message);
+    }
+
+    [Fact]
+    public void An_executor_that_does_not_subscribe_is_killed()
+    {
+        StartExecutor();
+
+        _cluster.Advance(seconds: 61);
+
+        Assert.Equal("Executor did not register within 1mins", Last.Message);
+        Assert.Equal([ProcessSignal.Kill], Signals);
+    }
+
+    [Fact]
+    public void An_executor_that_exits_takes_its_tasks_along()
+    {
+        RunExecutor();
+
+        Apply(new Command.ProcessEnded(1, 256));
+
+        Assert.Equal(TaskStatusReason.ExecutorTerminated, Last.Reason);
+        Assert.Contains(_framework.Events, sent => sent.Failure?.Status == 256);
+    }
+
+    [Fact]
+    public void A_repeated_update_is_acknowledged_again_and_reported_once()
+    {
+        RunExecutor();
+        var update = StatusOf(TaskState.Finished);
+
+        Send(update);
+        Send(update);
+
+        Assert.Equal(2, _framework.Updates.Count());
+        Assert.Equal(2, Events.Count(sent => sent.Acknowledged?.Uuid == update.Uuid));
+    }
+
+    [Fact]
+    public void After_a_restart_an_executor_brings_its_updates_and_gets_the_kill_that_waited()
+    {
+        RunExecutor();
+        _cluster.Act("agents restart all --down 5s");
+        _framework.Kill("t");
+        _cluster.Advance(seconds: 6);
+
+        Subscribe(StatusOf(TaskState.Running) with { Message = "meanwhile" });
+        _cluster.Advance(seconds: 60);
+
+        Assert.Equal("meanwhile", Last.Message);
+        Assert.Equal(ExecutorApi.EventType.Kill, Events.Last().Type);
+        Assert.Empty(Signals);
+    }
+
+    [Fact]
+    public void An_executor_that_misses_the_restart_is_killed()
+    {
+        RunExecutor();
+
+        _cluster.Act("agents restart all --down 5s");
+        _cluster.Advance(seconds: 7.1);
+
+        Assert.Equal(TaskState.Gone, Last.State);
+        Assert.Equal("Executor did not reregister within 2secs", Last.Message);
+        Assert.Equal([ProcessSignal.Kill], Signals);
+    }
+
+    [Fact]
+    public void A_launch_that_a_broken_stream_has_lost_is_dropped()
+    {
+        RunExecutor();
+        _cluster.Act("tasks disconnect all");
+        Launch("second", WithExecutor);
+
+        Subscribe();
+
+        Assert.Equal(("second", TaskState.Dropped), (Last.TaskId.Value, Last.State));
+        Assert.Single(Events, sent => sent.Launch is not null);
+    }
+
+    [Fact]
+    public void A_task_that_an_action_ends_is_killed_in_its_executor_and_ends_once()
+    {
+        RunExecutor();
+
+        _cluster.Act("tasks force all FAILED");
+        var kill = Events.Last();
+        Send(StatusOf(TaskState.Killed));
+
+        Assert.Equal("t", kill.Kill?.TaskId.Value);
+        Assert.Equal("Running Failed", States);
+    }
+
+    [Fact]
+    public void A_teardown_gives_an_executor_its_grace_period()
+    {
+        RunExecutor();
+
+        _framework.Send(CallType.Teardown);
+        _cluster.Advance(seconds: 4.9);
+        var early = Signals.Count();
+        _cluster.Advance(seconds: 0.2);
+
+        Assert.Equal((ExecutorApi.EventType.Shutdown, 0), (Events.Last().Type, early));
+        Assert.Equal([ProcessSignal.Kill], Signals);
+    }
+
+    [Fact]
+    public void A_custom_executor_gets_a_group_in_one_event()
+    {
+        Start();
+        var offer = _framework.Offers.Last();
+        _framework.Accept(offer, new OfferOperation
+        {
+            Type = OfferOperationType.LaunchGroup,
+            LaunchGroup = new()
+            {
+                Executor = Custom with
+                {
+                    Type = ExecutorInfoType.Custom,
+                    FrameworkId = _framework.Id,
+                    Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32;disk:32"),
+                },
+                TaskGroup = new()
+                {
+                    Tasks = [TestFramework.TaskOf(offer, "a"), TestFramework.TaskOf(offer, "b")],
+                },
+            },
+        });
+        Apply(new Command.ProcessStarted(1, 4711));
+
+        Subscribe();
+
+        Assert.Equal(
+            ["a", "b"],
+            Events.Last().LaunchGroup?.TaskGroup.Tasks.Select(task => task.TaskId.Value));
+    }
+
+    private static TaskInfo WithExecutor(TaskInfo task) =>
+        task with { Command = null, Executor = Custom };
+
+    private void Start(RealTaskOptions? real = null, bool runsTasks = true)
+    {
+        _cluster = new(TestCluster.Options() with
+        {
+            RunsTasks = runsTasks,
+            RealTasks = real ?? new(),
+            AgentPort = 5051,
+            WorkDirectory = "/work",
+        });
+        var info = TestCluster.InfoOf("f", null, FrameworkInfoCapabilityType.PartitionAware);
+        _framework = _cluster.Subscribe(info with { Checkpoint = true });
+        _framework.Acknowledges = true;
+    }
+
+    private void Launch(string id, Func<TaskInfo, TaskInfo>? change = null)
+    {
+        _framework.Send(CallType.Revive);
+        _cluster.Advance(seconds: 1);
+        var offer = _framework.Offers.Last();
+        var task = TestFramework.TaskOf(offer, id);
+        _framework.Accept(offer, TestFramework.LaunchOf(change?.Invoke(task) ?? task));
+        _cluster.Advance(seconds: 0);
+    }
+
+    private void RunCommand()
+    {
+        Start();
+        Launch("t");
+        Apply(new Command.ProcessStarted(1, 4711));
+    }
+
+    private void StartExecutor()
+    {
+        Start();
+        Launch("t", WithExecutor);
+        Apply(new Command.ProcessStarted(1, 4711));
+    }
+
+    private void RunExecutor()
+    {
+        StartExecutor();
+        Subscribe();
+        Send(StatusOf(TaskState.Running));
+    }
+
+    private TaskStatusInfo StatusOf(TaskState state) => new()
+    {
+        TaskId = new("t"),
+        State = state,
+        Source = TaskStatusSource.Executor,
+        Uuid = new(Enumerable.Repeat(_uuids++, 16).ToArray()),
+    };
+
+    private void Subscribe(params TaskStatusInfo[] unacknowledged) => Call($"s{_streams++}", new()
+    {
+        FrameworkId = _framework.Id,
+        ExecutorId = Custom.ExecutorId,
+        Type = ExecutorApi.CallType.Subscribe,
+        Subscribe = new()
+        {
+            UnacknowledgedUpdates =
+                [.. unacknowledged.Select(one => new ExecutorApi.UpdateCall { Status = one })],
+        },
+    });
+
+    private void Send(TaskStatusInfo status) => Call(null, new()
+    {
+        FrameworkId = _framework.Id,
+        ExecutorId = Custom.ExecutorId,
+        Type = ExecutorApi.CallType.Update,
+        Update = new() { Status = status },
+    });
+
+    private void Call(string? stream, ExecutorApi.Call call) =>
+        Apply(new Command.Executor(_cluster.AgentId(0), stream, call));
+
+    private void Apply(Command command)
+    {
+        Assert.True(_cluster.Apply(command).IsSuccess);
+        _cluster.Advance(seconds: 0);
+    }
+}
