@@ -11,7 +11,7 @@ namespace MesosMock.Server.Loop;
 /// <remarks>
 /// The mailbox is bounded by the number of connections (<see cref="MasterServer.ConnectionsMax"/>):
 /// each waits for the reply to its command before it posts the next, and the clock posts one tick
-/// at a time.
+/// at a time. So do the processes and checks of real tasks, whose number the simulator limits.
 /// </remarks>
 internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 {

@@ -85,9 +85,9 @@ internal sealed class ProcessGuard : IAsyncDisposable
 
             return true;
         }
-        catch (IOException)
+        catch (Exception error) when (error is IOException or ObjectDisposedException)
         {
-            // Somebody has killed the guard. The caller starts no more processes.
+            // The guard has ended. The caller lets no more processes run.
             return false;
         }
     }

@@ -9,6 +9,10 @@ namespace MesosMock.Server.Processes;
 /// </summary>
 internal sealed class ProcessHost : IAsyncDisposable
 {
+    // A process that has changed its user, or that waits for a disk, does not die of SIGKILL. Like
+    // all waits for processes, this one is in real time whatever clock the host has.
+    private static readonly TimeSpan KillTimeMax = TimeSpan.FromSeconds(10);
+
     private readonly ConcurrentDictionary<long, Job> _jobs = new();
     private readonly TaskCompletionSource<Exception> _fault;
     private readonly ILogger _logger;
@@ -78,7 +82,8 @@ internal sealed class ProcessHost : IAsyncDisposable
         }
 
         Array.ForEach(jobs, job => job.Kill.Cancel());
-        await Task.WhenAll(jobs.Select(job => job.Done)).ConfigureAwait(false);
+        await Task.WhenAll(jobs.Select(job => job.Done)).WaitAsync(KillTimeMax)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _fetcher.Dispose();
         _checks.Dispose();
         await _trees.DisposeAsync().ConfigureAwait(false);

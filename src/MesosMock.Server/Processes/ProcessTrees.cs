@@ -94,9 +94,14 @@ internal sealed class ProcessTrees : IAsyncDisposable
     /// <returns>Its wait status.</returns>
     public async Task<int> WaitAsync(Tree tree, CancellationToken kill)
     {
-        using (kill.Register(() => Signal(tree, Posix.SignalKill)))
+        try
         {
+            using var killer = kill.Register(() => Signal(tree, Posix.SignalKill));
             await Posix.WaitAsync(tree.Id).ConfigureAwait(false);
+        }
+        catch (TaskSchedulerException)
+        {
+            // Tasks have used up the threads of this user. The program is killed below.
         }
 
         Task killing;
@@ -156,21 +161,16 @@ internal sealed class ProcessTrees : IAsyncDisposable
             }
 
             // The first process gets it first: a shell must not see its child end, and exit itself.
-            int[] ids = [.. members.Where(id => (isForAll || id == tree.Id) && !killed.Contains(id))
-                .OrderBy(id => id != tree.Id)];
+            int[] ids = [.. (isForAll ? members : []).Prepend(tree.Id).Except(killed)];
             Array.ForEach(ids, id => Posix.Signal(id, signal));
             killed.UnionWith(signal == Posix.SignalKill ? ids : []);
-            return signal == Posix.SignalKill && ids.Length > 0;
+            return signal == Posix.SignalKill && ids.Intersect(members).Any();
         }
     }
 
     private ILookup<Tree?, int> FindMembers()
     {
-        var entries = Directory.EnumerateDirectories("/proc")
-            .Select(path => int.TryParse(Path.GetFileName(path), out var id)
-                ? ProcessEntry.Read(id)
-                : null)
-            .OfType<ProcessEntry>()
+        var entries = ProcessEntry.ReadAll()
             .Where(entry => entry.Start >= _ownStart && !entry.IsZombie)
             .ToDictionary(entry => entry.Id);
         var byMark = _bySession.Values.ToDictionary(tree => tree.Mark);
@@ -207,6 +207,26 @@ internal sealed class ProcessTrees : IAsyncDisposable
 /// <summary>What <c>/proc</c> says of a process; see proc(5).</summary>
 internal sealed record ProcessEntry(int Id, int Parent, int Session, long Start, bool IsZombie)
 {
+    public static List<ProcessEntry> ReadAll()
+    {
+        try
+        {
+            return
+            [
+                .. Directory.EnumerateDirectories("/proc")
+                    .Select(Path.GetFileName)
+                    .Select(name => int.TryParse(name, out var id) ? Read(id) : null)
+                    .OfType<ProcessEntry>(),
+            ];
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // No file can be opened now. First processes still get their signals, and the guard
+            // finds the others in the end.
+            return [];
+        }
+    }
+
     /// <returns>Null if the process is gone.</returns>
     public static ProcessEntry? Read(int id)
     {

@@ -1,14 +1,14 @@
-using System.Collections.Concurrent;
-
 namespace MesosMock.Server.Processes;
 
 /// <summary>The directory with the sandboxes and the volumes of real tasks.</summary>
-internal sealed class WorkDirectory(string root)
+/// <param name="root">Its path without symbolic links.</param>
+/// <param name="endedMax">The sandboxes of ended processes that are kept.</param>
+internal sealed class WorkDirectory(string root, int endedMax = 1000)
 {
-    /// <summary>The sandboxes of ended processes that are kept; older ones are deleted.</summary>
-    public const int EndedSandboxesMax = 1000;
+    private readonly Queue<string> _ended = new();
 
-    private readonly ConcurrentQueue<string> _ended = new();
+    // Keeps a folder from being deleted as empty while a sandbox is made in it.
+    private readonly Lock _changing = new();
 
     /// <summary>Makes a new directory that only this user can enter.</summary>
     /// <param name="parent">Where to make it; null for the temporary folder.</param>
@@ -58,15 +58,24 @@ internal sealed class WorkDirectory(string root)
         Posix.RealPath(path) is { } real && IsBelow(root, real) ? real : null;
 
     /// <exception cref="IOException">It cannot be made, or would be elsewhere.</exception>
-    public void CreateSandbox(string path) => Directory.CreateDirectory(Confine(path));
+    public void CreateSandbox(string path)
+    {
+        lock (_changing)
+        {
+            Directory.CreateDirectory(Confine(path));
+        }
+    }
 
     /// <summary>Deletes the oldest sandbox if too many have ended.</summary>
     public void OnEnded(string sandbox)
     {
-        _ended.Enqueue(sandbox);
-        if (_ended.Count > EndedSandboxesMax && _ended.TryDequeue(out var oldest))
+        lock (_changing)
         {
-            _ = TryDelete(oldest);
+            _ended.Enqueue(sandbox);
+            if (_ended.Count > endedMax && _ended.Dequeue() is var oldest)
+            {
+                _ = TryDelete(oldest) ?? Try(() => DeleteParents(oldest));
+            }
         }
     }
 
@@ -91,6 +100,29 @@ internal sealed class WorkDirectory(string root)
     /// <returns>Why it failed; null if it worked.</returns>
     public string? TryDelete(string path) =>
         Try(() => Directory.Delete(Confine(path), recursive: true));
+
+    /// <summary>Deletes the folders above a sandbox that hold nothing else, such as its executor's.
+    /// </summary>
+    private void DeleteParents(string sandbox)
+    {
+        var folder = Directory.GetParent(sandbox);
+        if (folder is { Name: "containers", Parent: { } pod })
+        {
+            // The links of a pod's tasks lead to their sandboxes.
+            var links = new DirectoryInfo($"{pod.FullName}/tasks");
+            Array.ForEach(
+                Array.FindAll(links.GetFileSystemInfos(), link => link.LinkTarget == sandbox),
+                link => link.Delete());
+            links.Delete();
+        }
+
+        // The first folder that is not empty throws. Those of frameworks stay.
+        for (; folder is { Name: not "executors" } && IsBelow(root, folder.FullName);
+            folder = folder.Parent)
+        {
+            folder.Delete();
+        }
+    }
 
     private static string? Try(Action change)
     {

@@ -40,7 +40,10 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
         {
             var target = CheckTargets.Of(check, program);
             simulator.RealTasks?.Host.Check(
-                target, result => Take(CheckTargets.IsHealthy(target, result), simulator));
+                task,
+                this,
+                target,
+                result => Take(CheckTargets.IsHealthy(target, result), simulator));
         }
         else
         {
@@ -48,15 +51,9 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
         }
     }
 
-    /// <summary>Takes the result of a real check, unless the checks were stopped meanwhile.
-    /// </summary>
+    /// <summary>Takes the result of a real check.</summary>
     private void Take(bool isHealthy, Simulator simulator)
     {
-        if (task.Stage != TaskStage.Running || !task.CheckTimers.Contains(this))
-        {
-            return;
-        }
-
         if (isHealthy)
         {
             simulator.TaskLifecycle.SetTimer(task, this, Interval);

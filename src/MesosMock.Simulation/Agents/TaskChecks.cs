@@ -115,9 +115,10 @@ internal sealed class TaskChecks(Simulator simulator)
             _ => null,
         };
 
-    /// <summary>A time of a check. Half of the longest one is enough and cannot overflow.</summary>
-    public static TimeSpan Span(double seconds) =>
-        TimeSpan.FromSeconds(Math.Clamp(seconds, 0, TimeSpan.MaxValue.TotalSeconds / 2));
+    /// <summary>A time of a check. Half of the longest one is enough and cannot overflow. A
+    /// master lets NaN pass.</summary>
+    public static TimeSpan Span(double seconds) => TimeSpan.FromSeconds(
+        double.IsNaN(seconds) ? 0 : Math.Clamp(seconds, 0, TimeSpan.MaxValue.TotalSeconds / 2));
 
     public static TimeSpan IntervalOf(double seconds) =>
         Span(seconds) is var span && span > IntervalMin ? span : IntervalMin;
@@ -145,6 +146,20 @@ internal sealed class TaskChecks(Simulator simulator)
         task.CheckTimers.OfType<HealthChecker>().FirstOrDefault()?.OnHealthChanged(simulator);
     }
 
+    public void ReportCheck(ClusterTask task, CheckStatusInfo? status)
+    {
+        task.CheckStatus = status;
+        simulator.StatusUpdateManager.Report(
+            task, Result(task, TaskStatusReason.TaskCheckStatusUpdated));
+    }
+
+    public void ReportHealth(ClusterTask task, bool isHealthy)
+    {
+        task.Healthy = isHealthy;
+        simulator.StatusUpdateManager.Report(
+            task, Result(task, TaskStatusReason.TaskHealthCheckStatusUpdated));
+    }
+
     private static bool IsWatchedByRealExecutor(ClusterTask task) =>
         task.Process?.Connection is not null;
 
@@ -165,20 +180,6 @@ internal sealed class TaskChecks(Simulator simulator)
             Healthy = task.Healthy,
             CheckStatus = task.CheckStatus ?? StatusOf(task),
         };
-
-    public void ReportCheck(ClusterTask task, CheckStatusInfo? status)
-    {
-        task.CheckStatus = status;
-        simulator.StatusUpdateManager.Report(
-            task, Result(task, TaskStatusReason.TaskCheckStatusUpdated));
-    }
-
-    public void ReportHealth(ClusterTask task, bool isHealthy)
-    {
-        task.Healthy = isHealthy;
-        simulator.StatusUpdateManager.Report(
-            task, Result(task, TaskStatusReason.TaskHealthCheckStatusUpdated));
-    }
 
     private sealed class CheckTimer(ClusterTask task) : Timer
     {

@@ -102,6 +102,25 @@ internal sealed class TaskKills(Simulator simulator)
         BeginKill(task, KillGrace.Of(task, null), KillTrigger.Health);
     }
 
+    /// <summary>
+    /// A default executor ends the whole group when one task fails or is killed, whatever grace
+    /// period the others ask for (src/launcher/default_executor.cpp, waited).
+    /// </summary>
+    public void KillRestOfGroup(ClusterTask task)
+    {
+        foreach (var member in task.Group ?? [])
+        {
+            if (member.Stage == TaskStage.TemporarilyLost)
+            {
+                Lifecycle.Discard(member);
+            }
+            else if (member.Stage != TaskStage.Ended && member.Kill is null)
+            {
+                BeginKill(member, KillGrace.Default);
+            }
+        }
+    }
+
     private void Kill(ClusterTask task, TimeSpan grace, KillPolicy? policy)
     {
         if (task.Stage is TaskStage.Ended or TaskStage.TemporarilyLost
@@ -110,7 +129,7 @@ internal sealed class TaskKills(Simulator simulator)
             return;
         }
 
-        if (task.Stage < TaskStage.Starting)
+        if (IsQueued(task))
         {
             KillBeforeDelivery(task);
         }
@@ -125,6 +144,9 @@ internal sealed class TaskKills(Simulator simulator)
         }
     }
 
+    private static bool IsQueued(ClusterTask task) => task.Stage < TaskStage.Starting
+        || (task.Stage != TaskStage.Ended && task.Process?.Connection?.HasSent(task) == false);
+
     private static KillPolicy PolicyOf(TimeSpan grace) => new()
     {
         GracePeriod = new(long.CreateSaturating((Int128)grace.Ticks * TimeSpan.NanosecondsPerTick)),
@@ -134,7 +156,7 @@ internal sealed class TaskKills(Simulator simulator)
     {
         foreach (var member in task.Group ?? [task])
         {
-            if (member.Stage < TaskStage.Starting)
+            if (IsQueued(member))
             {
                 Lifecycle.Finish(member, simulator.Reasons.StatusOf(
                     member, TaskState.Killed, TaskStatusReason.TaskKilledDuringLaunch));
@@ -194,24 +216,5 @@ internal sealed class TaskKills(Simulator simulator)
 
         kill.IsEscalated = task.ExitAfterKill > grace && task.Plan?.IgnoresGrace is not true;
         simulator.Timers.Set(kill, simulator.Now + (kill.IsEscalated ? grace : task.ExitAfterKill));
-    }
-
-    /// <summary>
-    /// A default executor ends the whole group when one task fails or is killed, whatever grace
-    /// period the others ask for (src/launcher/default_executor.cpp, waited).
-    /// </summary>
-    public void KillRestOfGroup(ClusterTask task)
-    {
-        foreach (var member in task.Group ?? [])
-        {
-            if (member.Stage == TaskStage.TemporarilyLost)
-            {
-                Lifecycle.Discard(member);
-            }
-            else if (member.Stage != TaskStage.Ended && member.Kill is null)
-            {
-                BeginKill(member, KillGrace.Default);
-            }
-        }
     }
 }

@@ -59,9 +59,11 @@ public sealed class SafetyTests
     {
         using var file = new TemporaryFile("[run_tasks]\nmatch = \"task(*)\"");
         await using var cluster = await MockCluster.StartAsync(new() { ConfigFile = file.Path });
+        cluster.StartDemoFramework();
+        await cluster.WaitForAsync("count(task(web-1.1)) == 1", Patience.Max);
 
         var error = await Assert.ThrowsAsync<ControlException>(
-            () => cluster.Control.GetOutputAsync("t"));
+            () => cluster.Control.GetOutputAsync("web-1.1"));
 
         Assert.Contains("all tasks are simulated", error.Message);
     }
@@ -111,23 +113,46 @@ public sealed class SafetyTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Web_pages_can_neither_launch_nor_read()
+    public void Agents_that_other_computers_reach_ask_for_credentials()
     {
-        await using var scheduler = await StartAsync();
+        using var folder = new TemporaryFolder();
+        var local = Real with
+        {
+            SandboxFolder = folder.Path,
+            Authentication =
+                new() { AuthenticatesFrameworks = true, Credentials = [new("a", "b")] },
+        };
+
+        var exposed = RealTaskSetup.Complete(local with { Address = IPAddress.Any });
+
+        Assert.True(exposed.Authentication.AuthenticatesAtAgents);
+        Assert.False(RealTaskSetup.Complete(local).Authentication.AuthenticatesAtAgents);
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("GET /files/debug", "Host: node-0.test", 200)]
+    [InlineData("GET /files/debug", "Host: page.example", 403)]
+    [InlineData("GET /files/debug?jsonp=f", "Host: localhost", 403)]
+    [InlineData("POST /api/v1/executor", "Host: localhost", 400)]
+    [InlineData("POST /api/v1/executor", "Host: localhost\r\nOrigin: http://page.example", 403)]
+    [InlineData("POST /api/v1/scheduler", "Host: localhost", 400)]
+    [InlineData("POST /api/v1/scheduler", "Host: localhost\r\nOrigin: http://page.example", 403)]
+    [InlineData("POST /api/v1/scheduler", "Host: page.example\r\nOrigin: http://page.example", 403)]
+    public async Task Web_pages_can_neither_launch_nor_read(string line, string headers, int status)
+    {
+        await using var scheduler = await StartAsync(options => options with
+        {
+            Cluster = options.Cluster with
+            {
+                Agents = [new() { Ip = "127.0.0.1", Hostname = "node-{n}.test" }],
+            },
+        });
         await scheduler.LaunchAsync(Shell("true"));
-        var (master, agent) = (scheduler.Master.Port, scheduler.AgentPort);
-        const string Page = "Origin: http://page.example";
-        using var rebound = new RawConnection(agent);
+        using var page = new RawConnection(
+            line.Contains("scheduler") ? scheduler.Master.Port : scheduler.AgentPort);
 
-        rebound.Send("GET /files/debug HTTP/1.1\r\nHost: page.example\r\n\r\n");
-        RawResponse[] responses =
-        [
-            await rebound.ReadResponseAsync(),
-            await RawConnection.AskAsync(master, "POST", Subscriber.Path, "{}", Page),
-            await RawConnection.AskAsync(agent, "POST", "/api/v1/executor", "{}", Page),
-            await RawConnection.AskAsync(agent, "GET", "/files/debug?jsonp=f"),
-        ];
+        page.Send($"{line} HTTP/1.1\r\n{headers}\r\nContent-Length: 0\r\n\r\n");
 
-        Assert.All(responses, response => Assert.Equal(403, response.Status));
+        Assert.Equal(status, (await page.ReadResponseAsync()).Status);
     }
 }

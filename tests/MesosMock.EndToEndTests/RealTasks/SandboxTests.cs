@@ -90,6 +90,26 @@ public sealed class SandboxTests
         Assert.Contains(cause, output.Text("stderr"));
     }
 
+    [LinuxFact(Linux.Files)]
+    public void Old_sandboxes_are_deleted_with_their_empty_folders()
+    {
+        using var folder = new TemporaryFolder();
+        var directory = new WorkDirectory(folder.Path, endedMax: 1);
+        var executors = folder.PathOf("executors");
+        string[] sandboxes =
+        [
+            $"{executors}/a/runs/1",
+            $"{executors}/pod/runs/2/containers/3",
+            $"{executors}/b/runs/4",
+        ];
+        Array.ForEach(sandboxes, directory.CreateSandbox);
+        Assert.Null(directory.TryLink($"{executors}/pod/runs/2/tasks/t", sandboxes[1]));
+
+        Array.ForEach(sandboxes, directory.OnEnded);
+
+        Assert.Equal([$"{executors}/b"], Directory.GetDirectories(executors));
+    }
+
     [Fact]
     public void Only_addresses_of_this_computer_count_as_local()
     {

@@ -298,7 +298,75 @@ public sealed class RealTaskTests
     }
 
     [Fact]
+    public void A_check_that_hangs_is_killed_with_its_task()
+    {
+        Start();
+        var check = new CheckInfo
+        {
+            Type = CheckInfoType.Tcp,
+            Tcp = new() { Port = 80 },
+            DelaySeconds = double.NaN,
+            TimeoutSeconds = double.NaN,
+        };
+        Launch("t", task => task with { Check = check });
+        Apply(new Command.ProcessStarted(1, 4711));
+
+        Apply(new Command.ProcessEnded(1, 0));
+
+        var number = Assert.Single(_cluster.Effects.OfType<Effect.RunCheck>()).Check;
+        Assert.Contains(new Effect.SignalProcess(number, ProcessSignal.Kill), _cluster.Effects);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_fetch_that_stalls_ends_at_the_registration_timeout(bool hasExecutor)
+    {
+        Start();
+        Launch("t", hasExecutor ? WithExecutor : null);
+
+        _cluster.Advance(seconds: 61);
+
+        Assert.Equal(TaskStatusReason.ExecutorRegistrationTimeout, Last.Reason);
+        Assert.Equal([ProcessSignal.Kill], Signals);
+    }
+
+    [Fact]
+    public void A_new_task_with_the_id_of_one_whose_kill_was_ignored_gets_its_updates()
+    {
+        RunExecutor();
+        _cluster.Act("tasks force all FAILED");
+        Launch("t", WithExecutor);
+
+        Send(StatusOf(TaskState.Finished));
+
+        Assert.Equal("Running Failed Finished", States);
+    }
+
+    [Fact]
     public void A_custom_executor_gets_a_group_in_one_event()
+    {
+        LaunchGroup();
+
+        Subscribe();
+
+        var group = Events.Last().LaunchGroup?.TaskGroup;
+        Assert.Equal(["a", "b"], group?.Tasks.Select(task => task.TaskId.Value));
+    }
+
+    [Fact]
+    public void A_group_that_loses_a_task_before_its_executor_subscribes_is_killed()
+    {
+        LaunchGroup();
+        _cluster.Act("tasks force task:a FAILED");
+
+        Subscribe();
+
+        Assert.Equal(("b", TaskState.Killed), (Last.TaskId.Value, Last.State));
+        Assert.DoesNotContain(Events, sent => sent.LaunchGroup is not null);
+    }
+
+    private void LaunchGroup()
     {
         Start();
         var offer = _framework.Offers.Last();
@@ -320,12 +388,6 @@ public sealed class RealTaskTests
             },
         });
         Apply(new Command.ProcessStarted(1, 4711));
-
-        Subscribe();
-
-        Assert.Equal(
-            ["a", "b"],
-            Events.Last().LaunchGroup?.TaskGroup.Tasks.Select(task => task.TaskId.Value));
     }
 
     private static TaskInfo WithExecutor(TaskInfo task) =>

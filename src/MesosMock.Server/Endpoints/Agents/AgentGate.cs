@@ -8,11 +8,12 @@ internal sealed class AgentGate(EndpointServices services) : IRequestGate
     private const string Process = "/" + WireNames.AgentProcess;
 
     private readonly CallReader _calls = new(services);
-    private readonly HostCheck _hosts = new(
+
+    private HostCheck Hosts => field ??= new(
     [
         services.Options.Cluster.Hostname,
         .. services.Options.ControlHosts,
-        .. services.Options.Cluster.Agents.SelectMany(group => AgentTexts.Split(group.Hostname)),
+        .. ServerCertificates.AgentNamesOf(services.Options.Cluster),
     ]);
 
     public Task? Answer(ServedEndpoint endpoint, HttpContext context)
@@ -32,7 +33,7 @@ internal sealed class AgentGate(EndpointServices services) : IRequestGate
 
         // A web page that lets its own name resolve to this computer could read real sandboxes.
         return options is { Cluster.RunsTasks: true, Authentication.AuthenticatesAtAgents: false }
-            && !_hosts.IsOwnHost(context)
+            && !Hosts.IsOwnHost(context)
                 ? _calls.RefuseAsync(context, CallReply.Forbidden(
                     $"\"{context.Request.Host.Host}\" is no address of this agent"))
                 : null;

@@ -96,7 +96,7 @@ internal sealed class ServerCertificates
     }
 
     /// <summary>The host names of agents that listen, also of those that are added later.</summary>
-    private static HashSet<string> AgentNamesOf(ClusterOptions cluster)
+    public static HashSet<string> AgentNamesOf(ClusterOptions cluster)
     {
         var patterns = cluster.AgentPort is null
             ? []

@@ -24,11 +24,12 @@ internal sealed class ExecutorConnection(
     private readonly HashSet<Bytes> _uuids = [];
     private readonly Queue<Bytes> _uuidOrder = new();
 
-    // Tasks that an action or a fault has ended, and of which the executor has not told an end.
+    // Tasks that an action or a fault has ended, and of which the executor has not told an end. To
+    // the executor they are live, so they are no more than its own tasks.
     private readonly HashSet<TaskId> _endedByMock = [];
 
     // What the master sends while the agent waits for the executor after a restart. A real agent
-    // registers with the master only after that wait.
+    // registers with the master only after that wait, whose timeout bounds this list.
     private readonly List<Event> _duringRecovery = [];
     private RegistrationTimeout? _timeout;
     private bool _isRecovering;
@@ -59,15 +60,11 @@ internal sealed class ExecutorConnection(
         task.Process = process;
     }
 
-    /// <summary>The executor's time to register begins when its URIs are fetched.</summary>
-    public void OnStarted()
-    {
-        executor.Container = process.WithId(executor.Container);
-        if (!IsRegistered && !_isRecovering && !_isReleased)
-        {
-            AwaitRegistration(Agent.ExecutorRegistrationTimeout);
-        }
-    }
+    /// <summary>The executor's time to register includes the fetch of its URIs.</summary>
+    public void OnLaunched() => AwaitRegistration(Agent.ExecutorRegistrationTimeout);
+
+    /// <summary>Whether the agent has sent a task to the executor.</summary>
+    public bool HasSent(ClusterTask task) => _tasks.Find(task.Id) is { IsSent: true };
 
     /// <summary>Whether the executor can get a task now; if not, the task waits for it.</summary>
     public bool TryAssign(ClusterTask task)
@@ -220,6 +217,7 @@ internal sealed class ExecutorConnection(
         real.Calls.Remove(this);
 
         // Completed tasks keep this object.
+        _endedByMock.Clear();
         _uuids.Clear();
         _uuids.TrimExcess();
         _uuidOrder.Clear();
@@ -270,14 +268,9 @@ internal sealed class ExecutorConnection(
     /// <returns>Whether the agent takes the update as one of its tasks.</returns>
     private bool TryTakeNew(TaskStatusInfo status)
     {
-        if (_endedByMock.Contains(status.TaskId))
+        if (IsOfTaskEndedByMock(status))
         {
             // The scheduler has heard of one end, and a real cluster would not tell it of another.
-            if (status.State.IsTerminal())
-            {
-                _endedByMock.Remove(status.TaskId);
-            }
-
             return true;
         }
 
@@ -301,6 +294,21 @@ internal sealed class ExecutorConnection(
         }
 
         return Agent.Tasks.Contains((executor.Framework.Id, status.TaskId));
+    }
+
+    /// <summary>Once a new task has the id, only the answer to the KILL is about the old one.
+    /// </summary>
+    private bool IsOfTaskEndedByMock(TaskStatusInfo status)
+    {
+        var isOld = _endedByMock.Contains(status.TaskId)
+            && (status.State is TaskState.Killing or TaskState.Killed
+                || _tasks.Find(status.TaskId) is not { IsSent: true });
+        if (!isOld || status.State.IsTerminal())
+        {
+            _endedByMock.Remove(status.TaskId);
+        }
+
+        return isOld;
     }
 
     private TaskStatusInfo Complete(TaskStatusInfo status) => status with
@@ -329,9 +337,9 @@ internal sealed class ExecutorConnection(
     private bool Update(GivenTask given)
     {
         var task = given.Task;
-        if (!given.IsSent && IsRegistered && (task.Group ?? [task]).All(IsAssigned))
+        if (!given.IsSent && IsRegistered && IsAssigned(task))
         {
-            Launch(task);
+            LaunchWithGroup(task);
         }
 
         while (task.Stage is TaskStage.Staging or TaskStage.Starting or TaskStage.Running
@@ -346,6 +354,20 @@ internal sealed class ExecutorConnection(
 
     private static bool IsAssigned(ClusterTask task) =>
         task.Stage is TaskStage.Starting or TaskStage.Running;
+
+    /// <summary>An agent gives an executor a whole group or nothing of it.</summary>
+    private void LaunchWithGroup(ClusterTask task)
+    {
+        var group = task.Group ?? [task];
+        if (group.All(IsAssigned))
+        {
+            Launch(task);
+        }
+        else if (group.Any(member => member.Stage == TaskStage.Ended))
+        {
+            simulator.TaskKills.Kill(task, null);
+        }
+    }
 
     private void Launch(ClusterTask task)
     {
@@ -430,6 +452,8 @@ internal sealed class ExecutorConnection(
         /// <summary>Whether the executor has reported its end.</summary>
         public bool HasEnded { get; set; }
 
+        /// <summary>Empty after each turn, unless the master takes the task for lost. Like an
+        /// agent's queue of unacknowledged updates, it then has no limit.</summary>
         public Queue<TaskStatusInfo> Updates { get; } = new();
     }
 

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Agents;
 internal sealed class HostProcesses(Simulator simulator)
 {
     private readonly Dictionary<long, RealProcess> _running = [];
-    private readonly Dictionary<long, Action<int?>> _checks = [];
+    private readonly LinkedDictionary<long, RunningCheck> _checks = new();
     private long _lastNumber;
 
     public RealProcess Create(ClusterTask first) => new(++_lastNumber, first);
@@ -78,12 +78,30 @@ internal sealed class HostProcesses(Simulator simulator)
     }
 
     /// <summary>Runs a check once.</summary>
+    /// <param name="task">Its task.</param>
+    /// <param name="checker">The timer that repeats it, among the task's check timers.</param>
     /// <param name="target">What it looks at.</param>
-    /// <param name="take">Gets the result, as in <see cref="Command.CheckDone"/>.</param>
-    public void Check(CheckTarget target, Action<int?> take)
+    /// <param name="take">Gets the result, as in <see cref="Command.CheckDone"/>, if the task still
+    /// runs then.</param>
+    public void Check(ClusterTask task, Timer checker, CheckTarget target, Action<int?> take)
     {
-        _checks.Add(++_lastNumber, take);
-        simulator.Emit(new Effect.RunCheck(_lastNumber, target));
+        var number = ++_lastNumber;
+        _checks.Add(number, new(number, task, checker, take));
+        simulator.Emit(new Effect.RunCheck(number, target));
+    }
+
+    /// <summary>Kills the checks of tasks that are no longer checked; one may hang for ever.
+    /// </summary>
+    public void StopUnwantedChecks()
+    {
+        foreach (var check in _checks)
+        {
+            if (!check.Task.CheckTimers.Contains(check.Checker))
+            {
+                _checks.Remove(check.Number);
+                simulator.Emit(new Effect.SignalProcess(check.Number, ProcessSignal.Kill));
+            }
+        }
     }
 
     /// <summary>
@@ -109,8 +127,13 @@ internal sealed class HostProcesses(Simulator simulator)
             case Command.ProcessEnded ended when _running.Remove(ended.Process, out var process):
                 OnEnded(process, ended);
                 break;
-            case Command.CheckDone done when _checks.Remove(done.Number, out var take):
-                take(done.Result);
+            case Command.CheckDone done when _checks.TryGet(done.Number, out var check):
+                _checks.Remove(done.Number);
+                if (check.Task.Stage == TaskStage.Running)
+                {
+                    check.Take(done.Result);
+                }
+
                 break;
         }
     }
@@ -121,6 +144,7 @@ internal sealed class HostProcesses(Simulator simulator)
     private void OnEnded(RealProcess process, Command.ProcessEnded ended)
     {
         simulator.Timers.Cancel(process.PauseEnd);
+        simulator.Timers.Cancel(process.StartTimeout);
         if (ended.Failure is not { } failure)
         {
             process.Status = ended.Status;
@@ -158,6 +182,9 @@ internal sealed class HostProcesses(Simulator simulator)
         process.IsPaused = isPaused;
         process.Changed();
     }
+
+    private sealed record RunningCheck(
+        long Number, ClusterTask Task, Timer Checker, Action<int?> Take);
 
     private sealed class SignalTimer(Action send) : Timer
     {

@@ -55,13 +55,8 @@ internal sealed class RealCheck(ClusterTask task, CheckInfo check) : Timer
             return;
         }
 
-        host.Check(CheckTargets.Of(check, program), result =>
+        host.Check(task, this, CheckTargets.Of(check, program), result =>
         {
-            if (task.Stage != TaskStage.Running || !task.CheckTimers.Contains(this))
-            {
-                return;
-            }
-
             host.SetRealTimer(this, TaskChecks.IntervalOf(check.IntervalSeconds));
             var status = TaskChecks.StatusOf(task, result);
             if (status != (task.CheckStatus ?? TaskChecks.StatusOf(task)))

@@ -30,6 +30,9 @@ internal sealed class RealProcess(long number, ClusterTask first)
     /// <summary>Why it was not started, in an agent's words; null if nothing failed.</summary>
     public string? Failure { get; set; }
 
+    /// <summary>Fails a command whose URIs take too long; null for an executor.</summary>
+    public Timer? StartTimeout { get; set; }
+
     public bool IsPaused { get; set; }
 
     /// <summary>Ends a pause; null unless the pause has an end.</summary>

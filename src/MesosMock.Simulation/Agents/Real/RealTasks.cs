@@ -54,6 +54,7 @@ internal sealed class RealTasks(Simulator simulator)
             process.Connection.Add(task);
             Calls.Add(process.Connection);
             Start(process);
+            process.Connection.OnLaunched();
         }
 
         return null;
@@ -62,12 +63,27 @@ internal sealed class RealTasks(Simulator simulator)
     /// <summary>Starts a process unless it was started before.</summary>
     public void Start(RealProcess process)
     {
-        if (process.Program is null)
+        if (process.Program is not null)
         {
-            Volumes.Link(process.First);
-            Host.Start(process);
+            return;
+        }
+
+        Volumes.Link(process.First);
+        Host.Start(process);
+        if (process.Connection is null)
+        {
+            process.StartTimeout = new StartTimeout(process.First);
+            Host.SetRealTimer(process.StartTimeout, process.Agent.ExecutorRegistrationTimeout);
         }
     }
+
+    /// <summary>
+    /// The command executor signals all processes of its task, the default executor only the first
+    /// (src/launcher/executor.cpp, CommandExecutor::kill; src/launcher/default_executor.cpp, kill).
+    /// </summary>
+    public void Terminate(RealProcess process) => Host.Signal(
+        process,
+        process.First.Executor is null ? ProcessSignal.Terminate : ProcessSignal.TerminateFirst);
 
     public void Apply(Command command)
     {
@@ -80,9 +96,10 @@ internal sealed class RealTasks(Simulator simulator)
             return;
         }
 
-        if (started.Connection is { } connection)
+        simulator.Timers.Cancel(started.StartTimeout);
+        if (started.Connection is { Executor: var executor })
         {
-            connection.OnStarted();
+            executor.Container = started.WithId(executor.Container);
         }
         else if (task is { Stage: TaskStage.Staging, Kill: null, Executor: not { IsClosed: true } })
         {
@@ -102,11 +119,12 @@ internal sealed class RealTasks(Simulator simulator)
             _processes.RemoveAll(process => !Update(process));
         }
 
+        Host.StopUnwantedChecks();
         Volumes.DeleteDestroyed();
     }
 
     private bool IsChosen(ClusterTask task) =>
-        !(task.Framework.StreamId is { } stream && simulator.InternalStreams.Contains(stream))
+        !task.Framework.IsPhantom
         && _match.Matches(task)
         && (ProcessLaunch.CommandOf(task)?.Value is not null || NeedsContainer(task));
 
@@ -194,14 +212,6 @@ internal sealed class RealTasks(Simulator simulator)
         }
     }
 
-    /// <summary>
-    /// The command executor signals all processes of its task, the default executor only the first
-    /// (src/launcher/executor.cpp, CommandExecutor::kill; src/launcher/default_executor.cpp, kill).
-    /// </summary>
-    public void Terminate(RealProcess process) => Host.Signal(
-        process,
-        process.First.Executor is null ? ProcessSignal.Terminate : ProcessSignal.TerminateFirst);
-
     private bool UpdateExecutor(RealProcess process, ExecutorConnection connection)
     {
         connection.Update();
@@ -253,5 +263,18 @@ internal sealed class RealTasks(Simulator simulator)
         }
 
         return true;
+    }
+
+    /// <summary>A command's executor registers only when the URIs are fetched.</summary>
+    private sealed class StartTimeout(ClusterTask task) : Timer
+    {
+        public override void Fire(Simulator simulator)
+        {
+            if (task.Stage is not (TaskStage.Ended or TaskStage.TemporarilyLost))
+            {
+                simulator.TaskLifecycle.End(task, simulator.Reasons.StatusOf(
+                    task, TaskState.Failed, TaskStatusReason.ExecutorRegistrationTimeout));
+            }
+        }
     }
 }
