@@ -8,6 +8,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
 {
     private const string Given = "as --kind says";
     private const string NoEnd = "its work was not over after 2 min";
+    private const string RealEnd = "its tasks finished by themselves, and its work came to an end";
     private const int RoundsMax = 8;
 
     private static readonly CheckStep Steady = new("wait = 'steady', within = '{patience}'");
@@ -91,12 +92,22 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             return Last.Verdict == Verdict.NotApplicable && plan is { Kind: null, Level: null }
                 && !Last.Framework.HasExited
                 ? await LearnLevelAsync(new(FrameworkKind.Idle, "no task ran in 60 s"))
-                : Aborted();
+                : await TryAsJobAsync(Aborted());
         }
 
         var service = await LearnLevelAsync(new(FrameworkKind.Service, Given));
-        return service.AbortReason is null && plan.Kind is null ? await FinishOneAsync() : service;
+        return service.AbortReason is null && plan.Kind is null
+            ? await FinishOneAsync()
+            : await TryAsJobAsync(service);
     }
+
+    /// <summary>Real tasks finish by themselves, so a batch job does not hold a level.</summary>
+    private async Task<FrameworkFacts> TryAsJobAsync(FrameworkFacts facts) =>
+        plan is { Kind: null, IsByHand: false }
+        && _seen.SelectMany(result => result.Timeline.Lanes).SelectMany(lane => lane.Stretches)
+            .Any(stretch => stretch.State == "TASK_FINISHED")
+            ? await RunJobAsync(RealEnd) ?? facts
+            : facts;
 
     /// <summary>Learns the level, again and again while the framework still grows.</summary>
     /// <returns>The facts, with a reason to abort if it was never steady.</returns>

@@ -20,6 +20,20 @@ public sealed class GraderTests
         Assert.Equal(("", passed), (Trouble(grade), grade.Count(Verdict.Pass)));
     }
 
+    [Theory]
+    [InlineData(Purpose.Batch)]
+    [InlineData(Purpose.OnDemand)]
+    public async Task A_job_whose_tasks_finish_by_themselves_as_real_ones_do_is_known_as_a_job(
+        Purpose purpose)
+    {
+        var plan = Only("peace", "task-failed");
+
+        var grade = await RunAsync(
+            new(Purpose: purpose), plan with { Server = GradeCluster.ForJobs(plan.Server) });
+
+        Assert.Equal(("", FrameworkKind.Batch), (Trouble(grade), grade.Facts.Kind));
+    }
+
     [Fact]
     public async Task A_framework_that_is_never_steady_fails_peace_and_the_rest_is_unclear()
     {
