@@ -212,14 +212,17 @@ internal static class SelectorWriter
         var parts = selector.Names.Select(name => Quote(name.Text)).Concat(
             selector.Fields.SelectMany(field => field.Globs.Select(glob =>
                 $"{Quote(TargetFields.NameOf(field.Field, field.Key))}={Quote(glob.Text)}")));
-        return Write(kind, parts);
+        return Join(kind, parts);
     }
 
     /// <summary>Formats a selector of single targets.</summary>
     public static string Write(TargetKind kind, IEnumerable<string> names) =>
-        $"{SelectorParser.WordOf(kind)}:{string.Join(',', names.DefaultIfEmpty("*"))}";
+        Join(kind, names.Select(Quote));
 
     /// <summary>Quotes a word if it contains a special character.</summary>
     public static string Quote(string text) =>
         QuotedText.IsWord(text, Special) ? text : QuotedText.Of(text);
+
+    private static string Join(TargetKind kind, IEnumerable<string> parts) =>
+        $"{SelectorParser.WordOf(kind)}:{string.Join(',', parts.DefaultIfEmpty("*"))}";
 }
