@@ -32,6 +32,7 @@ internal static class ScenarioWriter
         }
 
         var runLine = $"mesosmock scenario run {ShellWord(source.Path)} "
+            + (view.Options.RunsTasks ? "--run-tasks " : "")
             + "-- YOUR-FRAMEWORK '{url}'";
         string[] lines =
         [
@@ -75,7 +76,13 @@ internal static class ScenarioWriter
             yield return "Older entries of the journal are gone, so actions may be missing.";
         }
 
-        if (view.DrawnEnds.Any(end => end.Value > 0))
+        if (view.Options.RunsTasks)
+        {
+            yield return "This file expects a service. For a batch job, add a table [job] with";
+            yield return "finishes = [the names of its tasks], and let the first wait be";
+            yield return "count(task(state=RUNNING)) > 0.";
+        }
+        else if (view.DrawnEnds.Any(end => end.Value > 0))
         {
             yield return "Tasks ended by themselves. In a scenario they run on, and ratios end";
             yield return "none, unless a [[cluster.task_rule]] gives them a run_for.";
