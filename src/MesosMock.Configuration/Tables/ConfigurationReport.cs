@@ -82,8 +82,11 @@ internal sealed class ConfigurationReport(
     {
         var named = _rows.FindAll(row => !row.Section.Contains('['));
         var home = named.Find(row => row.Key == unknown.Key);
-        var message = home is null
-            ? $"is unknown; allowed: {string.Join(", ", unknown.Known)}{Suggest(unknown, named)}"
+        var message = unknown is { Section: "run_tasks", Key: "enabled" }
+                ? "is unknown; only the flag --run-tasks turns real tasks on"
+            : home is null
+                ? "is unknown; allowed: "
+                    + $"{string.Join(", ", unknown.Known)}{Suggest(unknown, named)}"
             : home.Section.Length == 0 ? "belongs above the first [table]"
             : $"belongs in [{home.Section}]";
         var path = unknown.Section.Length == 0 ? unknown.Key : $"{unknown.Section}.{unknown.Key}";

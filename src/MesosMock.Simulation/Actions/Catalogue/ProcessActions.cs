@@ -20,7 +20,8 @@ internal static class ProcessActions
             WhyNoUndo = "the process is gone",
         })
         {
-            Refuse = (task, _) => task.Process is not null ? RefuseUnlessRunning(task)
+            Refuse = (task, context) =>
+                task.Process is not null ? RefuseUnlessRunning(task, context)
                 : task.Stage is TaskStage.Starting or TaskStage.Running ? null
                 : $"task {task.Id.Value} has no process",
             Describe = (_, _) => "crashed",
@@ -36,7 +37,7 @@ internal static class ProcessActions
             Undo = UndoKind.Healing,
         })
         {
-            Refuse = (task, _) => RefuseUnlessRunning(task)
+            Refuse = (task, context) => RefuseUnlessRunning(task, context)
                 ?? (task.Process is { IsPaused: true } ? $"task {task.Id.Value} is paused" : null),
             ActOnAll = (tasks, context) => ForEach(tasks, context, "paused", (host, process) =>
                 host.Pause(process, context.Arguments.OptionalDuration(For))),
@@ -48,7 +49,7 @@ internal static class ProcessActions
             Key = 'r',
         })
         {
-            Refuse = (task, _) => RefuseUnlessRunning(task)
+            Refuse = (task, context) => RefuseUnlessRunning(task, context)
                 ?? (task.Process is { IsPaused: true }
                     ? null
                     : $"task {task.Id.Value} is not paused"),
@@ -66,7 +67,7 @@ internal static class ProcessActions
             WhyNoUndo = "the executor has to subscribe again",
         })
         {
-            Refuse = (task, _) => RefuseUnlessRunning(task)
+            Refuse = (task, context) => RefuseUnlessRunning(task, context)
                 ?? (task.Process?.Connection is { StreamId: not null }
                     ? null
                     : $"task {task.Id.Value} has no custom executor that is subscribed"),
@@ -78,12 +79,15 @@ internal static class ProcessActions
         },
     ];
 
-    private static string? RefuseUnlessRunning(ClusterTask task) => task.Process switch
-    {
-        null => $"task {task.Id.Value} is simulated; real tasks need --run-tasks",
-        { IsRunning: true, Id: not null } when !ForcedStates.IsOver(task) => null,
-        _ => $"task {task.Id.Value} has no process",
-    };
+    private static string? RefuseUnlessRunning(ClusterTask task, ActionContext context) =>
+        task.Process switch
+        {
+            null when context.Simulator.Options.RunsTasks =>
+                $"task {task.Id.Value} is simulated, so it has no process",
+            null => $"task {task.Id.Value} is simulated; real tasks need --run-tasks",
+            { IsRunning: true, Id: not null } when !ForcedStates.IsOver(task) => null,
+            _ => $"task {task.Id.Value} has no process",
+        };
 
     /// <summary>Tasks of one executor share a process, which gets the action once.</summary>
     private static string ForEach(
