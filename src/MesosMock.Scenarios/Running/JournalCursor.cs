@@ -51,6 +51,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
             .. places.Where(at => tasks.Contains(all[at].Task)).TakeLast(5),
             .. places.Where(at => all[at].Kind
                 is JournalKind.Stream or JournalKind.End or JournalKind.Refusal).TakeLast(2),
+            .. places.Where(at => all[at].Kind == JournalKind.Note).TakeLast(1),
             .. places.TakeLast(tasks.Count > 0 ? 0 : 5),
         ];
         int[] kept =
@@ -107,6 +108,9 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         JournalKind.Stream => entry.Type != "attempt to subscribe",
         JournalKind.Action or JournalKind.Fault or JournalKind.Refusal
             or JournalKind.End or JournalKind.Lint => true,
+
+        // The status update of a real task does not say why its process has failed.
+        JournalKind.Note => entry is { Type: "warning", Framework: not null },
         _ => false,
     };
 

@@ -10,7 +10,7 @@ internal sealed class OutputHandler(EndpointServices services)
         var query = RequestQuery.Of(context);
         if (query["task"] is not { Length: > 0 } task)
         {
-            return ControlAnswer.BadRequest("task must be the id of a task");
+            return ControlAnswer.BadRequest("task is missing; give the whole id of a task");
         }
 
         return await TaskOutputs.ReadAsync(services.Loop, query["framework"], task) is { } output
@@ -23,7 +23,7 @@ internal sealed class OutputHandler(EndpointServices services)
             : ControlAnswer.Refuse(
                 StatusCodes.Status404NotFound,
                 services.Options.Cluster.RunsTasks
-                    ? $"there is no real task {task} that was started"
+                    ? $"no real task with the id {task} was started"
                     : "all tasks are simulated; real tasks need --run-tasks");
     }
 }

@@ -16,15 +16,10 @@ internal static class TaskOutputs
     public static async Task<TaskOutput?> ReadAsync(
         ClusterLoop loop, string? framework, string task)
     {
-        var view = await loop.TakeViewAsync().ConfigureAwait(false);
-        var found = view.Frameworks.Concat(view.CompletedFrameworks)
-            .Where(known => framework is null
-                || known.Id.Value == framework || known.Info.Name == framework)
-            .SelectMany(known =>
-                known.Tasks.Concat(known.UnreachableTasks).Concat(known.CompletedTasks))
-            .Where(known => known.Id.Value == task && known.Process?.Sandbox is not null)
-            .MaxBy(known => known.LaunchedAt.Ticks);
-        return found?.Process?.Sandbox is { } sandbox && loop.Processes is { } host
+        var sandbox = await loop
+            .ReadAsync(cluster => cluster.Simulator.RealTasks?.FindSandbox(framework, task))
+            .ConfigureAwait(false);
+        return sandbox is not null && loop.Processes is { } host
             ? Read(host.Directory, sandbox)
             : null;
     }

@@ -33,7 +33,8 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
     public void Enter(Command command)
     {
         _fired = null;
-        Cause = (command as Command.Report)?.Cause ?? 0;
+        Cause = (command as Command.Report)?.Cause
+            ?? (simulator.RealTasks is { } real ? ProcessEntries.CauseOf(command, real) : 0);
         if (journal is not null && command is not Command.Act && !command.OnlyReads())
         {
             Cause = Add(CommandEntries.Of(command, simulator));

@@ -25,18 +25,9 @@ internal static class ProcessEntries
     {
         Command.ProcessStarted started => Of(real, started.Process, $"runs as pid {started.Id}"),
         Command.ProcessEnded ended => Of(real, ended.Process, ended.Describe()),
-        Command.CheckDone done =>
-            Of(null, $"a check {(done.Result is { } result ? $"gave {result}" : "gave nothing")}"),
-        Command.Executor { Call: var call, AgentId: var agent } => Of(
-            real.Calls.Find(agent, call)?.Executor.Process,
-            $"executor {call.ExecutorId.Value} sends "
-                + EnumNames<CallType>.Name(call.Type ?? CallType.Unknown)
-                + (call.Update is { Status: var status }
-                    ? $" {status.TaskId.Value} {EnumNames<TaskState>.Name(status.State)}"
-                    : "")) with
-        {
-            Task = call.Update?.Status.TaskId.Value,
-        },
+        Command.CheckDone done => Of(real.Host.FindChecked(done.Number)?.Process, done.Result),
+        Command.Executor { Call: var call, AgentId: var agent } =>
+            Of(real.Calls.Find(agent, call)?.Executor.Process, call),
         Command.ExecutorStreamClosed closed =>
             real.Calls.FindByStream(closed.StreamId)?.Executor.Process is { } process
                 ? Of(process, $"{process.Name} closed its stream")
@@ -44,12 +35,38 @@ internal static class ProcessEntries
         _ => null,
     };
 
+    /// <summary>The entry that has made a process act as the command says; 0 for none.</summary>
+    public static long CauseOf(Command command, RealTasks real) => command switch
+    {
+        Command.ProcessEnded ended => real.Host.Find(ended.Process)?.Cause,
+        Command.CheckDone done => real.Host.FindChecked(done.Number)?.Process?.Cause,
+        Command.Executor { Call: { Update.Status.TaskId: var task } call, AgentId: var agent } =>
+            real.Calls.Find(agent, call)?.CauseOf(task),
+        _ => null,
+    } ?? 0;
+
     public static string Describe(RealProcess process, Event message) =>
         $"{process.Name} gets {EnumNames<EventType>.Name(message.Type ?? EventType.Unknown)}"
         + ((message.Launch?.Task.TaskId ?? message.Kill?.TaskId ?? message.Acknowledged?.TaskId)
             is { } task
                 ? $" {task.Value}"
                 : "");
+
+    private static JournalEntry Of(RealProcess? process, int? checkResult) => Of(
+        process,
+        $"a check of {process?.Name ?? "an ended task"} "
+            + (checkResult is null ? "timed out or got no answer" : $"gave {checkResult}"));
+
+    private static JournalEntry Of(RealProcess? process, Call call)
+    {
+        var status = call.Update?.Status;
+        var text = $"{process?.Name ?? $"executor {call.ExecutorId.Value}"} sends "
+            + EnumNames<CallType>.Name(call.Type ?? CallType.Unknown)
+            + (status is null
+                ? ""
+                : $" {status.TaskId.Value} {EnumNames<TaskState>.Name(status.State)}");
+        return Of(process, text) with { Task = status?.TaskId.Value };
+    }
 
     private static JournalEntry Of(RealTasks real, long number, string words) =>
         real.Host.Find(number) is { } process

@@ -153,7 +153,8 @@ internal sealed class StoryRecorder(Simulator simulator)
         WatchForLapses(entry);
         var cause = FindCause(entry);
         if (cause is not null
-            && entry.Kind is JournalKind.Timer or JournalKind.Fault or JournalKind.Draw)
+            && entry is { Kind: JournalKind.Timer or JournalKind.Fault or JournalKind.Draw }
+                or { Kind: JournalKind.Note, Type: ProcessEntries.Type })
         {
             Remember(entry.Sequence, cause);
         }

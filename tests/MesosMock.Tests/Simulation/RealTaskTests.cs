@@ -14,6 +14,7 @@ public sealed class RealTaskTests
     private static readonly ContainerInfo Docker =
         new() { Type = ContainerInfoType.Docker, Docker = new() { Image = "nginx" } };
 
+    private readonly KeptJournal _journal = new();
     private TestCluster _cluster = null!; // each test calls Start
     private TestFramework _framework = null!; // the same
     private int _streams;
@@ -165,6 +166,7 @@ public sealed class RealTaskTests
         Launch("b");
 
         Assert.Equal((0, 1), (before, Starts));
+        Assert.Contains("do not match, such as a, are simulated", Assert.Single(_cluster.Warnings));
     }
 
     [Fact]
@@ -366,6 +368,83 @@ public sealed class RealTaskTests
         Assert.DoesNotContain(Events, sent => sent.LaunchGroup is not null);
     }
 
+    [Fact]
+    public void A_story_follows_a_pause_through_the_health_check_to_the_end_of_the_task()
+    {
+        Start();
+        var health = new HealthCheck
+        {
+            Type = HealthCheckType.Tcp,
+            Tcp = new() { Port = 80 },
+            DelaySeconds = 1,
+            GracePeriodSeconds = 0,
+            ConsecutiveFailures = 1,
+        };
+        Launch("t", task => task with { HealthCheck = health });
+        Apply(new Command.ProcessStarted(1, 4711));
+
+        _cluster.Act("tasks pause all");
+        _cluster.Advance(seconds: 2);
+        Apply(new Command.CheckDone(2, null));
+        Apply(new Command.ProcessEnded(1, WaitStatus.Killed));
+
+        AssertCaused("t KILLED");
+    }
+
+    [Fact]
+    public void A_story_follows_a_kill_through_the_executor()
+    {
+        RunExecutor();
+
+        _cluster.Act("tasks kill all");
+        Send(StatusOf(TaskState.Killed));
+
+        AssertCaused("t KILLED");
+    }
+
+    [Fact]
+    public void The_undo_of_a_pause_names_a_task_with_a_comma_in_its_id()
+    {
+        Start();
+        Launch("a,b");
+        Apply(new Command.ProcessStarted(1, 4711));
+
+        _cluster.Act("tasks pause all");
+        _cluster.Act("undo");
+
+        Assert.Equal([ProcessSignal.Pause, ProcessSignal.Resume], Signals);
+    }
+
+    [Fact]
+    public void The_sandbox_of_an_ended_task_is_found_after_a_failover()
+    {
+        RunCommand();
+        Apply(new Command.ProcessEnded(1, 0));
+
+        _cluster.Act("master failover");
+        _cluster.Advance(seconds: 30);
+
+        Assert.Contains("/executors/t/runs/", _cluster.Simulator.RealTasks?.FindSandbox("f", "t"));
+        Assert.Null(_cluster.Simulator.RealTasks?.FindSandbox("other", "t"));
+    }
+
+    [Fact]
+    public void The_evidence_of_a_scenario_says_why_a_task_did_not_start()
+    {
+        Start();
+        Launch("t");
+
+        Apply(new Command.ProcessEnded(1, 0, "no such program"));
+
+        Assert.Contains(
+            new JournalCursor(_journal, 0).ReadEvidence([]),
+            seen => seen is { IsDecisive: true, Text: "Cannot start task t: no such program" });
+    }
+
+    private void AssertCaused(string words) => Assert.Contains(
+        Assert.Single(_cluster.Cluster.View.Stories).Steps,
+        step => step.IsCaused && step.Text.Contains(words, StringComparison.Ordinal));
+
     private void LaunchGroup()
     {
         Start();
@@ -395,13 +474,14 @@ public sealed class RealTaskTests
 
     private void Start(RealTaskOptions? real = null, bool runsTasks = true)
     {
-        _cluster = new(TestCluster.Options() with
+        var options = TestCluster.Options() with
         {
             RunsTasks = runsTasks,
             RealTasks = real ?? new(),
             AgentPort = 5051,
             WorkDirectory = "/work",
-        });
+        };
+        _cluster = new(options, _journal);
         var info = TestCluster.InfoOf("f", null, FrameworkInfoCapabilityType.PartitionAware);
         _framework = _cluster.Subscribe(info with { Checkpoint = true });
         _framework.Acknowledges = true;

@@ -48,6 +48,9 @@ internal sealed class ExecutorConnection(
 
     private Agent Agent => executor.Agent;
 
+    /// <summary>The journal's entry that explains an update of a task; 0 for none.</summary>
+    public long CauseOf(TaskId id) => _tasks.Find(id)?.KillCause ?? process.Cause;
+
     /// <summary>The agent has received a task for this executor.</summary>
     public void Add(ClusterTask task)
     {
@@ -416,6 +419,14 @@ internal sealed class ExecutorConnection(
         {
             simulator.Journal.OfProcess(process, ProcessEntries.Describe(process, message));
             simulator.Emit(new Effect.SendToExecutor(stream, message));
+            if (message.Kill is { TaskId: var id } && _tasks.Find(id) is { } killed)
+            {
+                killed.KillCause = simulator.Timers.Cause;
+            }
+            else if (message.Type == EventType.Shutdown)
+            {
+                process.Cause = simulator.Timers.Cause;
+            }
         }
         else if (_isRecovering)
         {
@@ -448,6 +459,9 @@ internal sealed class ExecutorConnection(
         public bool IsSent { get; set; }
 
         public bool HasReported { get; set; }
+
+        /// <summary>The journal's entry that has led to its KILL; null without a KILL.</summary>
+        public long? KillCause { get; set; }
 
         /// <summary>Whether the executor has reported its end.</summary>
         public bool HasEnded { get; set; }

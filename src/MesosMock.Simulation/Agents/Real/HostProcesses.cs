@@ -47,6 +47,7 @@ internal sealed class HostProcesses(Simulator simulator)
             ProcessSignal.Resume => "SIGCONT",
             _ => "SIGTERM",
         });
+        process.Cause = signal == ProcessSignal.Resume ? 0 : simulator.Timers.Cause;
         simulator.Emit(new Effect.SignalProcess(process.Number, signal));
     }
 
@@ -141,6 +142,10 @@ internal sealed class HostProcesses(Simulator simulator)
     /// <summary>The process of a command; null if it is unknown.</summary>
     public RealProcess? Find(long number) => _running.GetValueOrDefault(number);
 
+    /// <summary>The task of a check that runs; null if it is unknown.</summary>
+    public ClusterTask? FindChecked(long number) =>
+        _checks.TryGet(number, out var check) ? check.Task : null;
+
     private void OnEnded(RealProcess process, Command.ProcessEnded ended)
     {
         simulator.Timers.Cancel(process.PauseEnd);
@@ -151,7 +156,7 @@ internal sealed class HostProcesses(Simulator simulator)
             if (WaitStatus.ExitCodeOf(ended.Status) > 0)
             {
                 // The status update does not say why, and the sandbox may be gone after the run.
-                simulator.Warn($"The process of {process.Name} {ended.Describe()}");
+                Warn(process, $"The process of {process.Name} {ended.Describe()}");
             }
         }
         else if (ended.IsOfFetch)
@@ -172,8 +177,12 @@ internal sealed class HostProcesses(Simulator simulator)
     private void Fail(RealProcess process, string cause)
     {
         process.Failure = cause;
-        simulator.Warn($"Cannot start {process.Name}: {cause}");
+        Warn(process, $"Cannot start {process.Name}: {cause}");
     }
+
+    /// <summary>Reports show the warnings that name the framework.</summary>
+    private void Warn(RealProcess process, string text) => simulator.Emit(
+        new Effect.Note(NoteLevel.Warning, text) { Framework = process.First.Framework.Info.Name });
 
     private void SetPaused(RealProcess process, bool isPaused)
     {

@@ -38,16 +38,22 @@ internal sealed class RealProcess(long number, ClusterTask first)
     /// <summary>Ends a pause; null unless the pause has an end.</summary>
     public Timer? PauseEnd { get; set; }
 
+    /// <summary>
+    /// The journal's entry that has led to its last signal or SHUTDOWN, and so to what it does
+    /// next; 0 for none.
+    /// </summary>
+    public long Cause { get; set; }
+
     /// <summary>Whether the host has it, or is about to start it.</summary>
     public bool IsRunning => Program is not null && Status is null && Failure is null;
 
     /// <summary>What tasks show of it.</summary>
     public ProcessView View { get; private set; } = new(null, null, IsPaused: false);
 
-    /// <summary>Such as <c>executor web</c> or <c>task web-1</c>.</summary>
+    /// <summary>Such as <c>executor web on S1</c> or <c>task web-1</c>.</summary>
     public string Name => Connection is null
         ? $"task {first.Id.Value}"
-        : $"executor {first.AgentExecutorId.Value}";
+        : $"executor {first.AgentExecutorId.Value} on {SelectorMatcher.ShortIdOf(Agent)}";
 
     /// <summary>Renews the snapshots of its tasks.</summary>
     public void Changed()

@@ -11,7 +11,11 @@ internal sealed class RealTasks(Simulator simulator)
 {
     private const string NoContainers = "MesosMock runs no images, networks or mounts";
 
+    // The newest tasks, whose output can be read after the masters have forgotten them.
+    private const int RecentMax = 10_000;
+
     private readonly List<RealProcess> _processes = [];
+    private readonly Queue<ClusterTask> _recent = new();
     private readonly HashSet<string> _toldFrameworks = [];
     private Selector _match = Selector.Of(simulator.Options.RealTasks.Match);
 
@@ -30,12 +34,24 @@ internal sealed class RealTasks(Simulator simulator)
     {
         if (task.Executor is { IsDefault: false, Plan: not null } known)
         {
-            known.Process?.Connection?.Add(task);
+            if (known.Process?.Connection is { } connection)
+            {
+                connection.Add(task);
+                Remember(task);
+            }
+
             return null;
         }
 
-        if (!IsChosen(task))
+        if (task.Framework.IsPhantom
+            || (ProcessLaunch.CommandOf(task)?.Value is null && !NeedsContainer(task)))
         {
+            return null;
+        }
+
+        if (!_match.Matches(task))
+        {
+            TellOnce(task, "do not match", "simulated; see [run_tasks] match");
             return null;
         }
 
@@ -47,6 +63,7 @@ internal sealed class RealTasks(Simulator simulator)
         var process = Host.Create(task);
         _processes.Add(process);
         task.Process = process;
+        Remember(task);
         if (task.Executor is { IsDefault: false } executor)
         {
             executor.Process = process;
@@ -123,10 +140,24 @@ internal sealed class RealTasks(Simulator simulator)
         Volumes.DeleteDestroyed();
     }
 
-    private bool IsChosen(ClusterTask task) =>
-        !task.Framework.IsPhantom
-        && _match.Matches(task)
-        && (ProcessLaunch.CommandOf(task)?.Value is not null || NeedsContainer(task));
+    /// <summary>The sandbox of the newest real task with an id; null if there is none.</summary>
+    /// <param name="framework">The id or the name of its framework; null for any.</param>
+    /// <param name="id">The id of the task.</param>
+    public string? FindSandbox(string? framework, string id) => _processes
+        .SelectMany(process => process.Connection?.Tasks ?? [process.First]).Concat(_recent)
+        .Where(task => task.Id.Value == id && task.Process?.Program is not null
+            && (framework is null
+                || task.Framework.Id.Value == framework || task.Framework.Info.Name == framework))
+        .MaxBy(task => task.LaunchedAt.Ticks)?.Process?.Program?.Directory;
+
+    private void Remember(ClusterTask task)
+    {
+        _recent.Enqueue(task);
+        if (_recent.Count > RecentMax)
+        {
+            _recent.Dequeue();
+        }
+    }
 
     private static bool NeedsContainer(ClusterTask task) =>
         IsIsolated(task.Executor?.Info.Container)
@@ -140,14 +171,21 @@ internal sealed class RealTasks(Simulator simulator)
     private TaskStatusInfo? TellOfContainer(ClusterTask task)
     {
         var isRefused = simulator.Options.RealTasks.RefusesContainers;
-        if (_toldFrameworks.Add($"{isRefused} {task.Framework.Info.Name}"))
-        {
-            simulator.Warn($"Tasks of {task.Framework.Info.Name} that need a container, such as "
-                + $"{task.Id.Value}, are {(isRefused ? "refused" : "simulated")}: {NoContainers}; "
-                + "see [run_tasks] containers");
-        }
-
+        TellOnce(
+            task,
+            "need a container",
+            $"{(isRefused ? "refused" : "simulated")}: {NoContainers}; see [run_tasks] containers");
         return isRefused ? LaunchFailed(task, NoContainers) : null;
+    }
+
+    private void TellOnce(ClusterTask task, string which, string outcome)
+    {
+        var name = task.Framework.Info.Name;
+        if (_toldFrameworks.Add($"{outcome} {name}"))
+        {
+            simulator.Warn(
+                $"Tasks of {name} that {which}, such as {task.Id.Value}, are {outcome}");
+        }
     }
 
     private TaskStatusInfo LaunchFailed(ClusterTask task, string cause) =>
