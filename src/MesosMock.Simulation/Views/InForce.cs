@@ -26,6 +26,7 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
     public static IReadOnlyList<InForce> FindAll(ClusterView view) =>
     [
         .. OfAgents(view),
+        .. OfPausedTasks(view),
         .. view.Frameworks.Where(framework => framework.IsStarved).Select(framework => new InForce(
             InForceKind.Framework,
             $"no offers to {framework.Info.Name}",
@@ -58,6 +59,20 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
                 Until = agents.Max(agent => agent.ReturnsAt),
             };
         });
+
+    private static InForce[] OfPausedTasks(ClusterView view)
+    {
+        // A simulated cluster may have too many tasks to look at each.
+        string[] ids =
+        [
+            .. view.Frameworks.Where(_ => view.Options.RunsTasks)
+                .SelectMany(framework => framework.Tasks.Concat(framework.UnreachableTasks))
+                .Where(task => task.Process is { IsPaused: true }).Select(task => task.Id.Value),
+        ];
+        var who = ids is [var only] ? ShortId.Shorten(only) : $"{ids.Length:N0} tasks";
+        var line = $"tasks resume {SelectorWriter.Write(TargetKind.Task, ids)}";
+        return ids.Length == 0 ? [] : [new(InForceKind.Task, $"{who} paused", line)];
+    }
 
     private static string? EndOf(AgentCondition condition) => condition switch
     {
@@ -136,6 +151,7 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
 internal enum InForceKind
 {
     Agent,
+    Task,
     Framework,
     Fault,
     Held,

@@ -18,6 +18,20 @@ public sealed class RealTaskConsoleTests
     }
 
     [Fact]
+    public void A_pause_is_in_force_until_its_line_ends_it()
+    {
+        using var console = new HeadlessConsole(100, 30);
+        var cluster = Start(console);
+
+        cluster.Act("tasks pause all");
+        var pause = Assert.Single(cluster.Cluster.View.InForce);
+        cluster.Act(pause.EndLine);
+
+        Assert.Equal("web-1 paused", pause.Text);
+        Assert.Empty(cluster.Cluster.View.InForce);
+    }
+
+    [Fact]
     public void The_output_page_shows_both_files_as_text_and_asks_again()
     {
         using var console = new HeadlessConsole(100, 30);
