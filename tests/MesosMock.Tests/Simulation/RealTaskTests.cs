@@ -479,7 +479,7 @@ public sealed class RealTaskTests
             RunsTasks = runsTasks,
             RealTasks = real ?? new(),
             AgentPort = 5051,
-            WorkDirectory = "/work",
+            WorkDirectory = "/sandboxes",
         };
         _cluster = new(options, _journal);
         var info = TestCluster.InfoOf("f", null, FrameworkInfoCapabilityType.PartitionAware);
