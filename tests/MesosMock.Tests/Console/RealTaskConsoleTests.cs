@@ -37,14 +37,14 @@ public sealed class RealTaskConsoleTests
         using var console = new HeadlessConsole(100, 30);
         var cluster = Start(console);
 
-        Answer(console.Press("4", "o"), new("/sandboxes/run", "one\n\u001b[2Jtwo\n", ""));
+        Answer(console.Press("4", "o"), new("/runs/1", "one\n\u001b[2Jtwo\n", ""));
         console.Obey(cluster.Apply);
         var first = console.Screen();
         console.Time.Advance(TimeSpan.FromSeconds(1));
-        Answer(console.Press("End"), new("/sandboxes/run", "one\n", "broken\n"));
+        Answer(console.Press("End"), new("/runs/1", "one\n", "broken\n"));
         console.Obey(cluster.Apply);
 
-        Assert.Matches(@"(?s)output of web-1.*/sandboxes/run.*one.*\[2Jtwo.*stderr is empty", first);
+        Assert.Matches(@"(?s)output of web-1.*/runs/1.*one.*\[2Jtwo.*stderr is empty", first);
         Assert.DoesNotContain('\u001b', first);
         Assert.Contains("broken", console.Screen());
     }
