@@ -46,6 +46,16 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
 
     public void Dispose() => _http.Dispose();
 
+    /// <summary>
+    /// A volume or an archive may have put a link to a user's file at the path. That file must
+    /// keep its bytes and its mode.
+    /// </summary>
+    private static FileStream Replace(string path)
+    {
+        File.Delete(path);
+        return File.Create(path);
+    }
+
     private static void SetMode(string path, UnixFileMode mode)
     {
         if (OperatingSystem.IsLinux())
@@ -72,7 +82,7 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
         using var source = local is null
             ? await _http.GetStreamAsync(new Uri(uri), cancellationToken).ConfigureAwait(false)
             : WorkDirectory.OpenRegular(local);
-        using var copy = File.Create(path);
+        using var copy = Replace(path);
         await source.CopyToAsync(copy, cancellationToken).ConfigureAwait(false);
         if (local is not null && OperatingSystem.IsLinux())
         {
@@ -101,7 +111,7 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
         else if (path.EndsWith(".gz", StringComparison.Ordinal))
         {
             using var packed = new GZipStream(File.OpenRead(path), CompressionMode.Decompress);
-            using var file = File.Create(Path.ChangeExtension(path, null));
+            using var file = Replace(Path.ChangeExtension(path, null));
             await packed.CopyToAsync(file, cancellationToken).ConfigureAwait(false);
         }
     }

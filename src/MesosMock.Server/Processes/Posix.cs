@@ -90,7 +90,7 @@ internal static partial class Posix
         TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously,
         TaskScheduler.Default);
 
-    /// <summary>The wait status of a child that has exited.</summary>
+    /// <summary>Waits until a child has exited, and takes its wait status.</summary>
     /// <returns>Null if the runtime has reaped it, as it does where SIGCHLD was ignored.</returns>
     public static int? Reap(int id) => Wait(id, out var status, 0) == id ? status : null;
 

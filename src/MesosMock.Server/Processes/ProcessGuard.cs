@@ -37,7 +37,6 @@ internal sealed class ProcessGuard : IAsyncDisposable
             done
         done
         kill -KILL $found
-        [ -z "$DELETED" ] || { chmod -R u+rwX "$DELETED"; rm -rf "$DELETED"; }
         """;
 
     private readonly AnonymousPipeServerStream _input = new(PipeDirection.Out);
@@ -52,9 +51,9 @@ internal sealed class ProcessGuard : IAsyncDisposable
         _id = Posix.Spawn(
             new(
                 "/bin/sh",
-                ["sh", "-c", Script],
+                ["sh", "-c", $"{Script}\n{FolderRemoval.Script}"],
                 "/",
-                [new("PATH", ProcessTrees.SearchPath), new("DELETED", deleted ?? "")]),
+                FolderRemoval.VariablesOf(deleted ?? "")),
             _input.ClientSafePipeHandle);
         _input.DisposeLocalCopyOfClientHandle();
         TryWrite(mark);

@@ -20,6 +20,9 @@ internal sealed class ProcessHost : IAsyncDisposable
     private readonly Fetcher _fetcher;
     private readonly CheckRunner _checks;
     private readonly Lock _stopping = new();
+
+    // The work directory; null if the user keeps it.
+    private readonly string? _deleted;
     private bool _isStopped;
 
     /// <param name="options">The options, with the work directory.</param>
@@ -31,7 +34,8 @@ internal sealed class ProcessHost : IAsyncDisposable
         var root = options.Cluster.WorkDirectory!; // set for every cluster that runs tasks
         (_fault, _logger) = (fault, logger);
         Directory = new(root);
-        _trees = new(options.TaskEnvironment, options.SandboxFolder is null ? root : null);
+        _deleted = options.SandboxFolder is null ? root : null;
+        _trees = new(options.TaskEnvironment, _deleted);
         _fetcher = new(_trees);
         _checks = new(_trees);
     }
@@ -87,6 +91,10 @@ internal sealed class ProcessHost : IAsyncDisposable
         _fetcher.Dispose();
         _checks.Dispose();
         await _trees.DisposeAsync().ConfigureAwait(false);
+        if (Path.Exists(_deleted))
+        {
+            _logger.MasterWarns(FolderRemoval.ExplainKept(_deleted));
+        }
     }
 
     private void Begin(long number, ClusterLoop loop, Func<Job, Task<Command>> work)
@@ -161,7 +169,10 @@ internal sealed class ProcessHost : IAsyncDisposable
         }
         finally
         {
-            Directory.OnEnded(sandbox);
+            if (Directory.OnEnded(sandbox) is { } why)
+            {
+                _logger.MasterWarns($"Cannot delete a sandbox: {why}");
+            }
         }
     }
 

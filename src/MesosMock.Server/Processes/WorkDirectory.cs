@@ -67,15 +67,25 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
     }
 
     /// <summary>Deletes the oldest sandbox if too many have ended.</summary>
-    public void OnEnded(string sandbox)
+    /// <returns>Why that sandbox is kept; null if none is.</returns>
+    public string? OnEnded(string sandbox)
     {
         lock (_changing)
         {
             _ended.Enqueue(sandbox);
-            if (_ended.Count > endedMax && _ended.Dequeue() is var oldest)
+            if (_ended.Count <= endedMax)
             {
-                _ = TryDelete(oldest) ?? Try(() => DeleteParents(oldest));
+                return null;
             }
+
+            var oldest = _ended.Dequeue();
+            if (TryDelete(oldest) is { } why)
+            {
+                return Directory.Exists(oldest) ? why : null;
+            }
+
+            Try(() => DeleteParents(oldest));
+            return null;
         }
     }
 
@@ -98,8 +108,17 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
     });
 
     /// <returns>Why it failed; null if it worked.</returns>
-    public string? TryDelete(string path) =>
-        Try(() => Directory.Delete(Confine(path), recursive: true));
+    public string? TryDelete(string path) => Try(() =>
+    {
+        var folder = Confine(path);
+        var parent = Path.GetDirectoryName(folder)!; // it is below the root
+        if (Posix.RealPath(parent) is { } real && real != parent)
+        {
+            throw new IOException($"{folder} is kept, because a link above it leads to {real}");
+        }
+
+        FolderRemoval.Delete(folder, root);
+    });
 
     /// <summary>Deletes the folders above a sandbox that hold nothing else, such as its executor's.
     /// </summary>
@@ -141,6 +160,6 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
 
     /// <summary>Paths contain ids and names that frameworks choose.</summary>
     private string Confine(string path) => !path.Split('/').Contains("..") && IsBelow(root, path)
-        ? path.TrimEnd('/')
+        ? Path.GetFullPath(path).TrimEnd('/')
         : throw new IOException($"{path} leads out of its sandbox");
 }

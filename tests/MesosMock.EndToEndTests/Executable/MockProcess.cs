@@ -35,10 +35,16 @@ internal sealed class MockProcess : IAsyncDisposable
     }
 
     /// <summary>Starts a headless server on a free port and waits until it listens.</summary>
-    public static async Task<MockProcess> StartAsync(params string[] arguments)
+    public static Task<MockProcess> StartAsync(params string[] arguments) =>
+        StartUnderAsync([], arguments);
+
+    /// <param name="wrapper">Variables, and a command that executes the mock.</param>
+    /// <param name="arguments">The mock's arguments.</param>
+    public static async Task<MockProcess> StartUnderAsync(
+        string[] wrapper, params string[] arguments)
     {
         var mock = new MockProcess(Process.Start(
-            StartOf(["--headless", "--port", "0", .. arguments]))!); // else it throws
+            StartOf(wrapper, ["--headless", "--port", "0", .. arguments]))!); // else it throws
         using var patience = new CancellationTokenSource(Patience.Max);
         string? line;
         while ((line = await mock._process.StandardError.ReadLineAsync(patience.Token)) is not null
@@ -57,7 +63,7 @@ internal sealed class MockProcess : IAsyncDisposable
 
     /// <summary>Runs a command that ends by itself.</summary>
     public static Task<(int ExitCode, string Output, string Errors)> RunAsync(
-        params string[] arguments) => Programs.RunAsync(StartOf(arguments));
+        params string[] arguments) => Programs.RunAsync(StartOf([], arguments));
 
     public void Signal(string name) => _ = NativeTerminal.Kill(_process.Id, Signals[name]);
 
@@ -86,8 +92,8 @@ internal sealed class MockProcess : IAsyncDisposable
 
     // A shell that runs the tests in the background has its children ignore SIGINT, and nohup
     // has them ignore SIGHUP.
-    private static ProcessStartInfo StartOf(IEnumerable<string> arguments) =>
-        new("env", ["--default-signal=INT,HUP", MockProgram.Path, .. arguments])
+    private static ProcessStartInfo StartOf(string[] wrapper, string[] arguments) =>
+        new("env", ["--default-signal=INT,HUP", .. wrapper, MockProgram.Path, .. arguments])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

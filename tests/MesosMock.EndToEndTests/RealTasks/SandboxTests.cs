@@ -105,9 +105,49 @@ public sealed class SandboxTests
         Array.ForEach(sandboxes, directory.CreateSandbox);
         Assert.Null(directory.TryLink($"{executors}/pod/runs/2/tasks/t", sandboxes[1]));
 
-        Array.ForEach(sandboxes, directory.OnEnded);
+        Assert.All(sandboxes, sandbox => Assert.Null(directory.OnEnded(sandbox)));
 
         Assert.Equal([$"{executors}/b"], Directory.GetDirectories(executors));
+    }
+
+    [LinuxFact(Linux.Files)]
+    public void A_link_above_a_sandbox_does_not_lead_its_deletion_elsewhere()
+    {
+        using var work = new TemporaryFolder();
+        using var users = new TemporaryFolder();
+        var photos = Directory.CreateDirectory(users.PathOf("photos")).FullName;
+        Directory.CreateSymbolicLink(work.PathOf("runs"), users.Path);
+
+        var why = new WorkDirectory(work.Path, endedMax: 0).OnEnded(work.PathOf("runs/photos"));
+
+        Assert.Contains("a link above it", why);
+        Assert.True(Directory.Exists(photos));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_linked_file_keeps_its_bytes_and_its_mode()
+    {
+        using var key = new TemporaryFile("secret");
+        using var other = new TemporaryFile("other");
+        File.SetAttributes(key.Path, FileAttributes.ReadOnly);
+        var mode = new FileInfo(key.Path).UnixFileMode;
+        var fetch = $$""","uris":[{"value":"{{other.Path}}","output_file":"soft"}]""";
+        var volume = $$"""
+            ,"container":{"type":"MESOS","volumes":[
+            {"mode":"RO","container_path":"soft","host_path":"{{key.Path}}"}]}
+            """;
+        string sandbox;
+
+        await using (var scheduler = await StartAsync())
+        {
+            var line = $"mkdir in && ln {key.Path} in && chmod 0 in && echo linked";
+            await scheduler.LaunchAsync(Shell(line, fetch) + volume);
+            sandbox = (await scheduler.WaitForOutputAsync()).Text("sandbox");
+        }
+
+        Assert.False(Path.Exists(sandbox));
+        Assert.Equal(mode, new FileInfo(key.Path).UnixFileMode);
+        Assert.Equal("secret", await File.ReadAllTextAsync(key.Path));
     }
 
     [Fact]

@@ -29,12 +29,16 @@ public sealed class PrivateFolder : IDisposable
         {
             if (_folder.IsValueCreated)
             {
-                _folder.Value.Delete(recursive: true);
+                // A framework has had the folder, and may have replaced it by a link.
+                var folder = _folder.Value;
+                var parent = folder.Parent!.FullName; // it lies in the temporary folder
+                var path = Path.Combine(Posix.RealPath(parent) ?? parent, folder.Name);
+                FolderRemoval.Delete(path, path);
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The folder is gone already, or the system will delete it.
+            // The folder is gone already, or it stays in the temporary folder.
         }
     }
 

@@ -1,0 +1,127 @@
+namespace MesosMock.Server.Processes;
+
+/// <summary>
+/// Deletes a folder in which other programs have worked, and spares what they have mounted or
+/// linked into it. Like an agent it unmounts first, and leaves the folder if that fails
+/// (Mesos 1.12 src/slave/gc.cpp, GarbageCollectorProcess::remove).
+/// </summary>
+internal static class FolderRemoval
+{
+    /// <summary>
+    /// Deletes the folder of <see cref="VariablesOf"/>. It is a shell script, because it must also
+    /// run after the mock was killed.
+    /// </summary>
+    public const string Script = """
+        [ -n "$DELETED" ] || exit 0
+
+        # Finds the outermost mount, since the path of an inner one may lead through it.
+        find_mount() {
+            outermost=
+            while read -r _ _ _ _ point _; do
+                case $point/ in "$DELETED_ESCAPED"/*) ;; *) continue ;; esac
+                if [ -z "$outermost" ] || [ ${#point} -lt ${#outermost} ]; then
+                    outermost=$point
+                fi
+            done </proc/self/mountinfo || exit 1
+            [ -n "$outermost" ]
+        }
+        while find_mount; do
+            # printf decodes the octal escapes, and the x keeps a line feed at the end.
+            point=$(printf "$(printf %s "$outermost" | sed s/%/%%/g)x")
+            point=${point%x}
+
+            # Unmounting a shared mount would also unmount what is below its source.
+            { mount --make-rprivate "$point" && umount -l "$point"; } ||
+                fusermount3 -uz "$point" || fusermount -uz "$point" || exit 1
+        done
+
+        # Files keep their modes, which they share with their hard links.
+        find "$DELETED" -type d ! -perm -700 -exec chmod u+rwx {} \;
+        rm -rf "$DELETED"
+        """;
+
+    private const int MountPointField = 4;
+
+    /// <summary>The environment of <see cref="Script"/>.</summary>
+    /// <param name="folder">A full path without symbolic links; empty to delete nothing.</param>
+    public static KeyValuePair<string, string>[] VariablesOf(string folder) =>
+    [
+        new("PATH", ProcessTrees.SearchPath),
+        new("DELETED", folder),
+        new("DELETED_ESCAPED", Escape(folder)),
+    ];
+
+    /// <param name="folder">A full path without symbolic links above the folder.</param>
+    /// <param name="root">The folder, or one above it that the mock has made.</param>
+    /// <exception cref="IOException">The folder is still there, or was not there.</exception>
+    /// <exception cref="UnauthorizedAccessException">A part of it is protected.</exception>
+    public static void Delete(string folder, string root)
+    {
+        var escaped = $"{Escape(folder)}/";
+        var mounts = FindMounts(root);
+        if (mounts.Any(mount => mount != escaped && IsWithin(mount, escaped)))
+        {
+            throw new IOException($"{folder} is kept, because it lies in a mounted folder");
+        }
+
+        if (!mounts.Any(mount => IsWithin(escaped, mount)))
+        {
+            Directory.Delete(folder, recursive: true);
+            return;
+        }
+
+        RunScript(folder);
+        if (Directory.Exists(folder))
+        {
+            throw new IOException(ExplainKept(folder));
+        }
+    }
+
+    /// <summary>Says why a folder is still there after <see cref="Script"/>.</summary>
+    public static string ExplainKept(string folder) => FindMounts(folder) is [var mount, ..]
+        ? $"{folder} is kept, because {mount} cannot be unmounted; unmount it before you delete it"
+        : $"{folder} is kept, because some of its files cannot be deleted";
+
+    /// <summary>
+    /// The mount points at or below a folder, escaped and with a slash at the end. Only the
+    /// kernel's list shows a bind mount: its files may have the folder's own device number.
+    /// </summary>
+    private static string[] FindMounts(string folder)
+    {
+        if (!OperatingSystem.IsLinux())
+        {
+            return [];
+        }
+
+        var escaped = $"{Escape(folder)}/";
+        return
+        [
+            .. File.ReadAllText("/proc/self/mountinfo")
+                .Split('\n', StringSplitOptions.RemoveEmptyEntries)
+                .Select(line => $"{line.Split(' ')[MountPointField]}/")
+                .Where(mount => IsWithin(escaped, mount)),
+        ];
+    }
+
+    private static bool IsWithin(string folder, string path) =>
+        path.StartsWith(folder, StringComparison.Ordinal);
+
+    /// <summary>A path as <c>/proc/self/mountinfo</c> has it.</summary>
+    private static string Escape(string path) => path
+        .Replace("\\", @"\134", StringComparison.Ordinal)
+        .Replace(" ", @"\040", StringComparison.Ordinal)
+        .Replace("\t", @"\011", StringComparison.Ordinal)
+        .Replace("\n", @"\012", StringComparison.Ordinal);
+
+    private static void RunScript(string folder)
+    {
+        try
+        {
+            Posix.Reap(Posix.Spawn(new("/bin/sh", ["sh", "-c", Script], "/", VariablesOf(folder))));
+        }
+        catch (Win32Exception error)
+        {
+            throw new IOException(ExplainKept(folder), error);
+        }
+    }
+}
