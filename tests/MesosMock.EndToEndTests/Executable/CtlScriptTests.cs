@@ -100,7 +100,7 @@ public sealed class CtlScriptTests
     {
         using var file = new TemporaryFile("# nothing\n");
 
-        var (exitCode, _, errors) = await MockProcess.RunAsync("ctl", "--file", file.Path);
+        var (exitCode, _, errors) = await MockCommand.RunAsync("ctl", "--file", file.Path);
 
         Assert.Equal(2, exitCode);
         Assert.Contains("has no line", errors);
@@ -109,7 +109,7 @@ public sealed class CtlScriptTests
     [LinuxFact(Linux.Processes)]
     public async Task A_missing_file_is_named()
     {
-        var (exitCode, _, errors) = await MockProcess.RunAsync("ctl", "--file", "no/lines.txt");
+        var (exitCode, _, errors) = await MockCommand.RunAsync("ctl", "--file", "no/lines.txt");
 
         Assert.Equal(
             (2, "no/lines.txt: cannot be read: there is no such file\n"), (exitCode, errors));

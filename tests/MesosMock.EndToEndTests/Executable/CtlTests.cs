@@ -10,17 +10,17 @@ public sealed class CtlTests
         var url = $"--url=http://127.0.0.1:{mock.Port}";
         await mock.Control.DoAsync("time pause");
 
-        var (good, output, _) = await MockProcess.RunAsync(
+        var (good, output, _) = await MockCommand.RunAsync(
             "ctl", url, "agents", "partition", "agent:S1", "--return-after", "60s");
-        var (table, agents, _) = await MockProcess.RunAsync(
+        var (table, agents, _) = await MockCommand.RunAsync(
             "ctl", "--port", $"{mock.Port}", "state", "--only", "agents");
-        var (json, raw, _) = await MockProcess.RunAsync("ctl", url, "--json", "undo");
-        var (_, stories, _) = await MockProcess.RunAsync("ctl", url, "stories");
-        var (refused, _, _) = await MockProcess.RunAsync("ctl", url, "agents kill agent:S9");
-        var (senseless, _, error) = await MockProcess.RunAsync("ctl", url, "agents kil all");
-        var (late, _, misses) = await MockProcess.RunAsync(
+        var (json, raw, _) = await MockCommand.RunAsync("ctl", url, "--json", "undo");
+        var (_, stories, _) = await MockCommand.RunAsync("ctl", url, "stories");
+        var (refused, _, _) = await MockCommand.RunAsync("ctl", url, "agents kill agent:S9");
+        var (senseless, _, error) = await MockCommand.RunAsync("ctl", url, "agents kil all");
+        var (late, _, misses) = await MockCommand.RunAsync(
             "ctl", url, "wait", "count(task(*)) == 1", "--timeout", "1ms");
-        var (usage, _, _) = await MockProcess.RunAsync("ctl", url);
+        var (usage, _, _) = await MockCommand.RunAsync("ctl", url);
 
         Assert.Equal(
             (0, 0, 0, 1, 1, 2, 2), (good, table, json, refused, late, senseless, usage));
@@ -36,7 +36,7 @@ public sealed class CtlTests
     [LinuxFact(Linux.Processes)]
     public async Task Nobody_there_is_exit_code_3()
     {
-        var (exitCode, _, error) = await MockProcess.RunAsync(
+        var (exitCode, _, error) = await MockCommand.RunAsync(
             "ctl", "--url", "http://127.0.0.1:1", "panic");
 
         Assert.Equal(3, exitCode);

@@ -99,7 +99,7 @@ public sealed class FileActionTests
 
         await mock.Control.ActAsync("ratio save");
         var (_, _, log) = await mock.StopAsync("TERM");
-        var replay = await MockProcess.RunAsync("replay", record.Path);
+        var replay = await MockCommand.RunAsync("replay", record.Path);
 
         Assert.Contains("ratio save: refused: ", log);
         Assert.DoesNotContain("are in the configuration file", log);
@@ -141,7 +141,7 @@ public sealed class FileActionTests
 
         Assert.Equal((2, 100_000), (refused.ExitCode, kept));
         Assert.EndsWith("another mock is writing it\n", second.Errors);
-        Assert.Contains(": the same: ", (await MockProcess.RunAsync("replay", record.Path)).Output);
+        Assert.Contains(": the same: ", (await MockCommand.RunAsync("replay", record.Path)).Output);
         Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(record.Path)
             == (UnixFileMode.UserRead | UnixFileMode.UserWrite));
     }

@@ -118,10 +118,14 @@ internal sealed class MockProcess : IAsyncDisposable
 /// </summary>
 internal static class MockProgram
 {
-    public static string Path { get; } =
+    /// <summary>Null without the variable.</summary>
+    public static string? Named { get; } =
         Environment.GetEnvironmentVariable("MESOSMOCK_PROGRAM") is { Length: > 0 } path
             ? path
-            : System.IO.Path.Combine(AppContext.BaseDirectory, "mesosmock");
+            : null;
+
+    public static string Path { get; } =
+        Named ?? System.IO.Path.Combine(AppContext.BaseDirectory, "mesosmock");
 
     /// <summary>Where a shell looks for programs, this one first.</summary>
     public static string SearchPath { get; } =

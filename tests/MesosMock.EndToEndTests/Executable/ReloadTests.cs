@@ -29,7 +29,7 @@ public sealed class ReloadTests
             $"WARN {file.Path}: master.version: \"1.11.0\" -> \"1.9.0\"; this needs a restart",
             errors);
         Assert.Contains($"EROR {file.Path}:2:21: {Key}: ", errors);
-        var (code, output, _) = await MockProcess.RunAsync("replay", record.Path);
+        var (code, output, _) = await MockCommand.RunAsync("replay", record.Path);
         Assert.True(code == 0, output);
     }
 

@@ -29,10 +29,10 @@ public sealed partial class ReplayCommandTests
         var accept = Array.FindIndex(lines, line =>
             line.Contains("\"ACCEPT\"") && line.Contains("alpha-0"));
 
-        var (same, output, _) = await MockProcess.RunAsync("replay", file.Path);
+        var (same, output, _) = await MockCommand.RunAsync("replay", file.Path);
         lines[accept] = lines[accept].Replace("alpha-0", "alpha-X");
         await File.WriteAllLinesAsync(file.Path, lines);
-        var (differs, difference, _) = await MockProcess.RunAsync("replay", file.Path);
+        var (differs, difference, _) = await MockCommand.RunAsync("replay", file.Path);
 
         Assert.Equal((0, 1), (same, differs));
         Assert.Matches(
@@ -51,10 +51,10 @@ public sealed partial class ReplayCommandTests
         using var file = new TemporaryFile();
         await RecordAsync(file.Path, "KILL");
 
-        var (asItIs, output, _) = await MockProcess.RunAsync("replay", file.Path);
+        var (asItIs, output, _) = await MockCommand.RunAsync("replay", file.Path);
         var bytes = await File.ReadAllBytesAsync(file.Path);
         await File.WriteAllBytesAsync(file.Path, bytes[..^20]);
-        var (cut, cutOutput, _) = await MockProcess.RunAsync("replay", file.Path);
+        var (cut, cutOutput, _) = await MockCommand.RunAsync("replay", file.Path);
 
         Assert.Equal((0, 0), (asItIs, cut));
         Assert.Contains("; cut short", output);
@@ -83,7 +83,7 @@ public sealed partial class ReplayCommandTests
             new ClusterOptions(), RecordContext.Default.ClusterOptions);
         using var file = new TemporaryFile(content.Replace("WHOLE", whole));
 
-        var (exitCode, _, errors) = await MockProcess.RunAsync("replay", file.Path);
+        var (exitCode, _, errors) = await MockCommand.RunAsync("replay", file.Path);
 
         Assert.Equal(2, exitCode);
         Assert.StartsWith(file.Path + problem, errors);
@@ -96,7 +96,7 @@ public sealed partial class ReplayCommandTests
     public async Task A_file_that_cannot_be_read_is_one_line_and_exit_code_2(
         string path, string problem)
     {
-        var (exitCode, _, errors) = await MockProcess.RunAsync("replay", path);
+        var (exitCode, _, errors) = await MockCommand.RunAsync("replay", path);
 
         Assert.Equal(2, exitCode);
         Assert.StartsWith($"{path}: {problem}", errors);

@@ -76,7 +76,7 @@ public sealed class LintTests
         using var lines = new TemporaryFile("wait lint(ACK-MISING)");
         using var rules = new TemporaryFile("lint.ignore = ['OFER-HELD']");
 
-        var (exitCode, output, errors) = await MockProcess.RunAsync(
+        var (exitCode, output, errors) = await MockCommand.RunAsync(
             line.Replace("LINES", lines.Path).Replace("RULES", rules.Path).Split(' '));
 
         Assert.Equal(2, exitCode);
@@ -97,7 +97,7 @@ public sealed class LintTests
         await mock.Control.WaitAsync("lint(error) == 2");
         var findings = await RulesAsync(mock.Control);
         _ = await mock.StopAsync("TERM");
-        var (exitCode, output, _) = await MockProcess.RunAsync("replay", record.Path);
+        var (exitCode, output, _) = await MockCommand.RunAsync("replay", record.Path);
 
         Assert.Equal(["CALL-STREAM-ID", "CALL-MALFORMED"], findings);
         Assert.Equal(200, undone);
@@ -158,7 +158,7 @@ public sealed class LintTests
 
     private static Task<(int ExitCode, string Output, string Errors)> CtlAsync(
         MockProcess mock, params string[] words) =>
-        MockProcess.RunAsync(["ctl", "--port", $"{mock.Port}", .. words]);
+        MockCommand.RunAsync(["ctl", "--port", $"{mock.Port}", .. words]);
 
     /// <summary>Lets second after second pass, until the linter has found something.</summary>
     private static async Task<string[]> FindingsAsync(OwnMaster master, Func<Task>? each = null)

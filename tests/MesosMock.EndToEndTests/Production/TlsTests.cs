@@ -134,7 +134,7 @@ public sealed class TlsTests
         await using var master = await TlsMaster.StartAsync(new() { Ciphers = TlsCiphers.OfMesos });
         using var authority = new TemporaryFile(master.Server.Authority!);
 
-        var (exitCode, _, errors) = await MockProcess.RunAsync(
+        var (exitCode, _, errors) = await MockCommand.RunAsync(
             "ctl", "--port", $"{master.Port}", "--ca-file", authority.Path, "fault", "list");
 
         Assert.Equal((0, ""), (exitCode, errors));
@@ -147,7 +147,7 @@ public sealed class TlsTests
     {
         await using var master = await TlsMaster.StartAsync();
 
-        var (_, _, errors) = await MockProcess.RunAsync(
+        var (_, _, errors) = await MockCommand.RunAsync(
             "ctl", "--url", url.Replace("{0}", $"{master.Port}"), "state");
 
         Assert.Contains($"://127.0.0.1:{master.Port}", errors);
