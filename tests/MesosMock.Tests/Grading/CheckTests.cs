@@ -58,11 +58,23 @@ public sealed class CheckTests
 
     [Theory]
     [MemberData(nameof(Bugs))]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_bug_fails_its_own_checks_and_no_others(Bug bug)
     {
         var grade = await RunAsync(new(bug), Plain() with { Jobs = 8 });
 
         Assert.Equal(OfServices[bug], Trouble(grade));
+    }
+
+    [Theory]
+    [MemberData(nameof(Bugs))]
+    public async Task A_bug_fails_the_first_of_its_checks(Bug bug)
+    {
+        var expected = OfServices[bug].Split(", ")[0];
+
+        var grade = await RunAsync(new(bug), Only(expected.Split(' ')[0]));
+
+        Assert.Equal(expected, NotPassed(grade));
     }
 
     [Fact]
@@ -112,16 +124,12 @@ public sealed class CheckTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_correct_service_passes_the_quick_profile_with_twenty_seeds()
     {
-        Check[] quick = [.. CheckCatalogue.All.Where(check => check.Profile == Profile.Quick)];
         foreach (var seed in Enumerable.Range(1, 20))
         {
-            var grade = await RunAsync(new(), Full(seed) with
-            {
-                Checks = quick,
-                Profile = Profile.Quick,
-            });
+            var grade = await RunAsync(new(), Quick(seed));
 
             Assert.Equal((seed, 11), (seed, grade.Count(Verdict.Pass)));
         }

@@ -24,7 +24,7 @@ public sealed class DatabaseTests
         var grade = await RunAsync(
             Bug.None, "agent-drained", "agent-dies", "agent-gone", "agent-new-id", "crash-loop");
 
-        Assert.Equal("", SimulatedGrade.Trouble(grade));
+        Assert.Equal("", SimulatedGrade.NotPassed(grade));
         Assert.Empty(grade.Checks.SelectMany(check => check.Findings));
     }
 

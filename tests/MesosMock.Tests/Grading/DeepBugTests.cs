@@ -91,7 +91,7 @@ public sealed class DeepBugTests
 
         var grade = await RunAsync(new(Bug.StopsLaunchingAfterReconnect), plan);
 
-        Assert.Equal("", Trouble(grade));
+        Assert.Equal("", NotPassed(grade));
     }
 
     [Fact]

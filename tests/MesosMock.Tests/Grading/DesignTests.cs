@@ -7,6 +7,7 @@ public sealed class DesignTests
 {
     private static readonly Dictionary<string, FrameworkTraits> Designs = new()
     {
+        ["batch job"] = new(Purpose: Purpose.Batch),
         ["pods"] = new() { Design = Design.Pod },
         ["database"] = new() { Design = Design.Database },
         ["cron"] = new() { TimeLimit = 20 },
@@ -23,21 +24,25 @@ public sealed class DesignTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task A_correct_design_has_no_failed_and_no_unclear_check(string name)
+    public async Task A_correct_design_passes_the_quick_profile(string name)
     {
-        var traits = Designs[name];
+        var grade = await GradeAsync(name, Quick());
 
-        var grade = await RunAsync(traits, Full() with { IsSupervised = traits.NeedsSupervisor });
-
-        Assert.True(grade.ExitCode == 0, Trouble(grade));
+        Assert.Equal("", NotPassed(grade));
     }
 
-    [Fact]
-    public async Task A_correct_batch_job_has_no_failed_and_no_unclear_check()
+    [Theory]
+    [MemberData(nameof(Names))]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public async Task A_correct_design_has_no_failed_and_no_unclear_check(string name)
     {
-        var grade = await RunAsync(new(Purpose: Purpose.Batch));
+        var grade = await GradeAsync(name, Full());
 
-        Assert.Equal("", Trouble(grade));
+        Assert.True(grade.ExitCode == 0, Trouble(grade));
+        Golden.Verify(
+            $"Designs/{name.Replace(' ', '-')}.txt",
+            $"{grade.Facts.Kind}: {grade.Count(Verdict.Pass)} pass\n"
+                + $"{NotPassed(grade).Replace(", ", "\n")}\n");
     }
 
     [Fact]
@@ -79,4 +84,7 @@ public sealed class DesignTests
 
         Assert.Equal(2, grade.Count(Verdict.Pass));
     }
+
+    private static Task<GradeResult> GradeAsync(string name, GradePlan plan) =>
+        RunAsync(Designs[name], plan with { IsSupervised = Designs[name].NeedsSupervisor });
 }

@@ -8,6 +8,7 @@ public sealed class ExploreTests
     private static readonly GradePlan Plan = Full() with { Jobs = 16 };
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_correct_service_has_no_finding_and_meets_every_trouble()
     {
         var result = await ExploreAsync(new(), minutes: 3, Plan);
@@ -46,6 +47,7 @@ public sealed class ExploreTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_framework_that_fails_a_plain_restart_is_never_killed()
     {
         var result = await ExploreAsync(new(Bug.ForgetsItsId), minutes: 1, Plan);
@@ -55,14 +57,17 @@ public sealed class ExploreTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_correct_batch_job_has_no_finding()
     {
         var result = await ExploreAsync(new(Purpose: Purpose.Batch), minutes: 2, Plan);
 
         Assert.Equal((0, 0), (result.Findings.Count, result.ExitCode));
+        Assert.DoesNotContain("crash-accept", result.Unreached);
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_file_of_a_batch_job_says_what_work_is_to_finish()
     {
         var traits = new FrameworkTraits(Bug.AcknowledgesBeforeSaving, Purpose.Batch);

@@ -11,6 +11,7 @@ public sealed class GraderTests
     [InlineData(Purpose.Batch, 34, "a batch job: finishes 6 tasks in 6.5 s and exits with 0")]
     [InlineData(Purpose.OnDemand, 35, "a batch job: finishes 6 tasks in 6.8 s and stays")]
     [InlineData(Purpose.Idle, 11, "idle: runs no task")]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Each_kind_is_told_apart_and_passes_all_that_applies(
         Purpose purpose, int passed, string expected)
     {
@@ -31,7 +32,7 @@ public sealed class GraderTests
         var grade = await RunAsync(
             new(Purpose: purpose), plan with { Server = GradeCluster.ForJobs(plan.Server) });
 
-        Assert.Equal(("", FrameworkKind.Batch), (Trouble(grade), grade.Facts.Kind));
+        Assert.Equal(("", FrameworkKind.Batch), (NotPassed(grade), grade.Facts.Kind));
     }
 
     [Fact]
@@ -57,7 +58,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(Bug.ReusesTaskIds), Only("peace", "task-lost"));
 
-        Assert.Equal("peace noisy", Trouble(grade));
+        Assert.Equal("peace noisy", NotPassed(grade));
         Assert.Equal((0, 1), (grade.ExitCode, (grade with { FailOn = Verdict.Weak }).ExitCode));
     }
 
@@ -73,7 +74,7 @@ public sealed class GraderTests
 
         var grade = await RunAsync(traits, Only("task-failed"));
 
-        Assert.Equal(("", FrameworkKind.Service), (Trouble(grade), grade.Facts.Kind));
+        Assert.Equal(("", FrameworkKind.Service), (NotPassed(grade), grade.Facts.Kind));
     }
 
     [Fact]
@@ -89,7 +90,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new() { Ramp = 25 }, Only("peace", "task-failed"));
 
-        Assert.Equal(("", 3), (Trouble(grade), grade.Facts.Seen.Level));
+        Assert.Equal(("", 3), (NotPassed(grade), grade.Facts.Seen.Level));
     }
 
     [Fact]
@@ -99,7 +100,7 @@ public sealed class GraderTests
 
         var grade = await RunAsync(traits, Only("task-failed", "task-lost", "update-twice"));
 
-        Assert.Equal("task-lost lost", Trouble(grade));
+        Assert.Equal("task-lost lost", NotPassed(grade));
     }
 
     [Fact]
@@ -127,7 +128,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(Bug.HasNoFailoverTimeout, Purpose.Idle), Plain());
 
-        Assert.Equal("", Trouble(grade));
+        Assert.Equal(("", 11), (Trouble(grade), grade.Count(Verdict.Pass)));
     }
 
     [Theory]
@@ -146,7 +147,7 @@ public sealed class GraderTests
 
         var grade = await RunAsync(new(bug) { Lateness = 120 }, plan);
 
-        Assert.Equal(expected, Trouble(grade));
+        Assert.Equal(expected, NotPassed(grade));
     }
 
     [Theory]
@@ -157,7 +158,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(bug), Only(id) with { Kind = FrameworkKind.Service });
 
-        Assert.Equal(expected, Trouble(grade));
+        Assert.Equal(expected, NotPassed(grade));
     }
 
     [Fact]
@@ -178,7 +179,7 @@ public sealed class GraderTests
         var grade = await RunAsync(
             new(Bug.NeverReconciles) { IsByHand = true }, plan with { Checks = checks });
 
-        Assert.Equal("", Trouble(grade));
+        Assert.Equal("", NotPassed(grade));
         Assert.Contains(GradeText.Rest(grade), line => line.Contains("warning RECON-MISSING"));
     }
 
@@ -205,6 +206,7 @@ public sealed class GraderTests
     [InlineData(Bug.HoldsOffers, "offer-share wrong", 34)]
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought lost, offer-share unclear, "
         + "offer-held unclear, call-ambiguous unclear, takeover unclear, id-removed unclear", 30)]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_framework_that_is_started_by_hand_goes_on_if_it_gets_well_again(
         Bug bug, string expected, int passed)
     {

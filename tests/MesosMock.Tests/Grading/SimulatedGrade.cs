@@ -23,6 +23,12 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
         Checks = [.. CheckCatalogue.All.Where(check => check.Requires is [])],
     };
 
+    public static GradePlan Quick(int seed = 1) => Full(seed) with
+    {
+        Checks = [.. CheckCatalogue.All.Where(check => check.Profile == Profile.Quick)],
+        Profile = Profile.Quick,
+    };
+
     /// <summary>A plan with some checks.</summary>
     public static GradePlan Only(params string[] ids) =>
         Full() with { Checks = [.. ids.Select(CheckCatalogue.Find)] };
@@ -41,7 +47,19 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
         };
     }
 
-    /// <summary>The checks that did not pass, but for those that do not apply.</summary>
+    /// <summary>The checks that did not pass, also those that do not apply.</summary>
+    public static string NotPassed(GradeResult grade)
+    {
+        Assert.NotEmpty(grade.Checks);
+        return string.Join(", ", grade.Checks
+            .Where(check => check.Verdict != Verdict.Pass)
+            .Select(check => $"{check.Check.Id} {check.Word}"));
+    }
+
+    /// <summary>
+    /// The same without those that do not apply. It is also empty if no check applied, so a test
+    /// that expects no trouble counts the passes, too.
+    /// </summary>
     public static string Trouble(GradeResult grade) => string.Join(", ", grade.Checks
         .Where(check => check.Verdict is not (Verdict.Pass or Verdict.NotApplicable))
         .Select(check => $"{check.Check.Id} {check.Word}"));

@@ -22,7 +22,7 @@ public sealed class ExportedBugTests
     [InlineData(Bug.HasNoFailoverTimeout, $"{Disconnect}@20", "has removed flawed")]
     [InlineData(Bug.IgnoresFailed, $"{Fail}@5", "1 task still missing after 5 s")]
     [InlineData(Bug.IgnoresFailed, $"{Fail}@30;master failover@30", "recovered after 44")]
-    [InlineData(Bug.GivesUpAtFailure, $"{Fail}@20", "flawed")]
+    [InlineData(Bug.GivesUpAtFailure, $"{Fail}@20", "flawed still not subscribed after 20 s")]
     [InlineData(Bug.IgnoresLost, "tasks force task({task}) LOST@20", "still missing")]
     [InlineData(Bug.IgnoresDropped, "tasks force task({task}) DROPPED@20", "still missing")]
     [InlineData(Bug.IgnoresGoneByOperator, "agents gone agent({agent})@20", "still missing")]
@@ -47,6 +47,7 @@ public sealed class ExportedBugTests
     /// <summary>The failures that the console suggests are tried on every plain bug, until one
     /// shows. They come one at a time, so they are not meant for the deep bugs.</summary>
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Whatever_a_story_shows_to_be_wrong_becomes_a_test_that_fails()
     {
         var found = new List<string>();

@@ -113,6 +113,7 @@ public sealed class StoryTests
     [InlineData("agents kill agent({agent})")]
     [InlineData("agents partition agent({agent}) --return-after 20s")]
     [InlineData("frameworks disconnect all")]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_story_has_recovered_if_and_only_if_a_scenario_finds_it_steady(string line)
     {
         var text = $$"""

@@ -1,0 +1,10 @@
+namespace MesosMock.Tests;
+
+/// <summary>The trait of tests that <c>dotnet test</c> leaves to <c>.ci/run</c>.</summary>
+internal static class Tier
+{
+    public const string Name = nameof(Tier);
+
+    /// <summary>Every bug and design of the test framework against every check.</summary>
+    public const string Verdicts = "verdicts";
+}
