@@ -38,10 +38,11 @@ internal static class TomlEditor
             return found;
         }
 
-        var edited = TomlDocument.Parse(Edit(document, path, valueText));
+        var edited = TomlDocument.Read(Edit(document, path, valueText));
 
-        // Check that the key did not land in another table.
-        return edited.Find(path) is { } value
+        // Check that the key clashes with nothing, and did not land in another table.
+        return edited.Mistakes.Count == 0
+            && edited.Find(path) is { } value
             && edited.Text[value.Span.Start..value.Span.End] == valueText
             ? edited
             : throw new InvalidOperationException(

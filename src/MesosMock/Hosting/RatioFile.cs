@@ -25,11 +25,10 @@ internal sealed class RatioFile(string path)
         var saved = new List<KeyValuePair<string, string>>();
         foreach (var (key, value, standard) in ratios)
         {
-            var keys = key.Split('.');
-            var written = document.Find(keys);
+            var written = document.Find(key.Split('.'));
             if ((Read(written, standard) ?? standard) != value)
             {
-                document = document.WithValue(keys, TextOf(value, written));
+                document = WithValue(document, key, TextOf(value, written));
                 saved.Add(new(key, OptionTypes.Emulated(value).Format(value)));
             }
         }
@@ -60,6 +59,19 @@ internal sealed class RatioFile(string path)
             // The file may be half edited. Callers expect one type of exception.
             throw new IOException(
                 $"{path}:{error.Position.Line}: {error.Message}; nothing is saved", error);
+        }
+    }
+
+    private TomlDocument WithValue(TomlDocument document, string key, string text)
+    {
+        try
+        {
+            return document.WithValue(key.Split('.'), text);
+        }
+        catch (InvalidOperationException error)
+        {
+            // An edit since the start may have put a value where a table belongs, or the reverse.
+            throw new IOException($"{path}: there is no place for {key}; nothing is saved", error);
         }
     }
 

@@ -25,6 +25,16 @@ public sealed class RatioFileTests
     public void Lines_end_as_they_did() => Assert.Equal(
         TextWith("0.5").Replace('\n', '\r'), Save(TextWith("0.3").Replace('\n', '\r'), 0.5));
 
+    [Theory]
+    [InlineData("emulation = 1\n")]
+    [InlineData($"[{Key}]\n")]
+    public void A_file_without_a_place_for_the_key_is_refused(string text)
+    {
+        var error = Assert.Throws<IOException>(() => Save(text, 0.5));
+
+        Assert.EndsWith($"there is no place for {Key}; nothing is saved", error.Message);
+    }
+
     private static string TextWith(string value) =>
         $"# mine\n[emulation.task_state]\nratio_task_failed = {value} # often\n";
 

@@ -44,7 +44,7 @@ public sealed class TomlEditTests
     [InlineData("[[g]]\n[[g]]\n", "g.u.a")]
     public void A_key_that_has_no_place_is_refused(string text, string path)
     {
-        Assert.ThrowsAny<Exception>(() => Edit(text, path, "9"));
+        Assert.Throws<InvalidOperationException>(() => Edit(text, path, "9"));
     }
 
     [Theory]
