@@ -39,10 +39,10 @@ public sealed class ConsoleActionTests
 
     [Theory]
     [MemberData(nameof(NamesInMenus))]
-    public void A_letter_of_the_menu_does_what_it_says_or_tells_why_not(string name)
+    public void A_letter_of_the_menu_does_what_it_says(string name)
     {
         var info = InfoOf(name);
-        using var console = new DrivenConsole().Press(PaneOf(info.Targets), "x");
+        using var console = DrivenConsole.ReadyFor(name).Press(PaneOf(info.Targets), "x");
         IsListed(console, $"{info.Key}  {info.Title.TrimEnd('…')}", "x");
 
         _ = console.Press($"{info.Key}");
@@ -56,23 +56,37 @@ public sealed class ConsoleActionTests
             _ = console.Press("y");
         }
 
-        ThereIsAnAnswer(console, name);
+        ItSucceeded(console, name);
     }
 
     [Theory]
     [MemberData(nameof(NamesWithoutTargets))]
-    public void A_line_of_the_palette_does_what_it_says_or_tells_why_not(string name)
+    public void A_line_of_the_palette_does_what_it_says(string name)
     {
         var info = InfoOf(name);
         var words = info.Parameters.Where(one => one.IsRequired).Select(SampleOf);
         var pairs = name == "ratio set" ? "task_failed=0.5" : "";
         var line = string.Join(' ', [name, .. words, pairs]).TrimEnd();
 
-        using var console = new DrivenConsole();
-        _ = console.Cluster.Apply(new Command.Act("fault add update.duplicate"));
+        using var console = DrivenConsole.ReadyFor(name);
         _ = console.Press(":").Type(line).Press("Enter");
 
-        ThereIsAnAnswer(console, name);
+        ItSucceeded(console, name);
+    }
+
+    [Fact]
+    public void A_refused_action_tells_why()
+    {
+        using var console = new DrivenConsole();
+
+        _ = console.Press("3", "x", $"{InfoOf("agents heal").Key}");
+
+        var reply = Assert.Single(console.Answers).Reply;
+        Assert.Equal((409, "agent S0 is well already"), (reply.Status, reply.Body));
+        Assert.True(console.App.Context.LastAction?.IsRefused);
+        Assert.Matches("✖.*agent S0 is well already", console.Screen());
+        var action = console.Journal.Last(entry => entry.Kind == JournalKind.Action);
+        Assert.StartsWith("agents heal", action.Detail, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -257,7 +271,7 @@ public sealed class ConsoleActionTests
     public void The_head_line_counts_agents_that_are_away_apart()
     {
         using var console = new DrivenConsole();
-        _ = console.Cluster.Apply(new Command.Act("agents partition agent:S0"));
+        console.Cluster.Act("agents partition agent:S0");
         console.Cluster.Advance(5);
         console.Refresh();
 
@@ -279,19 +293,19 @@ public sealed class ConsoleActionTests
 
     private static void End(DrivenConsole console, string task)
     {
-        _ = console.Cluster.Apply(new Command.Act($"tasks force task({task}) FINISHED"));
+        console.Cluster.Act($"tasks force task({task}) FINISHED");
         console.Cluster.Advance(11);
         console.Refresh();
     }
 
-    private static void ThereIsAnAnswer(DrivenConsole console, string name)
+    private static void ItSucceeded(DrivenConsole console, string name)
     {
         var (line, reply) = Assert.Single(console.Answers);
         Assert.StartsWith(name, line, StringComparison.Ordinal);
-        Assert.True(reply.IsSuccess || reply.Status == 409, reply.Body);
+        Assert.True(reply.IsSuccess, reply.Body);
         // It was answered, so there is a last action.
-        Assert.Equal(reply.IsSuccess, !console.App.Context.LastAction!.IsRefused);
-        Assert.Contains(reply.IsSuccess ? "✓" : "✖", console.Screen(), StringComparison.Ordinal);
+        Assert.False(console.App.Context.LastAction!.IsRefused);
+        Assert.Contains("✓", console.Screen(), StringComparison.Ordinal);
         TheJournalHasIt(console, name, reply);
     }
 
@@ -300,14 +314,12 @@ public sealed class ConsoleActionTests
     {
         var action = console.Journal.Last(entry => entry.Kind == JournalKind.Action);
         Assert.StartsWith(name, action.Detail, StringComparison.Ordinal);
-        if (reply.Content is ReplyContent.Action { Result: var result })
-        {
-            Assert.Equal((result.Sequence, result.Line), (action.Sequence, action.Detail));
-            var note = $"{result.Line}: {result.Effect}";
-            var done = console.Journal.Single(entry => entry.Sequence > action.Sequence
-                && entry.Kind == JournalKind.Note && entry.Detail == note);
-            Assert.Contains(action.Sequence, CausesOf(done, console.Journal));
-        }
+        var result = Assert.IsType<ReplyContent.Action>(reply.Content).Result;
+        Assert.Equal((result.Sequence, result.Line), (action.Sequence, action.Detail));
+        var note = $"{result.Line}: {result.Effect}";
+        var done = console.Journal.Single(entry => entry.Sequence > action.Sequence
+            && entry.Kind == JournalKind.Note && entry.Detail == note);
+        Assert.Contains(action.Sequence, CausesOf(done, console.Journal));
     }
 
     /// <summary>What led to an entry, step by step.</summary>

@@ -7,14 +7,22 @@ internal sealed class DrivenConsole : IDisposable
     private readonly KeptJournal _journal = new();
 
     public DrivenConsole(int width = 100, int height = 40)
+        : this(width, height, action: "")
+    {
+    }
+
+    private DrivenConsole(int width, int height, string action)
     {
         _console = new HeadlessConsole(width, height);
         App.Context.Sources.Journal = _journal;
-        Cluster = new TestCluster(TestCluster.Options(agents: 2), _journal);
+        var options = Preconditions.OptionsFor(action, TestCluster.Options(agents: 2));
+        Cluster = new TestCluster(options, _journal);
         Framework = Cluster.Subscribe("demo");
         Framework.Acknowledges = true;
         Cluster.Advance(1);
-        _ = Framework.Launch(Framework.Offers.First(), "web-1");
+        var offer = Framework.Offers.First();
+        var task = Preconditions.TaskFor(action, TestFramework.TaskOf(offer, "web-1"));
+        _ = Framework.Accept(offer, TestFramework.LaunchOf(task));
         Cluster.Advance(1);
         Refresh();
     }
@@ -32,6 +40,20 @@ internal sealed class DrivenConsole : IDisposable
 
     /// <summary>What the cluster told of itself, oldest first.</summary>
     public IReadOnlyList<JournalEntry> Journal => _journal.Entries;
+
+    /// <summary>A console on a cluster in which the action of that name can succeed.</summary>
+    public static DrivenConsole ReadyFor(string action)
+    {
+        var console = new DrivenConsole(100, 40, action);
+        Preconditions.StartExecutors(console.Cluster);
+        foreach (var line in Preconditions.LinesBefore(action))
+        {
+            console.Cluster.Act(line);
+        }
+
+        console.Refresh();
+        return console;
+    }
 
     public string Screen() => _console.Screen();
 

@@ -11,7 +11,7 @@ public sealed class FewKeysTests
         "30 % fail for a minute", "6 Enter 3 0 Tab 1 m Enter", "ratio set task_failed=0.3 for 1m")]
     [InlineData("rescind an offer", "5 x r", "offers rescind offer(")]
     [InlineData("pause, step, go on", "T p T n T r", "time resume")]
-    [InlineData("take the last action back", "u", "undo")]
+    [InlineData("take the last action back", "T p u", "undo")]
     public void It_is_done(string wish, string keys, string line)
     {
         var pressed = keys.Split(' ');
@@ -20,7 +20,7 @@ public sealed class FewKeysTests
 
         Assert.True(console.Answers.Count > 0, wish);
         Assert.StartsWith(line, console.Answers[^1].Line, StringComparison.Ordinal);
-        Assert.True(line == "undo" || console.Answers[^1].Reply.IsSuccess, wish);
+        Assert.All(console.Answers, one => Assert.True(one.Reply.IsSuccess, one.Reply.Body));
     }
 
     [Fact]
