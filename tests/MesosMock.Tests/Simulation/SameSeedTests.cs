@@ -12,17 +12,22 @@ public sealed partial class SameSeedTests
 {
     private const int Agents = 8;
 
-    // For two faults a RECONCILE is not harmless: one cuts its answers, and one counts them.
-    public static TheoryData<string> Faults => [.. FaultCatalogue.All.Select(fault => fault.Id)
-        .Except(["recon.interrupted", "update.reorder"])];
+    public static TheoryData<string> Faults => [.. FaultCatalogue.All.Select(fault => fault.Id)];
 
     public static TheoryData<string> Actions => [.. ActionCatalogue.Infos
         .Where(info => info is { Targets: not null, IsQuestion: false }).Select(info => info.Name)];
 
     [Theory]
     [MemberData(nameof(Faults))]
-    public void A_fault_has_the_same_victims(string id) =>
-        AssertSame($"fault add {id} --probability 0.5", []);
+    public void A_fault_has_the_same_victims(string id)
+    {
+        // Without a period, an active fault has a single opportunity.
+        var period = FaultCatalogue.Find(id)?.Create?.Invoke() is IActiveFault ? "--every 4s" : "";
+        var parameters = string.Join(
+            ' ', Preconditions.ParametersFor(id).Select(one => $"{one.Key}={one.Value}"));
+
+        AssertSame(id, [(2, $"fault add {id} --probability 0.5 {period} {parameters}")]);
+    }
 
     [Theory]
     [MemberData(nameof(Actions))]
@@ -33,7 +38,14 @@ public sealed partial class SameSeedTests
             .Select(one => one.Type == ParameterType.State ? "FAILED" : "cpus:2");
         var line = $"{name} all {string.Join(' ', required)} --mode";
 
-        AssertSame("ratio set task_failed=0.3 task_error=0.1", [$"{line} one", $"{line} 30%"]);
+        AssertSame(
+            name,
+            [
+                (2, "ratio set task_failed=0.3 task_error=0.1"),
+                .. Preconditions.LinesBefore(name).Select(before => (10, before)),
+                (10, $"{line} one"),
+                (20, $"{line} 30%"),
+            ]);
     }
 
     [Fact]
@@ -66,12 +78,12 @@ public sealed partial class SameSeedTests
         Assert.InRange(victims.Distinct().Count(), 3, 6);
     }
 
-    private static void AssertSame(string first, string[] later)
+    private static void AssertSame(string tested, (int Second, string Line)[] script)
     {
-        var quiet = Play(first, later, null);
+        var quiet = Play(tested, script, null);
         foreach (var seed in (int[])[1, 2])
         {
-            var noisy = Play(first, later, new(seed));
+            var noisy = Play(tested, script, new(seed));
             Assert.True(
                 quiet.SetEquals(noisy),
                 $"only without noise: {quiet.Except(noisy).FirstOrDefault()}\n"
@@ -80,10 +92,11 @@ public sealed partial class SameSeedTests
     }
 
     /// <returns>What was hit, without an order.</returns>
-    private static SortedSet<string> Play(string first, string[] later, Random? noise)
+    private static SortedSet<string> Play(
+        string tested, (int Second, string Line)[] script, Random? noise)
     {
         var journal = new KeptJournal();
-        var options = TestCluster.Options(Agents);
+        var options = Preconditions.OptionsFor(tested, TestCluster.Options(Agents));
         var cluster = new TestCluster(
             options with
             {
@@ -94,37 +107,57 @@ public sealed partial class SameSeedTests
                 },
             },
             journal);
-        Scheduler[] schedulers = [new(cluster, "a", noise), new(cluster, "b", noise)];
+        Scheduler[] schedulers =
+            [new(cluster, "a", tested, noise), new(cluster, "b", tested, noise)];
         List<string> hit = [];
 
         // It stays within a second, or a late acknowledgement would be another opportunity.
         var delay = (1 + (noise?.Next(1, 4) ?? 0)) / 8.0;
         for (var second = 0; second < 40; second++)
         {
-            var line = second == 2 ? first
-                : second % 10 == 0 ? later.ElementAtOrDefault((second / 10) - 1)
-                : null;
-            if (line is not null && cluster.Apply(new Command.Act(line)) is var reply)
+            foreach (var step in script.Where(step => step.Second == second))
             {
-                Assert.True(reply.IsSuccess || line != first, reply.Body);
-                hit.Add(reply.Body);
+                hit.Add(Act(cluster, step.Line));
             }
 
             Array.ForEach(schedulers, one => one.Work(second));
             cluster.Advance(delay);
+            if (options.RunsTasks)
+            {
+                Preconditions.StartExecutors(cluster);
+            }
+
             Array.ForEach(schedulers, one => one.Acknowledge());
             cluster.Advance((cluster.Simulator.Started - cluster.Now).TotalSeconds + second + 1);
         }
 
-        hit.AddRange(journal.Entries
-            .Where(entry => entry is { Kind: JournalKind.Fault, State: "FIRED" }
-                or { Kind: JournalKind.Draw })
-            .Select(entry => HeldNumber().Replace(entry.Text, ""))
-            .Where(text => !Noise().IsMatch(text)));
+        var firings = TextsOf(journal.Entries.Where(
+            entry => entry is { Kind: JournalKind.Fault, State: "FIRED" }));
+        if (journal.Entries.Any(entry => entry.Kind == JournalKind.Fault)
+            || FaultCatalogue.Find(tested) is not null)
+        {
+            Assert.True(firings.Length > 0, $"{tested} never fired");
+        }
+
+        hit.AddRange(firings);
+        hit.AddRange(TextsOf(journal.Entries.Where(entry => entry.Kind == JournalKind.Draw)));
         return new(
             hit.GroupBy(text => text).Select(same => $"{same.Key} ({same.Count()} times)"),
             StringComparer.Ordinal);
     }
+
+    /// <returns>The action's effect, which only counts several targets, and their ids.</returns>
+    private static string Act(TestCluster cluster, string line)
+    {
+        var reply = cluster.Apply(new Command.Act(line));
+        Assert.True(reply.IsSuccess, $"{line}: {reply.Body}");
+        var touched = Assert.IsType<ReplyContent.Action>(reply.Content).Result.Touched;
+        return $"{reply.Body}: {string.Join(' ', touched.Select(target => target.Id))}";
+    }
+
+    private static string[] TextsOf(IEnumerable<JournalEntry> entries) => [.. entries
+        .Select(entry => HeldNumber().Replace(entry.Text, ""))
+        .Where(text => !Noise().IsMatch(text))];
 
     [GeneratedRegex("RECONCILE|DECLINE|nobody")]
     private static partial Regex Noise();
@@ -133,28 +166,34 @@ public sealed partial class SameSeedTests
     private static partial Regex HeldNumber();
 
     /// <summary>Does the same work at the same times, whatever happens to its tasks.</summary>
-    private sealed class Scheduler(TestCluster cluster, string name, Random? noise)
+    private sealed class Scheduler(TestCluster cluster, string name, string tested, Random? noise)
     {
         private const string Reconcile =
             """{"type":"RECONCILE","reconcile":{"tasks":[{"task_id":{"value":"nobody"}}]}}""";
 
         private TestFramework? _stream;
-        private int _acknowledged;
+        private int _eventsRead;
+
+        // One of these faults cuts the answers to a RECONCILE, and the other counts them.
+        private bool IsReconcileHarmless => tested is not ("recon.interrupted" or "update.reorder");
+
+        private bool Resubscribes => tested is "subscribe.mute" or "framework.amnesia-probe"
+            or "conn.slow" or "wire.fragment";
 
         public void Work(int second)
         {
-            if (_stream is null || (_stream.IsEnded && second % 5 == 0))
+            if (_stream is null || ((_stream.IsEnded || Resubscribes) && second % 5 == 0))
             {
                 var id = _stream?.Id.Value is null ? (FrameworkId?)null : _stream.Id;
                 var info = TestCluster.InfoOf(
                     name, null, FrameworkInfoCapabilityType.PartitionAware);
-                (_stream, _acknowledged) =
-                    (cluster.Subscribe(info with { Id = id, FailoverTimeout = 600 }), 0);
+                _stream = cluster.Subscribe(info with { Id = id, FailoverTimeout = 600 });
+                _eventsRead = 0;
             }
 
             for (var i = noise?.Next(3) ?? 0; i > 0; i--)
             {
-                _stream.Call(noise?.Next(2) == 0
+                _stream.Call(noise?.Next(2) == 0 && IsReconcileHarmless
                     ? Reconcile
                     : """{"type":"DECLINE","decline":{"offer_ids":[]}}""");
             }
@@ -162,24 +201,44 @@ public sealed partial class SameSeedTests
             var agent = cluster.AgentId(second % Agents);
             if (_stream.Offers.LastOrDefault(one => one.AgentId == agent) is { } offer)
             {
-                _stream.Launch(offer, $"{name}-{second}");
+                var number = tested == "launch.duplicate-id" ? second % 20 : second;
+                var task = TestFramework.TaskOf(offer, $"{name}-{number}");
+                _stream.Accept(offer, TestFramework.LaunchOf(Preconditions.TaskFor(tested, task)));
             }
 
             if (second % 3 == 0)
             {
                 _stream.Kill($"{name}-{second - 4}");
+                GiveOpportunity(_stream);
             }
         }
 
         public void Acknowledge()
         {
-            while (_stream?.Updates.ElementAtOrDefault(_acknowledged) is { } update)
+            while (_stream?.Events.ElementAtOrDefault(_eventsRead) is { } message)
             {
-                _acknowledged++;
-                if (update.Uuid is not null)
+                _eventsRead++;
+                if (message.Update?.Status is { Uuid: not null } update)
                 {
                     _stream.Acknowledge(update);
                 }
+            }
+        }
+
+        /// <summary>Makes the request that the tested fault waits for.</summary>
+        private void GiveOpportunity(TestFramework stream)
+        {
+            switch (tested)
+            {
+                case "offer.revive-lost":
+                    stream.Send(CallType.Revive);
+                    break;
+                case "recon.interrupted" or "recon.unknown-task":
+                    stream.Call("""{"type":"RECONCILE","reconcile":{"tasks":[]}}""");
+                    break;
+                case "read.cut" or "read.refused" or "read.slow" or "read.stale":
+                    cluster.Apply(new Command.Ask("state"));
+                    break;
             }
         }
     }
