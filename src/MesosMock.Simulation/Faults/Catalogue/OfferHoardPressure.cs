@@ -68,7 +68,7 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
     public void OnOffered(Offer offer)
     {
         var subject = FaultSubject.Of(offer);
-        if (_isOn && Value(OfferTimeout) is not null && Fires(subject))
+        if ((_isOn || Rule.Options.DryRun) && Value(OfferTimeout) is not null && Fires(subject))
         {
             After(
                 DrawOrNever(OfferTimeout, subject), () => Simulator.Faults.RescindIfOpen(offer));

@@ -9,29 +9,43 @@ public sealed class FaultCatalogueTests
     [MemberData(nameof(Ids))]
     public void Probability_nought_changes_nothing(string id)
     {
-        var usual = Play(null);
+        var usual = Play(id, null);
 
-        Assert.Equal(usual, Play(new() { Fault = id, Probability = 0 }));
+        var off = Play(id, RuleOf(id) with { Probability = 0 });
+
+        Assert.Equal(usual.Select(TextOf), off.Select(TextOf));
     }
 
     [Theory]
     [MemberData(nameof(Ids))]
     public void A_dry_run_changes_nothing_but_tells_of_itself(string id)
     {
-        var usual = Play(null);
+        var usual = Play(id, null);
 
-        var dry = Play(new() { Fault = id, DryRun = true });
+        var dry = Play(id, RuleOf(id) with { DryRun = true });
 
-        Assert.Equal(usual, dry.Where(line => !IsOfFaults(line)));
+        Assert.Equal(usual.Select(TextOf), dry.Where(one => !IsOfFaults(one)).Select(TextOf));
+        Assert.Contains(dry, effect => effect is Effect.Fault { Moment: FaultMoment.WouldFire });
     }
 
     [Theory]
     [MemberData(nameof(Ids))]
     public void The_same_seed_brings_the_same_story(string id)
     {
-        var fault = new FaultOptions { Fault = id, Probability = 0.5, Mode = "50%" };
+        var fault = RuleOf(id) with { Probability = 0.5, Mode = "50%" };
 
-        Assert.Equal(Play(fault), Play(fault));
+        // The story is short, so the fault does not fire with every seed.
+        for (var seed = 1u; seed <= 20; seed++)
+        {
+            var story = Play(id, fault, seed);
+            if (story.Exists(effect => effect is Effect.Fault { Moment: FaultMoment.Fired }))
+            {
+                Assert.Equal(story.Select(TextOf), Play(id, fault, seed).Select(TextOf));
+                return;
+            }
+        }
+
+        Assert.Fail($"{id} never fired");
     }
 
     [Fact]
@@ -64,16 +78,19 @@ public sealed class FaultCatalogueTests
         });
     }
 
-    private static bool IsOfFaults(string line) =>
-        line.Contains(nameof(Effect.Fault), StringComparison.Ordinal)
-        || line.Contains(nameof(Effect.AskBeforeSubscribe), StringComparison.Ordinal)
-        || line.Contains(nameof(Effect.AskBeforeRead), StringComparison.Ordinal);
+    private static FaultOptions RuleOf(string id) =>
+        new() { Fault = id, Parameters = Preconditions.ParametersFor(id) };
+
+    private static bool IsOfFaults(Effect effect) =>
+        effect is Effect.Fault or Effect.AskBeforeSubscribe or Effect.AskBeforeRead;
 
     /// <summary>A short life with everything that faults step in at.</summary>
-    private static List<string> Play(FaultOptions? fault)
+    private static List<Effect> Play(string id, FaultOptions? fault, uint seed = 1)
     {
-        var cluster = new TestCluster(TestCluster.Options(agents: 2) with
+        var options = Preconditions.OptionsFor(id, TestCluster.Options(agents: 2));
+        var cluster = new TestCluster(options with
         {
+            Seed = seed,
             Faults = fault is null ? [] : [fault],
         });
         var framework = cluster.Subscribe(TestCluster.InfoOf("demo") with { Checkpoint = true });
@@ -88,10 +105,16 @@ public sealed class FaultCatalogueTests
         framework.Kill("t-0");
         framework.Call("""{"type":"RECONCILE","reconcile":{"tasks":[]}}""");
         cluster.Advance(30);
+        if (framework.Offers.LastOrDefault() is { } last)
+        {
+            framework.Launch(last, "t-0");
+        }
+
+        cluster.Apply(new Command.Ask("state"));
         framework.Call("""{"type":"REVIVE"}""");
         cluster.Subscribe(TestCluster.InfoOf("demo") with { Id = framework.Id });
         cluster.Advance(30);
-        return [.. cluster.Effects.Select(TextOf)];
+        return cluster.Effects;
     }
 
     private static string TextOf(Effect effect) => effect switch
