@@ -132,7 +132,7 @@ public sealed class ControlApiTests
         using var reader = new StreamReader(
             await master.Control.StreamAsync("journal/stream?kind=action"));
 
-        await master.Control.ActAsync("time pause");
+        await master.Control.DoAsync("time pause");
 
         using var patience = new CancellationTokenSource(Patience.Max);
         Assert.StartsWith("id: ", await reader.ReadLineAsync(patience.Token));
@@ -147,7 +147,7 @@ public sealed class ControlApiTests
         var waiting = master.Control.PostAsync(
             "wait",
             """{"expr":"count(agent(*)) == 3 and not event(ERROR)","timeout":"2m"}""");
-        await master.Control.ActAsync("agents add");
+        await master.Control.DoAsync("agents add");
         var (status, body) = await waiting;
         var (late, misses) = await master.Control.PostAsync(
             "wait", """{"expr":"count(agent(*)) > 7 or call(KILL)","timeout":"10ms"}""");
@@ -170,7 +170,7 @@ public sealed class ControlApiTests
     {
         await using var master = await OwnMaster.StartAsync();
         var (_, first) = await master.Control.ActAsync("time pause");
-        await master.Control.ActAsync("time resume");
+        await master.Control.DoAsync("time resume");
 
         using var reader = new StreamReader(await master.Control.StreamAsync(
             "journal/stream?kind=action&after=0", $"{first.GetProperty("seq")}"));
@@ -185,17 +185,17 @@ public sealed class ControlApiTests
     {
         await using var master = await OwnMaster.StartAsync();
 
-        await master.Control.ActAsync("time pause");
+        await master.Control.DoAsync("time pause");
         var first = await NowAsync(master.Control);
         master.Clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Equal(first, await NowAsync(master.Control));
-        await master.Control.ActAsync("time step 15s");
+        await master.Control.DoAsync("time step 15s");
 
         Assert.Equal(first.AddSeconds(15), await NowAsync(master.Control));
         var (_, state) = await master.Control.GetAsync("state?only=clock");
         Assert.True(state.GetProperty("clock").GetProperty("paused").GetBoolean());
-        await master.Control.ActAsync("time speed 10x");
-        await master.Control.ActAsync("time resume");
+        await master.Control.DoAsync("time speed 10x");
+        await master.Control.DoAsync("time resume");
         master.Clock.Advance(TimeSpan.FromSeconds(1));
         Assert.Equal(first.AddSeconds(25), await NowAsync(master.Control));
     }
@@ -222,8 +222,9 @@ public sealed class ControlApiTests
                     ? await master.Control.PostAsync(path.Name.TrimStart('/'), "{}")
                     : path.Name is "/journal/stream" or "/journal" ? (200, default)
                     : await master.Control.GetAsync(path.Name.TrimStart('/'));
-                Assert.NotEqual(404, status);
-                Assert.NotEqual(405, status);
+
+                // Those that need an argument say so.
+                Assert.True(status is 200 or 400, $"{method.Name} {path.Name}: {status}");
             }
         }
 

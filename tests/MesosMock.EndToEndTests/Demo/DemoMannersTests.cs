@@ -8,6 +8,7 @@ public sealed class DemoMannersTests
     {
         await using var world = await DemoWorld.StartAsync();
         await world.RecoverAsync(world.MissingAsync);
+        Assert.NotEqual(0, await TasksOnAsync(world, "-S0"));
 
         await world.OperateAsync(
             """
@@ -29,7 +30,7 @@ public sealed class DemoMannersTests
         await world.RecoverAsync(world.MissingAsync);
         var before = await IdsAsync(world);
 
-        await world.Control.ActAsync("frameworks remove all");
+        await world.Control.DoAsync("frameworks remove all");
 
         await world.RecoverAsync(async () => (await IdsAsync(world)).Except(before).Any()
             ? await world.MissingAsync()

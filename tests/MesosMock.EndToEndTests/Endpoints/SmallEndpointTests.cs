@@ -243,13 +243,18 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
         var none = await AskAsync("GET", "/help/nobody/nothing");
 
         using var document = JsonDocument.Parse(all.Body);
-        foreach (var process in document.RootElement.GetProperty("processes").EnumerateArray())
+        string[] paths =
+        [
+            .. from process in document.RootElement.GetProperty("processes").EnumerateArray()
+               from endpoint in process.GetProperty("endpoints").EnumerateArray()
+               select $"/{process.GetProperty("id")}{endpoint.GetProperty("name")}",
+        ];
+        Assert.Contains("/master/state", paths);
+        foreach (var path in paths)
         {
-            foreach (var endpoint in process.GetProperty("endpoints").EnumerateArray())
-            {
-                var path = $"/{process.GetProperty("id")}{endpoint.GetProperty("name")}";
-                Assert.NotEqual(404, (await AskAsync("GET", path)).Status);
-            }
+            // Some want a parameter, and some a POST.
+            var status = (await AskAsync("GET", path)).Status;
+            Assert.True(status is 200 or 307 or 400 or 405, $"{path}: {status}");
         }
 
         Assert.Equal("text/x-markdown", one.Header("Content-Type"));

@@ -69,7 +69,7 @@ public sealed class OperatorStreamTests
         Assert.Contains("HEARTBEAT", await stream.ReadChunkAsync(), StringComparison.Ordinal);
 
         await earlier.CallAsync("\"type\":\"TEARDOWN\"");
-        await master.Control.ActAsync("agents add 1");
+        await master.Control.DoAsync("agents add 1");
 
         Assert.Contains("\"frameworks\":[]", state, StringComparison.Ordinal);
         Assert.Contains("AGENT_ADDED", await stream.ReadChunkAsync(), StringComparison.Ordinal);

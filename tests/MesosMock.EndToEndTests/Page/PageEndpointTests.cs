@@ -43,10 +43,10 @@ public sealed class PageEndpointTests
     public async Task The_overview_has_only_events_that_the_page_does_not_know()
     {
         await using var master = await OwnMaster.StartAsync();
-        await master.Control.ActAsync("time pause");
+        await master.Control.DoAsync("time pause");
         var (_, first) = await master.Control.GetAsync("state?only=overview");
         var last = first.GetProperty("overview").GetProperty("last_event").GetInt64();
-        await master.Control.ActAsync("time resume");
+        await master.Control.DoAsync("time resume");
 
         var (_, second) = await master.Control.GetAsync($"state?only=overview&after={last}");
 

@@ -21,12 +21,14 @@ public sealed partial class FailedStartTests : IDisposable
         var record = _folder.PathOf("record.jsonl");
         var journal = _folder.PathOf("journal.jsonl");
 
-        await Assert.ThrowsAnyAsync<Exception>(() => OwnMaster.StartAsync(options => options with
-        {
-            RecordFile = record,
-            JournalFile = journal,
-            Cluster = options.Cluster with { TaskRules = [Invalid] },
-        }));
+        // Nothing validates these options, so the start fails late, with everything open.
+        await Assert.ThrowsAsync<InvariantBrokenException>(
+            () => OwnMaster.StartAsync(options => options with
+            {
+                RecordFile = record,
+                JournalFile = journal,
+                Cluster = options.Cluster with { TaskRules = [Invalid] },
+            }));
 
         // Each of these throws while somebody else has the thing open.
         File.Open(journal, FileMode.Open, FileAccess.ReadWrite, FileShare.None).Dispose();

@@ -173,10 +173,8 @@ public sealed class MockClusterTests
         await using var cluster = await MockCluster.StartAsync(Patient);
 
         await cluster.Time.PauseAsync();
-        await foreach (var entry in cluster.Control.StreamJournalAsync(after: 0, kind: "action"))
-        {
-            Assert.Equal("time pause", entry.Detail?.Split(':')[0]);
-            break;
-        }
+        var entry = await cluster.Control.StreamJournalAsync(after: 0, kind: "action").FirstAsync();
+
+        Assert.Equal("time pause", entry.Detail?.Split(':')[0]);
     }
 }

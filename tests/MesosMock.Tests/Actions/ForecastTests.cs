@@ -126,7 +126,7 @@ public sealed class ForecastTests
     public void What_is_foretold_of_an_agent_happens()
     {
         var words = Foretell("agents partition agent:S0");
-        _cluster.Apply(new Command.Act("agents partition agent:S0"));
+        _cluster.Act("agents partition agent:S0");
         _cluster.Advance(1);
 
         Assert.StartsWith("cuts S0 off: 4 tasks of web become TASK_UNREACHABLE", words);

@@ -167,7 +167,10 @@ public sealed class CommandLineTests
     [Fact]
     public async Task Every_command_has_examples_and_names_a_page()
     {
-        foreach (var command in await CommandsBelowAsync(""))
+        var commands = await CommandsBelowAsync("");
+
+        Assert.Contains("grade", commands);
+        foreach (var command in commands)
         {
             var answer = await InvokeAsync($"{command} --help");
 

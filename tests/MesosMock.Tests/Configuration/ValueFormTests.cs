@@ -129,7 +129,7 @@ public sealed class ValueFormTests
     public void A_fault_that_is_added_later_fires_so_long_after_that()
     {
         _cluster.Advance(60);
-        _ = _cluster.Apply(new Command.Act("fault add master.failover --at 30s"));
+        _cluster.Act("fault add master.failover --at 30s");
 
         _cluster.Advance(29);
         Assert.Equal(0, _cluster.Cluster.View.Faults[0].Fired);

@@ -165,7 +165,7 @@ public sealed class ConsoleAppTests
     public void The_detail_of_a_task_tells_the_states_it_went_through()
     {
         var console = new DrivenConsole(80, 24);
-        _ = console.Cluster.Apply(new Command.Act("ratio set send_task_staging=true"));
+        console.Cluster.Act("ratio set send_task_staging=true");
         _ = console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
         console.Cluster.Advance(4);
         console.Refresh();

@@ -8,7 +8,7 @@ public sealed class ExplanationTests : IDisposable
 
     public ExplanationTests()
     {
-        _ = _console.Cluster.Apply(new Command.Act("agents kill agent(S0) --detect 1s"));
+        _console.Cluster.Act("agents kill agent(S0) --detect 1s");
         for (var i = 0; i < 20; i++)
         {
             _console.Cluster.Advance(2);
@@ -36,10 +36,10 @@ public sealed class ExplanationTests : IDisposable
     {
         using var console = new DrivenConsole();
         console.LaunchMany(12);
-        _ = console.Cluster.Apply(new Command.Act("tasks kill task:web-12"));
-        _ = console.Cluster.Apply(new Command.Act("tasks kill task:web-1"));
+        console.Cluster.Act("tasks kill task:web-12");
+        console.Cluster.Act("tasks kill task:web-1");
         var refused = console.Cluster.Apply(new Command.Act("tasks kill task:web-1"));
-        Assert.False(refused.IsSuccess);
+        Assert.Equal(409, refused.Status);
 
         var (_, answer) = JournalTrail.Explain("web-1", console.App.Context.Sources.Journal!);
 

@@ -53,7 +53,7 @@ public sealed class FaultMarkTests
         using var console = new DrivenConsole(120, 50);
         for (var i = 0; i < 40; i++)
         {
-            _ = console.Cluster.Apply(new Command.Act("fault add update.duplicate"));
+            console.Cluster.Act("fault add update.duplicate");
         }
 
         console.Refresh();
@@ -67,7 +67,7 @@ public sealed class FaultMarkTests
     public void A_task_whose_health_flaps_says_when_it_is_unhealthy()
     {
         using var console = new DrivenConsole();
-        _ = console.Cluster.Apply(new Command.Act("tasks flap-health task:web-1 period=1s"));
+        console.Cluster.Act("tasks flap-health task:web-1 period=1s");
         console.Cluster.Advance(5);
 
         var told = Enumerable.Range(0, 2).Select(_ =>
@@ -85,7 +85,7 @@ public sealed class FaultMarkTests
     {
         using var console = new DrivenConsole();
 
-        _ = console.Cluster.Apply(new Command.Act("offers withhold agent:S1"));
+        console.Cluster.Act("offers withhold agent:S1");
         console.Refresh();
 
         Assert.Contains("◐ registered · with", console.Press("3").Screen());
@@ -140,7 +140,7 @@ public sealed class FaultMarkTests
         using var console = new DrivenConsole();
         if (line.Length > 0)
         {
-            _ = console.Cluster.Apply(new Command.Act(line));
+            console.Cluster.Act(line);
         }
 
         console.Refresh();

@@ -38,7 +38,7 @@ public sealed class QuestionTests
     public void What_is_not_possible_is_refused_without_a_question()
     {
         using var console = new DrivenConsole();
-        _ = console.Cluster.Apply(new Command.Act("agents gone agent:S0"));
+        console.Cluster.Act("agents gone agent:S0");
 
         _ = console.Press(":").Type("agents gone agent:S0").Press("Enter");
 

@@ -69,7 +69,7 @@ public sealed class RatiosPaneTests
 
         Assert.Equal(2, console.Answers.Count);
         Assert.Equal(line, console.Answers[1].Line);
-        Assert.False(console.Answers[1].Reply.IsSuccess);
+        Assert.Equal(400, console.Answers[1].Reply.Status);
         Assert.Equal(ratios, console.Cluster.Cluster.View.Ratios);
     }
 

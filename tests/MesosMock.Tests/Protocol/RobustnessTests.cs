@@ -47,6 +47,7 @@ public sealed class RobustnessTests
         var random = new Random(Seed);
         var messages = new RandomMessages(Seed);
         var type = WireType.Of<Call>();
+        var accepted = 0;
         for (var i = 0; i < Rounds * 3; i++)
         {
             var message = type.MustRead(messages.Next(type.Descriptor), WireFormat.Protobuf);
@@ -54,12 +55,15 @@ public sealed class RobustnessTests
 
             if (type.ReadStrictly(json) is { } strict)
             {
+                accepted++;
                 var (lenient, error) = type.ReadLeniently(json);
                 Assert.True(
                     strict.Equals(lenient),
                     $"round {i}: {error} for {Encoding.UTF8.GetString(json)}");
             }
         }
+
+        Assert.True(accepted > 0, "the strict reader accepted no text");
     }
 
     [Fact]

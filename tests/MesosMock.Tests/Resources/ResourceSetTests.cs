@@ -116,6 +116,7 @@ public sealed class ResourceSetTests
     {
         var written = Parse("cpus:1;mem:64").ToWire(new("eng", HasRefinement: true));
 
+        Assert.Equal(["cpus", "mem"], written.Select(resource => resource.Name));
         Assert.All(written, resource => Assert.Equal("eng", resource.AllocationInfo?.Role));
         Assert.All(written, resource => Assert.Null(resource.Role));
     }

@@ -146,7 +146,7 @@ public sealed class SelectorTests
         var offer = framework.Offers.First();
         framework.Accept(offer, TestFramework.LaunchOf(
             TestFramework.TaskOf(offer, "web-1"), TestFramework.TaskOf(offer, "web-2")));
-        cluster.Apply(new Command.Act("tasks force task(web-*) FINISHED"));
+        cluster.Act("tasks force task(web-*) FINISHED");
         framework.Acknowledge(framework.Updates.Last(update => update.TaskId.Value == "web-1"));
         Assert.Single(framework.Record.CompletedTasks);
 

@@ -202,6 +202,7 @@ public sealed class AgentEndpointTests
 
         var after = await SecondsAsync(agent);
 
+        Assert.NotEmpty(before.Zip(after));
         Assert.All(before.Zip(after), pair => Assert.True(pair.Second > pair.First));
         Assert.Equal(after, await SecondsAsync(twin));
     }

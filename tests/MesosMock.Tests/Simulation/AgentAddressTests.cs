@@ -134,8 +134,10 @@ public sealed class AgentAddressTests
             var cluster = new Cluster(
                 TestCluster.Options(agents: 2) with { AgentPort = 5051 }, default);
             var effects = new List<Effect>();
-            cluster.Apply(new Command.Act("agents restart agent:S0 --down 3s"));
-            cluster.Apply(new Command.Act("agents new-id agent:S1 --down 2s"));
+            Assert.True(
+                cluster.Apply(new Command.Act("agents restart agent:S0 --down 3s")).IsSuccess);
+            Assert.True(
+                cluster.Apply(new Command.Act("agents new-id agent:S1 --down 2s")).IsSuccess);
             for (var step = 1; step <= steps; step++)
             {
                 cluster.AdvanceTo(Instant.Epoch + (TimeSpan.FromSeconds(10) * step / steps));

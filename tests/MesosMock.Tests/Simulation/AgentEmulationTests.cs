@@ -143,7 +143,7 @@ public sealed class AgentEmulationTests
         var early = cluster.Simulator.AgentTable.Count;
         cluster.Advance(5);
 
-        Assert.InRange(early, 0, 4);
+        Assert.InRange(early, 1, 3);
         Assert.Equal(4, cluster.Simulator.AgentTable.Count);
         Assert.Equal(
             [0, 1, 2, 3], cluster.Simulator.AgentTable.All.Select(agent => agent.Index));

@@ -52,9 +52,8 @@ public sealed class ClusterViewTests
         var framework = cluster.Subscribe("demo");
         framework.Acknowledges = true;
         Launch("web.1", "web");
-        cluster.Advance(7);
-        cluster.Apply(new Command.Act("tasks stick task:web.1"));
-        cluster.Apply(new Command.Act("tasks force task:web.1 FAILED"));
+        cluster.Act("tasks stick task:web.1");
+        cluster.Act("tasks force task:web.1 FAILED");
         var launched = cluster.Now;
 
         Launch("web.2", "web");
@@ -87,14 +86,14 @@ public sealed class ClusterViewTests
         Assert.Equal(TaskState.Running, before.State);
 
         cluster.Advance(1);
-        cluster.Apply(new Command.Act("tasks force task(t) RUNNING"));
+        cluster.Act("tasks force task(t) RUNNING");
         cluster.Advance(0.1);
 
         var after = TheTask();
         Assert.NotEqual(before.Statuses[^1].Timestamp, after.Statuses[^1].Timestamp);
         Assert.Equal(before.ReachedAt(1), after.ReachedAt(1));
 
-        cluster.Apply(new Command.Act("tasks force task(t) STARTING"));
+        cluster.Act("tasks force task(t) STARTING");
         cluster.Advance(0.1);
 
         Assert.Equal(before.ReachedAt(1), TheTask().ReachedAt(1));

@@ -230,6 +230,8 @@ public sealed class ContainerTests
     {
         var story = Docker(new() { Image = "nginx" }).Advance(TaskStory.UntilRunning);
 
+        Assert.NotNull(story.Last.Data);
+        Assert.NotEmpty(story.Task.Statuses);
         Assert.All(story.Task.Statuses, status => Assert.Null(status.Data));
         story.Clear();
         story.Reconcile();

@@ -14,7 +14,7 @@ public sealed class ForcedStateTests
     {
         var story = Story(isAware).Launch().Advance(TaskStory.UntilRunning);
 
-        story.Apply(new Command.Act($"tasks force task(t) {state}"));
+        story.Cluster.Act($"tasks force task(t) {state}");
 
         var record = story.Framework.Record;
         Assert.Empty(record.Tasks);
@@ -43,7 +43,7 @@ public sealed class ForcedStateTests
     {
         var story = Story(isAware: true)
             .Launch(hasExecutor ? TaskStory.WithExecutor : null).Advance(TaskStory.UntilRunning);
-        story.Apply(new Command.Act("tasks force task(t) UNREACHABLE"));
+        story.Cluster.Act("tasks force task(t) UNREACHABLE");
         story.Lose();
         story.Clear();
 
@@ -63,7 +63,7 @@ public sealed class ForcedStateTests
     {
         var story = Story(isAware: true)
             .Launch(TaskStory.WithExecutor).Advance(TaskStory.UntilRunning);
-        story.Apply(new Command.Act("tasks force task(t) UNREACHABLE"));
+        story.Cluster.Act("tasks force task(t) UNREACHABLE");
         story.Apply(new Command.EndExecutor(
             story.Framework.Id, story.AgentId, new("e"), 1));
 
@@ -80,7 +80,7 @@ public sealed class ForcedStateTests
     {
         var story = Story(isAware: true, checkpoint: false)
             .Launch().Advance(TaskStory.UntilRunning);
-        story.Apply(new Command.Act("tasks force task(t) UNREACHABLE"));
+        story.Cluster.Act("tasks force task(t) UNREACHABLE");
 
         story.Break();
         story.Return();

@@ -55,6 +55,7 @@ public sealed class FrameworkWaitTests
 
         story.Launch().Advance(20);
 
+        Assert.NotEmpty(story.Framework.Updates);
         Assert.Empty(story.Cluster.Cluster.View.Waits);
     }
 }

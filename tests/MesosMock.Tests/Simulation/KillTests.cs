@@ -84,8 +84,9 @@ public sealed class KillTests
         var story = new TaskStory([], acknowledges: false).Launch().Advance(250);
         story.Clear();
 
-        story.Framework.Kill("t");
+        var reply = story.Framework.Kill("t");
 
+        Assert.Equal(202, reply.Status);
         Assert.Empty(story.Framework.Events);
     }
 

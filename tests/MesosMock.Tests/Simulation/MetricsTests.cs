@@ -56,6 +56,7 @@ public sealed class MetricsTests
 
         story.Return();
 
+        Assert.Contains(TaskState.Lost, story.States);
         Assert.Empty(story.Cluster.Cluster.Summary.TasksByEnd);
     }
 

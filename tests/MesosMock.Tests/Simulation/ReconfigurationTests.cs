@@ -10,7 +10,7 @@ public sealed class ReconfigurationTests
     [Fact]
     public void What_the_configuration_changes_is_in_force_and_the_rest_stays_as_set_by_hand()
     {
-        _cluster.Apply(new Command.Act("ratio set failed=0.5 lost=0.25"));
+        _cluster.Act("ratio set failed=0.5 lost=0.25");
 
         ReconfigureTasks(tasks => tasks with { RatioTaskLost = 0.125 });
 
@@ -22,7 +22,7 @@ public sealed class ReconfigurationTests
     [Fact]
     public void Ratios_that_do_not_fit_together_any_more_are_as_configured()
     {
-        _cluster.Apply(new Command.Act("ratio set failed=0.75"));
+        _cluster.Act("ratio set failed=0.75");
 
         ReconfigureTasks(tasks => tasks with { RatioTaskLost = 0.5 });
 
@@ -34,8 +34,8 @@ public sealed class ReconfigurationTests
     [Fact]
     public void What_was_saved_by_hand_is_no_news_for_what_is_temporary()
     {
-        _cluster.Apply(new Command.Act("ratio set failed=0.25"));
-        _cluster.Apply(new Command.Act("ratio set failed=0.75 for 60s"));
+        _cluster.Act("ratio set failed=0.25");
+        _cluster.Act("ratio set failed=0.75 for 60s");
 
         ReconfigureTasks(tasks => tasks with { RatioTaskFailed = 0.25 });
         var during = _cluster.Simulator.Ratios.RatioTaskFailed;
@@ -48,9 +48,9 @@ public sealed class ReconfigurationTests
     public void A_reset_goes_back_to_the_configuration_as_it_is_now()
     {
         ReconfigureTasks(tasks => tasks with { RatioTaskFailed = 0.25 });
-        _cluster.Apply(new Command.Act("ratio set failed=0.5"));
+        _cluster.Act("ratio set failed=0.5");
 
-        _cluster.Apply(new Command.Act("ratio reset"));
+        _cluster.Act("ratio reset");
 
         Assert.Equal(0.25, _cluster.Simulator.Ratios.RatioTaskFailed);
     }
@@ -140,7 +140,7 @@ public sealed class ReconfigurationTests
     {
         FaultOptions[] faults = [new() { Fault = "update.duplicate" }];
         Reconfigure(options => options with { Faults = faults });
-        _cluster.Apply(new Command.Act("panic"));
+        _cluster.Act("panic");
 
         Reconfigure(options => options with
         {

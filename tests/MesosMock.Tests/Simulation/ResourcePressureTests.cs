@@ -88,7 +88,7 @@ public sealed class ResourcePressureTests
     public void Competitors_whose_tasks_fail_at_once_let_time_go_on()
     {
         var (cluster, _) = Start(CapacityMode.Finite, new() { Competitors = 1 });
-        _ = cluster.Cluster.Apply(new Command.Act("agents black-hole all --for 1h"));
+        cluster.Act("agents black-hole all --for 1h");
 
         cluster.Advance(60);
 

@@ -38,7 +38,7 @@ public sealed class TaskPlanTests
             Match = "task(*)",
             RunFor = DurationDistribution.Constant(TimeSpan.FromSeconds(1)),
         });
-        _ = cluster.Apply(new Command.Act("ratio set task_failed=1"));
+        cluster.Act("ratio set task_failed=1");
 
         Launch(cluster, framework, "t");
 
