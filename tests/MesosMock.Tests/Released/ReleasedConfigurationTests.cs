@@ -3,13 +3,13 @@ namespace MesosMock.Tests.Released;
 /// <summary>Configuration files that people have.</summary>
 public sealed class ReleasedConfigurationTests
 {
+    public static IEnumerable<object?[]> Files =>
+        from release in ReleasedFiles.All
+        from file in (string?[])[null, "all-keys.toml", "config.example.toml"]
+        select new object?[] { release, file };
+
     [Theory]
-    [InlineData(ReleasedFiles.First, null)]
-    [InlineData(ReleasedFiles.First, "all-keys.toml")]
-    [InlineData(ReleasedFiles.First, "config.example.toml")]
-    [InlineData(ReleasedFiles.Second, null)]
-    [InlineData(ReleasedFiles.Second, "all-keys.toml")]
-    [InlineData(ReleasedFiles.Second, "config.example.toml")]
+    [MemberData(nameof(Files))]
     public void A_file_loads_without_a_warning_and_gives_the_same_values(
         string release, string? file)
     {

@@ -19,18 +19,17 @@ public sealed class ReleasedConsoleTests
         ["kind:fault"] = "",
     };
 
-    [Fact]
-    public void Every_key_still_has_a_meaning_in_its_pane()
+    [Theory]
+    [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
+    public void Every_key_still_has_a_meaning_in_its_pane(string release)
     {
-        var released = File.ReadAllLines(
-            ReleasedFiles.PathOf(ReleasedFiles.Second, "console-keys.txt"));
+        var released = File.ReadAllLines(ReleasedFiles.PathOf(release, "console-keys.txt"));
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
 
         var lost =
             from line in released
             let parts = line.Split(": ", 2)
-            from pane in app.Deck.Panes
-            where parts[0] == "everywhere" || parts[0][0] == pane.Number
+            from pane in PanesOf(app, parts[0])
             from key in Spelled.GetValueOrDefault(parts[1], parts[1])
                 .Split(' ', StringSplitOptions.RemoveEmptyEntries)
             let bindings = app.BindingsOf(pane)
@@ -42,11 +41,40 @@ public sealed class ReleasedConsoleTests
         Assert.Empty(lost);
     }
 
+    /// <summary>The names stand in people's <c>[keys]</c>.</summary>
+    [Fact]
+    public void Every_key_still_runs_the_binding_of_the_same_name()
+    {
+        var released = File.ReadAllLines(
+            ReleasedFiles.PathOf(ReleasedFiles.Third, "console-bindings.txt"));
+        var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
+
+        var lost =
+            from line in released
+            let parts = line.Split(": ", 3)
+            from pane in PanesOf(app, parts[0])
+            let keys = app.BindingsOf(pane).Where(binding => binding.Name == parts[1])
+                .SelectMany(binding => binding.Keys.Split(' '))
+            where parts[2].Split(' ').Except(keys).Any()
+            select line;
+
+        Assert.NotEmpty(released);
+        Assert.Empty(lost);
+    }
+
     [Fact]
     public void The_first_pane_is_still_called_by_its_old_name()
     {
         Assert.Null(KeyLines.FindProblem("overview"));
         Assert.Equal('1', new Console.DrivenConsole().Press("4", ":").Type("pane overview")
             .Press("Enter").App.Pane.Number);
+    }
+
+    private static Pane[] PanesOf(ConsoleApp app, string place)
+    {
+        Pane[] panes =
+            [.. app.Deck.Panes.Where(pane => place == "everywhere" || place[0] == pane.Number)];
+        Assert.NotEmpty(panes);
+        return panes;
     }
 }

@@ -61,7 +61,7 @@ public sealed class ReleasedControlApiTests
             var (status, body) = await endpoints.AskAsync(
                 $"/mesosmock/v1{path}?kind=none", method, "{}");
 
-            Assert.False(status is 404 or 405, $"{method} {path}: {status} {body}");
+            Assert.False(status is 404 or 405 or >= 500, $"{method} {path}: {status} {body}");
         }
     }
 

@@ -8,14 +8,22 @@ internal static class ReleasedFiles
 {
     public const string First = "0e4b604";
     public const string Second = "3218e98";
+    public const string Third = "8c392f7";
 
-    public static IReadOnlyList<string> All { get; } = [First, Second];
+    public static IReadOnlyList<string> All { get; } = [First, Second, Third];
+
+    public static string Root => Path.Combine(Checkout.Root, "tests", "Released");
 
     /// <summary>One case of a theory for each release.</summary>
     public static TheoryData<string> Releases => [.. All];
 
-    public static string PathOf(string release, string file) =>
-        Path.Combine(Checkout.Root, "tests", "Released", release, file);
+    /// <summary>The first release had no grade, scenarios, linter or remote console.</summary>
+    public static TheoryData<string> ReleasesSinceSecond => [.. All.Skip(1)];
+
+    public static string PathOf(string release, string file) => Path.Combine(Root, release, file);
+
+    public static string PackageOf(string release) =>
+        Directory.GetFiles(Path.Combine(Root, release), "*.nupkg").Single();
 
     public static string Read(string release, string file) =>
         File.ReadAllText(PathOf(release, file));

@@ -15,10 +15,13 @@ public sealed class ReleasedGradeTests
     public void A_scenario_file_loads_without_a_warning_and_with_all_its_steps(
         string name, int steps)
     {
-        var loaded = Load(name);
+        foreach (var release in ReleasesThatChanged(name))
+        {
+            var loaded = Load(release, name);
 
-        Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
-        Assert.Equal(steps, loaded.Scenario?.AllSteps.Count());
+            Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
+            Assert.Equal(steps, loaded.Scenario?.AllSteps.Count());
+        }
     }
 
     [Theory]
@@ -28,52 +31,60 @@ public sealed class ReleasedGradeTests
     [InlineData("rack", Bug.KeepsReplacedTasks, "fail")]
     public async Task A_scenario_file_gives_the_same_verdict(string name, Bug bug, string expected)
     {
-        var result = await PlayAsync(name, bug);
+        foreach (var release in ReleasesThatChanged(name))
+        {
+            var result = await PlayAsync(release, name, bug);
 
-        Assert.Equal(expected, ScenarioResult.WordOf(result.Verdict));
+            Assert.Equal(expected, ScenarioResult.WordOf(result.Verdict));
+        }
     }
 
-    [Fact]
-    public async Task A_baseline_still_excuses_its_failure()
+    [Theory]
+    [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
+    public async Task A_baseline_still_excuses_its_failure(string release)
     {
         var grade = await GradeAsync();
         var problems = new List<string>();
 
-        var baseline = Baseline.Load(PathOf("baseline.toml"), problems);
+        var baseline = Baseline.Load(ReleasedFiles.PathOf(release, "baseline.toml"), problems);
 
         Assert.Empty(problems);
         Assert.Equal((1, 0), (grade.ExitCode, (grade with { Baseline = baseline }).ExitCode));
         Assert.Equal("it stores nothing on disk", baseline.Entries["scheduler-restart"].Because);
     }
 
-    [Fact]
-    public async Task The_JSON_report_of_a_grade_has_all_its_fields()
+    [Theory]
+    [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
+    public async Task The_JSON_report_of_a_grade_has_all_its_fields(string release)
     {
         var reports = new GradeReports(await GradeAsync());
 
-        Assert.Empty(LostFields("grade-report.json", reports.WriteJson));
+        Assert.Empty(LostFields(release, "grade-report.json", reports.WriteJson));
     }
 
-    [Fact]
-    public async Task The_JSON_report_of_a_scenario_has_all_its_fields()
+    [Theory]
+    [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
+    public async Task The_JSON_report_of_a_scenario_has_all_its_fields(string release)
     {
-        var result = await PlayAsync("rack", Bug.KeepsReplacedTasks);
+        var result = await PlayAsync(release, "rack", Bug.KeepsReplacedTasks);
 
         var reports = new ScenarioReports(
             [result with { Scenario = result.Scenario with { File = "rack.toml" } }],
             _ => ["mesosmock"]);
 
-        Assert.Empty(LostFields("scenario-report.json", reports.WriteJson));
+        Assert.Empty(LostFields(release, "scenario-report.json", reports.WriteJson));
     }
 
-    private static string PathOf(string file) => ReleasedFiles.PathOf(ReleasedFiles.Second, file);
+    /// <summary>One release for each text that a scenario file has had.</summary>
+    private static IEnumerable<string> ReleasesThatChanged(string name) => ReleasedFiles.All.Skip(1)
+        .DistinctBy(release => ReleasedFiles.Read(release, $"scenarios/{name}.toml"));
 
-    private static LoadedScenario Load(string name) =>
-        ScenarioReader.Load(PathOf($"scenarios/{name}.toml"), ScenarioOverrides.None);
+    private static LoadedScenario Load(string release, string name) => ScenarioReader.Load(
+        ReleasedFiles.PathOf(release, $"scenarios/{name}.toml"), ScenarioOverrides.None);
 
-    private static Task<ScenarioResult> PlayAsync(string name, Bug bug)
+    private static Task<ScenarioResult> PlayAsync(string release, string name, Bug bug)
     {
-        var scenario = Load(name).Scenario;
+        var scenario = Load(release, name).Scenario;
         Assert.NotNull(scenario);
         return new SimulatedRunner(scenario.Server, new(bug))
             .PlayAsync(scenario, CancellationToken.None);
@@ -82,11 +93,11 @@ public sealed class ReleasedGradeTests
     private static Task<GradeResult> GradeAsync() => SimulatedGrade.RunAsync(
         new(Bug.ForgetsItsId), SimulatedGrade.Only("scheduler-restart"));
 
-    private static IEnumerable<string> LostFields(string released, Action<Stream> write)
+    private static IEnumerable<string> LostFields(string release, string file, Action<Stream> write)
     {
         using var today = new MemoryStream();
         write(today);
-        return FieldsOf(JsonElement.Parse(File.ReadAllBytes(PathOf(released))))
+        return FieldsOf(JsonElement.Parse(ReleasedFiles.Read(release, file)))
             .Except(FieldsOf(JsonElement.Parse(today.ToArray())));
     }
 

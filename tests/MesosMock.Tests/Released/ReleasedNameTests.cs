@@ -31,10 +31,11 @@ public sealed class ReleasedNameTests
         Assert.Empty(problems);
     }
 
-    [Fact]
-    public async Task Every_check_is_still_listed_with_its_profile()
+    [Theory]
+    [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
+    public async Task Every_check_is_still_listed_with_its_profile(string release)
     {
-        var released = ChecksIn(ReleasedFiles.Read(ReleasedFiles.Second, "grade-checks.txt"));
+        var released = ChecksIn(ReleasedFiles.Read(release, "grade-checks.txt"));
 
         var answer = await CommandLineHarness.InvokeAsync(["grade", "--list"]);
 
@@ -48,11 +49,11 @@ public sealed class ReleasedNameTests
         ];
     }
 
-    [Fact]
-    public void The_linter_names_its_rules()
+    [Theory]
+    [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
+    public void The_linter_names_its_rules(string release)
     {
-        var released = File.ReadAllLines(
-            ReleasedFiles.PathOf(ReleasedFiles.Second, "lint-rules.txt"));
+        var released = File.ReadAllLines(ReleasedFiles.PathOf(release, "lint-rules.txt"));
 
         Assert.NotEmpty(released);
         Assert.Empty(released.Except(LintCatalogue.All.Select(rule => rule.Id)));

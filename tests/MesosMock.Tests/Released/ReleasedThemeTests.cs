@@ -19,7 +19,8 @@ public sealed class ReleasedThemeTests
         var looks = Describe(theme!).Select(line => $"{name} {line}"); // no problem, so there
 
         // The second release has the themes of the first.
-        var released = ReleasedFiles.Read(ReleasedFiles.First, "themes.txt").Split('\n')
+        var described = release == ReleasedFiles.Second ? ReleasedFiles.First : release;
+        var released = ReleasedFiles.Read(described, "themes.txt").Split('\n')
             .Where(line => line.StartsWith($"{name} ", StringComparison.Ordinal));
         Assert.NotEmpty(released);
         Assert.Empty(released.Except(looks));

@@ -14,8 +14,7 @@ internal static class ReleasedTypes
 
     private static HashSet<string> Read(string release)
     {
-        using var package = ZipFile.OpenRead(
-            ReleasedFiles.PathOf(release, "MesosMock.Testing.0.1.0.nupkg"));
+        using var package = ZipFile.OpenRead(ReleasedFiles.PackageOf(release));
 
         return package.Entries
             .Where(entry => entry.Name.EndsWith(".dll", StringComparison.Ordinal))
