@@ -6,20 +6,40 @@ namespace MesosMock.Tests.Released;
 /// </summary>
 public sealed class ReleasedRecordTests
 {
-    [Theory]
-    [InlineData(ReleasedFiles.First, "record.jsonl", 143)]
-    [InlineData(ReleasedFiles.First, "record-of-failures.jsonl", 93)]
-    [InlineData(ReleasedFiles.Second, "record.jsonl", 99)]
-    public void A_record_replays_to_its_end(string release, string file, long commands)
+    [Fact]
+    public void A_record_of_the_same_behaviour_replays_without_a_difference()
     {
-        using var record = File.OpenRead(ReleasedFiles.PathOf(release, file));
+        var result = Run(ReleasedFiles.Third, "record.jsonl");
 
-        var result = Replay.Run(record);
+        Assert.Null(result.Difference);
+        Assert.False(result.IsOfOtherVersion);
+        Assert.False(result.IsCutShort);
+        Assert.Equal(100, result.Commands);
+    }
 
-        // A version that has corrected a result says so, and may differ.
-        Assert.True(result.IsOfOtherVersion || result.Difference is null, $"{result.Difference}");
-        Assert.True(result.IsOfOtherVersion || release != ReleasedFiles.First);
+    /// <summary>
+    /// Behaviour was corrected since, so their own digests cannot hold. These are the digests of a
+    /// replay by 8c392f7. Change one only together with <c>RecordJson.BehaviourVersion</c>.
+    /// </summary>
+    [Theory]
+    [InlineData(ReleasedFiles.First, "record.jsonl", 143, 2, "9b248aa5e5958cd2")]
+    [InlineData(ReleasedFiles.First, "record-of-failures.jsonl", 93, 3, "e3cac07dca23bd3b")]
+    [InlineData(ReleasedFiles.Second, "record.jsonl", 99, 2, "642c070f75af3578")]
+    public void An_older_record_replays_to_its_end_with_a_known_result(
+        string release, string file, long commands, int differentLine, string digest)
+    {
+        var result = Run(release, file);
+
+        Assert.True(result.IsOfOtherVersion);
         Assert.False(result.IsCutShort);
         Assert.Equal(commands, result.Commands);
+        Assert.Equal(differentLine, result.Difference?.Line);
+        Assert.Equal(digest, result.Digest);
+    }
+
+    private static ReplayResult Run(string release, string file)
+    {
+        using var record = File.OpenRead(ReleasedFiles.PathOf(release, file));
+        return Replay.Run(record);
     }
 }
