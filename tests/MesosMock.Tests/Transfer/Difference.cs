@@ -3,17 +3,26 @@ using System.Reflection;
 
 namespace MesosMock.Tests.Transfer;
 
-/// <summary>Finds what public properties of two objects say differently, however deep.</summary>
-internal sealed class Difference
+/// <summary>Compares the public and internal properties of two objects, however deep.</summary>
+internal sealed class Difference(string? ignoredPath)
 {
     private readonly HashSet<(object, object)> _same = [];
 
     /// <summary>Where two objects differ first, and how; null if nowhere.</summary>
     public static string? Find(object? expected, object? actual) =>
-        new Difference().Find(expected, actual, "");
+        new Difference(null).Find(expected, actual, "");
+
+    /// <summary>The same without one property, which is given in words: "started at".</summary>
+    public static string? FindExcept(string property, object expected, object actual) =>
+        new Difference($".{property.Replace(" ", "")}").Find(expected, actual, "");
 
     private string? Find(object? expected, object? actual, string path)
     {
+        if (path.Equals(ignoredPath, StringComparison.OrdinalIgnoreCase))
+        {
+            return null;
+        }
+
         if (expected is null || actual is null)
         {
             return expected is null && actual is null ? null : Describe(expected, actual, path);
@@ -51,7 +60,9 @@ internal sealed class Difference
     }
 
     private string? FindInProperties(object expected, object actual, string path) =>
-        expected.GetType().GetProperties(BindingFlags.Public | BindingFlags.Instance)
+        expected.GetType()
+            .GetProperties(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance)
+            .Where(property => property.GetMethod is { IsPublic: true } or { IsAssembly: true })
             .Where(property => property.GetIndexParameters().Length == 0)
             .Select(property => Find(
                 property.GetValue(expected), property.GetValue(actual), $"{path}.{property.Name}"))

@@ -49,7 +49,9 @@ public sealed class SnapshotTests
         var snapshot = new ClusterSnapshot
         {
             View = cluster.Cluster.View,
-            Journal = [.. journal.Entries],
+
+            // The operations are not sent: only waits read them, and those run in the mock.
+            Journal = [.. journal.Entries.Select(entry => entry with { Operations = default })],
             Totals = new(1, 2, 3),
             TrafficMissed = 5,
             Traffic =
@@ -149,7 +151,8 @@ public sealed class SnapshotTests
 
         Assert.Equal(isNewer ? ["novelties"] : [], reader.Unknown);
         Assert.Equal(isNewer ? 0 : 1, reader.Untold.Count(name => name.Length > 0));
-        Assert.Null(Difference.Find(sent, Assert.Single(snapshots).View));
+        var untold = string.Concat(reader.Untold);
+        Assert.Null(Difference.FindExcept(untold, sent, Assert.Single(snapshots).View));
     }
 
     /// <summary>Gives clusters one property more at the end, or takes the last one away.</summary>
@@ -222,6 +225,7 @@ public sealed class SnapshotTests
         Headers = [new("Accept", "*/*")],
         Body = new byte[] { 1, 2, 3 },
         Message = message,
+        Interference = new(default, new(3, "update.lost")),
     };
 
     private static string? TextOf(TrafficMessage? message) => message is null

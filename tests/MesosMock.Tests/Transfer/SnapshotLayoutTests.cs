@@ -1,0 +1,124 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Tests.Transfer;
+
+/// <summary>
+/// Writer and reader share one list of properties, so a round trip passes in any order. Released
+/// consoles need the order of the golden file: a type may only gain lines at its end.
+/// </summary>
+public sealed class SnapshotLayoutTests
+{
+    private const BindingFlags Members = BindingFlags.Public | BindingFlags.NonPublic
+        | BindingFlags.Static | BindingFlags.Instance | BindingFlags.DeclaredOnly;
+
+    private static readonly Assembly Simulation = typeof(ViewCodec).Assembly;
+
+    [Fact]
+    public void Properties_and_values_of_enums_keep_their_order()
+    {
+        var copies = Simulation.GetTypes()
+            .Where(type => !type.ContainsGenericParameters && type != typeof(Shape))
+            .SelectMany(type => type.GetMembers(Members).OfType<MethodBase>())
+            .Where(method => method.GetParameters() is [var first, _]
+                && first.ParameterType == typeof(ViewCodec))
+            .ToArray();
+        var enums = copies.SelectMany(copy => SourceOf(copy).GetFields(Members))
+            .Select(field => Nullable.GetUnderlyingType(field.FieldType) ?? field.FieldType)
+            .Where(type => type.IsEnum && type.Assembly == Simulation);
+
+        var blocks = copies.Select(DescribeCopy).Concat(enums.Select(DescribeEnum));
+
+        Golden.Verify(
+            "snapshot-layout.txt", string.Concat(blocks.Distinct().Order(StringComparer.Ordinal)));
+    }
+
+    private static Type SourceOf(MethodBase copy) => copy.GetParameters()[1].ParameterType;
+
+    private static string DescribeCopy(MethodBase copy)
+    {
+        var codec = new LayoutCodec();
+        try
+        {
+            Invoke(copy, codec);
+        }
+        catch (TargetInvocationException error) when (error.InnerException is FormatException)
+        {
+            // A selector and a held message refuse to be empty, after their last property.
+        }
+
+        return Block(SourceOf(copy), codec.Lines);
+    }
+
+    /// <summary>Without a source, a copy still names each of its properties.</summary>
+    private static void Invoke(MethodBase copy, ViewCodec codec)
+    {
+        if (copy is not { IsStatic: false, DeclaringType: { } type })
+        {
+            copy.Invoke(null, [codec, null]);
+            return;
+        }
+
+        // This is a constructor or a lambda, which may have captured its codec.
+        var target = RuntimeHelpers.GetUninitializedObject(type);
+        type.GetField(nameof(codec))?.SetValue(target, codec);
+        copy.Invoke(target, [codec, null]);
+    }
+
+    private static string DescribeEnum(Type type) =>
+        Block(type, Enum.GetValues(type).Cast<Enum>().Select(value => $"{value} = {value:D}"));
+
+    private static string Block(Type type, IEnumerable<string> lines)
+    {
+        var name = Regex.Replace(type.ToString(), @"\w+\.|`\d", "");
+        return $"{name}\n{string.Concat(lines.Select(line => $"  {line}\n"))}";
+    }
+
+    /// <summary>Notes each property, and how its value begins on the wire.</summary>
+    private sealed class LayoutCodec : ViewCodec
+    {
+        private int _depth;
+
+        public List<string> Lines { get; } = [];
+
+        protected override void Begin(string expression)
+        {
+            if (_depth == 0)
+            {
+                Lines.Add(Regex.Replace(expression.Split('\n')[0], @"^source\??\.", "") + ":");
+            }
+        }
+
+        protected override void Enter()
+        {
+            Note("part", 0);
+            _depth++;
+        }
+
+        protected override void Leave() => _depth--;
+
+        protected override long Bits(long value) => Note("number", value);
+
+        protected override int Size(int value) => Note("list", value);
+
+        protected override double Fraction(double value) => Note("real", value);
+
+        protected override string Letters(string value) => Note("text", value);
+
+        protected override object? Refer(Shape shape, object? value) =>
+            Note($"shape {shape.Number}", value);
+
+        protected override object Default(Shape shape) => null!; // the copy is never used
+
+        private T Note<T>(string encoding, T value)
+        {
+            if (_depth == 0)
+            {
+                Lines[^1] += $" {encoding}";
+            }
+
+            return value;
+        }
+    }
+}
