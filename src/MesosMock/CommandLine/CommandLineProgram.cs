@@ -180,8 +180,7 @@ internal sealed class PrintVersionAction : SynchronousCommandLineAction
 
     public override int Invoke(ParseResult parseResult)
     {
-        parseResult.InvocationConfiguration.Output.WriteLine(
-            $"{CommandLineProgram.Name} {ProgramVersion.Text}");
+        parseResult.InvocationConfiguration.Output.WriteLine(ProgramBuild.Text);
         return ExitCodes.Good;
     }
 }

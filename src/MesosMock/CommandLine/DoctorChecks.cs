@@ -17,7 +17,7 @@ internal sealed class DoctorChecks(Func<string, string?> variable)
     /// <param name="file">The configuration file; null if there is none.</param>
     public IReadOnlyList<Finding> Examine(LoadedConfiguration loaded, string? file) =>
         [
-            Finding.Ok("program", $"{CommandLineProgram.Name} {ProgramVersion.Text}"),
+            Finding.Ok("program", ProgramBuild.Text),
             Finding.Ok("runtime", RuntimeInformation.FrameworkDescription),
             Finding.Ok(
                 "system",

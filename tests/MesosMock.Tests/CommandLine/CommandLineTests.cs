@@ -147,8 +147,9 @@ public sealed class CommandLineTests
     {
         var answer = await InvokeAsync("--version");
 
-        Assert.Equal(
-            (0, $"mesosmock {ProgramVersion.Text}\n"), (answer.Code, answer.Output));
+        Assert.Equal(0, answer.Code);
+        Assert.Matches(
+            $@"^mesosmock {ProgramVersion.Text}( \([0-9a-f]{{7}}\))?\n\z", answer.Output);
         Assert.Matches(@"^\d+\.\d+\.\d+$", ProgramVersion.Text);
     }
 

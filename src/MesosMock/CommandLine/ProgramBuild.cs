@@ -1,0 +1,34 @@
+namespace MesosMock.CommandLine;
+
+/// <summary>Names this build, for the report of a bug.</summary>
+internal static class ProgramBuild
+{
+    private const int CommitDigits = 7;
+
+    /// <summary>The program, its version, and the commit if the build knew it.</summary>
+    public static string Text => Describe(ReadCommit());
+
+    /// <summary>The same for any commit; null stands for sources without a history.</summary>
+    public static string Describe(string? commit)
+    {
+        var version = $"{CommandLineProgram.Name} {ProgramVersion.Text}";
+        if (commit is null)
+        {
+            return version;
+        }
+
+        return $"{version} ({commit[..Math.Min(commit.Length, CommitDigits)]})";
+    }
+
+    private static string? ReadCommit()
+    {
+        using var resource = typeof(ProgramBuild).Assembly.GetManifestResourceStream("commit");
+        if (resource is null)
+        {
+            return null;
+        }
+
+        using var reader = new StreamReader(resource);
+        return reader.ReadLine();
+    }
+}
