@@ -1,5 +1,8 @@
 using System.Diagnostics;
+using System.IO.Compression;
 using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using MesosMock.Simulation.Transfer;
 
 namespace MesosMock.SystemTests.Packages;
 
@@ -36,14 +39,20 @@ public sealed class InstallTests : IDisposable
             .Select(block => block.Text).ToArray();
         var install = await WithSourcesAsync(blocks[0]);
 
-        var tool = await RunAsync($"{install}\nprogram=mesosmock\n{Trial}\n{blocks[1]}");
+        var tool = await RunAsync($"{install}\nprogram=mesosmock\n{Trial}");
+        var upgraded = await UpgradeAsync(blocks[2]);
         var archive = await RunAsync(
-            $"cd -P mesosmock\n{blocks[2]}\n"
+            $"cd -P mesosmock\n{blocks[1]}\n"
             + $"program=\"dotnet $(echo $PWD/mesosmock-*-portable/mesosmock.dll)\"\n{Trial}");
         var image = await RunAsync(
             $"cd -P mesosmock\n{PublishLineOfImage()}\nprogram=$HOME/app/mesosmock\n{Trial}");
 
         Assert.All([tool, archive, image], AssertWorks);
+        var commit = await RunAsync("git -C mesosmock rev-parse HEAD");
+        Assert.All(
+            [tool, upgraded, archive],
+            output => Assert.Contains($"mesosmock {ProgramVersion.Text} ({commit[..7]})", output));
+        Assert.Matches($"(?s)mesosmock  +0.1.0 .*mesosmock  +{ProgramVersion.Text} ", upgraded);
     }
 
     public void Dispose() => _folder.Dispose();
@@ -73,6 +82,36 @@ public sealed class InstallTests : IDisposable
         Assert.Contains(lines[0], File.ReadAllText(Path.Combine(Checkout.Root, ".ci", "run")));
         Directory.CreateSymbolicLink(Path.Combine(_folder.Path, "mesosmock"), clone);
         return lines[1].Replace("cd mesosmock", "cd -P mesosmock", StringComparison.Ordinal);
+    }
+
+    /// <summary>Goes back to a tool of version 0.1.0, and upgrades that.</summary>
+    private Task<string> UpgradeAsync(string commands)
+    {
+        MakeOlderPackage();
+        return RunAsync(
+            $"""
+            cd -P mesosmock
+            export PATH="$HOME/.dotnet/tools:$PATH"
+            dotnet tool update --global MesosMock --source ~ --version 0.1.0 --allow-downgrade
+            dotnet tool list --global
+            {commands}
+            dotnet tool list --global
+            """);
+    }
+
+    /// <summary>Today's package under the old number stands in, which saves a build.</summary>
+    private void MakeOlderPackage()
+    {
+        var artifacts = Path.Combine(_folder.Path, "mesosmock", "artifacts");
+        var older = Path.Combine(_folder.Path, "MesosMock.0.1.0.nupkg");
+        File.Copy(Path.Combine(artifacts, $"MesosMock.{ProgramVersion.Text}.nupkg"), older);
+
+        using var zip = ZipFile.Open(older, ZipArchiveMode.Update);
+        using var nuspec = zip.GetEntry("MesosMock.nuspec")!.Open(); // each package has one
+        var document = XDocument.Load(nuspec);
+        document.Descendants().Single(one => one.Name.LocalName == "version").Value = "0.1.0";
+        nuspec.SetLength(0);
+        document.Save(nuspec);
     }
 
     /// <summary>Commits the sources as they are now, also if they came without a history.</summary>

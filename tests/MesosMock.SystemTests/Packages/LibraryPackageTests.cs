@@ -11,6 +11,8 @@ namespace MesosMock.SystemTests.Packages;
 public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
 {
     private const int TestsOfASample = 3;
+    private const string FirstCommit = "0e4b604";
+    private const string FirstVersion = "0.1.0";
 
     private static readonly string[] Releases =
         [.. Directory.GetDirectories(Path.Combine(Checkout.Root, "tests", "Released")).Order()];
@@ -37,15 +39,22 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
     }
 
     [Fact]
-    public async Task The_library_works_in_a_project_that_knows_nothing_else_of_us()
+    public async Task A_project_that_knows_only_a_released_package_upgrades_and_passes()
     {
-        library.CopyTo(_folder.Path);
+        const string Package = $"MesosMock.Testing.{FirstVersion}.nupkg";
+        var first = Releases.Single(release => NameOf(release) == FirstCommit);
+        File.Copy(Path.Combine(first, Package), Path.Combine(_folder.Path, Package));
         var project = CopySamples();
+        await RunInAsync(project, "dotnet restore");
+        library.CopyTo(_folder.Path);
+        var upgrade = Pages.Blocks.Single(block => block.OtherTest == nameof(LibraryPackageTests));
 
-        var start = _folder.StartOf("dotnet", "test", project);
-        start.Environment["NUGET_PACKAGES"] = Path.Combine(_folder.Path, "cache");
-        var output = await PackageFolder.RunAsync(start);
+        await RunInAsync(project, upgrade.Text);
+        var output = await RunInAsync(project, "dotnet test --no-restore");
 
+        Assert.Contains(
+            $"MesosMock.Testing/{PackedLibrary.Version}",
+            File.ReadAllText(Path.Combine(project, "obj", "project.assets.json")));
         Assert.Matches($"Failed: +0, Passed: +{TestsOfASample * Releases.Length},", output);
     }
 
@@ -65,6 +74,15 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
     public void Dispose() => _folder.Dispose();
 
     private static string NameOf(string folder) => Path.GetFileName(folder);
+
+    private Task<string> RunInAsync(string project, string command)
+    {
+        var words = command.Split(' ');
+        var start = _folder.StartOf(words[0], words[1..]);
+        start.WorkingDirectory = project;
+        start.Environment["NUGET_PACKAGES"] = Path.Combine(_folder.Path, "cache");
+        return PackageFolder.RunAsync(start);
+    }
 
     /// <summary>
     /// The samples as they were released, so that tests of those times still compile and run. They
@@ -93,7 +111,7 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
             .ToDictionary(
                 one => (string?)one.Attribute("Include") ?? "",
                 one => (string?)one.Attribute("Version"));
-        versions["MesosMock.Testing"] = PackedLibrary.Version;
+        versions["MesosMock.Testing"] = FirstVersion;
         string[] packages =
             ["MesosMock.Testing", "Microsoft.NET.Test.Sdk", "xunit", "xunit.runner.visualstudio"];
         File.WriteAllText(

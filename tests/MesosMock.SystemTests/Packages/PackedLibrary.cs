@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Transfer;
+
 namespace MesosMock.SystemTests.Packages;
 
 /// <summary>The test library, packed once from what is built for all tests that need it.</summary>
@@ -7,7 +9,7 @@ public sealed class PackedLibrary : IAsyncLifetime, IDisposable
     public const string Users = "packed library";
 
     /// <summary>Nobody else has it, and it is no prerelease, which NuGet would pass over.</summary>
-    public static readonly string Version = $"0.0.1.{Environment.ProcessId}";
+    public static readonly string Version = $"{ProgramVersion.Text}.{Environment.ProcessId}";
 
     private readonly PackageFolder _folder = new();
 

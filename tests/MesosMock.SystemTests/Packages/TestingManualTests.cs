@@ -41,7 +41,8 @@ public sealed partial class TestingManualTests(PackedLibrary library)
             "dotnet test" + (isLeftOut ? " --filter FullyQualifiedName!~OwnFramework" : ""));
         Assert.True(Repeat().IsMatch(all), all);
         await reader.TypeAsync("cd ..");
-        var (_, again) = await reader.TryAsync(Repeat().Match(all).Groups[1].Value);
+        var repeat = Repeat().Match(all).Groups[1].Value;
+        var (_, again) = await reader.TryAsync($"{repeat} --no-build");
 
         // The template has a test, too.
         Assert.NotEmpty(blocks);
