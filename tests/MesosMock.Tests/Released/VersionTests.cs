@@ -1,0 +1,58 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Tests.Released;
+
+/// <summary>Each release has its own version, and its own section of the changelog.</summary>
+public sealed class VersionTests
+{
+    private const int SectionLinesMax = 40;
+
+    private static readonly string[][] Sections =
+    [
+        .. File.ReadAllText(Path.Combine(Checkout.Root, "CHANGELOG.md")).Split("\n## ").Skip(1)
+            .Select(section => section.TrimEnd().Split('\n')),
+    ];
+
+    [Fact]
+    public void The_changelog_begins_with_this_version_and_counts_down()
+    {
+        Version[] versions = [.. Sections.Select(lines => Version.Parse(lines[0].Split(' ')[0]))];
+
+        Assert.Equal(ProgramVersion.Text, versions[0].ToString());
+        Assert.Equal(versions.Distinct().OrderDescending(), versions);
+    }
+
+    [Fact]
+    public void Each_earlier_section_names_the_commit_of_a_guarded_release()
+    {
+        var folders = Directory.GetDirectories(ReleasedFiles.Root).Select(Path.GetFileName);
+
+        var commits = Sections.Skip(1).Select(lines =>
+            Regex.Match(lines[0], @" \(\d{4}-\d\d-\d\d, (\w{7})\)$").Groups[1].Value);
+
+        Assert.Equal(ReleasedFiles.All, commits.Reverse());
+        Assert.Equal(ReleasedFiles.All.Order(), folders.Order());
+    }
+
+    [Fact]
+    public void The_section_of_a_release_is_short() =>
+        Assert.All(Sections, lines => Assert.InRange(lines.Length, 1, SectionLinesMax));
+
+    [Theory]
+    [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
+    public void This_version_is_higher_than_that_of_a_released_package(string release)
+    {
+        var name = Path.GetFileNameWithoutExtension(ReleasedFiles.PackageOf(release));
+
+        var released = Version.Parse(name["MesosMock.Testing.".Length..]);
+
+        Assert.True(released < Version.Parse(ProgramVersion.Text), $"{released} is released");
+    }
+
+    [Theory]
+    [InlineData(null, "")]
+    [InlineData("0123456789abcdef", " (0123456)")]
+    [InlineData("012", " (012)")]
+    public void A_build_names_its_commit_if_it_knows_one(string? commit, string end) =>
+        Assert.Equal($"mesosmock {ProgramVersion.Text}{end}", ProgramBuild.Describe(commit));
+}
