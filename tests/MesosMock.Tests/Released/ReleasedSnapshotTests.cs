@@ -52,7 +52,20 @@ public sealed class ReleasedSnapshotTests
 
         Assert.Empty(before);
         var story = Assert.Single(stories, one => one.Line == "tasks force task:web-1 FAILED");
-        Assert.NotEmpty(story.Steps);
+        Assert.Equal("task web-1.2 forced to TASK_FAILED", story.Effect);
+        Assert.Contains("told demo: web-1.2 FAILED", story.Steps.Select(step => step.Text));
+        Assert.Contains("no harm, 4 of 4 running", stories.Select(one => one.End));
+    }
+
+    [Theory]
+    [MemberData(nameof(Releases))]
+    public void What_a_released_mock_sent_still_arrives_as_it_was(string release)
+    {
+        var snapshots = Read(release);
+        var journey = new Journey();
+
+        Assert.NotEmpty(snapshots);
+        Assert.All(snapshots, sent => Assert.Null(Difference.Find(sent, journey.Send(sent))));
     }
 
     /// <summary>A released console reads by position, and skips what follows.</summary>
