@@ -99,9 +99,8 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
             {
                 File.WriteAllText(
                     Path.Combine(target, $"{NameOf(release)}.{Path.GetFileName(file)}"),
-                    File.ReadAllText(file)
-                        .Replace("namespace KeepAlive", $"namespace Release{NameOf(release)}")
-                        .Replace("Seed = 7,", "Seed = 7, Patience = TimeSpan.FromMinutes(2),"));
+                    WithPatience(File.ReadAllText(file))
+                        .Replace("namespace KeepAlive", $"namespace Release{NameOf(release)}"));
             }
         }
 
@@ -142,4 +141,10 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
             """);
         return target;
     }
+
+    /// <summary>Later samples set their own patience.</summary>
+    private static string WithPatience(string code) =>
+        code.Contains("Patience =", StringComparison.Ordinal)
+            ? code
+            : code.Replace("Seed = 7,", "Seed = 7, Patience = TimeSpan.FromMinutes(2),");
 }
