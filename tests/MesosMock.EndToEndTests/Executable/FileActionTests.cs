@@ -23,9 +23,9 @@ public sealed class FileActionTests
     {
         using var file = new TemporaryFile(Before);
         await using var mock = await MockProcess.StartAsync($"-config={file.Path}");
-        await mock.Control.ActAsync("ratio set failed=0.125 staging=1.5 delay_task_starting=2m");
-        await mock.Control.ActAsync("ratio set next_state=exp(mean=10s) send_task_staging=false");
-        await mock.Control.ActAsync("ratio set lost=0.5 delay_lost_recovered=1h for 60s");
+        await mock.Control.DoAsync("ratio set failed=0.125 staging=1.5 delay_task_starting=2m");
+        await mock.Control.DoAsync("ratio set next_state=exp(mean=10s) send_task_staging=false");
+        await mock.Control.DoAsync("ratio set lost=0.5 delay_lost_recovered=1h for 60s");
 
         var (status, _) = await mock.Control.ActAsync("ratio save");
 
@@ -53,7 +53,7 @@ public sealed class FileActionTests
         using var file = new TemporaryFile(Before);
         await using var mock = await MockProcess.StartAsync($"-config={file.Path}");
         await File.WriteAllTextAsync(file.Path, "ip = \n");
-        await mock.Control.ActAsync("ratio set failed=0.125");
+        await mock.Control.DoAsync("ratio set failed=0.125");
 
         var (status, body) = await mock.Control.ActAsync("ratio save");
         var (after, _) = await mock.Control.GetAsync("state");
@@ -72,9 +72,9 @@ public sealed class FileActionTests
         var (early, _) = await mock.Control.ActAsync("record stop");
         var (started, _) = await mock.Control.ActAsync($"record start {name}");
         var (twice, _) = await mock.Control.ActAsync("record start other");
-        await mock.Control.ActAsync("agents add 1");
+        await mock.Control.DoAsync("agents add 1");
         var (stopped, _) = await mock.Control.ActAsync("record stop");
-        await mock.Control.ActAsync("agents add 2");
+        await mock.Control.DoAsync("agents add 2");
         var (existing, why) = await mock.Control.ActAsync($"record start {name}");
         var (elsewhere, _) = await mock.Control.ActAsync("record start ../x");
         var lines = await File.ReadAllLinesAsync(name);
@@ -97,7 +97,7 @@ public sealed class FileActionTests
             await MockProcess.StartAsync("-c", file.Path, "--record", record.Path);
         File.Delete(file.Path);
 
-        await mock.Control.ActAsync("ratio save");
+        await mock.Control.DoAsync("ratio save");
         var (_, _, log) = await mock.StopAsync("TERM");
         var replay = await MockCommand.RunAsync("replay", record.Path);
 

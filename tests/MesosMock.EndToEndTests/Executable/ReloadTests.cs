@@ -39,8 +39,8 @@ public sealed class ReloadTests
         using var file = new TemporaryFile(WithFailed(0.125));
         await using var mock = await MockProcess.StartAsync($"-config={file.Path}");
 
-        await mock.Control.ActAsync("ratio set failed=0.25");
-        await mock.Control.ActAsync("ratio save");
+        await mock.Control.DoAsync("ratio set failed=0.25");
+        await mock.Control.DoAsync("ratio save");
         mock.Signal("HUP");
         ReplaceAtOnce(file.Path, WithFailed(0.25) + "ratio_task_lost = 0.5\n");
         await UntilHeardAsync(mock, "ratio_task_lost: 0.0 -> 0.5");

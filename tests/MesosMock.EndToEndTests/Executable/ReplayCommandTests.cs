@@ -134,7 +134,7 @@ public sealed partial class ReplayCommandTests
                 "undo",
             ])
         {
-            await mock.Control.ActAsync(line);
+            await mock.Control.DoAsync(line);
         }
 
         await runs;

@@ -81,7 +81,7 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
             new("Bearer", MockContainer.Variables["MESOSMOCK_TOKEN"]);
         using var with = await http.GetAsync(state);
 
-        Assert.False(without.IsSuccessStatusCode);
+        Assert.Equal(HttpStatusCode.Unauthorized, without.StatusCode);
         Assert.Equal(HttpStatusCode.OK, with.StatusCode);
     }
 

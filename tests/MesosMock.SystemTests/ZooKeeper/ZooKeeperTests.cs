@@ -86,7 +86,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
             "-c", file.Path, "--zk", $"zk://127.0.0.1:{server.Port}{_path}");
         var first = await UntilLeaderAsync(port => port == mock.Port);
 
-        await mock.Control.ActAsync("master failover --gap 0s --down 0s");
+        await mock.Control.DoAsync("master failover --gap 0s --down 0s");
 
         var second = await UntilLeaderAsync(port => port != mock.Port);
         using var http = new HttpClient(new HttpClientHandler { AllowAutoRedirect = false });

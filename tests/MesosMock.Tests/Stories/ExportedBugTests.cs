@@ -72,6 +72,7 @@ public sealed class ExportedBugTests
 
         Assert.Null(TryAll(run));
         var result = await HandRun.PlayAsync(run.Export(), Bug.None);
+        Assert.NotEmpty(result.Steps);
         Assert.All(result.Steps, step => Assert.Equal(Verdict.Pass, step.Verdict));
     }
 

@@ -173,6 +173,7 @@ public sealed class StoryTests
         Assert.Equal(
             [(alone, ""), (first, $"{second.Sequence}"), (second.Sequence, $"{first}")],
             run.Stories.Select(story => (story.Sequence, string.Join(',', story.Overlaps))));
+        Assert.Contains(second.Steps, step => step.IsCaused);
         Assert.All(
             second.Steps.Where(step => step.IsCaused),
             step => Assert.EndsWith("FAILED", step.Text));
