@@ -97,7 +97,7 @@ public sealed class FileActionTests
             await MockProcess.StartAsync("-c", file.Path, "--record", record.Path);
         File.Delete(file.Path);
 
-        await mock.Control.DoAsync("ratio save");
+        Assert.Equal(409, (await mock.Control.ActAsync("ratio save")).Status);
         var (_, _, log) = await mock.StopAsync("TERM");
         var replay = await MockCommand.RunAsync("replay", record.Path);
 

@@ -124,13 +124,13 @@ public sealed partial class ReplayCommandTests
         var runs = Task.WhenAll(
             TaskRunner.RunAsync(mock.Port, "alpha", Lives.Ids("alpha", 5)),
             TaskRunner.RunAsync(mock.Port, "beta", Lives.Ids("beta", 20)));
+        Assert.Equal(400, (await mock.Control.ActAsync("agents kil all")).Status);
         foreach (var line in (string[])
             [
                 "ratio set failed=0.5 for 10s",
-                "fault add stream.coalesce target=framework(beta)",
+                "fault add wire.fragment target=framework(beta) coalesce=3",
                 "time step 30s",
                 "agents add 1",
-                "agents kil all",
                 "undo",
             ])
         {
