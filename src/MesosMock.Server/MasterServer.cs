@@ -283,12 +283,14 @@ public sealed class MasterServer : IAsyncDisposable
         var cluster = new Cluster(options.Cluster, start, journal);
         var agents = opened.Add(
             options.Cluster.AgentPort is null ? null : new AgentListeners(logger));
+        var realTime = cluster.Simulator.RealTime;
         var loop = opened.Add(new ClusterLoop(cluster, clock, hub, fault, log, waits)
         {
             Agents = agents,
             Processes = processes,
+            RealTime = new(realTime, time, detectsStalls: time == TimeProvider.System),
             Lint = options.Lint.IsEnabled
-                ? new(cluster.StartLinter(options.Lint), hub, time, logger)
+                ? new(cluster.StartLinter(options.Lint), hub, realTime, logger)
                 : null,
             Files = new FileEffects(options.SaveRatios, journal),
         });

@@ -59,6 +59,7 @@ internal sealed class Simulator
         Actions = new(this);
         Faults = new(this);
         Messages = new(this);
+        RealTime = new(this);
         Stories = new(this);
     }
 
@@ -180,6 +181,8 @@ internal sealed class Simulator
     public Linter? Linter { get; set; }
 
     public StoryRecorder Stories { get; }
+
+    public RealTime RealTime { get; }
 
     /// <summary>
     /// Is called with each event that a fault keeps from a framework; may be null.

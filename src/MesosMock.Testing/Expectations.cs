@@ -3,7 +3,6 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using MesosMock.Server.Control;
-using MesosMock.Simulation.Stories;
 
 namespace MesosMock.Testing;
 
@@ -11,6 +10,9 @@ namespace MesosMock.Testing;
 internal sealed class Expectations(ControlClient control, Uri url)
 {
     private static readonly TimeSpan ReportTimeoutMin = TimeSpan.FromSeconds(5);
+
+    // The mock sees the end of the calm time only at its next look.
+    private static readonly TimeSpan LookTime = TimeSpan.FromSeconds(1);
 
     private bool _hasBeenSteady;
 
@@ -76,42 +78,13 @@ internal sealed class Expectations(ControlClient control, Uri url)
         }
     }
 
-    /// <summary>Plays a scenario of one step, which expects <c>steady</c>.</summary>
+    /// <summary>Waits for <c>steady</c>, and for the calm time that it needs.</summary>
     /// <exception cref="ExpectationException">It did not hold in time.</exception>
-    public async Task IsSteadyAsync(
-        ScenarioRunner runner, TimeSpan? within, CancellationToken cancellationToken)
+    public async Task IsSteadyAsync(TimeSpan? within, CancellationToken cancellationToken)
     {
-        var test = TestRun.FindName();
-        var limit = (within ?? Patience)
-            + (_hasBeenSteady ? Steadiness.CalmTime : Steadiness.LearningTime);
-        var text = DurationText.Format(limit);
-        var scenario = ScenarioReader.Read(
-            "steady",
-            $"timeout = '{text}'\nstep = [{{ expect = 'steady', within = '{text}' }}]",
-            ScenarioOverrides.None).Scenario
-            ?? throw new ArgumentOutOfRangeException(nameof(within), "is not a valid timeout");
-        scenario = scenario with { Assumptions = new() { FollowsGap = true } };
-
-        // On the pool, so that the runner does not depend on the test runner's threads.
-        var result = await Task.Run(() => runner.PlayAsync(scenario, cancellationToken))
+        var calm = _hasBeenSteady ? Steadiness.CalmTime : Steadiness.LearningTime;
+        await HoldsAsync("steady", (within ?? Patience) + calm + LookTime, null, cancellationToken)
             .ConfigureAwait(false);
-        cancellationToken.ThrowIfCancellationRequested();
-        if (result.IsInternalError)
-        {
-            throw new InvalidOperationException(result.AbortReason);
-        }
-
-        if (result.Verdict != Verdict.Pass)
-        {
-            string[] reasons = result.Steps[0].Details is [_, _, ..] details
-                ? [.. details.Skip(1)]
-                : [result.HasNoFramework ? "no framework has subscribed" : $"{result.AbortReason}"];
-            throw await FailAsync(
-                new($"within {limit.TotalSeconds:0.###} s", "steady", reasons, null),
-                test,
-                cancellationToken).ConfigureAwait(false);
-        }
-
         _hasBeenSteady = true;
     }
 

@@ -23,8 +23,6 @@ public sealed class MockCluster : IAsyncDisposable
     internal static readonly TimeSpan PatienceDefault = TimeSpan.FromSeconds(10);
 
     private readonly MasterServer? _server;
-    private ScenarioRunner? _runner;
-    private bool _hasRunner;
 
     private MockCluster(
         Uri url, MasterServer? server, ControlClient control, Expectations expectations)
@@ -440,19 +438,17 @@ public sealed class MockCluster : IAsyncDisposable
 
     /// <summary>
     /// Expects the framework that subscribed first to be <c>steady</c>, as scenarios define it
-    /// (docs/SCENARIOS.md). The first call learns how many tasks the framework keeps running, so
+    /// (docs/VERDICTS.md). The first call learns how many tasks the framework keeps running, so
     /// make it before anything breaks. It needs 10 s without a change; each later call needs 5 s.
     /// </summary>
     /// <param name="within">Timeout in real time, to which these 10 s or 5 s are added; null for
     /// the cluster's default.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
     /// <exception cref="ExpectationException">The framework was not steady in time.</exception>
-    /// <exception cref="InvalidOperationException">The mock is in another process, or a scenario
-    /// runs on it.</exception>
+    /// <exception cref="ControlException">The mock is older than 0.4.0.</exception>
     public Task ExpectSteadyAsync(
         TimeSpan? within = null, CancellationToken cancellationToken = default) =>
-        Expectations.IsSteadyAsync(
-            _runner ??= CreateRunner(new(null, null)), within, cancellationToken);
+        Expectations.IsSteadyAsync(within, cancellationToken);
 
     /// <summary>
     /// Expects that the linter has found nothing so far (docs/LINT.md). Findings of ignored rules
@@ -468,18 +464,8 @@ public sealed class MockCluster : IAsyncDisposable
         Expectations.HasNoFindingsAsync(severity, cancellationToken);
 
     /// <summary>Creates the one runner of scenarios that a mock can have.</summary>
-    internal ScenarioRunner CreateRunner(RunPlan plan)
-    {
-        if (_server is null || Setup is null || _hasRunner)
-        {
-            throw new InvalidOperationException(_hasRunner
-                ? "ExpectSteadyAsync cannot run in a scenario; add a step with expect = 'steady'"
-                : "ExpectSteadyAsync needs a cluster from MockCluster.StartAsync");
-        }
-
-        _hasRunner = true;
-        return new(_server, Setup, plan, TimeProvider.System);
-    }
+    internal ScenarioRunner CreateRunner(RunPlan plan) =>
+        new(_server!, Setup!, plan, TimeProvider.System); // scenarios start their own mock
 
     /// <summary>Creates a cluster that uses the given client.</summary>
     internal static MockCluster Over(ControlClient control, Uri url) =>

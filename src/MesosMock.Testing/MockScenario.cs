@@ -54,7 +54,7 @@ public static class MockScenario
                 .ConfigureAwait(false);
             cancellationToken.ThrowIfCancellationRequested();
             var report = string.Join('\n', [.. lines, .. TextReport.End(result, [])]);
-            return result.Verdict is Verdict.Fail or Verdict.Broken
+            return result.Verdict is Verdict.Fail or Verdict.Unclear
                 || (result.Verdict == Verdict.Weak && options.FailOnWeak)
                 ? throw await cluster.Expectations.FailAsync(report, scenario.Server.Cluster.Seed)
                     .ConfigureAwait(false)

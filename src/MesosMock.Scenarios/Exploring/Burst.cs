@@ -77,7 +77,7 @@ internal sealed record Burst(IReadOnlyList<(TimeSpan After, Trouble Trouble)> Pa
         return new(id, Profile.Full, ToString(), [.. steps])
         {
             // The tasks must be as old as in the file of a finding, which learns the level anew.
-            Delay = Steadiness.LearningTime - FrameworkUnderTest.StartTime,
+            Delay = Steadiness.LearningTime - Steadiness.StartTime,
             MayGiveUp = failsOften,
             CausesBackoff = failsOften,
             Lasts = rest,

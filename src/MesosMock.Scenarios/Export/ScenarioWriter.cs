@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using MesosMock.Simulation.State;
 
 namespace MesosMock.Scenarios.Export;
 
@@ -128,10 +129,10 @@ internal static class ScenarioWriter
             }
 
             waited = step.Line is null ? waited : TimeSpan.Zero;
-            if (FindOtherHealth(step, run) is var (expression, reason))
+            if (step.Line?.StartsWith($"fault add {Duel} ", StringComparison.Ordinal) == true)
             {
-                healthy = expression;
-                yield return Comment(reason);
+                healthy = $"fault({Duel})";
+                yield return Comment("The framework may leave now, but must not fight for its id.");
             }
 
             if (bugs.FindUnrecovered(step) is { } trouble)
@@ -149,7 +150,35 @@ internal static class ScenarioWriter
         if (steps.Steps.Any(step => step.Line is not null))
         {
             var pause = PauseOf(bugs.LastPause - waited);
+            if (bugs.Obstacle is { } obstacle)
+            {
+                yield return Comment($"unclear without the next step: {obstacle.Text}");
+                var cures = string.Join(", ", CuresOf(obstacle, view).Select(Quote));
+                yield return $"{{ after = {Quote(pause ?? "0s")}, do = [{cures}] }},";
+                pause = null;
+            }
+
             yield return Table(("after", pause), ("expect", healthy), ("within", Within));
+        }
+    }
+
+    /// <summary>The actions that let a framework recover. A fault may have another number next
+    /// time, and a doubt names only the first obstacle.</summary>
+    private static IEnumerable<string> CuresOf(Doubt obstacle, ClusterView view)
+    {
+        yield return Doubt.HealAll;
+        foreach (var item in view.InForce.Where(item => item
+            is { Kind: InForceKind.Ratio, Until: null } or { Condition: AgentCondition.Deactivated }
+            or { Condition: AgentCondition.Draining or AgentCondition.Drained }))
+        {
+            yield return item.EndLine;
+        }
+
+        var gone = view.AllAgents.Count(
+            agent => agent.Status is AgentStatus.Gone or AgentStatus.Removed);
+        if (obstacle.Kind == DoubtKind.NoRoom && gone > 0)
+        {
+            yield return $"{Doubt.AddAgent} {gone}";
         }
     }
 
@@ -162,19 +191,6 @@ internal static class ScenarioWriter
             is { } next
             ? ids[next] = next.Id ?? $"action-{next.Action.Entry.Sequence}"
             : null;
-
-    /// <summary>What to expect after a step from which no framework can be steady again.</summary>
-    private static (string Expression, string Reason)? FindOtherHealth(
-        WrittenStep step, PastRun run) => step.Line switch
-        {
-            null => null,
-            var line when line.StartsWith($"fault add {Duel} ", StringComparison.Ordinal) =>
-                ($"fault({Duel})", "The framework may leave now, but must not fight for its id."),
-            _ when !run.IsIdle && StoryStart.Removes(step.Action.Parsed.Action.Info) => (
-                "count(task(state=RUNNING)) == {level}",
-                "With its new id the framework cannot be steady, so its tasks are counted."),
-            _ => null,
-        };
 
     /// <param name="step">The step.</param>
     /// <param name="waited">The part of its pause that the step before it has taken.</param>

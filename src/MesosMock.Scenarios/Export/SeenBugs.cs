@@ -56,7 +56,19 @@ internal sealed class SeenBugs
         IsFoundAtStart = early is not null;
         FirstPause = early is { } time ? Pad(time - subscribed) : TimeSpan.Zero;
         LastPause = steps.End is { } end ? FindLastPause(end, run, isMarked) : TimeSpan.Zero;
+        Obstacle = _written.Select(step => step.Story?.Judgement?.Doubt).LastOrDefault(
+            doubt => doubt?.Kind is DoubtKind.NoRoom or DoubtKind.NoOffers or DoubtKind.NoLeader
+                or DoubtKind.FaultInForce);
+        if (Obstacle is not null && view.Now - steps.End is { } seen)
+        {
+            // The obstacle lasts about as long as the user has watched it.
+            var length = seen < RecoveryTime ? seen : RecoveryTime;
+            LastPause = length > LastPause ? length : LastPause;
+        }
     }
+
+    /// <summary>What still keeps the framework from recovering; null for nothing.</summary>
+    public Doubt? Obstacle { get; }
 
     /// <summary>Whether there is anything to test without an action.</summary>
     public bool HasAny => _findings.Length > 0 || _left is not null;
@@ -90,6 +102,12 @@ internal sealed class SeenBugs
             .. _written.Select(step => step.Story?.Lapse?.Text).OfType<string>(),
             .. _left is null ? [] : (string[])["the framework went away by itself"],
         ];
+        if (reasons is [] && _written is not [] && Array.TrueForAll(
+            _written, step => step.Story?.Judgement?.Doubt?.Kind == DoubtKind.NotInjected))
+        {
+            return ["Nothing was hit, so this scenario tests nothing, and ends as broken."];
+        }
+
         return reasons.Length == 0
             ? []
             : ["Until the framework is fixed, this scenario should fail: "

@@ -122,15 +122,3 @@ internal sealed record Step(string Number, int Line, Verb Verb)
         _ => Expression,
     };
 }
-
-/// <summary>What came of a step or a file; of two the later one counts.</summary>
-internal enum Verdict
-{
-    /// <summary>The scenario ended before the step was decided.</summary>
-    Skipped,
-    Pass,
-    Weak,
-    Fail,
-    Broken,
-    NotApplicable,
-}

@@ -163,10 +163,24 @@ internal static class ScenarioReader
             table.Report("", "finishes is missing: the names of the tasks that the job runs");
         }
 
+        var exits = table.TryRead("exit_code", OptionTypes.Integer(0, 255), out var code);
+        var job = new JobOutcome([], exits ? code : null);
+        if (table.Find("finishes") is TomlInteger)
+        {
+            table.TryRead("finishes", OptionTypes.Integer(1, 1_000_000), out var count);
+            return job with
+            {
+                Finished = [.. Enumerable.Repeat(new FinishedTask("", WasLost: false), count)],
+                Names = JobNames.None,
+            };
+        }
+
         table.TryRead("finishes", TaskNames, out var names);
-        return new(
-            [.. (names ?? []).Select(name => new FinishedTask(name, WasLost: false))],
-            table.TryRead("exit_code", OptionTypes.Integer(0, 255), out var code) ? code : null);
+        return job with
+        {
+            Finished = [.. (names ?? []).Select(name => new FinishedTask(name, WasLost: false))],
+            Names = JobNames.Written,
+        };
     }
 
     private static LoadedConfiguration ReadCluster(

@@ -103,7 +103,7 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
     /// <returns>Null for a result that needs no excuse.</returns>
     private static string? WordOf(CheckResult result) => result.Verdict switch
     {
-        Verdict.Fail or Verdict.Broken => result.Word,
+        Verdict.Fail or Verdict.Unclear => result.Word,
         Verdict.Weak => Weak,
         _ => null,
     };

@@ -42,7 +42,7 @@ internal sealed class FreshPlayer(
             // One failed start may be the fault of a busy computer.
             result = await UseAsync(check, bed => PlayAsync(bed, check, facts));
             await StopIfAsync(result.HasFailedToStart, "a copy of it does not start beside the "
-                + $"others, as if it had a fixed port: {CheckJudge.WhyStopped(result.Played!)}");
+                + $"others, as if it had a fixed port: {CheckVerdict.WhyStopped(result.Played!)}");
         }
 
         return result;
@@ -93,7 +93,7 @@ internal sealed class FreshPlayer(
         await CheckStateAsync(started);
         return started.Verdict == Verdict.Pass
             ? await bed.PlayAsync(check, facts, isSteady: true)
-            : CheckJudge.OfFailedStart(check, started);
+            : CheckVerdict.OfFailedStart(check, started);
     }
 
     private Task CheckStateAsync(ScenarioResult result) => StopIfAsync(
@@ -144,7 +144,7 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
             : _last?.Check.Ending == Ending.Open
                 ? new(check, Verdict.NotApplicable, "the framework left, which the last check "
                     + "allows")
-                : new(check, Verdict.Broken, _abortReason);
+                : new(check, Verdict.Unclear, _abortReason);
         listener.OnEnd(check);
         return result;
     }
@@ -165,6 +165,6 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
         return healed.Verdict == Verdict.Pass
             ? null
             : "the framework is not steady since an earlier check, and grade can only restart a "
-                + $"command after --: {CheckJudge.WhyStopped(healed)}";
+                + $"command after --: {CheckVerdict.WhyStopped(healed)}";
     }
 }

@@ -6,7 +6,7 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="Checks">The checks that are wanted, in their order.</param>
 internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check> Checks)
 {
-    public static readonly TimeSpan PatienceDefault = TimeSpan.FromMinutes(2);
+    public static readonly TimeSpan PatienceDefault = Steadiness.Patience;
 
     public Profile Profile { get; init; } = Profile.Standard;
 

@@ -67,7 +67,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
     public IEnumerable<string> Annotations()
     {
         var kinds = grade.FailedOrWeak
-            .Concat(grade.Checks.Where(check => check.Verdict == Verdict.Broken))
+            .Concat(grade.Checks.Where(check => check.Verdict == Verdict.Unclear))
             .Where(check => grade.Baseline.Excuse(check) is null)
             .GroupBy(check =>
                 check.Verdict == Verdict.Weak && !grade.Fails(check) ? "warning" : "error");
@@ -129,7 +129,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         var outcome = result.Verdict switch
         {
             Verdict.NotApplicable or Verdict.Skipped => JUnitOutcome.Skipped,
-            Verdict.Broken => known is null ? JUnitOutcome.Error : JUnitOutcome.Skipped,
+            Verdict.Unclear => known is null ? JUnitOutcome.Error : JUnitOutcome.Skipped,
             _ when !grade.Fails(result) => JUnitOutcome.Passed,
             _ => known is null ? JUnitOutcome.Failure : JUnitOutcome.Skipped,
         };
@@ -138,7 +138,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         {
             Type = result.Word,
             Message = known?.Text ?? result.Sentence,
-            Lines = result.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Broken
+            Lines = result.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Unclear
                 ? [.. GradeText.Explain(grade, result)]
                 : [],
         };

@@ -41,7 +41,7 @@ internal sealed record GradeResult(
     /// <summary>The checks whose evidence a report shows first. If the framework was never steady,
     /// that is among them.</summary>
     public IEnumerable<CheckResult> Noteworthy => FailedOrWeak.Concat(Checks
-        .Where(check => check.Check == CheckCatalogue.Peace && check.Verdict == Verdict.Broken))
+        .Where(check => check.Check == CheckCatalogue.Peace && check.Verdict == Verdict.Unclear))
         .Concat(Unplanned);
 
     /// <summary>The same, with those of one cause together. Known failures stay apart.</summary>
@@ -57,7 +57,7 @@ internal sealed record GradeResult(
         IsInterrupted ? ExitCodes.Interrupted
         : HasNoFramework ? ExitCodes.NotReachable
         : Checks.Any(check => Fails(check) && Baseline.Excuse(check) is null) ? ExitCodes.Refused
-        : Checks.Any(check => check.Verdict == Verdict.Broken && Baseline.Excuse(check) is null)
+        : Checks.Any(check => check.Verdict == Verdict.Unclear && Baseline.Excuse(check) is null)
             ? ExitCodes.Broken
         : ExitCodes.Good;
 
@@ -69,7 +69,7 @@ internal sealed record GradeResult(
 
 /// <summary>What came of a check.</summary>
 /// <param name="Check">The check.</param>
-/// <param name="Verdict">Its verdict; reports call <see cref="Verdict.Broken"/> unclear.</param>
+/// <param name="Verdict">Its verdict; reports call <see cref="Verdict.Unclear"/> unclear.</param>
 /// <param name="Sentence">Why, with names and times.</param>
 internal sealed partial record CheckResult(Check Check, Verdict Verdict, string Sentence)
 {
@@ -77,6 +77,12 @@ internal sealed partial record CheckResult(Check Check, Verdict Verdict, string 
 
     /// <summary>Null unless it failed.</summary>
     public Damage? Damage { get; init; }
+
+    /// <summary>Why the framework was not steady, if that has decided; null otherwise.</summary>
+    public Problem? Problem { get; init; }
+
+    /// <summary>Why nobody is to blame; null for no such reason.</summary>
+    public Doubt? Doubt { get; init; }
 
     /// <summary>Why it is weak, if it is.</summary>
     public WeakReason WeakReason { get; init; }
@@ -134,7 +140,7 @@ internal sealed partial record CheckResult(Check Check, Verdict Verdict, string 
     public IReadOnlyList<string> Output { get; init; } = [];
 
     public string VerdictWord =>
-        Verdict == Verdict.Broken ? Unclear : ScenarioResult.WordOf(Verdict);
+        Verdict == Verdict.Unclear ? Unclear : ScenarioResult.WordOf(Verdict);
 
     /// <summary>The most telling word: the damage, the weakness, or else the verdict.</summary>
     public string Word =>

@@ -29,7 +29,7 @@ internal static class GradeText
         ?? $"{facts.Seen.Name} is {facts.Text} ({facts.How})"
             + (facts.Seen.Naming is { } naming ? $"; work is compared by {naming}" : "")
             + (facts.Seen.Others is { Count: > 0 } others
-                ? $"; not judged: {Problem.List(others)}"
+                ? $"; not judged: {JudgementText.List(others)}"
                 : "");
 
     public static string Settings(GradeResult grade) =>
@@ -60,7 +60,7 @@ internal static class GradeText
         if (grade.Checks.Count - passed - weak - failed is > 0 and var rest)
         {
             yield return ("unjudged", $"{rest}", Parts(
-                (grade.Count(Verdict.Broken), CheckResult.Unclear),
+                (grade.Count(Verdict.Unclear), CheckResult.Unclear),
                 (grade.Count(Verdict.NotApplicable), "not applicable"),
                 (grade.Count(Verdict.Skipped), "not run")));
         }
@@ -131,7 +131,7 @@ internal static class GradeText
     {
         (string Title, Verdict Verdict)[] kinds =
         [
-            (CheckResult.Unclear, Verdict.Broken), ("not judged", Verdict.NotApplicable),
+            (CheckResult.Unclear, Verdict.Unclear), ("not judged", Verdict.NotApplicable),
             ("not run", Verdict.Skipped),
         ];
         foreach (var (title, verdict) in kinds.Where(kind => grade.Count(kind.Verdict) > 0))
@@ -139,7 +139,7 @@ internal static class GradeText
             yield return $"{title}: " + string.Join("; ", grade.Checks
                 .Where(check => check.Verdict == verdict)
                 .GroupBy(check => check.Sentence, check => check.Check.Id)
-                .Select(ids => $"{Problem.List([.. ids])} ({ids.Key})"));
+                .Select(ids => $"{JudgementText.List([.. ids])} ({ids.Key})"));
         }
 
         if (grade.Unplanned.Count > 0)

@@ -25,7 +25,7 @@ internal sealed class Grader(
         {
             var probe = new Probe(plan, bed, listener);
             _facts = await probe.RunAsync();
-            _peace = CheckJudge.JudgePeace(_facts, probe.Result);
+            _peace = CheckVerdict.JudgePeace(_facts, probe.Result);
             listener.OnProbed(_facts);
             if (plan.IsByHand && _facts.Kind != FrameworkKind.Batch)
             {
@@ -44,7 +44,7 @@ internal sealed class Grader(
         catch (IOException error) when (_peace is not null)
         {
             // The command of --reset has failed. That must not lose the results so far.
-            return Conclude(bed.Findings, Verdict.Broken, error.Message);
+            return Conclude(bed.Findings, Verdict.Unclear, error.Message);
         }
 
         return Conclude(bed.Findings, Verdict.Skipped, "the run was interrupted");
@@ -117,7 +117,7 @@ internal sealed class Grader(
             Unplanned =
             [
                 .. Results.Where(result => !plan.Checks.Contains(result.Check)
-                    && result.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Broken),
+                    && result.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Unclear),
             ],
             LateFindings =
             [
@@ -136,7 +136,7 @@ internal sealed class Grader(
         }
 
         var refusal = _facts.AbortReason is { } why
-            ? new CheckResult(check, Verdict.Broken, $"it was never steady: {why}")
+            ? new CheckResult(check, Verdict.Unclear, $"it was never steady: {why}")
             : _facts.FindUnmetNeed(check.Needs) is { } lack
                 ? new(check, Verdict.NotApplicable, lack)
                 : null;
@@ -195,7 +195,7 @@ internal sealed class Grader(
     {
         var calls = earlier.SelectMany(result => result.Timeline.Messages).Select(call => call.Text)
             .Concat(_facts.Calls);
-        return Array.Find(earlier, result => result.Verdict != Verdict.Broken
+        return Array.Find(earlier, result => result.Verdict != Verdict.Unclear
             && (!result.HasRecovered || result.Damage > Damage.Wrong)) switch
         {
             { Verdict: Verdict.NotApplicable } other => other.Sentence,

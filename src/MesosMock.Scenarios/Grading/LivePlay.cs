@@ -14,11 +14,7 @@ namespace MesosMock.Scenarios.Grading;
 internal sealed class LivePlay(
     LiveChecks live, Check check, FrameworkId id, Action<long?> onProgress)
 {
-    // A higher speed shortens the learning, but the framework itself gets no faster.
-    private const double LearningSpeedMax = 5;
-
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan LearningTimeMax = TimeSpan.FromSeconds(60);
 
     // The steps that tidy up, or keep the cluster as large as it was.
     private static readonly string[] SideActions = ["agents add", "agents reactivate"];
@@ -39,18 +35,13 @@ internal sealed class LivePlay(
         var watching = WatchAsync(stop);
         try
         {
-            var start = await Server.ReadAsync(cluster => cluster.Now);
-            return await LearnAsync(stop.Token) is { } why
-                ? new(check, Verdict.Broken, $"the framework was not steady before: {why}")
-                : LiveChecks.FindObstacle(check, _framework) is { } obstacle
-                ? new(check, Verdict.NotApplicable, obstacle)
-                : await PlayAsync(start, stop.Token);
+            return await PlayAsync(stop.Token);
         }
         catch (OperationCanceledException)
         {
             // The user has cancelled the check, or paused the time.
             return _wasPaused
-                ? new(check, Verdict.Broken, "time was paused; resume it, and play the check again")
+                ? new(check, Verdict.Unclear, "time was paused; resume it and play the check again")
                 : new(check, Verdict.Skipped, "it has no verdict");
         }
         finally
@@ -84,37 +75,15 @@ internal sealed class LivePlay(
         }
     }
 
-    /// <returns>Why the framework is not steady; null if it is.</returns>
-    private async Task<string?> LearnAsync(CancellationToken cancellationToken)
+    private async Task<CheckResult> PlayAsync(CancellationToken cancellationToken)
     {
-        var (elapsed, calmSince) = (TimeSpan.Zero, TimeSpan.Zero);
-        int? last = null;
-        string? why = null;
-        while (elapsed < LearningTimeMax)
+        var start = await Server.ReadAsync(cluster => cluster.Now);
+        if (!await Server.ReadAsync(cluster => _framework.Describe(cluster.Simulator)))
         {
-            var now = await Server.ReadAsync(
-                cluster => _framework.TakeFingerprint(cluster.Simulator));
-            (calmSince, last) = (now is null || now != last ? elapsed : calmSince, now);
-            var needed = Steadiness.LearningTime / Math.Clamp(_speed, 1, LearningSpeedMax);
-            why = elapsed - calmSince >= needed
-                ? await Server.ReadAsync(cluster => _framework.Learn(cluster.Simulator))
-                : "its stream and services have not stayed the same for "
-                    + DurationText.Format(needed);
-            if (why is null)
-            {
-                break;
-            }
-
-            await Task.Delay(LookInterval, live.Time, cancellationToken);
-            elapsed += LookInterval;
+            return new(check, Verdict.NotApplicable, "the framework has been removed");
         }
 
-        return why;
-    }
-
-    private async Task<CheckResult> PlayAsync(Instant start, CancellationToken cancellationToken)
-    {
-        var plan = new GradePlan(live.Options, [check]) { Framework = _framework.Facts.Seen.Name };
+        var plan = new GradePlan(live.Options, [check]);
 
         // The bed owns the runner, and ends it.
         _runner = live.CreateRunner(_framework);
@@ -122,8 +91,21 @@ internal sealed class LivePlay(
         await using var bed = new TestBed(plan, (_, _, _) => started, check.Id, cancellationToken);
         await bed.StartAsync(_framework.Facts.Kind);
 
-        // A runner's first scenario counts all earlier events and findings as its own.
-        await bed.PlayAsync(new Assumptions(), CheckFile.Pause(TimeSpan.Zero));
+        // The framework may have no service, which only shows when it is steady.
+        var learned = await bed.PlayAsync(
+            new Assumptions { Kind = FrameworkKind.Idle },
+            new CheckStep("wait = 'steady', within = '60s'"));
+        if (learned.Verdict != Verdict.Pass)
+        {
+            return CheckVerdict.OfFailedStart(check, learned);
+        }
+
+        await Server.ReadAsync(cluster => _framework.Describe(cluster.Simulator));
+        if (LiveChecks.FindObstacle(check, _framework) is { } obstacle)
+        {
+            return new(check, Verdict.NotApplicable, obstacle);
+        }
+
         var before = await Server.TakeViewAsync();
         var facts = _framework.Facts with { RulesOfPeace = FindUsualRules(before, start) };
         _firstEntry = Server.Journal.Last;
@@ -160,42 +142,44 @@ internal sealed class LivePlay(
         {
             { Verdict: Verdict.Pass, Sentence: "" } =>
                 result with { Sentence = "no error and no warning" },
-            { Verdict: not Verdict.Pass } when FindDoubt(result, before, after) is { } doubt =>
-                new(check, Verdict.Broken, $"not judged, because {doubt}: {result.Sentence}"),
+
+            // No doubt hides a crash or a lint error.
+            { Verdict: Verdict.Pass } or { Doubt.Kind: not DoubtKind.NotInjected }
+                or { Problem.Damage: Damage.Dead } or { Verdict: Verdict.Fail, Rule: not null } =>
+                result,
+            _ when FindDoubt(result, before, after) is { } doubt =>
+                new(check, Verdict.Unclear, $"{doubt.Text}: {result.Sentence}") { Doubt = doubt },
             _ => result,
         };
 
-    /// <summary>What else may have caused a bad verdict; null for nothing.</summary>
-    private string? FindDoubt(CheckResult result, ClusterView before, ClusterView after)
+    /// <summary>The judge does not know that a check's steps assume a cluster of their own.
+    /// </summary>
+    /// <returns>Null if nothing else can have caused a bad verdict.</returns>
+    private Doubt? FindDoubt(CheckResult result, ClusterView before, ClusterView after)
     {
-        FrameworkView[] others =
-        [
-            .. before.Frameworks.Where(other =>
-                other is { IsConnected: true, IsPhantom: false } && other.Id != id),
-        ];
+        if (_speed is not 1)
+        {
+            var speed = string.Create(CultureInfo.InvariantCulture, $"at {_speed:0.###}x");
+            return new(DoubtKind.ClockChanged, speed);
+        }
+
+        if (Sort(after.Stories).Others is [var story, ..])
+        {
+            return new(DoubtKind.OtherAction, $"action #{story.Sequence}");
+        }
+
+        var name = _framework.Facts.Seen.Name;
+        if (before.Frameworks.Any(one => one.IsConnected && one.Id != id && one.Info.Name == name))
+        {
+            return new(DoubtKind.SameName, name ?? "");
+        }
 
         // An agent that stays away was away when the steady state was learned.
         var trouble = before.InForce.FirstOrDefault(item => item
             is not ({ Kind: InForceKind.Clock } or { Kind: InForceKind.Agent, Until: null }));
-        var name = _framework.Facts.Seen.Name;
-        return result switch
-        {
-            _ when _speed is not 1 =>
-                string.Create(CultureInfo.InvariantCulture, $"time ran at {_speed:0.###}x, not 1x"),
-            _ when trouble is not null => $"{trouble.Text} was in force",
-            _ when Sort(after.Stories).Others is [var story, ..] =>
-                $"action #{story.Sequence} came in between",
-            { Played.Standstill: not null } => "the mock stood still",
-            _ when others.Any(other => other.Info.Name == name) =>
-                $"two frameworks are named {name}",
-            { Damage: Damage.Lost } when after.FindFramework(id) is { IsConnected: true }
-                && after.Options.Capacity == CapacityMode.Finite && others is [var other, ..] =>
-                $"{other.Info.Name} may have taken the resources",
-            { Damage: Damage.Lost or Damage.Dead } when _framework.Facts.Kind == FrameworkKind.Idle
-                && (_framework.HasJobs || result.Damage == Damage.Lost) =>
-                $"{name} runs no service, and may have finished its work",
-            _ => null,
-        };
+        return trouble is null || result.Problem is not null
+            ? null
+            : new(DoubtKind.FaultInForce, trouble.Text);
     }
 
     /// <summary>Ends what the check has left in force. If the user has acted meanwhile, some of

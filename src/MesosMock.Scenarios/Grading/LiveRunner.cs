@@ -16,7 +16,7 @@ internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework)
                 Steps = [.. scenario.Steps.Select(Aim)],
                 Variables = scenario.Variables.Concat(framework.Variables)
                     .DistinctBy(variable => variable.Key).ToDictionary(),
-                Assumptions = scenario.Assumptions with { FindProblem = framework.FindProblem },
+                Assumptions = scenario.Assumptions with { Id = framework.Id, IgnoresJobs = true },
             },
             cancellationToken);
     }

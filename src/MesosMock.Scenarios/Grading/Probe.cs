@@ -66,7 +66,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
                     .Select(call => call.Text).Distinct(),
             ],
             NeedsWork = _needsWork,
-            RulesOfPeace = CheckJudge.FindingsOf(Result).GroupBy(proven => proven.Finding.Rule)
+            RulesOfPeace = CheckVerdict.FindingsOf(Result).GroupBy(proven => proven.Finding.Rule)
                 .ToDictionary(
                     rule => rule.Key, rule => rule.Max(proven => proven.Finding.Severity)),
         };
@@ -179,7 +179,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             new() { Kind = FrameworkKind.Batch },
             [.. CheckFile.OpeningOfJob(_needsWork), new("need = 'steady', within = '155s'")]);
         var job = Last.Framework.Job;
-        if (Last is { Verdict: Verdict.Broken, Framework: { HasExited: true, ExitCode: 0 } })
+        if (Last is { Verdict: Verdict.Unclear, Framework: { HasExited: true, ExitCode: 0 } })
         {
             return Aborted("it exited before a task ran; if the job saves its progress, let it "
                 + "use {state_dir}, or delete that state with --reset CMD");
@@ -201,7 +201,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
                 + "to, give --kind batch");
         }
 
-        var quiet = Last.Framework.HasExited ? TimeSpan.Zero : FrameworkUnderTest.JobEndTime;
+        var quiet = Last.Framework.HasExited ? TimeSpan.Zero : Steadiness.JobEndTime;
         var time = Last.Steps[^1].Duration;
         return new(FrameworkKind.Batch, how) { JobTime = time > quiet ? time - quiet : time };
     }
@@ -218,5 +218,5 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     }
 
     private FrameworkFacts Aborted(string? why = null) =>
-        new(FrameworkKind.Service, "") { AbortReason = why ?? CheckJudge.WhyStopped(Last) };
+        new(FrameworkKind.Service, "") { AbortReason = why ?? CheckVerdict.WhyStopped(Last) };
 }

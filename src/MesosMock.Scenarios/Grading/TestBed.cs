@@ -57,12 +57,13 @@ internal sealed class TestBed(
         {
             Kind = facts.Kind,
             Job = facts.Seen.Job,
+            MayReplaceTasks = !check.KeepsTasks || facts.HasTimeLimit,
 
             // These checks expect an exit, which a supervisor would hide.
             IsSupervised = plan.IsSupervised && !check.MayExit,
         };
         var played = await PlayAsync(assumptions, CheckFile.Write(file.Steps, file.Variables));
-        return new CheckJudge(check, file, facts, played).Judge() with { Facts = facts };
+        return new CheckVerdict(check, file, facts, played).Judge() with { Facts = facts };
     }
 
     /// <summary>Plays a file as <c>scenario run</c> does, on a mock that was just started.
@@ -80,7 +81,7 @@ internal sealed class TestBed(
         var result = await _runner!.PlayAsync( // all callers start one first
             scenario with { Assumptions = assumptions }, cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
-        foreach (var proven in CheckJudge.FindingsOf(result))
+        foreach (var proven in CheckVerdict.FindingsOf(result))
         {
             var known = _findings.GetValueOrDefault(proven.Finding.Rule);
             _findings[proven.Finding.Rule] =

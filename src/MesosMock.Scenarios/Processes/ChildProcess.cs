@@ -152,6 +152,9 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     public int? ExitCode =>
         _process is null ? NotFound : _process.HasExited ? _process.ExitCode : null;
 
+    /// <summary>The id of its first process; null if that does not run.</summary>
+    public int? Id => ExitCode is null ? _process?.Id : null;
+
     /// <summary>Whether it has exited and left nobody in its group.</summary>
     public bool IsGone => _process is null || (_process.HasExited && !Send(_process, SignalNone));
 

@@ -81,7 +81,7 @@ internal static class HtmlPage
 
         new TimelinePicture(html, section.Timeline).Write();
         WriteFindings(html, [.. section.Findings.Where(proven => !proven.Finding.IsIgnored)]);
-        var isOpen = section.Verdict is Verdict.Fail or Verdict.Broken;
+        var isOpen = section.Verdict is Verdict.Fail or Verdict.Unclear;
         WriteLines(html, "Evidence", isOpen, [.. section.Evidence.SelectMany(LinesOf)]);
         WriteLines(html, "Last output of the framework", isOpen, section.Output);
         html.AddMarkup("""<p class="quiet">Again: <code>""");
@@ -139,7 +139,7 @@ internal static class HtmlPage
     private static string ToneOf(Verdict verdict) => verdict switch
     {
         Verdict.Pass => "good",
-        Verdict.Weak or Verdict.Broken => "warn",
+        Verdict.Weak or Verdict.Unclear => "warn",
         Verdict.Fail => "bad",
         _ => "over",
     };

@@ -80,7 +80,7 @@ internal sealed class ScenarioReports(
             {
                 Verdict.Pass or Verdict.Weak => JUnitOutcome.Passed,
                 Verdict.Fail => JUnitOutcome.Failure,
-                Verdict.Broken => JUnitOutcome.Error,
+                Verdict.Unclear => JUnitOutcome.Error,
                 _ => JUnitOutcome.Skipped,
             };
 
@@ -95,11 +95,11 @@ internal sealed class ScenarioReports(
         }
 
         if (result.AbortReason is { } trouble
-            && result.Steps.All(step => step.Verdict != Verdict.Broken))
+            && result.Steps.All(step => step.Verdict != Verdict.Unclear))
         {
             yield return new(className, "run", result.Duration, JUnitOutcome.Error)
             {
-                Type = ScenarioResult.WordOf(Verdict.Broken),
+                Type = ScenarioResult.WordOf(Verdict.Unclear),
                 Message = trouble,
             };
         }
@@ -111,7 +111,7 @@ internal sealed class ScenarioReports(
     }
 
     private static string Why(StepResult step) =>
-        (step.Verdict == Verdict.Broken ? null : step.Because) ?? string.Join("; ", step.Details);
+        (step.Verdict == Verdict.Unclear ? null : step.Because) ?? string.Join("; ", step.Details);
 
     private HtmlSection SectionOf(ScenarioResult result)
     {

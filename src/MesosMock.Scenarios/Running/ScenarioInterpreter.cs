@@ -46,7 +46,7 @@ internal sealed class ScenarioInterpreter
     {
         (_scenario, _host, _journal, _subject) = (scenario, host, journal, subject);
         _variables = new(scenario.Variables, _subject);
-        (_process, _results) = (new(host), new(host, journal));
+        (_process, _results) = (new(host), new(host, journal, subject));
         _steps = PlayAll().GetEnumerator();
     }
 
@@ -62,21 +62,22 @@ internal sealed class ScenarioInterpreter
 
     /// <summary>Goes on as far as it can.</summary>
     /// <param name="cluster">The cluster, between two turns.</param>
-    /// <param name="now">Real time since the mock was started.</param>
     /// <param name="isInterrupted">Whether the user wants it to end.</param>
-    public void Advance(Cluster cluster, TimeSpan now, bool isInterrupted = false)
+    public void Advance(Cluster cluster, bool isInterrupted = false)
     {
         if (IsOver)
         {
             return;
         }
 
+        var now = cluster.Simulator.RealTime.Now;
         if (_origin is null)
         {
             _origin = now;
             _newestDo = _firstEntry = _subject.Name is null ? 0 : _journal.Last;
             _findingsBefore = cluster.Simulator.Linter?.View ?? LintView.Off;
             _subject.Begin(_scenario.Assumptions, cluster.Simulator);
+            _results.Begin(_scenario);
         }
 
         (_cluster, _now) = (cluster, now - _origin.Value);
@@ -86,7 +87,7 @@ internal sealed class ScenarioInterpreter
             _ = _process.StopAsync(false, ProcessControl.SupervisorDelay); // it has a process
         }
 
-        _subject.Observe(now, _process.IsDown);
+        _subject.Observe(_process.IsDown);
         if (isInterrupted)
         {
             Abort("interrupted");
@@ -229,7 +230,7 @@ internal sealed class ScenarioInterpreter
                 var why = open == Template.Level && _subject.IsSteady(out var whyNot) != true
                     ? whyNot
                     : "no task of the framework runs";
-                Conclude(step, Verdict.Broken, [$"{{{open}}} has no value: {why}"], _newestDo);
+                Conclude(step, Verdict.Unclear, [$"{{{open}}} has no value: {why}"], _newestDo);
             }
 
             yield return true;
@@ -278,7 +279,7 @@ internal sealed class ScenarioInterpreter
         {
             if (!Selector.TryParse(_variables.Fill(text), out var selector, out var error))
             {
-                Conclude(step, Verdict.Broken, [error], _journal.Last);
+                Conclude(step, Verdict.Unclear, [error], _journal.Last);
                 return;
             }
 
@@ -297,8 +298,7 @@ internal sealed class ScenarioInterpreter
             yield break;
         }
 
-        var began = _now;
-        while (watch.Judge(Facts, _now - began, _backgroundSteps is [] ? _subject : null) is null)
+        while (watch.Decide(Facts, _subject, _backgroundSteps is not []) == Verdict.Open)
         {
             yield return true;
         }
@@ -310,7 +310,7 @@ internal sealed class ScenarioInterpreter
         }
         else if (step.Verb != Verb.Do || watch.Verdict != Verdict.Pass)
         {
-            Conclude(step, watch.Verdict, watch.Details, watch.Since, watch.Problem);
+            Conclude(step, watch.Verdict, watch.Details, watch.Since, watch);
         }
 
         if (_scenario.Assumptions.EndsAtFailure && watch.Verdict == Verdict.Fail)
@@ -397,7 +397,7 @@ internal sealed class ScenarioInterpreter
 
             if (outcome.Result.Refusal is { } refusal && !step.IsOptional)
             {
-                Conclude(step, Verdict.Broken, [$"refused: {refusal}"], before);
+                Conclude(step, Verdict.Unclear, [$"refused: {refusal}"], before);
                 yield break;
             }
 
@@ -437,7 +437,7 @@ internal sealed class ScenarioInterpreter
                     (refused, reason) = (refused + 1, refusal);
                     if (line == Step.Work)
                     {
-                        Conclude(step, Verdict.Broken, [$"refused: {refusal}"], _journal.Last);
+                        Conclude(step, Verdict.Unclear, [$"refused: {refusal}"], _journal.Last);
                         yield break;
                     }
                 }
@@ -504,7 +504,7 @@ internal sealed class ScenarioInterpreter
             _results.Record(never.IsForgotten
                 ? result with
                 {
-                    Verdict = Verdict.Broken,
+                    Verdict = Verdict.Unclear,
                     Details = ["unknown: the journal has dropped entries that this step needs"],
                 }
                 : result);
@@ -517,7 +517,7 @@ internal sealed class ScenarioInterpreter
         var text = _variables.FillExpression(step.Expression ?? "");
         if (!WaitExpression.TryParse(text, isOfScenario: true, out var expression, out var error))
         {
-            Conclude(step, Verdict.Broken, [error], _journal.Last);
+            Conclude(step, Verdict.Unclear, [error], _journal.Last);
             return null;
         }
 
@@ -540,17 +540,18 @@ internal sealed class ScenarioInterpreter
         Verdict verdict,
         IReadOnlyList<string> details,
         long since = 0,
-        Problem? problem = null)
+        Watch? watch = null)
     {
         _results.Record(ResultOf(step, verdict, _began) with
         {
-            Problem = problem,
+            Problem = watch?.Problem,
+            Doubt = watch?.Doubt,
             IsLeftOut = step.IsOptional
                 && (details.Count > 0 || _notes.Count >= Math.Max(1, step.Lines.Count)),
             Details = [.. details, .. _notes],
             Evidence = verdict == Verdict.Pass ? [] : _results.EvidenceSince(since),
         });
-        if (verdict is Verdict.Broken or Verdict.NotApplicable)
+        if (verdict is Verdict.Unclear or Verdict.NotApplicable)
         {
             End(null);
         }
@@ -567,7 +568,7 @@ internal sealed class ScenarioInterpreter
     {
         if (_current is { } step)
         {
-            _results.Record(ResultOf(step, Verdict.Broken, _began) with
+            _results.Record(ResultOf(step, Verdict.Unclear, _began) with
             {
                 Details = [why, .. _awaited?.Unmet ?? []],
                 Evidence = _results.EvidenceSince(_awaited?.Since ?? _newestDo),
@@ -587,7 +588,7 @@ internal sealed class ScenarioInterpreter
     {
         _ = _process.ContinueAsync(); // the host awaits it
         Result ??= _results.Close(
-            _scenario, _subject, _firstEntry, step => ResultOf(step, Verdict.Skipped, _now)) with
+            _scenario, _firstEntry, step => ResultOf(step, Verdict.Skipped, _now)) with
         {
             AbortReason = abortReason,
             Duration = _now,

@@ -21,8 +21,8 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>Whether the mock itself failed.</summary>
     public bool IsInternalError { get; init; }
 
-    /// <summary>The sentence that says how long the run stood still; null if it did not.</summary>
-    public string? Standstill { get; private init; }
+    /// <summary>That the mock stood still; null if it did not.</summary>
+    public Doubt? Standstill { get; init; }
 
     public TimeSpan Duration { get; init; }
 
@@ -38,7 +38,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>A need that is not met does not take back a failure before it.</summary>
     public Verdict Verdict => Steps.Select(step => step.Verdict)
         .Where(verdict => verdict != Verdict.NotApplicable || !HasFailure)
-        .Append(AbortReason is null ? Verdict.Pass : Verdict.Broken).Max();
+        .Append(AbortReason is null ? Verdict.Pass : Verdict.Unclear).Max();
 
     public bool HasFailure => Steps.Any(step => step.Verdict == Verdict.Fail);
 
@@ -47,32 +47,16 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
         results.Any(result => result.IsInternalError) ? ExitCodes.Internal
         : results.Any(result => result.HasFailure) ? ExitCodes.Refused
         : results.Any(result => result.HasNoFramework) ? ExitCodes.NotReachable
-        : results.Any(result => result.Verdict == Verdict.Broken) ? ExitCodes.Broken
+        : results.Any(result => result.Verdict == Verdict.Unclear) ? ExitCodes.Broken
         : ExitCodes.Good;
 
-    /// <summary>The same after a standstill of the run: what has failed since is broken.</summary>
-    /// <param name="gap">How long the run stood still.</param>
-    /// <param name="earlier">The numbers of the steps whose verdicts came before that.</param>
-    public ScenarioResult AfterStandstill(TimeSpan gap, IReadOnlySet<string> earlier)
-    {
-        var why = $"the run stood still for {Watch.Text(gap)}, so the framework is not judged";
-        return this with
-        {
-            Standstill = why,
-            HasNoFramework = false,
-            AbortReason = AbortReason is null ? null : $"{why}; {AbortReason}",
-            Steps = [.. Steps.Select(step => IsInDoubt(step)
-                ? step with { Verdict = Verdict.Broken, Details = [why, .. step.Details] }
-                : step)],
-        };
-
-        bool IsInDoubt(StepResult step) => !earlier.Contains(step.Step.Number)
-            && step.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Broken;
-    }
-
     /// <summary>The word of reports for a verdict.</summary>
-    public static string WordOf(Verdict verdict) =>
-        verdict == Verdict.NotApplicable ? "n/a" : verdict.ToString().ToLowerInvariant();
+    public static string WordOf(Verdict verdict) => verdict switch
+    {
+        Verdict.NotApplicable => "n/a",
+        Verdict.Unclear => "broken",
+        _ => verdict.ToString().ToLowerInvariant(),
+    };
 }
 
 /// <summary>The framework under test at the end of a scenario.</summary>
@@ -82,6 +66,15 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 internal sealed record SeenFramework(FrameworkInfo? Info, int? Level, string? Naming)
 {
     public string? Name => Info?.Name;
+
+    /// <summary>Why it was not steady; null if it was.</summary>
+    public Problem? Problem { get; init; }
+
+    /// <summary>How long it had been gone or deaf, although nothing kept it away.</summary>
+    public TimeSpan DeadFor { get; init; }
+
+    /// <summary>Whether only the numbers of its tasks could be compared.</summary>
+    public bool IsByNumber { get; init; }
 
     /// <summary>The code of a process that exited by itself; else null.</summary>
     public int? ExitCode { get; init; }
@@ -136,10 +129,20 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
     /// <summary>Why its <c>steady</c> never held; null for other steps.</summary>
     public Problem? Problem { get; init; }
 
+    /// <summary>Why nobody is to blame; null for no such reason.</summary>
+    public Doubt? Doubt { get; init; }
+
     /// <summary>What happened or was missing, a sentence each.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
+
+    public StepResult AsUnclear(Doubt doubt) => this with
+    {
+        Verdict = Verdict.Unclear,
+        Doubt = doubt,
+        Details = [$"unclear: {doubt.Text}", .. Details],
+    };
 }
 
 /// <summary>An entry of the journal in a report.</summary>

@@ -23,13 +23,6 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan SubscribeTime = TimeSpan.FromSeconds(60);
 
-    // A longer gap between two turns counts towards no limit.
-    private static readonly TimeSpan GapMin = TimeSpan.FromSeconds(2);
-
-    // After so long a gap, heartbeats are missing and the cluster's own limits run out. A busy
-    // computer has shorter ones, which must not change a verdict.
-    private static readonly TimeSpan StandstillMin = TimeSpan.FromSeconds(15);
-
     private readonly MasterServer _server;
     private readonly ClientSetup _setup;
     private readonly RunPlan _plan;
@@ -37,6 +30,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private readonly FrameworkUnderTest _subject;
     private readonly long _start;
     private readonly PrivateFolder _state = new();
+    private readonly StarvationMeter _starvation = new();
 
     private readonly TaskCompletionSource _subscribed =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -55,13 +49,6 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private bool _isPaused;
     private volatile bool _isInterrupted;
     private TimeSpan _nextLookAt;
-    private TimeSpan _lastTurn;
-
-    // The time in which the process did not run, as after Ctrl-Z: all gaps, and the long ones of
-    // this scenario.
-    private TimeSpan _gaps;
-    private TimeSpan _standstill;
-    private HashSet<string> _failedBeforeStandstill = [];
 
     /// <summary>Uses a mock that the caller has started, and that the caller ends.</summary>
     public ScenarioRunner(MasterServer server, ClientSetup setup, RunPlan plan, TimeProvider time)
@@ -139,13 +126,14 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     public async Task<ScenarioResult> PlayAsync(
         Scenario scenario, CancellationToken cancellationToken)
     {
-        (_result, _standstill, _lastTurn) = (null, TimeSpan.Zero, _time.GetElapsedTime(_start));
-        (_failedBeforeStandstill, _isInterrupted) = ([], cancellationToken.IsCancellationRequested);
+        _result = null;
+        _isInterrupted = cancellationToken.IsCancellationRequested;
         _interpreter = new(scenario, this, _server.Journal, _subject);
         using var ticks = new PeriodicTimer(TickInterval, _time);
         while (_result is null && !_server.Fault.IsCompleted)
         {
             _isInterrupted = cancellationToken.IsCancellationRequested;
+            _starvation.Sample((_framework as ChildProcess)?.Id, _time.GetElapsedTime(_start));
             _server.Tick();
             RunDeferred();
             await ticks.WaitForNextTickAsync(CancellationToken.None);
@@ -247,18 +235,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             });
     }
 
-    public void Report(StepResult result)
-    {
-        if (_standstill == TimeSpan.Zero && result.Verdict > Verdict.Pass)
-        {
-            _failedBeforeStandstill.Add(result.Step.Number);
-        }
-
-        var isInDoubt =
-            _standstill > TimeSpan.Zero && result.Verdict is Verdict.Weak or Verdict.Fail;
-        var shown = isInDoubt ? result with { Verdict = Verdict.Broken } : result;
-        _deferred.Enqueue(() => _plan.OnStep(shown));
-    }
+    public void Report(StepResult result) => _deferred.Enqueue(() => _plan.OnStep(result));
 
     private void RunDeferred()
     {
@@ -275,15 +252,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             return;
         }
 
-        // A turn comes with each tick, so a long gap is no time that the framework could use.
+        cluster.Simulator.RealTime.Starved += _starvation.Take();
         var now = _time.GetElapsedTime(_start);
-        var gap = now - _lastTurn;
-        _lastTurn = now;
-        _gaps += gap >= GapMin ? gap : TimeSpan.Zero;
-        _standstill += gap >= StandstillMin ? gap : TimeSpan.Zero;
         if (now >= _nextLookAt || interpreter.IsUrgent)
         {
-            interpreter.Advance(cluster, now - _gaps, _isInterrupted);
+            interpreter.Advance(cluster, _isInterrupted);
             if (_subject.Name is not null)
             {
                 _subscribed.TrySetResult();
@@ -292,9 +265,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             if (interpreter.Result is { } result)
             {
                 _interpreter = null;
-                _result = _standstill > TimeSpan.Zero && !_isInterrupted
-                    ? result.AfterStandstill(_standstill, _failedBeforeStandstill)
-                    : result;
+                _result = result;
             }
 
             // One slow evaluation, as on a busy computer, must not cause a long pause.

@@ -1,13 +1,37 @@
+using MesosMock.Simulation.Journal;
+
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>The verdicts of a scenario's steps so far, with their evidence.</summary>
-internal sealed class StepResults(IScenarioHost host, IClusterJournal journal)
+internal sealed class StepResults(
+    IScenarioHost host, IClusterJournal journal, FrameworkUnderTest subject)
 {
     private readonly Dictionary<string, StepResult> _results = [];
+    private long _start;
+
+    // The last step, if all that the scenario expects is steady; null otherwise.
+    private Step? _closing;
+
+    public void Begin(Scenario scenario)
+    {
+        _start = journal.Last;
+        var expectsOnlySteady = scenario.AllSteps.All(
+            step => step is { Verb: not Verb.Expect } or { Expression: SteadyCondition.Word });
+        _closing = expectsOnlySteady && scenario.Steps is [.., { Verb: Verb.Expect } last]
+            ? last
+            : null;
+    }
 
     /// <summary>Of the rounds of a step, the first of the worst is kept.</summary>
     public void Record(StepResult result)
     {
+        result = subject.Weigh(result);
+        if (result.Verdict == Verdict.Pass && ReferenceEquals(result.Step, _closing)
+            && subject.IsUntested(_start))
+        {
+            result = result.AsUnclear(new(DoubtKind.NotInjected));
+        }
+
         host.Report(result);
         if (!(_results.GetValueOrDefault(result.Step.Number)?.Verdict >= result.Verdict))
         {
@@ -29,11 +53,9 @@ internal sealed class StepResults(IScenarioHost host, IClusterJournal journal)
 
     /// <summary>What came of the scenario, without its findings.</summary>
     /// <param name="scenario">The scenario.</param>
-    /// <param name="subject">Its framework.</param>
     /// <param name="firstEntry">The last entry before the scenario.</param>
     /// <param name="skip">The result of a step that has none.</param>
-    public ScenarioResult Close(
-        Scenario scenario, FrameworkUnderTest subject, long firstEntry, Func<Step, StepResult> skip)
+    public ScenarioResult Close(Scenario scenario, long firstEntry, Func<Step, StepResult> skip)
     {
         var hasFailed = _results.Values.Any(step => step.Verdict == Verdict.Fail);
         var timeline = hasFailed ? subject.MarkDamage() : subject.Timeline;
@@ -44,6 +66,7 @@ internal sealed class StepResults(IScenarioHost host, IClusterJournal journal)
         return new(scenario, [.. steps])
         {
             Framework = subject.Describe(),
+            Standstill = subject.Standstill,
             Timeline = timeline,
             Evidence = new JournalCursor(journal, firstEntry)
                 .ReadEvidence([.. damaged.Select(lane => lane.Name)]),

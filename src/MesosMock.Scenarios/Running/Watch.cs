@@ -17,7 +17,7 @@ internal sealed class Watch(
 
     private readonly JournalCursor _cursor = new(journal, since);
     private TimeSpan? _heldFrom;
-    private bool _wasLate;
+    private Deadline? _deadline;
     private bool _hasBrokenOff;
 
     public Step Step => step;
@@ -32,7 +32,7 @@ internal sealed class Watch(
     /// <summary>Whether the last look needed entries that the journal has forgotten.</summary>
     public bool IsForgotten => expression.IsForgotten;
 
-    /// <summary>What <see cref="Judge"/> has decided.</summary>
+    /// <summary>What <see cref="Decide"/> has decided.</summary>
     public Verdict Verdict { get; private set; }
 
     /// <summary>Why it has decided so.</summary>
@@ -40,6 +40,11 @@ internal sealed class Watch(
 
     /// <summary>Why a <c>steady</c> that stands alone never held; else null.</summary>
     public Problem? Problem { get; private set; }
+
+    /// <summary>Why nobody is to blame that it never held; null for no such reason.</summary>
+    public Doubt? Doubt { get; private set; }
+
+    public bool IsOnlySteady => expression.Words.SetEquals([SteadyCondition.Word]);
 
     /// <summary>What was missing at the last look.</summary>
     public IReadOnlyList<string> Unmet => expression.DescribeUnmet();
@@ -58,52 +63,70 @@ internal sealed class Watch(
         return expression.IsMet(facts);
     }
 
-    /// <summary>Looks once more. A limit only runs out at a look that finds it unmet, so that a
-    /// busy computer is not held against the framework.</summary>
+    /// <summary>Looks once more.</summary>
     /// <param name="facts">The cluster.</param>
-    /// <param name="elapsed">Real time since the first look.</param>
-    /// <param name="subject">Tells whether waiting is of any use; null if it always is.</param>
-    /// <returns>The verdict; null while it is open.</returns>
-    public Verdict? Judge(in WaitFacts facts, TimeSpan elapsed, FrameworkUnderTest? subject)
+    /// <param name="subject">The framework.</param>
+    /// <param name="mayRevive">Whether a step in the background may bring it back.</param>
+    /// <returns>The verdict, which is <see cref="Verdict.Open"/> while it waits.</returns>
+    public Verdict Decide(in WaitFacts facts, FrameworkUnderTest subject, bool mayRevive)
     {
-        var within = DurationText.Format(step.Within);
+        var limit = step.Late ?? step.Within;
+        var time = facts.Simulator!.RealTime; // a scenario has its cluster
+        _deadline ??= new(new(step.Within, limit), time);
         if (Holds(facts))
         {
-            var from = _heldFrom ??= elapsed;
-            return elapsed - from < step.Hold ? null
-                : !_wasLate ? Decide(Verdict.Pass)
-                : Decide(Verdict.Weak, $"it held after {Text(from)}, not within {within}");
+            return DecideMet(_deadline, subject);
         }
 
         _hasBrokenOff |= _heldFrom is not null;
         _heldFrom = null;
-        _wasLate = elapsed >= step.Within;
-        var limit = step.Late ?? step.Within;
-        var problem = expression.Words.SetEquals([SteadyCondition.Word]) ? subject?.Problem : null;
-        var isHopeless = problem?.IsFinal == true
-            || (subject?.HasExited == true
-                && (subject.Assumptions.EndsAtFailure || expression.Words.IsSubsetOf(OfFramework)));
-
-        // What recovers just before the last limit is late, and has not failed.
-        var isNearlyWell = problem?.IsPassing == true && step.Late is not null
-            && elapsed < limit + (2 * Steadiness.CalmTime);
-        if ((elapsed < limit && !isHopeless) || isNearlyWell)
+        var asksJudge = expression.Words.Contains(SteadyCondition.Word) && !IsForgotten;
+        var problem = asksJudge && IsOnlySteady ? subject.Problem : null;
+        var judgement =
+            _deadline.DecideUnmet(mayRevive ? null : problem, asksJudge ? subject.Doubt : null);
+        var isHopeless = !mayRevive && subject.HasExited
+            && (subject.Assumptions.EndsAtFailure || expression.Words.IsSubsetOf(OfFramework));
+        if (judgement.Verdict != Verdict.Fail && !isHopeless
+            && (judgement.Verdict == Verdict.Open || !_deadline.IsOverdue))
         {
-            return null;
+            return Verdict.Open;
         }
 
         Problem = problem;
-        var verdict = expression.IsForgotten ? Verdict.Broken
-            : step.Verb == Verb.Expect ? step.Otherwise
-            : step.Verb == Verb.Need ? Verdict.NotApplicable
-            : Verdict.Broken;
+        Doubt = isHopeless ? null : judgement.Doubt;
         var what = _hasBrokenOff
             ? $"it did not hold for {DurationText.Format(step.Hold)} without a break"
             : "it did not hold";
-        var why = elapsed < limit
+        var why = _deadline.Elapsed < limit
             ? "it can no longer hold"
             : $"{what} within {DurationText.Format(limit)}";
-        return Decide(verdict, [why, .. Unmet]);
+        var verdict = step.Verb switch
+        {
+            Verb.Expect when !IsForgotten && Doubt is null => step.Otherwise,
+            Verb.Need when !IsForgotten => Verdict.NotApplicable,
+            _ => Verdict.Unclear,
+        };
+        return End(verdict, [Doubt is null ? why : $"unclear: {Doubt.Text}", .. Unmet]);
+    }
+
+    private Verdict DecideMet(Deadline deadline, FrameworkUnderTest subject)
+    {
+        var verdict = deadline.DecideMet().Verdict;
+        var from = _heldFrom ??= deadline.Elapsed;
+        if (deadline.Elapsed - from < step.Hold)
+        {
+            return Verdict.Open;
+        }
+
+        if (verdict == Verdict.Weak)
+        {
+            var within = DurationText.Format(step.Within);
+            return End(verdict, $"it held after {Text(from)}, not within {within}");
+        }
+
+        return step.Verb == Verb.Expect && IsOnlySteady && subject.IsByNumber
+            ? End(verdict, $"its tasks were {JudgementText.ByNumber}")
+            : End(verdict);
     }
 
     private void Observe(JournalEntry entry)
@@ -114,7 +137,7 @@ internal sealed class Watch(
         }
     }
 
-    private Verdict Decide(Verdict verdict, params string[] details)
+    private Verdict End(Verdict verdict, params string[] details)
     {
         Details = details;
         return Verdict = verdict;

@@ -28,6 +28,7 @@ internal sealed class StoryHandlers(EndpointServices services)
         json.WriteNumbers("overlaps", story.Overlaps);
         json.WriteString("no_effect"u8, story.Suggestion?.Reason);
         json.WriteString("suggested_action"u8, story.Suggestion?.Line);
+        json.WriteString("unclear"u8, story.Judgement?.Doubt?.Text);
     }
 
     public async Task<ControlAnswer?> ListAsync(HttpContext context)

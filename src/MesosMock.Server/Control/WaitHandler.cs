@@ -72,6 +72,7 @@ internal sealed class WaitHandler(EndpointServices services)
                     json.WriteString("error"u8, "it did not hold in time");
                     json.WriteStrings("nearest", unmet);
                     json.WriteBoolean("forgotten"u8, wait.Expression.IsForgotten);
+                    json.WriteString("unclear"u8, wait.Expression.Doubt?.Text);
                     json.WriteString("report"u8, report);
                 },
                 StatusCodes.Status408RequestTimeout);

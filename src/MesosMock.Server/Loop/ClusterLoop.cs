@@ -76,11 +76,17 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>Runs the processes of real tasks; null if all tasks are simulated.</summary>
     public ProcessHost? Processes { get; init; }
 
+    /// <summary>Null lets observers take simulated time for real time.</summary>
+    public RealTimeDriver? RealTime { get; init; }
+
     /// <summary>Runs the linter; null if there is none.</summary>
     public LintDriver? Lint { get; init; }
 
     /// <summary>The run so far; only read it after the last command.</summary>
     public ClusterSummary Summary => _cluster.Summary;
+
+    private bool NeedsTurns => _waits is { IsWatching: true }
+        || _cluster.Simulator is { Linter.IsWatching: true } or { Stories.IsFollowing: true };
 
     /// <summary>The loop's figures so far; may be one turn old.</summary>
     public LoopFigures Figures => new(
@@ -132,7 +138,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     public void Dispose()
     {
         _wakeUp.Dispose();
-        Lint?.Dispose();
+        RealTime?.Dispose();
     }
 
     private ValueTask<CallReply> EnterAsync(MailboxEntry posted)
@@ -224,6 +230,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     {
         var now = _clock.Now;
         var reply = CallReply.Done;
+        RealTime?.BeginTurn();
         Lint?.BeginTurn();
         if (posted is null)
         {
@@ -266,6 +273,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         JournalFindings(now);
         _log?.EndTurn(now);
         _waits?.AfterTurn(_cluster);
+        RealTime?.EndTurn(NeedsTurns, _tick);
         _wakeUp.ArmFor(_cluster.NextDue);
         return reply;
     }
@@ -291,7 +299,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
     private void JournalFindings(Instant now)
     {
-        if (Lint?.EndTurn(_tick) is not { Count: > 0 } reports)
+        if (Lint?.EndTurn() is not { Count: > 0 } reports)
         {
             return;
         }

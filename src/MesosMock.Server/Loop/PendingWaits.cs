@@ -15,6 +15,8 @@ internal sealed class PendingWaits(JournalStore journal)
     /// <summary>Is called with the cluster after each turn; null for no observer.</summary>
     public Action<Cluster>? Observer { get; set; }
 
+    public bool IsWatching => Observer is not null || journal.Watcher is not null;
+
     /// <summary>Adds a wait; null if there are too many.</summary>
     public PendingWait? Add(WaitExpression expression, long? after, bool countsAllFindings = false)
     {

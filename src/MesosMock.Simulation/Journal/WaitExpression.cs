@@ -15,6 +15,10 @@ public sealed class WaitExpression
     /// <summary>The words that it uses, such as <c>count</c> and <c>steady</c>.</summary>
     internal IReadOnlySet<string> Words { get; }
 
+    /// <summary>Why nobody is to blame that <c>steady</c> does not hold; null for no such reason.
+    /// </summary>
+    internal Doubt? Doubt => _root.Doubt;
+
     /// <summary>Whether the expression asks for findings, and so needs a linter.</summary>
     public bool NeedsLinter => Words.Contains("lint");
 
@@ -80,6 +84,10 @@ public sealed class WaitExpression
 
 internal abstract class WaitNode(params WaitNode[] parts)
 {
+    /// <summary>Why nobody was to blame at the last evaluation; null for no such reason.</summary>
+    public virtual Doubt? Doubt =>
+        parts.Select(part => part.Doubt).FirstOrDefault(doubt => doubt is not null);
+
     protected WaitNode[] Parts => parts;
 
     public virtual void Observe(in JournalEntry entry)

@@ -131,9 +131,9 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         }
 
         Words.Add(name);
-        if (name is SteadyCondition.Word or ProcessCondition.Word && !isOfScenario)
+        if (name == ProcessCondition.Word && !isOfScenario)
         {
-            return Fail($"{name} needs a scenario, which watches a framework from its start; "
+            return Fail($"{name} needs a scenario, which starts the framework; "
                 + "see mesosmock help scenarios");
         }
 

@@ -70,12 +70,40 @@ internal sealed class SteadyCondition : StateCondition
 {
     public const string Word = "steady";
 
+    private TimeSpan? _began;
+    private Doubt? _doubt;
+
+    public override Doubt? Doubt => _doubt;
+
     public override bool? IsMet(in WaitFacts facts)
     {
-        // Only the expression of a scenario has this word.
-        var isSteady = facts.Scenario!.IsSteady(out var whyNot);
-        Unmet = isSteady == true ? null : $"not steady: {whyNot}";
-        return isSteady;
+        if (facts.Scenario is { } scenario)
+        {
+            var isSteady = scenario.IsSteady(out var whyNot);
+            Unmet = isSteady == true ? null : $"not steady: {whyNot}";
+            return isSteady;
+        }
+
+        if (facts.Simulator is not { } simulator)
+        {
+            Unmet = "steady is not known without a cluster";
+            return null;
+        }
+
+        _began ??= simulator.RealTime.Now;
+        var judgement = simulator.Stories.JudgeWait();
+        _doubt = judgement.Doubt;
+        if (judgement.Problem is { } problem)
+        {
+            var excuse = _doubt is null ? "" : $"; unclear: {_doubt.Text}";
+            Unmet = $"not steady: {problem.Text}{excuse}";
+            return false;
+        }
+
+        // The client may just have done something to the framework that has not shown yet.
+        var isEarly = simulator.RealTime.Now - _began < Steadiness.CalmTime;
+        Unmet = isEarly ? $"steady needs a wait of {SpanText.Rough(Steadiness.CalmTime)}" : null;
+        return isEarly ? null : true;
     }
 }
 

@@ -205,6 +205,10 @@ internal sealed class ClusterTask
     /// <summary>The executor id that the agent's and the executor's updates carry.</summary>
     public ExecutorId AgentExecutorId => Executor?.Id ?? new ExecutorId(Info.TaskId.Value);
 
+    /// <summary>Whether the mock lets it run until somebody ends it: for an hour or more.</summary>
+    public bool IsService(Simulator simulator) => IsKnownAsService
+        || (Plan?.RunFor ?? simulator.Ratios.DelayTaskNextState).Sample(0).TotalHours >= 1;
+
     private void Set<T>(ref T field, T value)
     {
         field = value;

@@ -84,6 +84,12 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
     /// <summary>Whether the framework has left by its own TEARDOWN call.</summary>
     public bool HasLeft { get; set; }
 
+    /// <summary>Whether its failover timeout has run out.</summary>
+    public bool HasTimedOut { get; set; }
+
+    /// <summary>How many tasks it has launched.</summary>
+    public long Launches { get; set; }
+
     public Instant? UnregisteredAt
     {
         get;

@@ -410,6 +410,7 @@ internal sealed class FailoverTimer(Framework framework) : Timer
     {
         var id = framework.Id.Value;
         simulator.Note(framework, $"Framework failover timeout, removing framework {id}");
+        framework.HasTimedOut = true;
         simulator.Frameworks.Remove(framework);
     }
 }

@@ -22,6 +22,7 @@ internal sealed class TaskTable(Simulator simulator)
         Track(task);
         Ends.Launched++;
         task.Agent.Launches++;
+        task.Framework.Launches++;
         simulator.Stories.OnLaunch(task);
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }

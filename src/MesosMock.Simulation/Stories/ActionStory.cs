@@ -36,6 +36,9 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
 
     /// <summary>A mistake that counts even after a recovery; null for none.</summary>
     public Lapse? Lapse { get; init; }
+
+    /// <summary>What the outcome and the end are made from; null from an older mock.</summary>
+    public Judgement? Judgement { get; init; }
 }
 
 /// <summary>One line of a story.</summary>
@@ -70,13 +73,13 @@ internal enum StoryStepKind
 
 internal enum StoryOutcome
 {
-    /// <summary>Nothing is wrong now, and more may follow.</summary>
+    /// <summary>More may follow, or a doubt keeps the judge from a verdict.</summary>
     Open,
 
     /// <summary>A framework is not steady.</summary>
     Disturbed,
 
-    /// <summary>All that is left is tasks that are starting or being killed.</summary>
+    /// <summary>All that is left is tasks that start or end, or the calm time.</summary>
     Recovering,
 
     Recovered,

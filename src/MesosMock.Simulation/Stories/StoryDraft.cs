@@ -1,9 +1,7 @@
-using System.Globalization;
-
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>The story of one action while it is recorded.</summary>
-internal sealed class StoryDraft(ActionStory head)
+internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator simulator)
 {
     // Beyond this, an update that is sent again may be listed again.
     private const int TasksMax = 20_000;
@@ -11,81 +9,57 @@ internal sealed class StoryDraft(ActionStory head)
     // Only this many known tasks are compared with a new job.
     private const int ReplacedMax = 20;
 
-    // Trouble of this age is the framework's usual delay.
-    private static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(3);
+    // A snapshot has no more names of a problem's tasks.
+    private const int NamesMax = 20;
 
     private readonly Dictionary<string, string?> _states = [];
     private readonly SortedSet<long> _overlaps = [];
     private readonly HashSet<string> _lintRules = [];
 
-    private Instant _troubleSeenAt;
-    private Instant? _unforcedSince;
-    private Instant? _firstRecovery;
-    private Instant? _recovery;
-    private bool _isRecoveryFirm;
-    private bool _isLeftToLaterStories;
-    private string _running = "";
     private Finding? _worst;
     private Lapse? _lapse;
     private Suggestion? _suggestion = head.Suggestion;
-    private (ActionStory Story, string? Owed, string? Delay)? _view;
-    private (LastingTrouble? Trouble, bool IsFixed) _unmended;
+    private (ActionStory Story, string? Owed, string? Delay, string? Planned)? _view;
 
     public ActionStory Head => head;
 
+    public StoryCause Cause => cause;
+
     public StorySteps Steps { get; } = new(head.Time);
 
-    /// <summary>Says what has yet to happen before the action has an effect, or returns null.
-    /// </summary>
-    public Func<string?> FindDelay { get; init; } = () => null;
-
-    /// <summary>Says what is still planned to happen after a recovery, or returns null.</summary>
-    public Func<string?> FindPlannedEffect { get; init; } = () => null;
-
-    /// <summary>
-    /// Whether the action has set a ratio or armed a fault that has not hit anything.
-    /// </summary>
-    public Func<bool> IsUnused { get; init; } = () => false;
-
-    /// <summary>Whether no framework has a reason to launch a running task again.</summary>
-    public bool ForbidsCopies { get; set; }
-
-    /// <summary>The ratios that it has set, with their values.</summary>
-    public IReadOnlyList<SettingValue> Ratios { get; init; } = [];
+    public StoryEnd End { get; } = new(head.Time, cause, simulator);
 
     /// <summary>Whether what the frameworks do now belongs to it.</summary>
     public bool IsFollowed { get; private set; }
 
-    public Instant LastEffect { get; private set; }
+    /// <summary>The real time of the action's newest effect.</summary>
+    public TimeSpan LastEffect { get; private set; }
 
     /// <summary>The newest entry of the journal while it was followed.</summary>
     public long LastEntry { get; private set; }
 
-    /// <summary>Why a framework was not steady at the last look; null if all were.</summary>
-    public Trouble? Trouble { get; private set; }
-
-    /// <summary>Since when nothing has happened, and nothing is wrong.</summary>
-    public Instant CalmSince => _recovery > LastEffect ? _recovery.Value : LastEffect;
-
     /// <summary>The action has an effect, at once or much later.</summary>
-    public void Follow(Instant now)
+    public void Follow()
     {
-        (IsFollowed, LastEffect, LastEntry) = (true, now, long.MaxValue);
-        (_isLeftToLaterStories, _view) = (false, null);
+        IsFollowed = true;
+        LastEffect = simulator.RealTime.Now;
+        LastEntry = long.MaxValue;
     }
 
-    /// <summary>Too many actions have overlapped it to follow it to its end.</summary>
-    public void LeaveToLaterStories() => _isLeftToLaterStories = true;
-
-    public void StopFollowing(long lastEntry)
+    public void StopFollowing()
     {
-        (IsFollowed, LastEntry, _view) = (false, lastEntry, null);
-        _isRecoveryFirm = _recovery is not null;
-        _unmended = (Unmended, _unmended.IsFixed || Trouble is not null);
+        IsFollowed = false;
+        LastEntry = simulator.Journal.Last;
+        _view = null;
     }
 
     /// <summary>Another action begins; it may repair what is wrong now.</summary>
-    public void OnNextAction() => (_unmended, _suggestion, _view) = ((Unmended, true), null, null);
+    public void OnNextAction()
+    {
+        End.OnNextAction();
+        _suggestion = null;
+        _view = null;
+    }
 
     public void Add(Instant time, StepText text, bool isCaused)
     {
@@ -102,7 +76,11 @@ internal sealed class StoryDraft(ActionStory head)
         }
     }
 
-    public void Add(Lapse lapse) => (_lapse, _view) = (_lapse ?? lapse, null);
+    public void Add(Lapse lapse)
+    {
+        _lapse ??= lapse;
+        _view = null;
+    }
 
     /// <summary>Whether the story has named a task, or its framework has launched it.</summary>
     public bool Knows(string task) => _states.ContainsKey(task);
@@ -129,139 +107,98 @@ internal sealed class StoryDraft(ActionStory head)
         return true;
     }
 
-    /// <summary>A framework is not steady.</summary>
-    /// <param name="trouble">What is wrong.</param>
-    /// <param name="now">The time.</param>
-    /// <param name="followed">All stories that see this trouble.</param>
-    public void See(Trouble trouble, Instant now, IEnumerable<StoryDraft> followed)
+    /// <param name="judgement">The judgement of a look.</param>
+    /// <param name="changedAt">When tasks or streams last changed.</param>
+    /// <param name="running">The end of a sentence that counts the tasks.</param>
+    /// <param name="followed">All stories that see this judgement.</param>
+    public void See(
+        Judgement judgement, Instant changedAt, string? running, IEnumerable<StoryDraft> followed)
     {
-        if (_recovery is { } recovery && _isRecoveryFirm)
+        var recovery = End.FirmRecovery;
+        End.See(judgement, changedAt, running);
+        if (recovery is { } time && End.FirmRecovery is null)
         {
-            Steps.Add(recovery, new(StoryStepKind.Recovered, $"recovered{_running}"), false);
-            _firstRecovery ??= recovery;
+            Steps.Add(time, new(StoryStepKind.Recovered, $"recovered{End.Running}"), false);
         }
 
-        if (trouble.IsCopy && ForbidsCopies)
+        if (End.Problem is not null)
         {
-            Add(Lapses.OfCopies(now - head.Time));
+            _overlaps.UnionWith(
+                followed.Where(other => other != this).Select(other => other.Head.Sequence));
         }
-
-        (Trouble, _troubleSeenAt, _recovery, _isRecoveryFirm) = (trouble, now, null, false);
-        _unforcedSince = trouble.IsForced ? null : _unforcedSince ?? now;
-        _overlaps.UnionWith(
-            followed.Where(other => other != this).Select(other => other.Head.Sequence));
-    }
-
-    /// <summary>All frameworks are steady now; the calm time may not have passed yet.</summary>
-    /// <param name="since">When their tasks or streams last changed.</param>
-    /// <param name="running">The end of a sentence that counts their tasks.</param>
-    public void SeeSteady(Instant since, string running)
-    {
-        if (Trouble is not null)
-        {
-            _recovery = since > _troubleSeenAt ? since : _troubleSeenAt;
-        }
-
-        (Trouble, _unforcedSince, _running) = (null, null, running);
     }
 
     /// <param name="owed">What the linter waits for; null for nothing.</param>
-    /// <param name="now">The time.</param>
-    public ActionStory View(string? owed, Instant now)
+    public ActionStory View(string? owed)
     {
-        var delay = _recovery is null ? FindDelay() : FindPlannedEffect();
-        if (_view is { } known && (known.Owed, known.Delay) == (owed, delay) && !IsFollowed)
+        var delay = cause.FindDelay();
+        var planned = cause.FindPlannedEffect();
+        if (_view is { } known && !IsFollowed
+            && (known.Owed, known.Delay, known.Planned) == (owed, delay, planned))
         {
             return known.Story;
         }
 
-        var (outcome, end) = Conclude(owed, ConcludeFromTasks(delay, now));
+        var ofJudge = End.Conclude(IsFollowed);
+        var line = WithMistake(ofJudge) ?? WithOwed(ofJudge, owed);
+        var hasNoEffect = cause.Ratios.Count > 0 ? delay is not null : _states.Count == 0;
         var story = head with
         {
             Steps = Steps.ToList(),
-            Outcome = outcome,
-            End = StorySteps.Clip(end),
-            RecoveredAfter = (_firstRecovery ?? _recovery) - head.Time,
+            Outcome = line.Outcome,
+            End = StorySteps.Clip(line.Text),
+            RecoveredAfter = cause.HasHitNothing ? null : End.RecoveredAfter,
             Overlaps = [.. _overlaps],
-            Suggestion = (Ratios.Count > 0 ? delay is not null : _states.Count == 0)
-                ? _suggestion
-                : null,
-            Unmended = Unmended,
+            Suggestion = hasNoEffect ? _suggestion : null,
+            Unmended = End.Unmended,
             Lapse = _lapse,
+            Judgement = Shorten(line.Judgement),
         };
-        _view = (story, owed, delay);
+        _view = (story, owed, delay, planned);
         return story;
     }
-
-    private LastingTrouble? Unmended => _unmended.IsFixed ? _unmended.Trouble
-        : Trouble is { } trouble && _unforcedSince is { } since
-            ? new(since - head.Time, _troubleSeenAt - since, trouble.Text)
-        : null;
 
     private static string TitleOf(Finding finding) =>
         $"lint {Severities.NameOf(finding.Severity)} {finding.Rule}";
 
-    private (StoryOutcome Outcome, string End) Conclude(
-        string? owed, (StoryOutcome Outcome, string End) ofTasks)
+    private static Judgement Shorten(Judgement judgement) => judgement.Problem is { } problem
+        ? judgement with { Problem = problem with { Tasks = [.. problem.Tasks.Take(NamesMax)] } }
+        : judgement;
+
+    /// <summary>A story stays open while the linter waits for something.</summary>
+    private static LastLine WithOwed(LastLine line, string? owed) => line switch
     {
-        var (outcome, end) = ofTasks;
-        var found = _worst is { } finding
-            ? $"{TitleOf(finding)} after {SpanText.Rough(finding.Last - head.Time)}"
-            : _lapse is { } lapse && Trouble is not { IsCopy: true }
-            ? $"{lapse.Text} after {SpanText.Rough(lapse.After)}"
-            : null;
-        if (found is not null)
-        {
-            return (StoryOutcome.Failed, outcome is StoryOutcome.Open or StoryOutcome.Unharmed
-                ? found
-                : $"{found}; {end}");
-        }
+        _ when owed is null => line,
+        { Outcome: StoryOutcome.Recovered } =>
+            new(StoryOutcome.Open, $"{owed}; {line.Text}", new(Verdict.Open)),
+        { Outcome: StoryOutcome.Unharmed } => new(StoryOutcome.Open, owed, new(Verdict.Open)),
+        { Judgement.Problem.Kind: ProblemKind.StreamSilent } => line with { Text = owed },
+        _ => line with { Text = $"{line.Text}; {owed}" },
+    };
 
-        return owed is null ? (outcome, end)
-            : Trouble is { IsForced: false } ? (outcome, $"{end}; {owed}")
-            : outcome == StoryOutcome.Recovered ? (StoryOutcome.Open, $"{owed}; {end}")
-            : (Trouble is null ? StoryOutcome.Open : outcome, owed);
-    }
-
-    private (StoryOutcome Outcome, string End) ConcludeFromTasks(string? delay, Instant now)
+    /// <summary>Neither a recovery nor a doubt hides a finding or a lapse.</summary>
+    /// <returns>Null if there is neither.</returns>
+    private LastLine? WithMistake(LastLine line)
     {
-        if (_isLeftToLaterStories && Trouble is { IsFinal: false })
+        var mistake = (_worst, _lapse) switch
         {
-            return (StoryOutcome.Open, "not followed to its end; the later stories tell it");
+            ({ } worst, _) => $"{TitleOf(worst)} after {SpanText.Rough(worst.Last - head.Time)}",
+            (_, { } lapse) => $"{lapse.Text} after {SpanText.Rough(lapse.After)}",
+            _ => null,
+        };
+        if (mistake is null)
+        {
+            return null;
         }
 
-        if (Trouble is { } trouble)
-        {
-            var span = (IsFollowed ? now : _troubleSeenAt) - head.Time;
-            var time = trouble.IsFinal ? ""
-                : $" after {SpanText.Rough(span)}{(IsFollowed ? "" : ", at the last look")}";
-            return (
-                !IsFollowed || trouble.IsFinal ? StoryOutcome.Failed
-                    : trouble.IsTransient || span < UsualDelay ? StoryOutcome.Recovering
-                    : StoryOutcome.Disturbed,
-                $"{trouble.Text}{time}{(trouble.Names.Length > 0 ? ": " : "")}{trouble.Names}");
-        }
-
-        if (_recovery is { } recovery)
-        {
-            var first = _firstRecovery is { } time ? $"{After(time)}, and again " : "";
-            var end = $"recovered {first}{After(recovery)}{_running}";
-
-            // The next action may have ended what the framework had left as it was.
-            return Unmended is { } lasting && lasting.Length >= LastingTrouble.LengthMin
-                ? (StoryOutcome.Open, $"{lasting.Text} after {SpanText.Rough(lasting.Length)}, "
-                    + $"when the next action came; {end}")
-                : (StoryOutcome.Recovered, delay is null ? end : $"{end}; {delay}");
-        }
-
-        return delay is not null && (Ratios.Count == 0 || Steps.Count == 0)
-                ? (StoryOutcome.Open, delay)
-            : IsUnused() || (Ratios.Count > 0 && Steps.Count == 0)
-                ? (StoryOutcome.Unharmed, "nothing was hit")
-            : IsFollowed ? (StoryOutcome.Open, $"no harm so far{_running}")
-            : (StoryOutcome.Unharmed, $"no harm{_running}");
+        var hasFailed = line.Judgement.Verdict == Verdict.Fail || _lapse is not null
+            || _worst is { Severity: Severity.Error };
+        var problem = line.Judgement.Doubt is null ? line.Judgement.Problem : null;
+        var addsNothing = line.Outcome is StoryOutcome.Open or StoryOutcome.Unharmed
+            && End.Failures.Count == 0;
+        return new(
+            StoryOutcome.Failed,
+            addsNothing ? mistake : $"{mistake}; {line.Text}",
+            new(hasFailed ? Verdict.Fail : Verdict.Weak, problem));
     }
-
-    private string After(Instant time) => string.Create(
-        CultureInfo.InvariantCulture, $"after {(time - head.Time).TotalSeconds:0.0} s");
 }

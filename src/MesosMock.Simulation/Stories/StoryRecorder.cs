@@ -13,20 +13,13 @@ internal sealed class StoryRecorder(Simulator simulator)
     // Entries whose effects can still be traced to an action; older ones are forgotten.
     private const int CausesMax = 100_000;
 
-    // With more, only the numbers of tasks are compared: a census would delay the cluster.
-    private const int CensusTasksMax = 5_000;
-    private const int CensusFrameworksMax = 8;
-
     // At most so many stories are followed; later ones show how the oldest ends.
     private const int FollowedMax = 8;
 
-    // A look costs about a microsecond for each task, so that this pause limits it to 1 %.
-    private static readonly TimeSpan PausePerTask = TimeSpan.FromMicroseconds(200);
-    private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
+    // The pause between two looks while no task and no stream changes.
+    private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(500);
 
-    // A framework that has not recovered by then is taken as it is.
-    private static readonly TimeSpan RecoveryTimeMax = TimeSpan.FromMinutes(10);
-
+    private readonly Judges _judges = new(simulator);
     private readonly List<StoryDraft> _stories = [];
     private readonly List<StoryDraft> _followed = [];
 
@@ -34,18 +27,24 @@ internal sealed class StoryRecorder(Simulator simulator)
     private readonly Dictionary<long, long> _causes = [];
     private readonly Queue<long> _causeOrder = new();
     private readonly Dictionary<int, StoryDraft> _rules = [];
-    private readonly Dictionary<string, RecoveryCheck> _checks = [];
+    private readonly Dictionary<string, StoryDraft> _doomed = [];
     private readonly List<ClusterTask> _launches = [];
 
     // The entries of the action that runs now; its story begins when it has succeeded.
     private List<JournalEntry>? _ofAction;
     private int _lastRule;
-    private bool _wereAgentsReachable;
 
     private bool _hasChanged;
     private Instant _changedAt;
-    private Instant _checkedAt;
-    private TimeSpan _pause;
+    private TimeSpan _lookedAt;
+
+    // The story that was followed last, and until when.
+    private (StoryDraft Story, TimeSpan Until)? _last;
+
+    public bool IsEmpty => _stories.Count == 0;
+
+    /// <summary>Whether a story waits for its verdict, which needs real time to pass.</summary>
+    public bool IsFollowing => _followed.Count > 0;
 
     /// <summary>Whether the recorder needs the entries of the journal.</summary>
     public bool IsOn => _stories.Count > 0 || _ofAction is not null;
@@ -60,20 +59,35 @@ internal sealed class StoryRecorder(Simulator simulator)
                 return [];
             }
 
-            // While the clock is paused, the interval between two checks never ends.
+            // While the clock is paused, the interval between two looks never ends.
             if (_followed.Count > 0 && _hasChanged && simulator.Clock.IsPaused)
             {
-                CheckSteadiness();
+                Look();
             }
 
-            var now = simulator.Now;
             var owed = (simulator.Linter?.FindOwed() ?? [])
                 .ToLookup(owed => FindByEntry(owed.Entry), owed => owed.Text);
-            return _stories.ConvertAll(story => story.View(owed[story].FirstOrDefault(), now));
+            return _stories.ConvertAll(story => story.View(owed[story].FirstOrDefault()));
         }
     }
 
-    private double Speed => simulator.Clock.Speed;
+    private TimeSpan Now => simulator.RealTime.Now;
+
+    /// <summary>Answers a wait for <c>steady</c>.</summary>
+    public Judgement JudgeWait()
+    {
+        EndTurn();
+        return _judges.JudgeWait(IsFollowing);
+    }
+
+    /// <summary>Whether failures were injected after an entry, and none has hit anything.</summary>
+    public bool HasOnlyMissed(long entry)
+    {
+        var failures =
+            _stories.FindAll(story => story.Head.Sequence > entry && !story.Cause.IsRepair);
+        return _stories.Count < StoriesMax && failures is not []
+            && failures.TrueForAll(story => story.Cause.HasHitNothing);
+    }
 
     /// <summary>An action is about to run, and may change what it is compared with.</summary>
     public void BeforeAction(ActionInfo info)
@@ -85,17 +99,17 @@ internal sealed class StoryRecorder(Simulator simulator)
 
         if (_followed.Count > 0)
         {
-            CheckSteadiness();
+            Look();
         }
 
-        if (!_followed.Exists(story => story.Trouble is not null))
+        _followed.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
+            .ForEach(StopFollowing);
+        if (!_followed.Exists(story => story.End.Problem is not null))
         {
-            Learn(AllowsCensus(CountTasks()));
+            _judges.Presume(learnsWork: true);
         }
 
         _ofAction = [];
-        _wereAgentsReachable = simulator.AgentTable.All
-            .All(agent => agent.IsReachable || !agent.IsPresent);
         _lastRule = simulator.Faults.Rules is [.., var last] ? last.Number : 0;
     }
 
@@ -112,11 +126,7 @@ internal sealed class StoryRecorder(Simulator simulator)
 
         FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastRule)];
         var story = new StoryStart(action, result, simulator).Begin(rules);
-        var earlier = _followed.Find(followed => followed.Trouble is not null)?.Trouble;
-        story.ForbidsCopies = earlier is null && Lapses.ForbidsCopies(action.Action.Info, rules)
-            && simulator.FrameworkTable.Known
-                .All(framework => framework.UnreachableTasks.Count == 0)
-            && _wereAgentsReachable;
+        var earlier = _followed.Find(followed => followed.End.Problem is not null)?.End.Judgement;
         Add(story);
         Array.ForEach(rules, rule => _rules[rule.Number] = story);
         Remember(result.Sequence, story);
@@ -124,16 +134,12 @@ internal sealed class StoryRecorder(Simulator simulator)
         if (earlier is not null)
         {
             // If this action ends an earlier problem at once, its story also shows a recovery.
-            _followed.ForEach(followed => followed.See(earlier, simulator.Now, _followed));
+            _followed.ForEach(followed => followed.See(earlier, simulator.Now, null, _followed));
         }
 
-        foreach (var check in _checks.Values.Where(_ => StoryStart.Removes(action.Action.Info)))
-        {
-            check.NoteRemovalByAction();
-        }
-
+        _judges.OnAction();
         entries.ForEach(entry => Observe(entry));
-        CheckSteadiness();
+        Look();
     }
 
     public void Observe(in JournalEntry entry)
@@ -147,7 +153,11 @@ internal sealed class StoryRecorder(Simulator simulator)
         if (entry is { Kind: JournalKind.Stream or JournalKind.End or JournalKind.Note }
             or { Kind: JournalKind.Event, Type: "UPDATE" or "SUBSCRIBED" })
         {
-            (_hasChanged, _changedAt) = (true, entry.Time);
+            NoteChange(entry.Time);
+            foreach (var story in _followed)
+            {
+                story.End.Failures.Observe(entry);
+            }
         }
 
         WatchForLapses(entry);
@@ -167,6 +177,11 @@ internal sealed class StoryRecorder(Simulator simulator)
 
     public void OnLaunch(ClusterTask task)
     {
+        if (simulator.Faults.Launches is not null && !task.Framework.IsPhantom)
+        {
+            NoteDoomed(task);
+        }
+
         if (_followed.Count > 0 && !task.Framework.IsPhantom)
         {
             _launches.Add(task);
@@ -192,39 +207,43 @@ internal sealed class StoryRecorder(Simulator simulator)
         }
 
         RecordLaunches();
-        var wait = _hasChanged ? _pause : PauseMax;
-        if (simulator.Now - _checkedAt < wait * Speed)
+        if (!_judges.MayLook || (!_hasChanged && Now - _lookedAt < IdlePause))
         {
             return;
         }
 
-        if (_followed.Count > 0)
+        // A job has only recovered if it does not give up soon afterwards.
+        if (!IsFollowing && _hasChanged && _last is var (story, until)
+            && Now - until < Steadiness.Patience
+            && _judges.All.Any(judge => !judge.Framework.IsConnected && judge.HasWorkUndone))
         {
-            CheckSteadiness();
+            Follow(story);
+        }
+
+        if (IsFollowing)
+        {
+            Look();
         }
         else if (_hasChanged)
         {
             // An action may take effect much later, so what it is compared with stays current.
-            Learn(takesCensus: false);
+            _judges.Presume(learnsWork: false);
+            _hasChanged = false;
         }
     }
 
     private void Add(StoryDraft story)
     {
         // Each step of a slider is an action, and only the last one matters.
-        if (_stories is [.., { Ratios.Count: > 0, Steps.Count: 0 } last]
-            && last.Ratios.All(old => story.Ratios.Any(ratio => ratio.Key == old.Key)))
+        if (_stories is [.., { Cause.Ratios.Count: > 0, Steps.Count: 0 } last]
+            && last.Cause.Ratios.All(old => story.Cause.Ratios.Any(ratio => ratio.Key == old.Key)))
         {
             Drop(last);
         }
 
-        foreach (var earlier in _followed.Union(_stories.TakeLast(1)).ToArray())
+        foreach (var earlier in _followed.Union(_stories.TakeLast(1)))
         {
             earlier.OnNextAction();
-            if (earlier is { IsFollowed: true, Trouble: null })
-            {
-                StopFollowing(earlier);
-            }
         }
 
         _stories.Add(story);
@@ -261,27 +280,23 @@ internal sealed class StoryRecorder(Simulator simulator)
             _followed.Add(story);
         }
 
-        story.Follow(simulator.Now);
+        story.Follow();
         if (_followed.Count > FollowedMax)
         {
-            _followed[0].LeaveToLaterStories();
             StopFollowing(_followed[0]);
         }
     }
 
     private void StopFollowing(StoryDraft story)
     {
-        story.StopFollowing(simulator.Journal.Last);
+        story.StopFollowing();
+        _last = (story, Now);
         _followed.Remove(story);
     }
 
     private void WatchForLapses(in JournalEntry entry)
     {
-        if (entry.Kind == JournalKind.Event && Lapses.AllowsCopies(entry))
-        {
-            _stories.ForEach(story => story.ForbidsCopies = false);
-        }
-        else if (entry is { Kind: JournalKind.Stream, Type: "closed by client" }
+        if (entry is { Kind: JournalKind.Stream, Type: "closed by client" }
             && entry.Framework is { } name
             && simulator.FrameworkTable.Known.FirstOrDefault(known => known.Info.Name == name)
                 is { } framework)
@@ -302,10 +317,13 @@ internal sealed class StoryRecorder(Simulator simulator)
     private StoryDraft? FindCause(in JournalEntry entry) => entry switch
     {
         { Kind: JournalKind.Call or JournalKind.Lint } => null,
+        { Task: { } task, State: "TASK_FAILED" or "TASK_GONE" or "TASK_LOST" }
+            when _doomed.Remove(task, out var doom) => doom,
         { Kind: JournalKind.Fault } when _rules.TryGetValue(entry.Count, out var adder)
             && !_causes.ContainsKey(entry.Cause) => adder,
         { Kind: JournalKind.Draw, State: { } state and not "TASK_FINISHED" } =>
-            FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase)),
+            FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase))
+                ?? FindCauseOf(entry.Cause),
         { Kind: JournalKind.Timer, Type: nameof(AgentEmulation) } =>
             FindByRatio(key => key.IsOfAgents),
         _ => FindCauseOf(entry.Cause),
@@ -319,9 +337,8 @@ internal sealed class StoryRecorder(Simulator simulator)
         _stories.FindLast(story => story.Head.Sequence == action);
 
     private StoryDraft? FindByRatio(Func<EmulationSetting, bool> isMeant) => _stories.FindLast(
-        story => story.Ratios.Count > 0
-            && story.Ratios
-                .Any(ratio => isMeant(ratio.Key) && StoryStart.IsInEffect(ratio, simulator)));
+        story => story.Cause.Ratios.Count > 0 && story.Cause.Ratios
+            .Any(ratio => isMeant(ratio.Key) && story.Cause.IsInEffect(ratio)));
 
     /// <summary>The action that caused an entry, else the newest that was followed then.</summary>
     private StoryDraft? FindByEntry(long entry) => FindCauseOf(entry)
@@ -361,6 +378,13 @@ internal sealed class StoryRecorder(Simulator simulator)
             if (task is null || cause.TryChange(task, entry.State))
             {
                 Follow(cause);
+                _judges.OnEffect();
+                cause.Cause.HasReachedTask |= task is not null;
+                if (cause.Cause.MayRepeat)
+                {
+                    cause.End.Failures.OnEffect(entry);
+                }
+
                 cause.Add(entry.Time, text, isCaused: true);
             }
 
@@ -394,14 +418,28 @@ internal sealed class StoryRecorder(Simulator simulator)
         _ => true,
     };
 
+    private void NoteDoomed(ClusterTask task)
+    {
+        if (_rules.Values.FirstOrDefault(story => story.Cause.Dooms(task)) is { } cause)
+        {
+            if (_doomed.Count >= CausesMax)
+            {
+                _doomed.Clear();
+            }
+
+            _doomed[task.Id.Value] = cause;
+        }
+    }
+
     /// <summary>Only now is it known how long the tasks of this turn will run.</summary>
     private void RecordLaunches()
     {
         foreach (var task in _launches)
         {
-            var isService = RecoveryCheck.IsService(task, simulator);
+            var isService = task.IsService(simulator);
             foreach (var story in _followed)
             {
+                story.End.Failures.OnLaunch(task, isService);
                 if (isService || story.MayBeReplacedBy(task))
                 {
                     story.TryChange(task.Id.Value, null);
@@ -409,103 +447,50 @@ internal sealed class StoryRecorder(Simulator simulator)
                 }
             }
 
-            (_hasChanged, _changedAt) = (true, task.LaunchedAt);
+            NoteChange(task.LaunchedAt);
         }
 
         _launches.Clear();
     }
 
-    private int CountTasks() => simulator.FrameworkTable.Known.Sum(
-        framework => framework.Tasks.Count + framework.UnreachableTasks.Count
-            + framework.CompletedTasks.Count + 1);
-
-    private bool AllowsCensus(int tasks) =>
-        tasks <= CensusTasksMax && simulator.FrameworkTable.Known.Count <= CensusFrameworksMax;
-
-    private void Learn(bool takesCensus)
+    private void NoteChange(Instant time)
     {
-        _checks.Clear();
-        AddChecks(takesCensus);
-        ScheduleNextCheck(CountTasks());
+        _hasChanged = true;
+        _changedAt = time;
     }
 
-    private void AddChecks(bool takesCensus)
+    /// <summary>Tells the followed stories what the judges say.</summary>
+    private void Look()
     {
-        foreach (var framework in simulator.FrameworkTable.Known)
-        {
-            if (framework is { IsConnected: true, IsPhantom: false }
-                && !_checks.ContainsKey(framework.Id.Value))
-            {
-                _checks.Add(framework.Id.Value, new(framework, simulator, takesCensus));
-            }
-        }
-    }
+        var judgement = _judges.Look();
+        var changedAt = _hasChanged ? _changedAt : simulator.Now;
+        var running = DescribeRunning();
+        _followed.ForEach(story => story.See(judgement, changedAt, running, _followed));
+        _hasChanged = false;
+        _lookedAt = Now;
 
-    private void ScheduleNextCheck(int tasks)
-    {
-        _pause = PausePerTask * tasks < PauseMax ? PausePerTask * tasks : PauseMax;
-        (_hasChanged, _checkedAt) = (false, simulator.Now);
-    }
-
-    /// <summary>Tells the followed stories whether the frameworks are steady.</summary>
-    private void CheckSteadiness()
-    {
-        var tasks = CountTasks();
-        var takesCensus = AllowsCensus(tasks);
-        foreach (var (id, check) in _checks.Where(entry => entry.Value.TryTakeNewId()).ToArray())
+        var quiet = judgement switch
         {
-            _checks.Remove(id);
-            _checks[check.Id.Value] = check;
-        }
-
-        AddChecks(takesCensus: false);
-        var trouble = _checks.Values.Select(check => check.CheckSteadiness(takesCensus))
-            .FirstOrDefault(found => found is not null);
-        if (trouble is { IsForced: false } && IsRecoveryBlocked())
+            { Verdict: Verdict.Pass or Verdict.Weak or Verdict.Fail } => Steadiness.CalmTime,
+            { Doubt.IsFinal: true } => Limits.Usual.Prompt,
+            _ => TimeSpan.MaxValue,
+        };
+        _followed.FindAll(story => Now - story.LastEffect >= quiet).ForEach(StopFollowing);
+        if (!IsFollowing)
         {
-            trouble = trouble with { IsForced = true };
-        }
-
-        var (now, running) = (simulator.Now, DescribeRunning());
-        foreach (var story in _followed.ToArray())
-        {
-            if (trouble is null)
-            {
-                story.SeeSteady(_hasChanged ? _changedAt : now, running);
-            }
-            else
-            {
-                story.See(trouble, now, _followed);
-            }
-        }
-
-        var limit = trouble is { IsFinal: false } ? RecoveryTimeMax : Steadiness.CalmTime;
-        foreach (var story in _followed.FindAll(story => now - story.CalmSince >= limit * Speed))
-        {
-            StopFollowing(story);
-        }
-
-        ScheduleNextCheck(tasks);
-        if (_followed.Count == 0)
-        {
-            Learn(takesCensus: false);
+            _judges.Presume(learnsWork: false);
         }
     }
 
-    /// <summary>Whether the cluster itself may keep every framework from recovering.</summary>
-    private bool IsRecoveryBlocked() =>
-        simulator.Masters.IsRecovering
-        || !simulator.Faults.Shapes.IsEmpty
-        || simulator.Faults.Rules.Any(rule => rule is { State: FaultState.Armed, Fired: > 0 })
-        || !simulator.AgentTable.All.Any(
-            agent => agent is { IsReachable: true, IsDeactivated: false, IsWithheld: false });
-
-    private string DescribeRunning()
+    /// <returns>Null without a framework.</returns>
+    private string? DescribeRunning()
     {
-        var level = _checks.Values.Sum(check => check.Level);
-        var kind = _checks.Values.Any(check => check.HasJobs) ? " services" : "";
-        return _checks.Count == 0 ? "; no framework is subscribed"
-            : level == 0 ? ""
-            : $", {level:N0} of {level:N0}{kind} running";
+        var judges = _judges.All.ToList();
+        var level = judges.Sum(judge => judge.Steady?.Level ?? 0);
+        var kind = judges.Exists(judge => judge.HasJobs) ? " services" : "";
+        var count = level == 0 ? "" : $", {level:N0} of {level:N0}{kind} running";
+        var isByNumber = judges.Exists(judge => judge.Steady is { IsByNumber: true });
+        var method = isByNumber ? $", {JudgementText.ByNumber}" : "";
+        return judges is [] ? null : count + method;
     }
 }

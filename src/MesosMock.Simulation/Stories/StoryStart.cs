@@ -10,15 +10,20 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
 
     // These actions affect a framework only if the agent has tasks.
     private static readonly string[] AgentFailures =
-        ["agents kill", "agents partition", "agents restart", "agents gone", "agents drain"];
+    [
+        "agents kill", "agents partition", "agents restart", "agents gone", "agents drain",
+        "agents new-id", "agents remove",
+    ];
+
+    private static readonly string[] Repairs =
+    [
+        "agents add", "agents heal", "agents reactivate", "frameworks heal", "offers release",
+        "fault heal", "fault disarm", "undo", "panic",
+    ];
 
     /// <summary>Whether an action can disturb a framework, or help it.</summary>
     public static bool HasStory(ActionInfo info) => !info.IsQuestion
         && info.Name != "ratio save" && info.Name.Split(' ')[0] is not ("time" or "record");
-
-    /// <summary>Whether an action removes frameworks, whatever they do.</summary>
-    public static bool Removes(ActionInfo info) =>
-        info.Name is "frameworks remove" or "frameworks expire";
 
     /// <param name="rules">The fault rules that the action has added.</param>
     public StoryDraft Begin(IReadOnlyList<FaultRule> rules)
@@ -34,32 +39,19 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             Suggestion = SuggestForRatio(ratios) ?? SuggestForAgent(agents) ?? SuggestForLaunch(),
         };
 
-        // The story outlives the action, and must not keep its long lists.
-        var (cluster, first) = (simulator, agents.FirstOrDefault());
-        var isPartition = action.Action.Info.Name == "agents partition";
-        return new(head)
+        var name = action.Action.Info.Name;
+        var cause = new StoryCause(simulator)
         {
+            Rules = rules,
             Ratios = ratios,
-            FindDelay = () => FindDelay(rules, first, ratios, cluster),
-            FindPlannedEffect = () => first is { IsPartitioned: true } && isPartition
-                ? $"{SelectorMatcher.ShortIdOf(first)} has yet to return"
-                : null,
-            IsUnused = () => rules.Count > 0 && rules.All(rule => rule.Fired == 0),
+            Partitioned = name == "agents partition" ? agents.FirstOrDefault() : null,
+            IsRepair = Repairs.Contains(name) || (action.Action is SetRatios && ratios is []),
+            NeedsTask = ratios is not [] || AgentFailures.Contains(name)
+                || rules.Any(rule => rule.Definition.Target == FaultTargetKind.Agent),
+            HasReachedTask = rules is [] && agents.Exists(agent => agent.Tasks.Count > 0),
         };
+        return new(head, cause, simulator);
     }
-
-    /// <summary>Whether a ratio still has the value that an action gave it.</summary>
-    public static bool IsInEffect(SettingValue ratio, Simulator simulator) =>
-        ratio.Key.Read(simulator.SettingOverrides.InForce) == ratio.Value;
-
-    private static string? FindDelay(
-        IReadOnlyList<FaultRule> rules, Agent? agent, SettingValue[] ratios, Simulator simulator) =>
-        rules.FirstOrDefault(rule => rule is { IsOver: false, Fired: 0 }) is { } rule
-            ? $"fault {rule.Number} has not fired yet"
-        : agent is { Trouble.Detection.IsWaiting: true, IsPartitioned: true }
-            ? "the master has not noticed it yet"
-        : ratios.Any(ratio => IsInEffect(ratio, simulator)) ? "nothing was hit yet"
-        : null;
 
     private SettingValue[] FindRatios() => action.Action is SetRatios
         ?
@@ -98,7 +90,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
 
         var services = simulator.FrameworkTable.Known.SelectMany(framework => framework.Tasks)
             .Where(task => task.State == TaskState.Running)
-            .Count(task => RecoveryCheck.IsService(task, simulator));
+            .Count(task => task.IsService(simulator));
         var percent = (int)Math.Clamp(Math.Round(key.Share(values) * 100), 1, 100);
         var state = key.Name["task_".Length..].ToUpperInvariant();
         return services == 0 ? null : new(

@@ -17,7 +17,29 @@ internal static class StoryCopies
         Suggestion = codec.PartOrNull(source?.Suggestion, Of),
         Unmended = codec.PartOrNull(source?.Unmended, Of),
         Lapse = codec.PartOrNull(source?.Lapse, Of),
+        Judgement = codec.PartOrNull(source?.Judgement, Of),
     };
+
+    private static Judgement Of(ViewCodec codec, Judgement? source) => new(
+        codec.Number(source?.Verdict),
+        codec.PartOrNull(source?.Problem, Of),
+        codec.PartOrNull(source?.Doubt, Of));
+
+    private static Problem Of(ViewCodec codec, Problem? source) => new(
+        codec.Number(source?.Kind),
+        codec.Text(source?.Framework))
+    {
+        Tasks = codec.List(source?.Tasks, (part, one) => part.Text(one, "task")),
+        Found = codec.Real(source?.Found),
+        Expected = codec.Real(source?.Expected),
+        State = codec.Number(source?.State),
+        IsFinal = codec.Flag(source?.IsFinal),
+    };
+
+    private static Doubt Of(ViewCodec codec, Doubt? source) => new(
+        codec.Number(source?.Kind),
+        codec.Text(source?.Subject),
+        codec.TextOrNull(source?.EndLine));
 
     private static Lapse Of(ViewCodec codec, Lapse? source) => new(
         codec.Number(source?.After),

@@ -58,7 +58,7 @@ public sealed class ScenarioProcessTests
         clock.Advance(TimeSpan.FromSeconds(60));
         var result = await clock.AdvanceUntilAsync(playing, TimeSpan.FromMilliseconds(500));
 
-        Assert.Equal((Verdict.Broken, false), (result.Verdict, result.HasNoFramework));
+        Assert.Equal((Verdict.Unclear, false), (result.Verdict, result.HasNoFramework));
         Assert.StartsWith("the run stood still for ", result.AbortReason);
     }
 }

@@ -90,6 +90,8 @@ public sealed class CheckTests
                 Bug.None, Bug.NeverAcknowledges, Bug.ReusesTaskIds, Bug.RelaunchesLate,
                 Bug.NeverForgetsFailures, Bug.CrashesAtFinish, Bug.CrashesAtSecondEnd,
                 Bug.ExitsSoonAfterItsStream, Bug.MovesToEmptyVolume, Bug.LeaksReservations,
+                Bug.KillsTasksWhenSubscribed, Bug.DropsIdAtSilence, Bug.ExitsAfterItsReturn,
+                Bug.CrashesAtUnknown, Bug.LeavesAfterReplacing,
             ],
             Enum.GetValues<Bug>().Except(OfServices.Keys)
                 .Where(bug => bug < DeepBugTests.First));

@@ -37,6 +37,7 @@ internal abstract class FlawedClient(
         ExitIf(traits.HasFixedPort && master.HasNeighbours);
         ExitIf(Has(Bug.RefusesStoreWithOpenLaunch) && _foundOpenLaunch);
         ExitIf(Has(Bug.ExitsSoonAfterItsStream) && _breaks.Count > 0 && Now >= _subscribeAt);
+        ExitIf(Has(Bug.ExitsAfterItsReturn) && Subscriptions > 1 && Now >= _subscribeAt + 3);
         if (ExitCode is null && !_hasStream && Now >= _subscribeAt)
         {
             Subscribe();
@@ -44,6 +45,14 @@ internal abstract class FlawedClient(
         else if (_hasStream && Now - _heardAt > 15 && !Has(Bug.IgnoresHeartbeats)
             && (_isSubscribed || !Has(Bug.HasNoHandshakeTimeout)))
         {
+            if (Has(Bug.DropsIdAtSilence))
+            {
+                // Its old stream stays open, as one does whose end is lost, too.
+                Id = null;
+                Subscribe();
+                return;
+            }
+
             Disconnect();
         }
         else if (_isSubscribed)
@@ -55,6 +64,7 @@ internal abstract class FlawedClient(
     public void Receive(Event message, bool isUnknown, bool isSplit)
     {
         _heardAt = Now;
+        ExitIf(Has(Bug.CrashesAtUnknown) && isUnknown);
         ExitIf(Has(Bug.OverflowsItsQueue) && ++_unhandled > 500);
         if ((isUnknown && Has(Bug.ChokesOnUnknown)) || (isSplit && Has(Bug.ChokesOnSplitRecords)))
         {
@@ -98,6 +108,13 @@ internal abstract class FlawedClient(
         Bug.ExitsSoonAfterItsStream => bug is Bug.HasNoFailoverTimeout,
         _ => false,
     };
+
+    /// <summary>Leaves the stream for good, while the process runs on.</summary>
+    protected void Hang()
+    {
+        Disconnect();
+        _subscribeAt = Never;
+    }
 
     protected void ExitIf(bool isDue, int code = 1)
     {

@@ -126,6 +126,14 @@ internal sealed class FlawedFramework(
             _unreconciled.Add(slot.Task!.Value);
         }
 
+        foreach (var slot in _slots.Where(_ => Has(Bug.KillsTasksWhenSubscribed) && !isFirst))
+        {
+            if (slot.Task is { } task)
+            {
+                Kill(task);
+            }
+        }
+
         // A new master may not know all agents yet, so it asks a second time.
         _askAllAt = _launches > 0 ? Now + (2 * AskAgain) : Never;
         AskForAll();
@@ -343,6 +351,13 @@ internal sealed class FlawedFramework(
             Has(Bug.DropsWorkWithoutOffers) && slot.Task is null && Now > slot.Due + 15);
         var isDone = _slots.Count == 0
             || (Has(Bug.CountsRepeatedFinish) && _finishes >= JobsOfBatch);
+        if (Has(Bug.LeavesAfterReplacing) && _failed.Count > 0
+            && _slots.TrueForAll(slot => slot is { Task: not null, IsConfirmed: true }))
+        {
+            Send(CallType.Teardown);
+            Hang();
+        }
+
         if (Traits.Purpose == Purpose.Batch && isDone)
         {
             if (Has(Bug.ClearsStoreBeforeTeardown))

@@ -43,6 +43,9 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
 
     /// <summary>Whether the mock does not know its process.</summary>
     public bool IsByHand { get; init; }
+
+    /// <summary>How long it gets no processor after the first action.</summary>
+    public TimeSpan StarvedFor { get; init; }
 }
 
 /// <summary>What the framework does with three tasks at a time.</summary>
@@ -126,6 +129,11 @@ public enum Bug
     IgnoresRescind,
     MovesToEmptyVolume,
     LeaksReservations,
+    KillsTasksWhenSubscribed,
+    DropsIdAtSilence,
+    ExitsAfterItsReturn,
+    CrashesAtUnknown,
+    LeavesAfterReplacing,
 
     // These need two things at once, or a crash at one moment.
     SavesLaunchAfterAccept,

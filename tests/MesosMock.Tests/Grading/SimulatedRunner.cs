@@ -30,6 +30,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     private int _stops;
     private bool _asksAtTheDoor;
     private ScenarioInterpreter? _interpreter;
+    private TimeSpan? _firstActionAt;
     private bool _isKilled;
     private bool _isPaused;
 
@@ -51,6 +52,9 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     /// <summary>Whether other copies of the framework run.</summary>
     public bool HasNeighbours { get; init; }
 
+    /// <summary>Whether the framework waits for a processor, and gets none.</summary>
+    public bool IsStarved => _firstActionAt + _traits.StarvedFor > Now;
+
     public bool IsStarted => _framework is not null && !_traits.IsByHand;
 
     public int? ExitCode => IsStarted && !_isKilled ? _framework!.ExitCode : null;
@@ -60,8 +64,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     public Task<ScenarioResult> PlayAsync(Scenario scenario, CancellationToken cancellationToken)
     {
         var interpreter = _interpreter = new(scenario, this, _journal, _subject);
-        for (interpreter.Advance(_cluster, Now); interpreter.Result is null;
-            interpreter.Advance(_cluster, Now))
+        for (interpreter.Advance(_cluster); interpreter.Result is null;
+            interpreter.Advance(_cluster))
         {
             Pass();
         }
@@ -166,7 +170,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     {
         if (_interpreter is { IsUrgent: true } interpreter)
         {
-            interpreter.Advance(_cluster, Now);
+            interpreter.Advance(_cluster);
         }
     }
 
@@ -189,8 +193,11 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     private void Pass()
     {
+        _firstActionAt ??= _cluster.Simulator.Stories.IsEmpty ? null : Now;
         Now += Stride;
-        _linter.Now += _isPaused ? TimeSpan.Zero : Stride;
+        _cluster.Simulator.RealTime.Now = Now;
+        _cluster.Simulator.RealTime.Starved += IsStarved ? Stride : TimeSpan.Zero;
+        _linter.Now += _isPaused || IsStarved ? TimeSpan.Zero : Stride;
         _cluster.AdvanceTo(_cluster.Now + Stride);
         ShowIfUrgent();
         TakeEffects();
@@ -204,7 +211,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         {
             Close();
         }
-        else if (!_isPaused)
+        else if (!_isPaused && !IsStarved)
         {
             RunFramework();
         }
@@ -230,6 +237,9 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             {
                 case Effect.AskBeforeSubscribe ask:
                     _asksAtTheDoor = ask.IsWanted;
+                    break;
+                case Effect.SkipTime skip:
+                    _cluster.AdvanceTo(_cluster.Now + skip.Span);
                     break;
                 case Effect.Shape shape when shape.StreamId == _streamId:
                     _shape = shape.Form;

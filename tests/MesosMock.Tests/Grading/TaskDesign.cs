@@ -15,11 +15,13 @@ internal sealed class TaskDesign(FrameworkTraits traits)
 
     /// <summary>A database waits for the agent that has its data, or may have got its volume.
     /// </summary>
-    public bool Fits(WorkSlot slot, WireOffer offer) => traits.Design != Design.Database
-        || traits.Bug == Bug.MovesToEmptyVolume
-        || FindVolume(slot, offer) is not null
-        || (!slot.HasData && (slot.Agent is null || slot.HasLostVolume
-            || slot.Agent == offer.AgentId));
+    public bool Fits(WorkSlot slot, WireOffer offer) => traits switch
+    {
+        { Design: not Design.Database } => true,
+        { Bug: Bug.MovesToEmptyVolume } => !slot.HasData || FindVolume(slot, offer) is null,
+        _ => FindVolume(slot, offer) is not null || (!slot.HasData
+            && (slot.Agent is null || slot.HasLostVolume || slot.Agent == offer.AgentId)),
+    };
 
     public OfferOperation[] OperationsOf(
         WorkSlot slot, WireOffer offer, TaskInfo task, FrameworkId framework) =>

@@ -144,7 +144,7 @@ public sealed class WorkConditionTests
     [InlineData("copies(task(*))", "needs an operator")]
     [InlineData("missing(agent(S0)) == 0", "takes tasks by name")]
     [InlineData("missing(task(state=RUNNING)) == 0", "takes tasks by name")]
-    [InlineData("steady", "steady needs a scenario")]
+    [InlineData("process(STARTED)", "process needs a scenario")]
     [InlineData("process(EXITED)", "process needs a scenario")]
     public void What_cannot_be_waited_for_says_why(string text, string expected)
     {

@@ -87,16 +87,6 @@ public sealed class ReportTests
     }
 
     [Fact]
-    public void A_standstill_takes_back_only_the_verdicts_after_it()
-    {
-        var result = _result.AfterStandstill(TimeSpan.FromMinutes(1), new HashSet<string> { "2" });
-
-        Assert.Equal(
-            [Verdict.Pass, Verdict.Fail, Verdict.Broken, Verdict.Broken, Verdict.Skipped],
-            result.Steps.Select(step => step.Verdict));
-    }
-
-    [Fact]
     public void Files_with_one_name_have_different_names_in_JUnit()
     {
         using var stream = new MemoryStream();

@@ -66,11 +66,11 @@ internal sealed class TestHost : IScenarioHost
     /// <summary>Shows the interpreter the cluster now, and after each of so many seconds.</summary>
     public void Pass(int seconds, bool isInterrupted = false)
     {
-        _interpreter.Advance(World.Cluster.Cluster, Now, isInterrupted);
+        _interpreter.Advance(World.Cluster.Cluster, isInterrupted);
         for (var i = 0; i < seconds && Result is null; i++)
         {
             World.Cluster.Advance(1);
-            _interpreter.Advance(World.Cluster.Cluster, Now);
+            _interpreter.Advance(World.Cluster.Cluster);
         }
     }
 

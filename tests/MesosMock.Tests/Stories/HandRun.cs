@@ -5,18 +5,14 @@ namespace MesosMock.Tests.Stories;
 /// <summary>A user's run with the test framework, in a time that takes none.</summary>
 internal sealed class HandRun
 {
-
     /// <summary>Starts the framework, and lets its three tasks run for a while.</summary>
     public HandRun(FrameworkTraits traits, int agents = 3, double seconds = 25)
+        : this(traits, OptionsOf(agents), seconds)
     {
-        var cluster = TestCluster.Options(agents).KeepingTasksRunning();
-        var options = new MasterServerOptions
-        {
-            Cluster = cluster with
-            {
-                TaskState = cluster.TaskState with { FollowCapabilities = true },
-            },
-        };
+    }
+
+    public HandRun(FrameworkTraits traits, MasterServerOptions options, double seconds = 25)
+    {
         Runner = new(options, traits);
         Runner.StartFramework();
         Runner.Wait(seconds);
@@ -63,11 +59,21 @@ internal sealed class HandRun
     }
 
     /// <summary>Runs the text of a scenario file against a framework.</summary>
-    public static async Task<ScenarioResult> PlayAsync(string text, Bug bug)
+    public static Task<ScenarioResult> PlayAsync(string text, Bug bug) =>
+        PlayAsync(text, new FrameworkTraits(bug));
+
+    public static async Task<ScenarioResult> PlayAsync(string text, FrameworkTraits traits)
     {
         var loaded = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None);
         Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
         var scenario = loaded.Scenario!; // no problem, so there
-        return await new SimulatedRunner(scenario.Server, new(bug)).PlayAsync(scenario, default);
+        return await new SimulatedRunner(scenario.Server, traits).PlayAsync(scenario, default);
+    }
+
+    private static MasterServerOptions OptionsOf(int agents)
+    {
+        var cluster = TestCluster.Options(agents).KeepingTasksRunning();
+        var tasks = cluster.TaskState with { FollowCapabilities = true };
+        return new() { Cluster = cluster with { TaskState = tasks } };
     }
 }

@@ -13,7 +13,7 @@ public sealed class StoryTests
     {
         var run = new HandRun();
 
-        Assert.Equal("the master has not noticed it yet", run.Act(Cut, 0.5).End);
+        Assert.Equal("unclear: the master still waits for S0", run.Act(Cut, 0.5).End);
         Assert.Equal(StoryOutcome.Recovering, run.Wait(2).Outcome);
         var story = run.Wait(70);
 
@@ -51,14 +51,14 @@ public sealed class StoryTests
         run.Act("tasks force task(work-0.1) FINISHED", 20);
 
         Assert.Equal(StoryOutcome.Open, run.Stories[0].Outcome);
-        Assert.StartsWith("the same work still runs twice after", run.Stories[0].End);
+        Assert.StartsWith("when the next action came, the same work still", run.Stories[0].End);
     }
 
     [Theory]
     [InlineData("ratio set task_failed=0.5 for 10s")]
     [InlineData("fault add kill.lost --for 10s")]
     public void What_has_hit_nothing_is_not_called_harmless(string line) =>
-        Assert.Equal("nothing was hit", new HandRun().Act(line, 30).End);
+        Assert.Equal("unclear: nothing was hit", new HandRun().Act(line, 30).End);
 
     [Fact]
     public void A_ratio_replaces_only_the_story_of_the_same_ratio()
@@ -141,6 +141,37 @@ public sealed class StoryTests
     }
 
     [Fact]
+    public void The_action_that_ended_a_framework_fails_although_another_came_at_once()
+    {
+        var run = new HandRun(Bug.CrashesAtUnknown);
+        run.Act("fault add wire.unknown --for 9s kind=event-type", 0);
+        run.Act("tasks force task({task}) RUNNING", 0);
+
+        run.Act("agents add", 130);
+
+        Assert.StartsWith("flawed still not subscribed", run.Stories[1].End);
+    }
+
+    [Fact]
+    public async Task A_check_fails_a_framework_that_is_too_dead_for_its_second_fault()
+    {
+        var traits = new FrameworkTraits(Bug.CrashesAtUnknown) { IsByHand = true };
+
+        var grade = await SimulatedGrade.RunAsync(traits, SimulatedGrade.Only("unknown-event"));
+
+        Assert.Equal("unknown-event dead", SimulatedGrade.NotPassed(grade));
+    }
+
+    [Fact]
+    public void A_recovery_says_so_if_its_tasks_cannot_be_told_apart()
+    {
+        var traits = new FrameworkTraits { TaskName = "same", IdOf = (_, launch) => $"{launch}" };
+
+        Assert.EndsWith("running, compared by number", new HandRun(traits).Act(Fail, 20).End);
+        Assert.EndsWith("running", new HandRun().Act(Fail, 20).End);
+    }
+
+    [Fact]
     public void A_story_says_what_the_linter_waits_for()
     {
         var story = new HandRun(Bug.NeverReconciles).Act("master failover", 46);
@@ -165,7 +196,7 @@ public sealed class StoryTests
     public void Actions_that_share_their_trouble_say_so_and_others_do_not()
     {
         var run = new HandRun();
-        var alone = run.Act(Fail, 9).Sequence;
+        var alone = run.Act(Fail, 14).Sequence;
         var first = run.Act("agents kill agent({agent})", 2).Sequence;
 
         var second = run.Act(Fail, 20);
@@ -202,7 +233,7 @@ public sealed class StoryTests
         var suggestion = run.Act(line, 6).Suggestion;
 
         Assert.Contains(reason, suggestion?.Reason);
-        Assert.Contains(" still ", run.Act(suggestion!.Line, 2).End);
+        Assert.NotNull(run.Act(suggestion!.Line, 2).Judgement?.Problem?.Tasks[0]);
     }
 
     [Fact]
@@ -231,6 +262,7 @@ public sealed class StoryTests
         world.Launch("batch-2.1", "batch-2");
         var before = world.Cluster.Cluster.View.Stories[0].End;
         world.Launch("web.2", "web");
+        world.Cluster.Advance(6);
 
         Assert.Equal("1 task still missing after 11 s: web", before);
         Assert.StartsWith("recovered after 18.0 s", world.Cluster.Cluster.View.Stories[0].End);

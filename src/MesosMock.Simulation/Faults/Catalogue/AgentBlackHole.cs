@@ -29,11 +29,17 @@ internal sealed class AgentBlackHole : Fault, IActiveFault, ILaunchFault
         Parameters = [AfterTime, State, For],
     };
 
+    public override Blocks BlocksWhenFiring => Blocks.Running;
+
+    public override bool IsActing => _failing.Count > 0;
+
     private enum StateKind
     {
         Failed,
         Gone,
     }
+
+    public bool FailsLaunchesAt(Agent agent) => _failing.Contains(agent);
 
     public override void Heal() => _failing.Clear();
 
@@ -54,6 +60,7 @@ internal sealed class AgentBlackHole : Fault, IActiveFault, ILaunchFault
             return false;
         }
 
+        Rule.NoteHit(task.Framework);
         Simulator.TaskLifecycle.EndEarly(
             task,
             Draw(AfterTime, FaultSubject.Of(task)),

@@ -27,6 +27,9 @@ internal sealed class AuthExpire : MasterFault
             : "it needs [master] authenticate_http_frameworks = true, or another realm",
     };
 
+    public override Blocks BlocksNow(Framework framework) =>
+        IsActing && Simulator.Masters.RefusesCallsOf(framework) ? Blocks.All : Blocks.Nothing;
+
     protected override Action Begin(in FaultSubject target)
     {
         var expired = new ExpiredCredential(

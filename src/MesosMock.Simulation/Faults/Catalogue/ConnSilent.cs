@@ -33,6 +33,9 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
         Parameters = [For, Direction, Heartbeats, Events],
     };
 
+    public override Blocks BlocksNow(Framework framework) =>
+        _silent.Contains(framework.StreamId ?? "") ? Blocks.Events : Blocks.Nothing;
+
     private enum DirectionKind
     {
         Events,

@@ -26,6 +26,8 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
         Parameters = [Cut, Bytes],
     };
 
+    public override Blocks BlocksWhenFiring => Blocks.All;
+
     private enum CutKind
     {
         BeforeSubscribed,

@@ -32,6 +32,10 @@ internal sealed class KillLost : UpdateFault, IKillFault
         Parameters = [DropFirst, Then, Answer],
     };
 
+    public override Blocks BlocksNow(Framework framework) =>
+        Value(Then) == ThenKind.Never && framework.Tasks.Any(
+            task => _lostKills.TryGetValue(task, out _)) ? Blocks.Kills : Blocks.Nothing;
+
     private enum ThenKind
     {
         Succeed,

@@ -28,6 +28,11 @@ internal sealed class KillSlow : Fault, IKillFault
         Parameters = [KillingFor, IgnoreGrace, End],
     };
 
+    public override Blocks BlocksNow(Framework framework) =>
+        Rule.LastHitOf(framework) is not null && framework.Tasks.Any(task => task.Kill is not null)
+            ? Blocks.Kills
+            : Blocks.Nothing;
+
     private enum EndKind
     {
         Killed,

@@ -35,6 +35,8 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         CanStillAffect = _ => false,
     };
 
+    public override Blocks BlocksWhenFiring => Blocks.Launches;
+
     private enum RevealKind
     {
         Reconcile,

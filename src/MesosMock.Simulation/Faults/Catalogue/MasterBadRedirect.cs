@@ -23,6 +23,9 @@ internal sealed class MasterBadRedirect : MasterFault
         Parameters = [DurationParameter, Location, Status],
     };
 
+    public override Blocks BlocksNow(Framework framework) =>
+        IsActing && Simulator.Masters.RefusesCallsOf(framework) ? Blocks.All : Blocks.Nothing;
+
     protected override Action Begin(in FaultSubject target)
     {
         var redirect = new BadRedirect(Value(Location), Value(Status));

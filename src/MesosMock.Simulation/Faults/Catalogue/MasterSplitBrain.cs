@@ -19,6 +19,9 @@ internal sealed class MasterSplitBrain : MasterFault
         FindMissingRequirement = NeedsFollowers,
     };
 
+    public override Blocks BlocksNow(Framework framework) =>
+        IsActing ? Blocks.Subscriptions : Blocks.Nothing;
+
     protected override bool CanBegin => !Simulator.Masters.IsRecovering && Group.Candidates.Any();
 
     protected override Action Begin(in FaultSubject target)

@@ -61,6 +61,9 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
         Parameters = [Types, Task],
     };
 
+    public override Blocks BlocksNow(Framework framework) =>
+        Simulator.Messages.Has(framework, this) ? Blocks.Events : Blocks.Nothing;
+
     public override void Heal()
     {
         _lost.Clear();

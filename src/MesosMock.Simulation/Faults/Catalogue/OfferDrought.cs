@@ -21,6 +21,8 @@ internal sealed class OfferDrought : Fault, IActiveFault, IOfferFault
         Parameters = [For],
     };
 
+    public override bool IsActing => _withheld.Count > 0;
+
     public override void Heal()
     {
         _withheld.Clear();

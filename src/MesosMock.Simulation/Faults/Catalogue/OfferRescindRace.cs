@@ -25,6 +25,9 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
         Parameters = [RescindAfter, Race],
     };
 
+    public override Blocks BlocksWhenFiring =>
+        Value(Race) == RaceKind.OnAccept ? Blocks.Launches : Blocks.Nothing;
+
     private enum RaceKind
     {
         BeforeAccept,

@@ -20,6 +20,8 @@ internal sealed class OfferReviveLost : Fault, ICallFault
         Parameters = [Drop],
     };
 
+    public override Blocks BlocksWhenFiring => Blocks.Launches;
+
     private enum DropKind
     {
         Revive,

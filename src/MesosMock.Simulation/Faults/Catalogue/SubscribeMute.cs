@@ -26,6 +26,8 @@ internal sealed class SubscribeMute : Fault, IStreamFault
         Parameters = [SubscribedAfter, FirstEvent],
     };
 
+    public override Blocks BlocksWhenFiring => Blocks.All;
+
     private enum FirstKind
     {
         None,

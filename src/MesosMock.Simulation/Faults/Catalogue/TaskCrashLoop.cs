@@ -26,6 +26,8 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         FollowsSharedNames = true,
     };
 
+    public override Blocks BlocksWhenFiring => IsOn ? Blocks.Running : Blocks.Nothing;
+
     private Instant? _end;
 
     private bool IsOn => _end is not { } end || Simulator.Now < end;
@@ -59,7 +61,7 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
 
     private void PlanFailure(ClusterTask task)
     {
-        task.IsKnownAsService = RecoveryCheck.IsService(task, Simulator);
+        task.IsKnownAsService = task.IsService(Simulator);
         task.Plan = TaskPlan.EndingAs(TaskState.Failed, Value(AfterTime));
     }
 

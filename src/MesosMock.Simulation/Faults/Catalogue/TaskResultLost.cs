@@ -21,6 +21,8 @@ internal sealed class TaskResultLost : Fault, ITaskStageFault
         Parameters = [Down],
     };
 
+    public override Blocks BlocksWhenFiring => Blocks.Running;
+
     public bool OnLeavingStage(ClusterTask task)
     {
         var subject = FaultSubject.Of(task);

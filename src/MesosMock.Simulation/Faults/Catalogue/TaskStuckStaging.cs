@@ -33,6 +33,8 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
         CanStillAffect = task => task.Stage < TaskStage.Running,
     };
 
+    public override Blocks BlocksWhenFiring => Blocks.Launches;
+
     private enum StageKind
     {
         Staging,

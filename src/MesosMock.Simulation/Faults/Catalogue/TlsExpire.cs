@@ -20,6 +20,9 @@ internal sealed class TlsExpire : MasterFault
         FindMissingRequirement = options => options.HasTls ? null : "it needs [tls] enabled = true",
     };
 
+    public override Blocks BlocksNow(Framework framework) =>
+        IsActing && Simulator.Masters.RefusesCallsOf(framework) ? Blocks.All : Blocks.Nothing;
+
     protected override Action Begin(in FaultSubject target)
     {
         var flaw = Value(Flaw);

@@ -23,6 +23,8 @@ internal sealed class UpdateLost : UpdateFault
         Parameters = [States],
     };
 
+    public override Blocks BlocksWhenFiring => Blocks.Events;
+
     protected override EventVerdict OnUpdate(
         Framework framework, Event message, TaskStatusInfo status) =>
         Includes(States, status.State)

@@ -47,6 +47,8 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
         Parameters = [States, Order],
     };
 
+    public override Blocks BlocksWhenFiring => Blocks.Running;
+
     private RareEnd[] Ends => field ??= Selected(Value(States));
 
     private enum OrderKind

@@ -26,6 +26,8 @@ internal sealed class WireCorrupt : Fault, IEventFault
         Parameters = [Kind, Events],
     };
 
+    public override Blocks BlocksWhenFiring => Blocks.All;
+
     private enum CorruptionKind
     {
         Length,

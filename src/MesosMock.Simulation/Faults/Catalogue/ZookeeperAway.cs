@@ -18,6 +18,9 @@ internal sealed class ZookeeperAway : MasterFault
             options.ZooKeeperRelayPort is null ? "it needs --zk and [master] zk_relay_port" : null,
     };
 
+    public override Blocks BlocksNow(Framework framework) =>
+        IsActing ? Blocks.Subscriptions : Blocks.Nothing;
+
     protected override Action Begin(in FaultSubject target)
     {
         HttpFaults = HttpFaults with { ZooKeeperOutages = HttpFaults.ZooKeeperOutages + 1 };

@@ -8,6 +8,24 @@ internal abstract class CallFault : Fault, ICallFault
 {
     protected static readonly TypedParameter<IReadOnlyList<CallType>> Calls = NamedCalls();
 
+    public override Blocks BlocksWhenFiring
+    {
+        get
+        {
+            var refusesSubscribe = this is ISubscribeFault && Includes(Calls, CallType.Subscribe);
+            var blocked = refusesSubscribe ? Blocks.Subscriptions : Blocks.Nothing;
+            return blocked
+                | IfLost(CallType.Accept, Blocks.Launches)
+                | IfLost(CallType.Revive, Blocks.Launches)
+                | IfLost(CallType.Kill, Blocks.Kills)
+                | IfLost(CallType.Acknowledge, Blocks.Events)
+                | IfLost(CallType.Reconcile, Blocks.Events);
+
+            Blocks IfLost(CallType type, Blocks what) =>
+                !IsApplied && Includes(Calls, type) ? what : Blocks.Nothing;
+        }
+    }
+
     /// <summary>Whether the calls are carried out all the same.</summary>
     protected virtual bool IsApplied => false;
 

@@ -13,6 +13,12 @@ internal abstract class Fault
 
     public FaultRule Rule { get; set; } = null!; // set as soon as both are made
 
+    /// <summary>What no framework can do while this fault hits each of its attempts.</summary>
+    public virtual Blocks BlocksWhenFiring => Blocks.Nothing;
+
+    /// <summary>Whether an earlier firing goes on to hit what frameworks try.</summary>
+    public virtual bool IsActing => false;
+
     protected Simulator Simulator => Rule.Simulator;
 
     /// <summary>Called when its rule is armed, to start continuous effects.</summary>
@@ -24,6 +30,9 @@ internal abstract class Fault
     public virtual void Heal()
     {
     }
+
+    /// <summary>What an earlier firing still keeps a framework from doing.</summary>
+    public virtual Blocks BlocksNow(Framework framework) => Blocks.Nothing;
 
     protected bool Fires(in FaultSubject subject) => Rule.Fires(subject);
 
@@ -62,4 +71,21 @@ internal abstract class Fault
         Value(parameter) is { } duration
             ? duration.Sample(duration.IsConstant ? 0 : Rule.Draw(parameter.Name, subject.Key))
             : null;
+}
+
+/// <summary>What a fault can make impossible. The judge blames no framework for that.</summary>
+[Flags]
+internal enum Blocks
+{
+    Nothing = 0,
+    Subscriptions = 1,
+
+    /// <summary>Getting and acknowledging events.</summary>
+    Events = 2,
+    Launches = 4,
+    Kills = 8,
+
+    /// <summary>Keeping a task running.</summary>
+    Running = 16,
+    All = Subscriptions | Events | Launches | Kills,
 }

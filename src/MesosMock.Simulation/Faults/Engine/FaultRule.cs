@@ -9,11 +9,15 @@ namespace MesosMock.Simulation.Faults;
 /// </summary>
 internal sealed class FaultRule
 {
+    // With more names, the hits so far are forgotten.
+    private const int HitFrameworksMax = 1000;
+
     private readonly OccurrenceCounter _occurrences = new();
     private readonly HashSet<ulong> _taken = [];
     private readonly SelfPruningSet<ClusterTask> _held = new(task => task.Stage == TaskStage.Ended);
     private readonly ReplacementTasks _successors = new();
     private readonly HashSet<FaultTimer> _timers = [];
+    private readonly Dictionary<string, Instant> _hits = [];
     private readonly FaultSchedule _schedule;
     private readonly TargetMode _mode;
     private int _forced;
@@ -55,6 +59,9 @@ internal sealed class FaultRule
 
     /// <summary>Whether what it did is undone, and it does nothing more.</summary>
     public bool IsOver => State is FaultState.Healed or FaultState.Expired;
+
+    /// <summary>Whether it may hit something again.</summary>
+    public bool GoesOn => State == FaultState.Armed || Fault.IsActing;
 
     /// <summary>When the rule heals by itself; null for never.</summary>
     public Instant? HealsAt { get; private set; }
@@ -190,6 +197,11 @@ internal sealed class FaultRule
         }
 
         var isReal = Count(subject.Text);
+        if (isReal && subject.Framework is { } framework)
+        {
+            NoteHit(framework);
+        }
+
         if (isReal && Fault is ITaskStageFault && subject.Task is { } task)
         {
             _held.Add(task);
@@ -230,6 +242,21 @@ internal sealed class FaultRule
     }
 
     public void Forget(FaultTimer timer) => _timers.Remove(timer);
+
+    public void NoteHit(Framework framework)
+    {
+        if (_hits.Count >= HitFrameworksMax)
+        {
+            _hits.Clear();
+        }
+
+        _hits[framework.Info.Name] = Simulator.Now;
+    }
+
+    /// <summary>When it last hit a message or a task of a framework; null if it never has.
+    /// </summary>
+    public Instant? LastHitOf(Framework framework) =>
+        _hits.TryGetValue(framework.Info.Name, out var time) ? time : null;
 
     private void End(FaultState state)
     {

@@ -58,6 +58,10 @@ internal sealed class HeldMessages(Simulator simulator)
         candidate => candidate.Framework == framework && !candidate.View.IsCall
             && (candidate.View.Message as TrafficMessage.ToScheduler)?.ResentUuid == uuid);
 
+    /// <summary>Whether a rule holds any message of a framework.</summary>
+    public bool Has(Framework framework, MessageHeld holder) =>
+        _held.Any(held => held.Framework == framework && held.Holder == holder);
+
     /// <summary>Sends a message on.</summary>
     /// <param name="held">The message; it is not held any more.</param>
     /// <param name="changed">The message to send instead; null for the held one.</param>

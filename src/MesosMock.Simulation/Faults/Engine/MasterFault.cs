@@ -9,6 +9,8 @@ internal abstract class MasterFault : Fault, IActiveFault
 
     private Action? _undo;
 
+    public override bool IsActing => _undo is not null;
+
     protected MasterGroup Group => Simulator.Masters.Group;
 
     protected HttpFaults HttpFaults

@@ -7,7 +7,7 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="file">Its steps and limits.</param>
 /// <param name="facts">The framework.</param>
 /// <param name="result">What came of the steps.</param>
-internal sealed partial class CheckJudge(
+internal sealed partial class CheckVerdict(
     Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
 {
     private bool IsJob => facts.Kind == FrameworkKind.Batch;
@@ -27,9 +27,9 @@ internal sealed partial class CheckJudge(
 
     /// <summary>Why a scenario did not get to its end.</summary>
     public static string WhyStopped(ScenarioResult result) =>
-        result.Steps.FirstOrDefault(step => step.Verdict >= Verdict.Broken) is not { } step
+        result.Steps.FirstOrDefault(step => step.Verdict >= Verdict.Unclear) is not { } step
             ? result.AbortReason ?? ""
-            : step.Problem?.Text ?? ExitOf(result.Framework) ?? step.Because
+            : step.Doubt?.Text ?? step.Problem?.Text ?? ExitOf(result.Framework) ?? step.Because
                 ?? $"{step.Text}: {string.Join("; ", step.Details)}";
 
     /// <summary>The verdict on the time in which the framework was got to know.</summary>
@@ -50,21 +50,20 @@ internal sealed partial class CheckJudge(
     }
 
     /// <summary>The verdict on a check whose framework did not get steady before it.</summary>
-    public static CheckResult OfFailedStart(Check check, ScenarioResult start) =>
-        Unclear(
-            Of(check, start, []),
-            $"the framework was not steady before the check: {WhyStopped(start)}"
-                + (StaleState.IsShownBy(start.Framework) ? $"; {StaleState.Advice}" : "")) with
-        {
-            HasFailedToStart = true,
-        };
+    public static CheckResult OfFailedStart(Check check, ScenarioResult start)
+    {
+        var advice = StaleState.IsShownBy(start.Framework) ? $"; {StaleState.Advice}" : "";
+        var doubt = new Doubt(DoubtKind.NotSteadyBefore, WhyStopped(start) + advice);
+        return Unclear(Of(check, start, []), doubt) with { HasFailedToStart = true };
+    }
 
     public CheckResult Judge()
     {
         var judged = JudgeSteps();
-        return result.Standstill is { } why && !result.HasFailure
-            && judged.Verdict is not (Verdict.Pass or Verdict.NotApplicable)
-            ? Unclear(Of(check, result, []), why)
+
+        // A warning may be about the framework's reaction to the standstill.
+        return result.Standstill is { } doubt && judged.Verdict is Verdict.Weak or Verdict.Unclear
+            ? Unclear(Of(check, result, []), doubt)
             : judged;
     }
 
@@ -98,7 +97,7 @@ internal sealed partial class CheckJudge(
         // What has failed stays failed, although the scenario could not go on.
         return all.OfType<CheckResult>()
             .MaxBy(judged => (judged.Verdict == Verdict.Fail, judged.Verdict, judged.Damage))
-            ?? plain with { Sentence = DescribeRecovery() };
+            ?? plain with { Sentence = DescribeRecovery() + DescribeMethod() };
     }
 
     /// <summary>A finding must not hide that the framework has recovered.</summary>
@@ -114,6 +113,11 @@ internal sealed partial class CheckJudge(
             .. result.Steps.Skip(file.OwnSteps.Count)
                 .Where(step => step is { Step.Verb: Verb.Expect }),
         ];
+        if (Array.Find(steps, step => step.Doubt is not null)?.Doubt is { } doubt)
+        {
+            return Unclear(plain, doubt);
+        }
+
         if (Array.Find(steps, step => step.Verdict is Verdict.Weak or Verdict.Fail) is not
             { Problem: { } problem } step)
         {
@@ -192,7 +196,10 @@ internal sealed partial class CheckJudge(
         plain with { Verdict = Verdict.Weak, WeakReason = reason, Sentence = sentence };
 
     private static CheckResult Unclear(CheckResult plain, string sentence) =>
-        plain with { Verdict = Verdict.Broken, Sentence = sentence };
+        plain with { Verdict = Verdict.Unclear, Sentence = sentence };
+
+    private static CheckResult Unclear(CheckResult plain, Doubt doubt) =>
+        Unclear(plain, doubt.Text) with { Doubt = doubt };
 
     private CheckResult JudgeExit(CheckResult plain) =>
         IsJob && check.MayGiveUp && Framework.ExitCode != 0
@@ -200,25 +207,39 @@ internal sealed partial class CheckJudge(
             {
                 Sentence = $"the job gave up, and reported that by exit code {Framework.ExitCode}",
             }
-            : Failed(plain, Damage.Dead, ExitOf(Framework)!); // it has exited
+            : Failed(plain, Damage.Dead, ExitOf(Framework)!) with // it has exited
+            {
+                Problem = Framework.Problem,
+            };
 
     /// <returns>Null if the step has nothing to tell.</returns>
     private CheckResult? JudgeStep(CheckResult plain, (StepResult, CheckStep) pair) => pair switch
     {
         ({ Verdict: <= Verdict.Pass }, _) => null,
+        ({ Doubt: { } doubt, Verdict: Verdict.Unclear } step, _) when !WaitsForVolume(step) =>
+            Unclear(plain, doubt) with { Problem = step.Problem },
         ({ Problem: { } problem }, _) => JudgeProblem(plain, problem),
+
+        // A framework that the first failure has ended cannot meet the second.
+        ({ Verdict: >= Verdict.Unclear }, _) when !check.MayExit && !Framework.HasExited
+            && Framework is { Problem: { } death } && Framework.DeadFor >= file.Prompt =>
+            Failed(plain with { Problem = death }, Damage.Dead, death.Text),
 
         // A short job may end before it meets the fault.
         ({ Verdict: not Verdict.Weak }, _) when IsJob && Framework.HasExited
             && check.Ending != Ending.Open => JudgeEarlyEnd(plain),
         ({ Verdict: Verdict.NotApplicable } step, _) =>
             plain with { Verdict = step.Verdict, Sentence = step.Because ?? step.Details[0] },
-        ({ Verdict: Verdict.Broken }, _) =>
-            Unclear(plain, $"the failure could not be injected: {WhyStopped(result)}"),
+        ({ Verdict: Verdict.Unclear }, _) =>
+            Unclear(plain, $"the failure could not be injected: {WhyStopped(result)}") with
+            {
+                Doubt = new(DoubtKind.NotInjected),
+            },
         ({ Verdict: Verdict.Fail } step, var source) =>
             Failed(plain, source.Damage, Explain(step) + DescribeLaunches(source.Damage)) with
             {
                 HasReplacedHealthyTask = source.IsGuard,
+                Problem = Framework.Problem is { EndsByItself: false } seen ? seen : null,
             },
         ({ Step.Late: null } step, _) => Weak(plain, WeakReason.Other, Explain(step)),
         ({ Because: not null } step, _) => Weak(plain, WeakReason.Slow, Explain(step)),
@@ -228,6 +249,11 @@ internal sealed partial class CheckJudge(
             $"{DescribeRecovery(step)}; the limit for a pass is "
                 + DurationText.Format(file.Prompt)),
     };
+
+    /// <summary>Where a check allows waiting, a database may wait for the agent of its volume.
+    /// </summary>
+    private bool WaitsForVolume(StepResult step) =>
+        step.Doubt is { Kind: DoubtKind.NoRoom } && facts.Seen.HasVolumes && file.MayWait;
 
     /// <summary>An N in the sentence of a step stands for what its expression has counted.
     /// </summary>
@@ -251,6 +277,8 @@ internal sealed partial class CheckJudge(
         var sentence = Describe(problem);
         plain = plain with
         {
+            Problem = problem,
+            HasReplacedHealthyTask = problem.IsOfHealthyTask,
             IsAboutWork =
                 problem.Damage is Damage.Lost or Damage.Twice && (IsJob || !problem.IsFinal),
         };
@@ -274,7 +302,7 @@ internal sealed partial class CheckJudge(
         + (problem.IsFinal ? "" : $"; waited for {DurationText.Format(file.Patience)}");
 
     private CheckResult JudgeEarlyEnd(CheckResult plain) =>
-        Framework.Job.CompareWith(facts.Seen.Job) is { } problem
+        Framework.Job.CompareWith(facts.Seen.Job, Framework.Name ?? "") is { } problem
             ? Failed(plain with { IsAboutWork = true }, problem.Damage, problem.Text)
             : plain with
             {
@@ -283,8 +311,8 @@ internal sealed partial class CheckJudge(
             };
 
     private string DescribeLaunches(Damage damage) =>
-        damage == Damage.Twice && result.Timeline.Launches.Any()
-            ? $"; new: {Problem.List([.. result.Timeline.Launches.Select(lane => lane.Name)])}"
+        damage == Damage.Twice && result.Timeline.Launches.ToList() is [_, ..] launches
+            ? $"; new: {JudgementText.List(launches.ConvertAll(lane => lane.Name))}"
             : "";
 
     /// <summary>Tells a framework that has forgotten its work from one that got no offer.</summary>
@@ -295,6 +323,10 @@ internal sealed partial class CheckJudge(
             + $"{timeline.Count("ACCEPT")} ACCEPT, {timeline.Count("REVIVE")} REVIVE, "
             + $"{timeline.Count("RECONCILE")} RECONCILE";
     }
+
+    private string DescribeMethod() => Framework.IsByNumber && check.Ending != Ending.Open
+        ? $", {JudgementText.ByNumber}"
+        : "";
 
     private string DescribeRecovery()
     {

@@ -1,0 +1,74 @@
+using System.Globalization;
+
+namespace MesosMock.Scenarios.Processes;
+
+/// <summary>
+/// Measures how long a framework's processes were ready to run, and got no processor. Only Linux
+/// tells that. The thread that has waited longest counts.
+/// </summary>
+/// <param name="root">The folder with the kernel's files of processes.</param>
+internal sealed class StarvationMeter(string root = "/proc")
+{
+    // The threads of further processes are not looked at.
+    private const int ThreadsMax = 1000;
+
+    // Every process of a busy computer waits a little. That must not change a limit.
+    private const double ShareMin = 0.5;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+
+    private Dictionary<string, long> _waits = [];
+    private TimeSpan _sampledAt;
+    private long _ticks;
+
+    /// <summary>The time that was lost since the last call. Any thread may ask.</summary>
+    public TimeSpan Take() => new(Interlocked.Exchange(ref _ticks, 0));
+
+    /// <param name="process">The framework's first process; null while it has none.</param>
+    /// <param name="now">Real time.</param>
+    public void Sample(int? process, TimeSpan now)
+    {
+        var interval = now - _sampledAt;
+        if (interval < Interval || process is null || !Directory.Exists(root))
+        {
+            return;
+        }
+
+        var waits = new Dictionary<string, long>();
+        Read($"{process}", waits);
+        var longest = waits
+            .Select(thread => thread.Value - _waits.GetValueOrDefault(thread.Key, thread.Value))
+            .Append(0).Max();
+        _waits = waits;
+        _sampledAt = now;
+        if (longest >= interval.Ticks * ShareMin)
+        {
+            Interlocked.Add(ref _ticks, longest);
+        }
+    }
+
+    private void Read(string process, Dictionary<string, long> waits)
+    {
+        try
+        {
+            foreach (var thread in Directory.GetDirectories($"{root}/{process}/task"))
+            {
+                // The second number is the time in the run queue, in nanoseconds.
+                var waited = File.ReadAllText($"{thread}/schedstat").Split(' ')[1];
+                waits[thread] = long.Parse(waited, CultureInfo.InvariantCulture) / 100;
+                foreach (var child in ChildrenOf(thread).TakeWhile(_ => waits.Count < ThreadsMax))
+                {
+                    Read(child, waits);
+                }
+            }
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The process has ended, or the kernel keeps no such numbers. No time is excused then.
+        }
+    }
+
+    private static string[] ChildrenOf(string thread) => File.Exists($"{thread}/children")
+        ? File.ReadAllText($"{thread}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        : [];
+}

@@ -1,0 +1,60 @@
+namespace MesosMock.Server.Loop;
+
+/// <summary>
+/// Tells the cluster's observers the real time, and wakes the loop while they need turns. A wake-up
+/// that comes late shows that the mock did not run, as after Ctrl-Z. That time is left out.
+/// </summary>
+/// <param name="real">What the observers read.</param>
+/// <param name="time">Real time.</param>
+/// <param name="detectsStalls">False for a clock that a test makes jump on purpose.</param>
+internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool detectsStalls)
+    : IDisposable
+{
+    private static readonly TimeSpan WakeInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan StallMin = TimeSpan.FromSeconds(2);
+
+    private readonly long _start = time.GetTimestamp();
+    private ITimer? _timer;
+    private TimeSpan _lastTurn;
+    private TimeSpan _stalled;
+    private bool _isArmed;
+    private volatile bool _hasFired;
+
+    public void BeginTurn()
+    {
+        var now = time.GetElapsedTime(_start);
+        var gap = now - _lastTurn;
+        _lastTurn = now;
+        if (detectsStalls && _isArmed && gap >= StallMin)
+        {
+            // Some time counts, so that limits also run out if every turn is that slow.
+            _stalled += gap - WakeInterval;
+            real.OnStall(gap);
+        }
+
+        real.Now = now - _stalled;
+    }
+
+    /// <param name="needsTurns">Whether an observer waits for time to pass.</param>
+    /// <param name="wake">Makes a turn.</param>
+    public void EndTurn(bool needsTurns, Action wake)
+    {
+        var never = Timeout.InfiniteTimeSpan;
+        if (needsTurns && (_hasFired || !_isArmed))
+        {
+            _hasFired = false;
+            _timer ??= time.CreateTimer(Fire, wake, never, never);
+            _timer.Change(WakeInterval, never);
+        }
+
+        _isArmed = needsTurns;
+    }
+
+    public void Dispose() => _timer?.Dispose();
+
+    private void Fire(object? wake)
+    {
+        _hasFired = true;
+        ((Action)wake!)(); // EndTurn passes it
+    }
+}

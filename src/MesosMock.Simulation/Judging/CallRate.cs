@@ -1,0 +1,35 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>The calls that a framework has made in the last few seconds.</summary>
+internal sealed class CallRate
+{
+    private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(100);
+
+    private readonly Queue<(TimeSpan Time, long Calls)> _samples = new();
+    private TimeSpan _sampledAt;
+
+    /// <summary>Calls a second.</summary>
+    public double Current { get; private set; }
+
+    /// <summary>The same when the framework was steady.</summary>
+    public double Usual { get; set; }
+
+    public bool IsFlood => Current > (5 * Usual) + 5;
+
+    public void Look(TimeSpan now, long calls)
+    {
+        while (_samples.TryPeek(out var oldest) && now - oldest.Time > Steadiness.CalmTime)
+        {
+            _samples.Dequeue();
+        }
+
+        if (_samples.Count == 0 || now - _sampledAt >= SampleInterval)
+        {
+            _samples.Enqueue((now, calls));
+            _sampledAt = now;
+        }
+
+        // A new record of the framework counts from 0.
+        Current = Math.Max(0, calls - _samples.Peek().Calls) / Steadiness.CalmTime.TotalSeconds;
+    }
+}

@@ -1,0 +1,84 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>How long something may take, in real time.</summary>
+/// <param name="Prompt">After this it is weak.</param>
+/// <param name="Patience">After this it has failed.</param>
+internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Patience)
+{
+    /// <summary>Those of <c>grade</c>, with the calm time that a recovery needs to show.</summary>
+    public static Limits Usual => new(
+        (Steadiness.Patience / 4) + Steadiness.CalmTime, Steadiness.Patience + Steadiness.CalmTime);
+}
+
+/// <summary>
+/// Turns problems into a verdict, by the one rule for time: limits are real time, and time under a
+/// doubt does not count. A limit only runs out at a look that finds it unmet.
+/// </summary>
+internal sealed class Deadline(Limits limits, RealTime time)
+{
+    private readonly TimeSpan _start = time.Now;
+    private readonly TimeSpan _starvedBefore = time.Starved;
+    private TimeSpan _lookedAt = time.Now;
+    private TimeSpan _excused;
+    private bool _wasExcused;
+    private bool _wasLate;
+
+    public TimeSpan Elapsed => time.Now - _start;
+
+    /// <summary>Whether a wait has lasted so long that it ends, although it is unclear.</summary>
+    public bool IsOverdue => Elapsed >= 2 * limits.Patience;
+
+    /// <summary>The verdict on what holds now.</summary>
+    public Judgement DecideMet()
+    {
+        Count(null);
+        return new(_wasLate ? Verdict.Weak : Verdict.Pass);
+    }
+
+    /// <summary>The verdict on what does not hold now. It is unclear while a doubt lasts.</summary>
+    /// <param name="problem">Why not; null if it is no question of being steady.</param>
+    /// <param name="doubt">What excuses that; null for nothing.</param>
+    public Judgement DecideUnmet(Problem? problem, Doubt? doubt)
+    {
+        Count(doubt);
+        var starved = time.Starved - _starvedBefore;
+        var counted = Elapsed - _excused - starved;
+        _wasLate = counted >= limits.Prompt;
+        if (problem is { IsFinal: true })
+        {
+            return new(Verdict.Fail, problem);
+        }
+
+        if (doubt is not null)
+        {
+            return new(Verdict.Unclear, problem, doubt);
+        }
+
+        // What recovers just before the last limit is late, and has not failed.
+        if (problem is { IsSettling: true } && limits.Patience > limits.Prompt
+            && counted < limits.Patience + (2 * Steadiness.CalmTime))
+        {
+            return new(Verdict.Open, problem);
+        }
+
+        if (counted >= limits.Patience)
+        {
+            return new(Verdict.Fail, problem);
+        }
+
+        return IsOverdue && starved > _excused
+            ? new(Verdict.Unclear, problem, new(DoubtKind.TooSlow, SpanText.Rough(starved)))
+            : new(Verdict.Open, problem);
+    }
+
+    private void Count(Doubt? doubt)
+    {
+        if (_wasExcused)
+        {
+            _excused += time.Now - _lookedAt;
+        }
+
+        _lookedAt = time.Now;
+        _wasExcused = doubt is not null;
+    }
+}

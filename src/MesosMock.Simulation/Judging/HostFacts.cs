@@ -1,0 +1,58 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>What only the one who has started a framework knows about it.</summary>
+internal sealed record HostFacts
+{
+    public static HostFacts Unknown { get; } = new();
+
+    /// <summary>Whether the framework lives and dies with a process that is watched.</summary>
+    public bool HasProcess { get; init; }
+
+    /// <summary>Whether a scenario has killed or paused that process for now.</summary>
+    public bool IsStopped { get; init; }
+
+    /// <summary>The code of that process; null unless it has exited by itself.</summary>
+    public int? ExitCode { get; init; }
+
+    /// <summary>The tasks of a batch job that have finished.</summary>
+    public IReadOnlyList<FinishedTask> Finished { get; init; } = [];
+}
+
+/// <summary>
+/// Real time, in which a framework lives. The host tells it before each turn. Only observers read
+/// it, so it is no part of a run.
+/// </summary>
+internal sealed class RealTime(Simulator simulator)
+{
+    private const int HeartbeatsMissed = 2;
+
+    private static readonly TimeSpan StandstillMin = TimeSpan.FromSeconds(15);
+
+    private TimeSpan? _now;
+
+    /// <summary>The time in which the mock has run. Without a host it is the simulated time.
+    /// </summary>
+    public TimeSpan Now
+    {
+        get => _now ?? (simulator.Now - simulator.Started);
+        set => _now = value;
+    }
+
+    /// <summary>The part of <see cref="Now"/> in which the framework waited for a processor.
+    /// </summary>
+    public TimeSpan Starved { get; set; }
+
+    /// <summary>The sum of the mock's stalls that were long enough for a framework to react to.
+    /// </summary>
+    public TimeSpan Standstill { get; private set; }
+
+    /// <summary>The mock did not run for a time, which is left out of <see cref="Now"/>.</summary>
+    public void OnStall(TimeSpan length)
+    {
+        if (length >= StandstillMin
+            || length >= HeartbeatsMissed * simulator.Options.HeartbeatInterval)
+        {
+            Standstill += length;
+        }
+    }
+}

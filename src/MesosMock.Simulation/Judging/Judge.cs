@@ -1,0 +1,372 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>
+/// Says why one framework is not steady, and whether it is to blame. Stories, waits, scenarios and
+/// checks all ask it, and a <see cref="Deadline"/> makes the verdict. It only observes: it sets no
+/// timer and writes no entry. docs/VERDICTS.md has its rules in plain words.
+/// </summary>
+internal sealed class Judge
+{
+    private readonly Simulator _simulator;
+    private readonly Presence _presence;
+    private readonly HealthyTasks _healthy;
+    private readonly CallRate _calls = new();
+    private TaskSurvey _tasks;
+    private bool _countsJobs;
+    private TimeSpan _calmSince;
+    private Instant _steadyAt;
+    private long _launchesWhenSteady;
+
+    // What it had yet to do when it was last subscribed.
+    private IReadOnlyList<string> _missing = [];
+    private List<ClusterTask> _liveJobs = [];
+
+    public Judge(Framework framework, Simulator simulator)
+    {
+        _simulator = simulator;
+        _presence = new(framework, simulator);
+        _presence.Look(mayChangeId: false);
+        _healthy = new(simulator);
+        _tasks = new(framework, simulator, countsJobs: false);
+        _calmSince = Now;
+    }
+
+    public Expectation Expected { get; private set; } = new();
+
+    /// <summary>The framework's newest record.</summary>
+    public Framework Framework => _presence.Framework;
+
+    /// <summary>What the framework is compared with; null until that is learned.</summary>
+    public WorkComparison? Steady { get; private set; }
+
+    /// <summary>Why it was not steady at the last look; null if it was.</summary>
+    public Problem? Problem { get; private set; }
+
+    /// <summary>Why it is not to blame for that; null if it is, or has no problem.</summary>
+    public Doubt? Doubt { get; private set; }
+
+    /// <summary>Whether it has had tasks that end by themselves.</summary>
+    public bool HasJobs { get; private set; }
+
+    /// <summary>Whether it has only jobs, and some of them were not done.</summary>
+    public bool HasWorkUndone => Steady is { Level: 0 } && Undone.Any();
+
+    /// <summary>How long its stream and services have stayed the same.</summary>
+    public TimeSpan CalmFor => Now - _calmSince;
+
+    private TimeSpan Now => _simulator.RealTime.Now;
+
+    private string Name => Framework.Info.Name;
+
+    private bool HasNoWork => Steady is { Level: 0 } && !Undone.Any();
+
+    private IEnumerable<string> Undone => _missing.Union(_liveJobs.Select(job => job.Info.Name));
+
+    /// <summary>A new test begins, which does not inherit harm to healthy tasks.</summary>
+    public void Expect(Expectation expected, bool learnsAnew)
+    {
+        Expected = expected;
+        if (learnsAnew)
+        {
+            Steady = null;
+        }
+
+        if (learnsAnew || Problem is { IsOfHealthyTask: true })
+        {
+            _healthy.Release();
+        }
+    }
+
+    /// <summary>An action has run: what was calm before says nothing now.</summary>
+    /// <param name="givesWork">Whether it has given the framework work, and broken nothing.</param>
+    public void OnAction(bool givesWork = false)
+    {
+        _calmSince = Now;
+        Problem ??= FindRecentChange(Steadiness.CalmTime);
+        if (givesWork && Problem is not { IsOfHealthyTask: true })
+        {
+            _healthy.Release();
+        }
+    }
+
+    /// <summary>Takes the state of the last look, which had no problem, as the steady one.
+    /// </summary>
+    public void Learn()
+    {
+        Adopt(learnsWork: true);
+        _calls.Usual = _calls.Current;
+    }
+
+    /// <summary>Takes the present state as the steady one, without having watched it.</summary>
+    /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
+    /// <param name="earlierLevel">A level that it may want to reach again.</param>
+    public void Presume(bool learnsWork, int earlierLevel)
+    {
+        Survey(HostFacts.Unknown);
+        _healthy.Look(_presence, []);
+        var steady = Adopt(learnsWork);
+        var speed = _simulator.Clock.Speed;
+        var age = (_simulator.Now - Framework.RegisteredAt) / speed;
+        var recently = Steadiness.LearningTime * speed;
+        steady.MayGrow = steady.Level < Math.Max(1, earlierLevel) || age < Steadiness.LearningTime
+            || _tasks.Services.Exists(task => _simulator.Now - task.LaunchedAt < recently)
+            || new Obstacles(Framework, _simulator).FindLackOfOffers([_tasks.Services[0]])
+                is not null;
+        _calls.Usual = (Framework.Metrics.AllCalls / Math.Max(1, age.TotalSeconds)) + steady.Level;
+        Problem = FindRecentChange(Steadiness.CalmTime);
+        Doubt = null;
+        NoteUndone();
+    }
+
+    /// <summary>Looks at the cluster after a turn.</summary>
+    public void Look(HostFacts host)
+    {
+        var absence = Survey(host);
+        if (host.ExitCode is { } code && _presence.Stream is null)
+        {
+            absence = new(ProblemKind.ProcessEnded, Name) { Found = code, IsFinal = true };
+        }
+
+        Problem = Expected.Kind == FrameworkKind.Batch
+            ? ExamineJob(absence, host)
+            : ExamineService(absence);
+        Doubt = Problem is { IsFinal: false } problem ? FindDoubt(problem, host) : null;
+        if (absence is null)
+        {
+            NoteUndone();
+        }
+
+        if (Problem is null)
+        {
+            OnSteady();
+        }
+    }
+
+    /// <returns>Why the framework is not there; null if it is.</returns>
+    private Problem? Survey(HostFacts host)
+    {
+        var stream = _presence.Stream;
+        var running = _tasks.RunningFingerprint;
+        if (stream is not null)
+        {
+            // A job may have finished between the last look and the end of the stream.
+            _liveJobs.RemoveAll(job => job.State == TaskState.Finished);
+        }
+
+        var absence = _presence.Look(Expected.Kind != FrameworkKind.Service || HasNoWork);
+        _tasks = new(Framework, _simulator, _countsJobs);
+        HasJobs |= _tasks.Jobs.Count > 0;
+        _calls.Look(Now, Framework.Metrics.AllCalls);
+        if (absence is not null || host.IsStopped || stream != _presence.Stream
+            || running != _tasks.RunningFingerprint)
+        {
+            _calmSince = Now;
+        }
+
+        return absence;
+    }
+
+    private WorkComparison Adopt(bool learnsWork)
+    {
+        // Before the first action, nothing has given it a reason to kill a task.
+        _healthy.KillsByDesign |= _simulator.Stories.IsEmpty
+            && Framework.CompletedTasks.Any(task => task.IsKillAsked);
+        Steady = new(_presence, _simulator, _tasks, _countsJobs, learnsWork);
+        OnSteady();
+        return Steady;
+    }
+
+    private void OnSteady()
+    {
+        _steadyAt = _simulator.Now;
+        _launchesWhenSteady = Framework.Launches;
+        _healthy.OnSteady(_tasks, _presence.Stream);
+        Steady?.OnSteady();
+    }
+
+    private void NoteUndone()
+    {
+        _missing = Problem is { Kind: ProblemKind.WorkMissing } ? Problem.Tasks : [];
+        _liveJobs = _tasks.Jobs.FindAll(job => !job.IsKillAsked && !Expected.IgnoresJobs);
+    }
+
+    private Problem? ExamineService(Problem? absence)
+    {
+        if (Steady is not { } steady)
+        {
+            return absence ?? ExamineStart();
+        }
+
+        var ofWork = absence is null && Expected.Kind != FrameworkKind.Idle
+            ? steady.Compare(_tasks, Expected.IgnoresJobs)
+            : null;
+        var harm = Expected.MayReplaceTasks ? null : _healthy.Look(_presence, steady.Copies);
+        if (absence is { Kind: ProblemKind.Left } && steady.Level == 0
+            && (HasJobs || Expected.Kind != FrameworkKind.Idle))
+        {
+            // A framework that has only jobs may leave when they are done.
+            return HasNoWork ? null : absence with { Tasks = [.. Undone] };
+        }
+
+        if (ofWork is null or { EndsByItself: true })
+        {
+            ofWork = FindAgentAway() ?? ofWork;
+        }
+
+        if ((absence ?? harm ?? ofWork) is { } problem)
+        {
+            _calmSince = Now;
+            return problem;
+        }
+
+        return FindLateAcknowledgement() ?? FindRecentChange(Steadiness.CalmTime) ?? FindFlood();
+    }
+
+    /// <summary>Why the steady state cannot be learned yet; null if it can.</summary>
+    private Problem? ExamineStart()
+    {
+        // Jobs are only told apart beside services. Otherwise the level is that of all tasks.
+        var isMixed = Framework.Tasks.Any(task => task.IsService(_simulator))
+            && Framework.Tasks.Concat(Framework.CompletedTasks).Any(
+                task => task.Plan is not null && !task.IsService(_simulator));
+        _countsJobs = !Expected.IgnoresJobs && !isMixed;
+        if (Expected.Kind != FrameworkKind.Idle && FindWrongLevel() is { } wrong)
+        {
+            return wrong;
+        }
+
+        if (_tasks.Busy is { } busy)
+        {
+            return WorkComparison.Changing(busy);
+        }
+
+        var calm = Expected.Level is null ? Steadiness.LearningTime : Steadiness.StartTime;
+        return FindRecentChange(calm) ?? FindLateAcknowledgement();
+    }
+
+    private Problem? FindWrongLevel()
+    {
+        if (Expected.Level is not { } level)
+        {
+            return _tasks.Running == 0 ? new(ProblemKind.NoTask, Name) : null;
+        }
+
+        var kind = _tasks.Running < level ? ProblemKind.WorkMissing : ProblemKind.TooManyTasks;
+        return _tasks.Running == level
+            ? null
+            : new(kind, Name) { Found = _tasks.Running, Expected = level };
+    }
+
+    /// <summary>A batch job is steady when it is over, and has done what it does without trouble.
+    /// </summary>
+    private Problem? ExamineJob(Problem? absence, HostFacts host)
+    {
+        _countsJobs = true;
+        var usual = Expected.Job;
+        var job = new JobOutcome(host.Finished, host.ExitCode);
+        var difference = usual is null ? null : job.CompareWith(usual, Name);
+        if (absence is { Kind: ProblemKind.ProcessEnded })
+        {
+            if (usual is not null && usual.ExitCode != job.ExitCode)
+            {
+                return absence;
+            }
+
+            return difference is null ? null : difference with { IsFinal = true };
+        }
+
+        // A job that has left can do no more work, but its process may yet report that.
+        if (absence is { Kind: ProblemKind.Left } && difference is not null
+            && (!host.HasProcess || _presence.AbsentFor > Steadiness.JobEndTime))
+        {
+            return difference with { IsFinal = true };
+        }
+
+        // A job may leave before its process exits.
+        if (((Framework.HasLeft ? null : absence) ?? difference) is { } found)
+        {
+            return found;
+        }
+
+        if (usual?.ExitCode is not null)
+        {
+            return new(ProblemKind.NoExit, Name);
+        }
+
+        if (Framework.TaskCounts.Living > 0 || job.Finished.Count == 0)
+        {
+            return new(ProblemKind.JobNotOver, Name);
+        }
+
+        if (Framework.HasLeft && !host.HasProcess)
+        {
+            return null;
+        }
+
+        return FindRecentChange(usual is null ? Steadiness.JobEndTime : Steadiness.CalmTime);
+    }
+
+    private Problem? FindAgentAway() => _tasks.Away is { } task
+        ? new(ProblemKind.AgentAway, Name) { Tasks = [task.Id.Value] }
+        : null;
+
+    private Problem? FindRecentChange(TimeSpan calm) => CalmFor < calm
+        ? new(ProblemKind.RecentChange, Name) { Expected = calm.TotalSeconds }
+        : null;
+
+    private Problem? FindLateAcknowledgement()
+    {
+        var limit = Steadiness.AcknowledgementTime * _simulator.Clock.Speed;
+        var late = _simulator.PendingStatuses.Views
+            .TakeWhile(wait => _simulator.Now - wait.Since > limit)
+            .FirstOrDefault(wait => wait.FrameworkId == Framework.Id);
+        return late is null ? null : new(ProblemKind.UpdateUnacknowledged, Name)
+        {
+            Tasks = [late.TaskId?.Value ?? "an operation"],
+        };
+    }
+
+    private Problem? FindFlood() => _calls.IsFlood
+        ? new(ProblemKind.CallFlood, Name) { Found = _calls.Current, Expected = _calls.Usual }
+        : null;
+
+    private Doubt? FindDoubt(Problem problem, HostFacts host)
+    {
+        if (Framework.HasLeft || problem.Kind is ProblemKind.Removed or ProblemKind.NewId)
+        {
+            return null;
+        }
+
+        if (host.IsStopped)
+        {
+            return new(DoubtKind.FaultInForce, "a restart or pause of its process");
+        }
+
+        if (_presence.IsTakenOver)
+        {
+            return new(DoubtKind.TakenOver, Name);
+        }
+
+        var obstacles = new Obstacles(Framework, _simulator)
+        {
+            Since = _steadyAt,
+            HasLaunched = Framework.Launches != _launchesWhenSteady,
+        };
+        var doubt = obstacles.Find(problem, _tasks, () => FindUnplaced(problem));
+        var mayBeDone = problem.Kind == ProblemKind.NotSubscribed && HasJobs && HasNoWork;
+        return doubt is null && mayBeDone ? new(DoubtKind.MayBeDone, Name) : doubt;
+    }
+
+    /// <summary>The last tasks of the work that is missing, which show what it needs.</summary>
+    private List<ClusterTask> FindUnplaced(Problem problem)
+    {
+        var lost = Steady?.Lost ?? Framework.UnreachableTasks.Concat(Framework.CompletedTasks);
+        var ended = _healthy.Tasks.Union(lost).Where(task => !Steadiness.IsLive(task)).ToList();
+        var names = problem.Tasks.ToHashSet();
+        var named = ended.FindAll(task => names.Contains(task.Id.Value)
+            || names.Contains(WorkCensus.PieceOf(task, Steady?.Known)));
+        return named is [] ? ended : named;
+    }
+}

@@ -1,0 +1,119 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>The sentences for problems and doubts. Nothing reads them back.</summary>
+internal static class JudgementText
+{
+    /// <summary>Follows a recovery whose tasks could not be told apart.</summary>
+    public const string ByNumber = "compared by number";
+
+    private const int NamesMax = 5;
+
+    /// <summary>The first few names, with commas between them.</summary>
+    public static string List(IReadOnlyList<string> names, int countMax = NamesMax) =>
+        string.Join(", ", names.Take(countMax))
+        + (names.Count > countMax ? $" and {names.Count - countMax} more" : "");
+
+    /// <summary>A problem as the reason of a verdict.</summary>
+    public static string Of(Problem problem)
+    {
+        var name = problem.Framework;
+        var tasks = List(problem.Tasks);
+        var found = Counts.Of((int)problem.Found, "task");
+        var running = $"{found} running, not {problem.Expected}";
+        var state = EnumNames<TaskState>.Name(problem.State);
+        return problem.Kind switch
+        {
+            ProblemKind.ProcessEnded => $"the process has exited with code {problem.Found}",
+            ProblemKind.Left when problem.Tasks is [] => $"{name} has left by a TEARDOWN",
+            ProblemKind.Left => $"{name} has left by a TEARDOWN with work undone: {tasks}",
+            ProblemKind.Removed => $"the master has removed {name} and killed its tasks; its "
+                + $"failover_timeout is {problem.Found:0.###} s",
+            ProblemKind.NewId => $"{name} came back with a new id, and left its tasks behind",
+            ProblemKind.NotSubscribed => $"{name} is not subscribed",
+            ProblemKind.StreamSilent => $"the stream of {name} is silent",
+            ProblemKind.NoTask => "no task runs",
+            ProblemKind.WorkMissing when problem.Tasks is [] => running,
+            ProblemKind.WorkMissing when problem.Expected == 0 => $"{tasks} did not run again",
+            ProblemKind.WorkMissing => $"{tasks} did not run again: {running}",
+            ProblemKind.WorkTwice => $"{tasks} run for the same work",
+            ProblemKind.TooManyTasks => running,
+            ProblemKind.HealthyTaskKilled => $"{name} killed a healthy task: {tasks}",
+            ProblemKind.HealthyTaskCopied => $"{name} launched the same work twice: {tasks}",
+            ProblemKind.WorkUnfinished or ProblemKind.WorkFinishedTwice when problem.Tasks is [] =>
+                $"{found} finished, not {problem.Expected}",
+            ProblemKind.WorkUnfinished => $"{tasks} did not finish",
+            ProblemKind.WorkFinishedTwice => $"{tasks} finished twice",
+            ProblemKind.JobNotOver => "it still has tasks",
+            ProblemKind.NoExit => "its work is done, and it does not exit",
+            ProblemKind.UpdateUnacknowledged => $"an update of {tasks} is not acknowledged",
+            ProblemKind.CallFlood =>
+                $"it makes {problem.Found:0} calls a second; before it made {problem.Expected:0}",
+            ProblemKind.AgentAway => $"the agent of {tasks} is away",
+            ProblemKind.TaskStarting => $"{running}; {tasks} is {state}",
+            ProblemKind.TaskChanging => $"{tasks} is {state}",
+            ProblemKind.RecentChange =>
+                $"its stream and tasks have not stayed the same for {problem.Expected}s",
+
+            // A newer mock may send a console a kind that it does not know.
+            _ => $"{name} is not steady",
+        };
+    }
+
+    /// <summary>A problem that lasts, short enough for the last line of a story.</summary>
+    /// <param name="problem">The problem.</param>
+    /// <param name="time">Such as <c> after 5 s</c>; may be empty.</param>
+    public static string Still(Problem problem, string time = "")
+    {
+        var name = problem.Framework;
+        var tasks = List(problem.Tasks, countMax: 3);
+        var which = problem.Tasks is [] ? "" : $": {tasks}";
+        var missing = problem.Tasks is [] ? problem.Expected - problem.Found : problem.Tasks.Count;
+        return problem.Kind switch
+        {
+            ProblemKind.NotSubscribed => $"{name} still not subscribed{time}",
+            ProblemKind.StreamSilent => $"the stream of {name} is still silent{time}",
+            ProblemKind.WorkMissing =>
+                $"{Counts.Of((int)missing, "task")} still missing{time}{which}",
+            ProblemKind.WorkTwice => $"the same work still runs twice{time}{which}",
+            ProblemKind.TooManyTasks => $"still {Of(problem)}{time}",
+            ProblemKind.UpdateUnacknowledged =>
+                $"an update of {tasks} still not acknowledged{time}",
+            ProblemKind.CallFlood => $"{name} still makes {problem.Found:0} calls a second{time}",
+            ProblemKind.TaskStarting or ProblemKind.TaskChanging =>
+                $"{tasks} still {EnumNames<TaskState>.ShortName(problem.State)}{time}",
+            _ => Of(problem),
+        };
+    }
+
+    /// <summary>The reason of a doubt, and what would end it.</summary>
+    public static string Of(Doubt doubt)
+    {
+        var subject = doubt.Subject;
+        var reason = doubt.Kind switch
+        {
+            DoubtKind.NoRoom when subject is "" => "no agent is alive and active",
+            DoubtKind.NoRoom => $"no agent has room for {subject}",
+            DoubtKind.NoOffers => $"{subject} gets no offers",
+            DoubtKind.NoLeader => "no master is leading",
+            DoubtKind.FaultInForce => $"{subject} is in force",
+            DoubtKind.NotDetected => $"the master still waits for {subject}",
+            DoubtKind.TooSlow =>
+                $"the computer was too slow, and {subject} were lost; run less beside the mock",
+            DoubtKind.ClockChanged => $"the cluster's time is {subject}",
+            DoubtKind.TakenOver => $"another scheduler took the id of {subject}, which may leave",
+            DoubtKind.MayBeDone => $"{subject} has no task left, and may have finished its work",
+            DoubtKind.NotInjected => "nothing was hit",
+            DoubtKind.NotSteadyBefore =>
+                $"the framework was not steady before the check: {subject}",
+            DoubtKind.OtherAction => $"{subject} came in between",
+            DoubtKind.SameName => $"two frameworks are named {subject}",
+            DoubtKind.NoFramework => "no framework is subscribed",
+
+            // A newer mock may send a console a kind that it does not know.
+            _ => "the mock cannot tell",
+        };
+        return doubt.EndLine is { } line ? $"{reason}; \"{line}\" ends that" : reason;
+    }
+}

@@ -1,0 +1,220 @@
+using System.Globalization;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Finds what in the mock keeps a framework from mending a problem.</summary>
+internal sealed class Obstacles(Framework framework, Simulator simulator)
+{
+    // Missing tasks of more sizes than this are not looked at.
+    private const int SizesMax = 8;
+
+    // How long a fault that spares some attempts excuses a framework after each hit.
+    private static readonly TimeSpan RetryTime = TimeSpan.FromSeconds(10);
+
+    // A task that the mock starts more slowly would use up much of any limit.
+    private static readonly TimeSpan StartTimeMax = TimeSpan.FromSeconds(30);
+
+    /// <summary>When the framework was last steady.</summary>
+    public Instant Since { get; init; }
+
+    /// <summary>Whether it has launched a task since then.</summary>
+    public bool HasLaunched { get; init; }
+
+    /// <param name="problem">A problem that is not final.</param>
+    /// <param name="tasks">The framework's tasks.</param>
+    /// <param name="findUnplaced">Finds the last tasks of the work that is missing.</param>
+    /// <returns>Null if the framework could mend it.</returns>
+    public Doubt? Find(Problem problem, TaskSurvey tasks, Func<List<ClusterTask>> findUnplaced)
+    {
+        if (problem.Kind == ProblemKind.RecentChange)
+        {
+            return FindFault(Blocks.Running);
+        }
+
+        var needs = NeedsOf(problem.Kind);
+        var doubt = FindNoLeader() ?? FindFault(needs);
+        if (needs == Blocks.Subscriptions)
+        {
+            return doubt;
+        }
+
+        doubt ??= FindSlowClock() ?? FindSlowStart(problem);
+        if (doubt is null && tasks.Away is { Agent: var agent }
+            && (problem.Kind != ProblemKind.WorkMissing || agent.Status == AgentStatus.Awaited))
+        {
+            var id = SelectorMatcher.ShortIdOf(agent);
+            var isPlanned = agent.Trouble is null or { ReturnsAt: not null };
+            return new(DoubtKind.NotDetected, id, isPlanned ? null : $"agents heal agent({id})");
+        }
+
+        var needsOffers = problem.Kind
+            is ProblemKind.NoTask or ProblemKind.WorkMissing or ProblemKind.WorkUnfinished;
+        return doubt is null && needsOffers ? FindLackOfOffers(findUnplaced()) : doubt;
+    }
+
+    /// <summary>Why no offer can have room for any of some tasks; null if one can.</summary>
+    /// <param name="tasks">The tasks; none if their size is not known.</param>
+    public Doubt? FindLackOfOffers(IReadOnlyList<ClusterTask> tasks)
+    {
+        var name = framework.Info.Name;
+        if (framework.IsStarved)
+        {
+            return new(DoubtKind.NoOffers, name, "frameworks heal all");
+        }
+
+        var sizes = tasks.DistinctBy(task => (task.Resources.Quantities, HomeOf(task)))
+            .Take(SizesMax).ToList();
+        var active = simulator.AgentTable.All
+            .Where(agent => agent is { IsReachable: true, IsDeactivated: false });
+        Doubt? doubt = null;
+        foreach (var agent in active.Where(agent => HasRoom(agent, sizes, _ => true)))
+        {
+            doubt = FindObstacleAt(agent, sizes);
+            if (doubt is null)
+            {
+                return null;
+            }
+        }
+
+        var subject = sizes is [var first, ..] && active.Any() ? Describe(first) : "";
+        return doubt ?? new(DoubtKind.NoRoom, subject, FindWayToRoom());
+    }
+
+    private static Blocks NeedsOf(ProblemKind kind) => kind switch
+    {
+        ProblemKind.NotSubscribed => Blocks.Subscriptions,
+        ProblemKind.StreamSilent or ProblemKind.UpdateUnacknowledged or ProblemKind.NoExit =>
+            Blocks.Events,
+        ProblemKind.WorkTwice or ProblemKind.TooManyTasks => Blocks.Events | Blocks.Kills,
+        ProblemKind.NoTask or ProblemKind.WorkMissing or ProblemKind.WorkUnfinished
+            or ProblemKind.TaskStarting => Blocks.Events | Blocks.Launches | Blocks.Running,
+        ProblemKind.AgentAway => Blocks.Nothing,
+        _ => Blocks.Events | Blocks.Launches | Blocks.Running | Blocks.Kills,
+    };
+
+    private static string Describe(ClusterTask task) => HomeOf(task) is { } home
+        ? $"{task.Info.Name}, whose volume is on {SelectorMatcher.ShortIdOf(home)}"
+        : $"{task.Info.Name} ({SizeOf(task)})";
+
+    /// <summary>The agent that has a task's persistent volume; null if the task may move.</summary>
+    private static Agent? HomeOf(ClusterTask task) =>
+        task.Agent is { IsPresent: true, IsReplaced: false }
+        && !task.Resources.PersistentVolumes.IsEmpty
+            ? task.Agent
+            : null;
+
+    private static ResourceQuantities SizeOf(ClusterTask task)
+    {
+        var size = (task.Group ?? [task]).Aggregate(
+            ResourceQuantities.None, (sum, member) => sum.Add(member.Resources.Quantities));
+        return task.Executor is { } executor && task.Group is not null
+            ? size.Add(executor.Resources.Quantities)
+            : size;
+    }
+
+    private Doubt? FindNoLeader() =>
+        simulator.Masters is { IsRecovering: true } or { Group.OutagesOfElection: > 0 }
+            ? new(DoubtKind.NoLeader, EndLine: Doubt.HealAll)
+            : null;
+
+    private Doubt? FindFault(Blocks needs)
+    {
+        // A fault that ends running tasks is no reason never to launch one again.
+        var tried = HasLaunched ? needs : needs & ~Blocks.Running;
+        var rule = simulator.Faults.Rules.FirstOrDefault(
+            rule => !rule.IsOver && (BlockedBy(rule) & tried) != Blocks.Nothing);
+        return rule is null ? null : Doubt.Of(rule);
+    }
+
+    /// <summary>A fault that waits for attempts blocks once it has hit one, and would hit the next.
+    /// </summary>
+    private Blocks BlockedBy(FaultRule rule)
+    {
+        var blocked = rule.Fault.BlocksNow(framework);
+        if (!rule.GoesOn || rule.LastHitOf(framework) is not { } hit || hit < Since)
+        {
+            return blocked;
+        }
+
+        var hitsAll = rule.Options is { Probability: >= 1, Every: null, Cooldown.Ticks: 0 };
+        var isRecent = simulator.Now - hit < RetryTime * simulator.Clock.Speed;
+        return hitsAll || isRecent ? blocked | rule.Fault.BlocksWhenFiring : blocked;
+    }
+
+    private Doubt? FindSlowClock() => simulator.Clock switch
+    {
+        { IsPaused: true } => new(DoubtKind.ClockChanged, "paused", "time resume"),
+        { Speed: < 1 and var speed } => new(
+            DoubtKind.ClockChanged,
+            string.Create(CultureInfo.InvariantCulture, $"at {speed:0.###}x"),
+            "time speed 1"),
+        _ => null,
+    };
+
+    private Doubt? FindSlowStart(Problem problem)
+    {
+        var ratios = simulator.Ratios;
+        var start = ratios.DelayTaskStaging.Sample(0.5) + ratios.DelayTaskStarting.Sample(0.5)
+            + ratios.DelayTaskNextState.Sample(0.5);
+        var isSlow = start > StartTimeMax * simulator.Clock.Speed;
+        return problem.Kind == ProblemKind.TaskStarting && isSlow
+            ? new(DoubtKind.FaultInForce, $"a delay of {SpanText.Rough(start)} for each start")
+            : null;
+    }
+
+    /// <param name="agent">The agent.</param>
+    /// <param name="tasks">One of them must fit; any room does for none.</param>
+    /// <param name="counts">Whether the resources of an offer count as free.</param>
+    private bool HasRoom(Agent agent, List<ClusterTask> tasks, Func<Offer, bool> counts)
+    {
+        var free = agent.Offers.Where(counts).Aggregate(
+            simulator.Allocator.FreeOf(agent), (sum, offer) => sum.Add(offer.Resources));
+        if (tasks is [])
+        {
+            return !free.IsEmpty;
+        }
+
+        return tasks.Exists(task => (HomeOf(task) ?? agent) == agent
+            && (framework.FindRole(task.Role) is not { } role
+                || Eligibility.MaySee(role, agent, simulator.Options))
+            && free.AllocatableTo(task.Role).Contains(SizeOf(task)));
+    }
+
+    /// <summary>Why the room of an agent is of no use; null if it is.</summary>
+    private Doubt? FindObstacleAt(Agent agent, List<ClusterTask> tasks)
+    {
+        var name = framework.Info.Name;
+        if (agent.IsWithheld)
+        {
+            return new(DoubtKind.NoOffers, name, "offers release all");
+        }
+
+        foreach (var rule in simulator.Faults.Rules.Where(rule => !rule.IsOver))
+        {
+            if (rule.Fault is IOfferFault fault
+                && framework.Roles.Exists(role => fault.Withholds(role, agent)))
+            {
+                return Doubt.Of(rule) with { Kind = DoubtKind.NoOffers, Subject = name };
+            }
+        }
+
+        return HasRoom(agent, tasks, offer => offer.Framework == framework)
+            ? null
+            : new(DoubtKind.NoOffers, name, "offers rescind all");
+    }
+
+    private string FindWayToRoom()
+    {
+        foreach (var agent in simulator.AgentTable.All)
+        {
+            if (agent is { IsPresent: true, IsReplaced: false }
+                and ({ IsReachable: false } or { IsDeactivated: true }))
+            {
+                var verb = agent.IsReachable ? "reactivate" : "heal";
+                return $"agents {verb} agent({SelectorMatcher.ShortIdOf(agent)})";
+            }
+        }
+
+        return Doubt.AddAgent;
+    }
+}

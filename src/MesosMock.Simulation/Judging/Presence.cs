@@ -1,0 +1,106 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Follows a framework through its streams and ids, and says why it is not there.
+/// </summary>
+internal sealed class Presence(Framework framework, Simulator simulator)
+{
+    private Framework[] _namesakes = [];
+    private long _frameworksSeen = -1;
+    private TimeSpan _presentAt = simulator.RealTime.Now;
+    private bool _hasNewId;
+
+    /// <summary>Its newest record, which a new master may not know yet.</summary>
+    public Framework Framework { get; private set; } = framework;
+
+    /// <summary>Its own stream; null without one.</summary>
+    public string? Stream { get; private set; } = framework.StreamId;
+
+    /// <summary>Whether another scheduler has taken its id, and it has not come back.</summary>
+    public bool IsTakenOver { get; private set; }
+
+    public TimeSpan AbsentFor => simulator.RealTime.Now - _presentAt;
+
+    private bool IsRemoved => Framework.UnregisteredAt is not null;
+
+    private string Name => Framework.Info.Name;
+
+    /// <summary>Whether the master has removed it whatever it did, so that it needs a new id.
+    /// </summary>
+    private bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft && !Framework.HasTimedOut;
+
+    /// <param name="mayChangeId">Whether it loses nothing with its id.</param>
+    /// <returns>Why it is not there with the id that it had; null if it is.</returns>
+    public Problem? Look(bool mayChangeId)
+    {
+        Follow(simulator.FrameworkTable.Known.Find(Framework.Id) ?? Framework);
+        if (!IsListening() && FindSuccessor() is { } successor)
+        {
+            if (mayChangeId || IsRemovedByOthers || IsTakenOver)
+            {
+                Follow(successor);
+            }
+            else
+            {
+                _hasNewId = true;
+            }
+        }
+
+        if (_hasNewId || !IsListening())
+        {
+            return DescribeAbsence(mayChangeId);
+        }
+
+        _presentAt = simulator.RealTime.Now;
+        if (_frameworksSeen != simulator.FrameworkTable.Seen)
+        {
+            _frameworksSeen = simulator.FrameworkTable.Seen;
+            _namesakes = [.. simulator.FrameworkTable.Known.Where(one => one.Info.Name == Name)];
+        }
+
+        return null;
+    }
+
+    private void Follow(Framework record)
+    {
+        Framework = record;
+        if (record.StreamId is { } stream)
+        {
+            IsTakenOver = simulator.InternalStreams.Contains(stream);
+        }
+
+        Stream = IsTakenOver ? null : record.StreamId;
+    }
+
+    private bool IsListening() => Stream is not null && !simulator.Faults.Shapes.IsSilent(Stream);
+
+    /// <summary>A framework of its name that has subscribed since it went away.</summary>
+    private Framework? FindSuccessor() => simulator.FrameworkTable.Known.FirstOrDefault(
+        other => other.CanAnswer && other.Info.Name == Name && other.Id != Framework.Id
+            && !Array.Exists(_namesakes, known => known.Id == other.Id));
+
+    private Problem DescribeAbsence(bool mayChangeId)
+    {
+        // If its process is about to exit, the verdict is not to depend on which is seen first.
+        var isFinal = AbsentFor > Steadiness.ExitTime;
+        if (Framework.HasLeft)
+        {
+            return new(ProblemKind.Left, Name) { IsFinal = isFinal };
+        }
+
+        if (Framework.HasTimedOut && !mayChangeId && !IsTakenOver)
+        {
+            return new(ProblemKind.Removed, Name)
+            {
+                Found = Framework.Info.FailoverTimeout,
+                IsFinal = isFinal,
+            };
+        }
+
+        if (_hasNewId)
+        {
+            return new(ProblemKind.NewId, Name) { IsFinal = isFinal };
+        }
+
+        return new(Stream is null ? ProblemKind.NotSubscribed : ProblemKind.StreamSilent, Name);
+    }
+}

@@ -1,0 +1,71 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>The limits of a steady framework, in real time.</summary>
+internal static class Steadiness
+{
+    /// <summary>With more tasks only their numbers are compared, where a census would delay the
+    /// cluster.</summary>
+    public const int CensusTasksMax = 5_000;
+
+    /// <summary>How long its stream and tasks must stay the same.</summary>
+    public static readonly TimeSpan CalmTime = TimeSpan.FromSeconds(5);
+
+    /// <summary>The same while their number is not known yet. A framework that starts one task for
+    /// each round of offers pauses for 5 s.</summary>
+    public static readonly TimeSpan LearningTime = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long a level that is known from before must hold at a start.</summary>
+    public static readonly TimeSpan StartTime = TimeSpan.FromSeconds(2);
+
+    /// <summary>How long a job that stays must run no task before its work counts as over. A
+    /// service that is slow to launch again is not to look like one.</summary>
+    public static readonly TimeSpan JobEndTime = TimeSpan.FromSeconds(35);
+
+    /// <summary>The end of a process and that of its stream are seen this far apart, in either
+    /// order.</summary>
+    public static readonly TimeSpan ExitTime = TimeSpan.FromSeconds(2);
+
+    /// <summary>How long a recovery may take, unless the user says otherwise.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+
+    public static readonly TimeSpan AcknowledgementTime = TimeSpan.FromSeconds(10);
+
+    public static bool IsBusy(ClusterTask task) =>
+        task.State is TaskState.Staging or TaskState.Starting or TaskState.Killing;
+
+    public static bool IsLive(ClusterTask task) => task.State == TaskState.Running || IsBusy(task);
+}
+
+/// <summary>What a judge is told about its framework.</summary>
+internal record Expectation
+{
+    public FrameworkKind Kind { get; init; }
+
+    /// <summary>The level that it must reach while it is learned; null for any.</summary>
+    public int? Level { get; init; }
+
+    /// <summary>What a batch job does without trouble; null while that is learned.</summary>
+    public JobOutcome? Job { get; init; }
+
+    /// <summary>Whether the tasks that end by themselves are left out.</summary>
+    public bool IgnoresJobs { get; init; }
+
+    /// <summary>Whether it may have a reason to kill a healthy task or to launch it again.
+    /// </summary>
+    public bool MayReplaceTasks { get; init; }
+}
+
+/// <summary>What a framework is for. That decides what <c>steady</c> means.</summary>
+internal enum FrameworkKind
+{
+    /// <summary>It keeps a number of tasks running.</summary>
+    Service,
+
+    /// <summary>It has work that finishes.</summary>
+    Batch,
+
+    /// <summary>It runs no task.</summary>
+    Idle,
+}

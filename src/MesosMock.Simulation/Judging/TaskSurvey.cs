@@ -1,0 +1,84 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>The tasks of a framework at one look.</summary>
+internal sealed class TaskSurvey
+{
+    /// <param name="framework">The framework.</param>
+    /// <param name="simulator">The cluster.</param>
+    /// <param name="countsJobs">Whether tasks that end by themselves count as services.</param>
+    public TaskSurvey(Framework framework, Simulator simulator, bool countsJobs)
+    {
+        Fingerprint = framework.GetHashCode() + framework.UnreachableTasks.Count;
+        foreach (var task in framework.Tasks.Concat(FindAwaited(framework, simulator)))
+        {
+            Fingerprint += HashCode.Combine(
+                task, task.State, task.Place, task.IsKillAsked, task.Kill is null);
+            if (Steadiness.IsLive(task))
+            {
+                Add(task, countsJobs || task.IsService(simulator));
+            }
+        }
+    }
+
+    /// <summary>The services that run, or are starting or being killed.</summary>
+    public List<ClusterTask> Services { get; } = [];
+
+    /// <summary>The same of the tasks that end by themselves.</summary>
+    public List<ClusterTask> Jobs { get; } = [];
+
+    public int Running { get; private set; }
+
+    public int Starting { get; private set; }
+
+    /// <summary>A service that is starting or being killed; null for none.</summary>
+    public ClusterTask? Busy { get; private set; }
+
+    /// <summary>A task whose agent is away, and not yet given up; null for none.</summary>
+    public ClusterTask? Away { get; private set; }
+
+    /// <summary>Changes when other services run.</summary>
+    public int RunningFingerprint { get; private set; }
+
+    /// <summary>Changes when any task does.</summary>
+    public int Fingerprint { get; }
+
+    /// <summary>The tasks that run on agents which a new master has not heard from.</summary>
+    private static IEnumerable<ClusterTask> FindAwaited(Framework framework, Simulator simulator) =>
+        simulator.Masters is { IsAwaitingAgents: false, IsRecovering: false }
+            ? []
+            : simulator.AgentTable.All.Where(agent => agent.Status == AgentStatus.Awaited)
+                .SelectMany(agent => agent.Tasks)
+                .Where(task => task.Framework == framework && task.Place != TaskPlace.Tracked);
+
+    private void Add(ClusterTask task, bool isService)
+    {
+        if (!task.Agent.IsReachable)
+        {
+            Away ??= task;
+        }
+
+        if (!isService)
+        {
+            Jobs.Add(task);
+            return;
+        }
+
+        Services.Add(task);
+        if (task.State == TaskState.Running)
+        {
+            Running++;
+            RunningFingerprint ^= task.GetHashCode();
+        }
+        else if (task.State != TaskState.Killing)
+        {
+            Starting++;
+        }
+
+        if (task.State != TaskState.Running || task.Kill is not null)
+        {
+            Busy ??= task;
+        }
+    }
+}

@@ -1,0 +1,174 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>
+/// Compares the tasks of a framework with those of a time when it was steady. Services must be as
+/// many, and each piece of work must run once. A job, which is a task that ends by itself, is only
+/// missed if it was lost and not launched again.
+/// </summary>
+internal sealed class WorkComparison
+{
+    private readonly Simulator _simulator;
+    private readonly Presence _presence;
+    private readonly bool _countsJobs;
+    private readonly HashSet<string>? _pieces;
+    private Instant _since;
+    private int? _fingerprint;
+    private Problem? _problem;
+
+    /// <summary>Takes the present tasks as the steady ones.</summary>
+    /// <param name="presence">The framework.</param>
+    /// <param name="simulator">The cluster.</param>
+    /// <param name="tasks">Its tasks.</param>
+    /// <param name="countsJobs">Whether jobs count as services.</param>
+    /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
+    public WorkComparison(
+        Presence presence, Simulator simulator, TaskSurvey tasks, bool countsJobs, bool learnsWork)
+    {
+        _presence = presence;
+        _simulator = simulator;
+        _countsJobs = countsJobs;
+        _since = simulator.Now;
+        Level = tasks.Services.Count(task => !task.IsKillAsked && task.State != TaskState.Killing);
+        if (learnsWork)
+        {
+            var census = TakeCensus(ofServices: true);
+            Known = census.Learn();
+            Naming = census.Naming;
+            _pieces = [.. tasks.Services.Select(task => WorkCensus.PieceOf(task, Known))];
+        }
+    }
+
+    /// <summary>How many services the framework keeps running.</summary>
+    public int Level { get; private set; }
+
+    /// <summary>Null if it was not learned.</summary>
+    public KnownWork? Known { get; }
+
+    /// <summary>How its work is told apart; null if that was not learned.</summary>
+    public string? Naming { get; }
+
+    /// <summary>Whether the framework may need more services than it had.</summary>
+    public bool MayGrow { get; set; }
+
+    /// <summary>Whether pieces of work are compared, and not only numbers.</summary>
+    public bool TakesCensus { get; set; } = true;
+
+    /// <summary>Whether the last comparison could not tell that the same work runs.</summary>
+    public bool IsByNumber { get; private set; }
+
+    /// <summary>The most services that run for one piece of work, if these are several.</summary>
+    public IReadOnlyList<string> Copies { get; private set; } = [];
+
+    /// <summary>The tasks that have ended against the framework's will since it was steady.
+    /// </summary>
+    public IEnumerable<ClusterTask> Lost => Framework.UnreachableTasks
+        .Concat(Framework.CompletedTasks).Concat(Framework.Tasks)
+        .Where(task => task.OverAt >= _since && !task.IsKillAsked
+            && task.State is not (TaskState.Finished or TaskState.Running));
+
+    private Framework Framework => _presence.Framework;
+
+    /// <summary>A problem of a task that is starting or being killed.</summary>
+    public static Problem Changing(ClusterTask task) =>
+        new(ProblemKind.TaskChanging, task.Framework.Info.Name)
+        {
+            Tasks = [task.Id.Value],
+            State = task.Kill is null ? task.State : TaskState.Killing,
+        };
+
+    /// <summary>The framework is steady, so what it has lost before is mended.</summary>
+    public void OnSteady() => _since = _simulator.Now;
+
+    /// <returns>Null if the tasks are as they should be.</returns>
+    public Problem? Compare(TaskSurvey tasks, bool ignoresJobs)
+    {
+        if (tasks.Fingerprint == _fingerprint)
+        {
+            return _problem;
+        }
+
+        _fingerprint = tasks.Fingerprint;
+        IsByNumber = !TakesCensus;
+        _problem = CompareServices(tasks);
+        if (_problem is null && TakesCensus && !ignoresJobs && !_countsJobs)
+        {
+            _problem = CompareJobs(tasks);
+        }
+
+        return _problem;
+    }
+
+    private Problem? CompareServices(TaskSurvey tasks)
+    {
+        var census = TakesCensus ? TakeCensus(ofServices: true) : null;
+        var hasNameless = census is { HasNameless: true };
+        var mayBeNew = MayGrow && hasNameless;
+        Copies = !mayBeNew && census?.FindCopies() is { Count: > 1 } copies ? copies : [];
+        var counts = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
+        {
+            Found = tasks.Running,
+            Expected = Level,
+        };
+        if (tasks.Running + tasks.Starting < Level)
+        {
+            return counts with { Tasks = census?.FindMissing() ?? [] };
+        }
+
+        if (Copies is not [])
+        {
+            return counts with { Kind = ProblemKind.WorkTwice, Tasks = Copies };
+        }
+
+        if (tasks.Running > Level && !MayGrow)
+        {
+            return counts with { Kind = ProblemKind.TooManyTasks };
+        }
+
+        if (tasks.Busy is { } busy)
+        {
+            var kind = tasks.Running < Level ? ProblemKind.TaskStarting : ProblemKind.TaskChanging;
+            return Changing(busy) with { Kind = kind, Found = tasks.Running, Expected = Level };
+        }
+
+        // While an agent is away, a task beyond the level may be a replacement.
+        if (tasks.Away is null && !tasks.Services.Exists(task => task.IsKillAsked))
+        {
+            Level = tasks.Running;
+        }
+
+        var pieces = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
+        IsByNumber |= hasNameless || _pieces?.IsSubsetOf(pieces) == false;
+        return null;
+    }
+
+    private Problem? CompareJobs(TaskSurvey tasks)
+    {
+        var lost = Lost.Where(task => !IsService(task)).ToList();
+        if (lost.Count == 0)
+        {
+            return null;
+        }
+
+        if (TakeCensus(ofServices: false).FindMissing() is { Count: > 0 } missing)
+        {
+            return new(ProblemKind.WorkMissing, Framework.Info.Name) { Tasks = missing };
+        }
+
+        var names = lost.Select(task => task.Info.Name).ToHashSet();
+        var launched = Framework.Tasks.Concat(Framework.CompletedTasks)
+            .Where(task => task.LaunchedAt >= _since).Except(lost).Select(task => task.Info.Name);
+        IsByNumber |= !names.IsSubsetOf(launched);
+        var busy = tasks.Jobs.Find(job => Steadiness.IsBusy(job) && names.Contains(job.Info.Name));
+        return busy is null ? null : Changing(busy);
+    }
+
+    private bool IsService(ClusterTask task) => _countsJobs || task.IsService(_simulator);
+
+    private WorkCensus TakeCensus(bool ofServices) => new(
+        _simulator,
+        task => task.Framework.Id == Framework.Id && IsService(task) == ofServices
+            && (task.OverAt is not { } over || over >= _since || task.State == TaskState.Running),
+        ofServices ? Known : null);
+}

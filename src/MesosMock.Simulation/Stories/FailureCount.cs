@@ -1,0 +1,109 @@
+using System.Globalization;
+
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>Counts the failures of a cause that lasts, and how fast they were mended.</summary>
+internal sealed class FailureCount
+{
+    // Beyond this, the oldest failure counts as never mended.
+    private const int OpenMax = 1000;
+
+    private readonly List<Failure> _open = [];
+    private int _mended;
+    private TimeSpan _shortest = TimeSpan.MaxValue;
+    private TimeSpan _longest;
+
+    public int Count { get; private set; }
+
+    /// <summary>Such as <c>6 failures, 6 mended, after 0.6 to 8.0 s</c>.</summary>
+    public string Text
+    {
+        get
+        {
+            var counts = $"{Counts.Of(Count, "failure")}, {_mended:N0} mended";
+            string[] times = [Seconds(_shortest), Seconds(_longest)];
+            return _mended == 0
+                ? counts
+                : $"{counts}, after {string.Join(" to ", times.Distinct())} s";
+        }
+    }
+
+    /// <summary>Takes an entry that the cause has led to.</summary>
+    public void OnEffect(in JournalEntry entry)
+    {
+        var isOfStream = entry.Kind == JournalKind.End;
+        var isOfTask = entry is { Kind: JournalKind.Event, Task: not null, State: not null }
+            and { State: not ("TASK_STAGING" or "TASK_STARTING" or "TASK_RUNNING") }
+            and { State: not ("TASK_KILLING" or "TASK_FINISHED") };
+        var failure = new Failure(entry.Framework, isOfTask ? entry.Task : null, entry.Time);
+        if (!(isOfStream || isOfTask) || _open.Exists(failure.IsSame))
+        {
+            return;
+        }
+
+        Count++;
+        _open.Add(failure);
+        if (_open.Count > OpenMax)
+        {
+            _open.RemoveAt(0);
+        }
+    }
+
+    /// <summary>Takes any entry: a stream or a lost task may be back.</summary>
+    public void Observe(in JournalEntry entry)
+    {
+        if (_open.Count > 0 && entry is { Kind: JournalKind.Event }
+            and ({ Type: "SUBSCRIBED" } or { State: "TASK_RUNNING" }))
+        {
+            var back = new Failure(entry.Framework, entry.Task, entry.Time);
+            Mend(_open.FindIndex(back.IsSame), entry.Time);
+        }
+    }
+
+    /// <summary>A launch mends a failure of its piece of work. A service without one mends any.
+    /// </summary>
+    public void OnLaunch(ClusterTask task, bool isService)
+    {
+        if (_open.Count == 0)
+        {
+            return;
+        }
+
+        var name = task.Framework.Info.Name;
+        var stem = WorkKey.StemOf(task.Id.Value).ToString();
+        var index = _open.FindIndex(one => one.Framework == name && one.Stem == stem);
+        if (index < 0 && isService && stem == task.Id.Value)
+        {
+            index = _open.FindIndex(one => one.Framework == name && one.Task is not null);
+        }
+
+        Mend(index, task.LaunchedAt);
+    }
+
+    private static string Seconds(TimeSpan span) =>
+        span.TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture);
+
+    private void Mend(int index, Instant time)
+    {
+        if (index < 0)
+        {
+            return;
+        }
+
+        var delay = time - _open[index].Time;
+        _open.RemoveAt(index);
+        _mended++;
+        _shortest = delay < _shortest ? delay : _shortest;
+        _longest = delay > _longest ? delay : _longest;
+    }
+
+    /// <param name="Framework">The name of its framework.</param>
+    /// <param name="Task">The id of the task; null for the end of a stream.</param>
+    /// <param name="Time">When it happened.</param>
+    private sealed record Failure(string? Framework, string? Task, Instant Time)
+    {
+        public string? Stem { get; } = Task is null ? null : WorkKey.StemOf(Task).ToString();
+
+        public bool IsSame(Failure other) => other.Framework == Framework && other.Task == Task;
+    }
+}

@@ -1,0 +1,235 @@
+using System.Globalization;
+
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>The last line of a story.</summary>
+internal sealed record LastLine(StoryOutcome Outcome, string Text, Judgement Judgement);
+
+/// <summary>Follows the judgements after an action, and words the last line of its story.</summary>
+/// <param name="start">When the action ran.</param>
+/// <param name="cause">What it has set going.</param>
+/// <param name="simulator">The cluster.</param>
+internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simulator)
+{
+    // A problem of this age is the framework's usual delay.
+    private static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(3);
+
+    private Instant _problemSeenAt;
+    private bool _isHarmed;
+    private bool _wasLate;
+    private Instant? _firstRecovery;
+    private Instant? _recovery;
+    private bool _isRecoveryFirm;
+
+    // Since when the problem has had no excuse, and for how much real time.
+    private (Instant At, TimeSpan RealTime)? _blamedSince;
+    private TimeSpan _blamedFor;
+    private LastingTrouble? _unmendedBefore;
+    private bool _hasNextAction;
+
+    public Judgement Judgement { get; private set; } = new(Verdict.Open);
+
+    public FailureCount Failures { get; } = new();
+
+    /// <summary>What was wrong at the last look; null if at most the calm time was lacking.
+    /// </summary>
+    public Problem? Problem =>
+        Judgement.Problem is { Kind: not ProblemKind.RecentChange } problem ? problem : null;
+
+    /// <summary>The end of a sentence that counts the tasks; null without a framework.</summary>
+    public string? Running { get; private set; }
+
+    /// <summary>When the frameworks recovered, if they then stayed steady for the calm time.
+    /// </summary>
+    public Instant? FirmRecovery => _isRecoveryFirm ? _recovery : null;
+
+    public TimeSpan? RecoveredAfter => (_firstRecovery ?? FirmRecovery) - start;
+
+    public LastingTrouble? Unmended => _hasNextAction ? _unmendedBefore : FindUnmended();
+
+    /// <summary>Another action begins; it may repair what is wrong now.</summary>
+    public void OnNextAction()
+    {
+        _unmendedBefore = Unmended;
+        _hasNextAction = true;
+    }
+
+    /// <param name="judgement">The judgement of a look.</param>
+    /// <param name="changedAt">When tasks or streams last changed.</param>
+    /// <param name="running">The end of a sentence that counts the tasks.</param>
+    public void See(Judgement judgement, Instant changedAt, string? running)
+    {
+        if (Judgement.Verdict == Verdict.Fail)
+        {
+            return;
+        }
+
+        var hadProblem = Problem is not null;
+        Judgement = judgement;
+        _wasLate |= judgement.Verdict == Verdict.Weak;
+        if (Problem is { } problem)
+        {
+            SeeProblem(problem);
+            return;
+        }
+
+        if (hadProblem && _isHarmed)
+        {
+            _recovery = changedAt > _problemSeenAt ? changedAt : _problemSeenAt;
+        }
+
+        _isHarmed = false;
+        _blamedSince = null;
+        _isRecoveryFirm |= judgement.Problem is null;
+        Running = running;
+    }
+
+    /// <param name="isFollowed">Whether more looks will come.</param>
+    public LastLine Conclude(bool isFollowed)
+    {
+        // Even the loss of an empty agent may end a framework.
+        var isDead = Problem is { Damage: Damage.Dead } && Judgement.Doubt is null;
+        if (cause.HasHitNothing && (cause.IsUnfired || !isDead))
+        {
+            var miss = Unclear(new(DoubtKind.NotInjected));
+            return miss with { Text = cause.FindDelay() ?? miss.Text };
+        }
+
+        var lasting = cause.FindLasting();
+        var isLasting = _blamedFor >= LastingTrouble.LengthMin;
+        if (lasting is not null && Failures.Count > 0 && Judgement.Verdict != Verdict.Fail
+            && !(isDead && isLasting))
+        {
+            return Count(lasting, isLasting);
+        }
+
+        if (Problem is { } problem)
+        {
+            return Describe(problem, isFollowed);
+        }
+
+        if (Running is null)
+        {
+            return Unclear(new(DoubtKind.NoFramework));
+        }
+
+        var line = DescribeSteady(isFollowed);
+        return lasting is null
+            ? line
+            : new(StoryOutcome.Open, $"{line.Text}; {lasting.Subject} goes on", new(Verdict.Open));
+    }
+
+    private static LastLine Unclear(Doubt doubt, Problem? problem = null) =>
+        new(StoryOutcome.Open, $"unclear: {doubt.Text}", new(Verdict.Unclear, problem, doubt));
+
+    private void SeeProblem(Problem problem)
+    {
+        var now = simulator.RealTime.Now;
+        _problemSeenAt = simulator.Now;
+        _blamedSince = Judgement.Doubt is null ? _blamedSince ?? (simulator.Now, now) : null;
+        _blamedFor = now - (_blamedSince?.RealTime ?? now);
+        if (problem.Kind == ProblemKind.AgentAway)
+        {
+            // The agent may be back before a task has suffered.
+            cause.HasReachedTask |= cause.Rules.Count > 0 && !cause.IsUnfired;
+            return;
+        }
+
+        _isHarmed = true;
+        _firstRecovery ??= FirmRecovery;
+        _recovery = null;
+        _isRecoveryFirm = false;
+    }
+
+    private LastingTrouble? FindUnmended()
+    {
+        if (Problem is not { } problem || _blamedSince is not { } since)
+        {
+            return null;
+        }
+
+        var length = problem.IsFinal ? LastingTrouble.LengthMin + _blamedFor : _blamedFor;
+        return new(since.At - start, length * simulator.Clock.Speed, JudgementText.Still(problem));
+    }
+
+    /// <summary>While a cause lasts, the moment says little, so the sign stays the same.</summary>
+    private LastLine Count(Doubt lasting, bool isProblemLasting)
+    {
+        if (Problem is { } problem && isProblemLasting)
+        {
+            var still = JudgementText.Still(problem, $" after {SpanText.Rough(_blamedFor)}");
+            return new(StoryOutcome.Open, $"{Failures.Text}; {still}", Judgement);
+        }
+
+        var doubt = Judgement.Doubt is { Kind: DoubtKind.NoRoom or DoubtKind.NoOffers } other
+            ? other
+            : lasting;
+        return Unclear(doubt, Problem) with { Text = $"{Failures.Text}; {doubt.Text}" };
+    }
+
+    private LastLine Describe(Problem problem, bool isFollowed)
+    {
+        if (Judgement.Doubt is { } doubt && (isFollowed || doubt.IsFinal))
+        {
+            return Unclear(doubt, problem);
+        }
+
+        var hasFailed = Judgement.Verdict == Verdict.Fail;
+        var span = (hasFailed ? _problemSeenAt : simulator.Now) - start;
+        var text = JudgementText.Still(problem, $" after {SpanText.Rough(span)}");
+        if (hasFailed)
+        {
+            return new(StoryOutcome.Failed, text, Judgement);
+        }
+
+        if (!isFollowed)
+        {
+            return Unclear(new(DoubtKind.OtherAction, "too many actions"));
+        }
+
+        var isUsual = problem.EndsByItself || _blamedFor < UsualDelay;
+        return new(isUsual ? StoryOutcome.Recovering : StoryOutcome.Disturbed, text, Judgement);
+    }
+
+    private LastLine DescribeSteady(bool isFollowed)
+    {
+        var open = new Judgement(Verdict.Open);
+        var passed = new Judgement(_wasLate ? Verdict.Weak : Verdict.Pass);
+        if (!isFollowed && Judgement.Problem is not null)
+        {
+            return Unclear(new(DoubtKind.OtherAction, "too many actions"));
+        }
+
+        if (_recovery is not { } recovery)
+        {
+            return isFollowed
+                ? new(StoryOutcome.Open, $"no harm so far{Running}", open)
+                : new(StoryOutcome.Unharmed, $"no harm{Running}", passed);
+        }
+
+        if (!_isRecoveryFirm)
+        {
+            var text = $"back {After(recovery)}{Running}; not steady yet";
+            return new(StoryOutcome.Recovering, text, open);
+        }
+
+        var isCounted = cause.MayRepeat && Failures.Count > 1;
+        var first = _firstRecovery is { } time && !isCounted ? $"{After(time)}, and again " : "";
+        var end = $"recovered {first}{After(recovery)}{Running}";
+
+        // The next action may have ended what the framework had left as it was.
+        if (Unmended is { } left && left.Length >= LastingTrouble.LengthMin * simulator.Clock.Speed)
+        {
+            return Unclear(new(DoubtKind.OtherAction, "the next action")) with
+            {
+                Text = $"when the next action came, {left.Text}; {end}",
+            };
+        }
+
+        var note = isCounted ? Failures.Text : cause.FindPlannedEffect();
+        return new(StoryOutcome.Recovered, note is null ? end : $"{end}; {note}", passed);
+    }
+
+    private string After(Instant time) => string.Create(
+        CultureInfo.InvariantCulture, $"after {(time - start).TotalSeconds:0.0} s");
+}

@@ -1,0 +1,176 @@
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>A story, its export, a scenario and a check say the same of each failure.</summary>
+public sealed class AgreementTests
+{
+    private const string Fail = "tasks force task({task}) FAILED";
+    private const string Disconnect = "frameworks disconnect all";
+    private const string NoOffers = "frameworks no-offers all";
+    private const string Loop = "tasks crash-loop task({task}) after=1s";
+    private const string Refuse = "fault add call.status-noise call=subscribe";
+    private const string Cut = "agents partition agent({agent})";
+    private const string Unknown =
+        "fault add wire.unknown --for 9s kind=event-type;tasks force task({task}) RUNNING";
+
+    // Three agents, each with room for one task.
+    private const string Full = """
+        realistic = true
+        master.heartbeat_interval = '3s'
+        agents = [{ count = 3, resources = 'cpus:0.5;mem:64' }]
+        """;
+
+    private static readonly string Roomy = string.Join('\n', GradeCluster.Lines);
+
+    private static readonly Dictionary<string, Row> Rows = new()
+    {
+        ["a task fails"] = new(Bug.None, Fail, "Pass"),
+        ["it is not replaced"] = new(Bug.IgnoresFailed, Fail, "Fail WorkMissing"),
+        ["the framework is removed"] = new(Bug.None, "frameworks expire all", "Pass"),
+        ["it insists on its id"] =
+            new(Bug.InsistsOnRemovedId, "frameworks expire all", "Fail NotSubscribed"),
+        ["time jumps"] = new(Bug.None, $"{Fail};time step 11m", "Pass") { StarvedSeconds = 1 },
+        ["a stream breaks"] = new(Bug.None, Disconnect, "Pass"),
+        ["it kills healthy tasks"] =
+            new(Bug.KillsTasksWhenSubscribed, Disconnect, "Fail HealthyTaskKilled"),
+        ["it launches them again"] =
+            new(Bug.RelaunchesWhenSubscribed, Disconnect, "Fail HealthyTaskCopied"),
+        ["it dies after its return"] = new(Bug.ExitsAfterItsReturn, Disconnect, "Fail Dead"),
+        ["it has no failover timeout"] = new(Bug.HasNoFailoverTimeout, Disconnect, "Fail Removed"),
+        ["a stream is silent"] = new(Bug.None, "frameworks silence all", "Pass"),
+        ["it takes a new id"] = new(Bug.DropsIdAtSilence, "frameworks silence all", "Fail NewId"),
+        ["an event is unknown"] = new(Bug.None, Unknown, "Pass"),
+        ["it crashes at that"] = new(Bug.CrashesAtUnknown, Unknown, "Fail Dead"),
+        ["it leaves with work undone"] = new(Bug.LeavesAfterReplacing, Fail, "Fail Left"),
+        ["a failover overtakes a partition"] =
+            new(Bug.None, $"{Cut} --return-after 1h;master failover", "Unclear NotDetected"),
+
+        // Each doubt, and then a bug that it must not hide.
+        ["no room"] = new(Bug.None, "agents gone agent({agent})", "Unclear NoRoom", Full),
+        ["room again"] = new(
+            Bug.IgnoresGoneByOperator,
+            "agents gone agent({agent});agents add",
+            "Fail WorkMissing",
+            Full),
+        ["no agent"] = new(Bug.None, "agents kill all --detect 1s", "Unclear NoRoom"),
+        ["a crash without room"] =
+            new(Bug.GivesUpAtFailure, $"agents deactivate all;{Fail}", "Fail Dead"),
+        ["no offers"] = new(Bug.None, $"{NoOffers} --for 1h;{Fail}", "Unclear NoOffers"),
+        ["offers again"] =
+            new(Bug.DropsWorkWithoutOffers, $"{NoOffers} --for 20s;{Fail}", "Fail WorkMissing"),
+        ["no leader"] = new(Bug.None, "master failover --gap 1h", "Unclear NoLeader"),
+        ["a leader again"] = new(Bug.NeverResubscribes, "master failover", "Fail NotSubscribed"),
+        ["SUBSCRIBE is refused"] = new(Bug.None, $"{Refuse};{Disconnect}", "Unclear FaultInForce"),
+        ["it does not even try"] =
+            new(Bug.NeverResubscribes, $"{Refuse};{Disconnect}", "Fail NotSubscribed"),
+        ["a crash loop"] = new(Bug.None, Loop, "Unclear FaultInForce"),
+        ["it never launches again"] = new(Bug.IgnoresFailed, Loop, "Fail WorkMissing"),
+        ["messages are held"] =
+            new(Bug.None, $"fault add message.held type=update;{Fail}", "Unclear FaultInForce"),
+        ["a fault that blocks nothing"] =
+            new(Bug.IgnoresFailed, $"fault add update.duplicate;{Fail}", "Fail WorkMissing"),
+        ["not detected"] =
+            new(Bug.None, $"{Cut} --detect 1h --return-after 2h", "Unclear NotDetected"),
+        ["detected late"] = new(
+            Bug.WaitsForUnreachable, $"{Cut} --detect 40s --return-after 2h", "Fail WorkMissing"),
+        ["starved"] = new(Bug.None, Fail, "Unclear TooSlow") { StarvedSeconds = 3600 },
+        ["starved for a while"] =
+            new(Bug.IgnoresFailed, Fail, "Fail WorkMissing") { StarvedSeconds = 9 },
+        ["an empty agent dies"] =
+            new(Bug.IgnoresFailed, "agents add;agents gone agent(S4)", "Unclear NotInjected"),
+        ["a fault never fires"] =
+            new(Bug.KillsOnlyOnce, "fault add kill.lost --for 9s", "Unclear NotInjected"),
+    };
+
+    public static TheoryData<string> Names => [.. Rows.Keys];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task All_four_agree(string name)
+    {
+        var row = Rows[name];
+        var run = new HandRun(row.Traits, row.Options);
+
+        Array.ForEach(row.Lines, line => run.Act(line, 0));
+        var story = run.Wait(row.Expected == "Pass" ? 60 : 260);
+        var export = run.Export();
+        string[] verdicts =
+        [
+            row.Describe(story.Judgement!),
+            await PlayAsync(row, WithoutCure(export)),
+            await PlayAsync(row, row.Scenario),
+            await CheckAsync(row),
+        ];
+
+        Assert.True(
+            verdicts.All(verdict => verdict == row.Expected),
+            $"{string.Join(" | ", verdicts)}\n{story.End}\n{export}");
+        if (export != WithoutCure(export))
+        {
+            Assert.Equal("Pass", await PlayAsync(row, export));
+        }
+    }
+
+    /// <summary>An export ends a doubt before it expects anything, so that it can pass.</summary>
+    private static string WithoutCure(string export) =>
+        string.Join('\n', export.Split('\n').Where(line => !line.Contains("do = [\"panic\"")));
+
+    private static async Task<string> PlayAsync(Row row, string text)
+    {
+        var result = await HandRun.PlayAsync(text, row.Traits);
+        var doubt = result.Steps.Select(step => step.Doubt).FirstOrDefault(one => one is not null);
+        return row.Describe(new(result.Verdict, result.Framework.Problem, doubt));
+    }
+
+    private static async Task<string> CheckAsync(Row row)
+    {
+        var check = new Check("row", Profile.Quick, "", [new(row.Step)])
+        {
+            KeepsTasks = row.Failure == Disconnect,
+        };
+        var plan = new GradePlan(row.Options, [check]) { Kind = FrameworkKind.Service };
+        var result = (await SimulatedGrade.RunAsync(row.Traits, plan)).Checks[0];
+        return row.Describe(new(result.Verdict, result.Problem, result.Doubt));
+    }
+
+    /// <param name="Bug">The framework.</param>
+    /// <param name="Failure">Actions, with semicolons between them.</param>
+    /// <param name="Expected">The verdict, and its problem or its doubt.</param>
+    /// <param name="Cluster">Its keys; null for those of <c>grade</c>.</param>
+    private sealed record Row(Bug Bug, string Failure, string Expected, string? Cluster = null)
+    {
+        public int StarvedSeconds { get; init; }
+
+        public FrameworkTraits Traits =>
+            new(Bug) { StarvedFor = TimeSpan.FromSeconds(StarvedSeconds) };
+
+        public string[] Lines => Failure.Split(';');
+
+        public string Step => $"do = ['{string.Join("', '", Lines)}']";
+
+        public string Scenario => $$"""
+            seed = 1
+            step = [
+              { wait = 'steady', within = '60s' },
+              { {{Step}} },
+              { expect = 'steady', within = '35s', late = '125s' },
+            ]
+            [cluster]
+            {{Cluster ?? Roomy}}
+            """;
+
+        public MasterServerOptions Options =>
+            ScenarioReader.Read("a.toml", Scenario, ScenarioOverrides.None).Scenario!.Server;
+
+        /// <summary>A story knows no process, so an exit and an absence only share their damage.
+        /// </summary>
+        public string Describe(Judgement judgement)
+        {
+            var (verdict, problem, doubt) = judgement;
+            var cause = Expected == "Fail Dead" ? $"{problem?.Damage}" : $"{problem?.Kind}";
+            return $"{verdict} {doubt?.Kind.ToString() ?? cause}".TrimEnd();
+        }
+    }
+}

@@ -1,0 +1,25 @@
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>The judge blames a correct framework for no fault, however long it lasts.</summary>
+public sealed class EveryFaultTests
+{
+    public static TheoryData<string> Faults => [.. FaultCatalogue.All.Select(fault => fault.Id)];
+
+    [Theory]
+    [MemberData(nameof(Faults))]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public void A_task_that_fails_under_a_fault_is_replaced_or_nobody_is_to_blame(string fault)
+    {
+        var run = new HandRun();
+        run.Act("tasks force task({task}) FAILED", 0);
+
+        run.Act($"fault add {fault}", 200);
+
+        var story = run.Stories[0];
+        Assert.True(
+            story.Judgement?.Verdict is Verdict.Pass or Verdict.Weak or Verdict.Unclear, story.End);
+    }
+}

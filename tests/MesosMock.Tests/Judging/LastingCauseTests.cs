@@ -1,0 +1,59 @@
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>A story counts the failures of a cause that lasts.</summary>
+public sealed class LastingCauseTests
+{
+    private const string Loop = "tasks crash-loop task({task}) --for 100s";
+
+    [Theory]
+    [InlineData($"{Loop} after=1s")]
+    [InlineData($"{Loop} after=20s")]
+    [InlineData("fault add conn.reset --every 12s --for 100s")]
+    [InlineData("agents black-hole all --for 100s --mode all;tasks force task({task}) FAILED")]
+    public void The_sign_stays_while_the_cause_lasts_and_the_end_has_the_numbers(string line)
+    {
+        var run = new HandRun();
+        Array.ForEach(line.Split(';'), part => run.Act(part, 0));
+
+        var during = Enumerable.Range(0, 99).Select(_ => Wait(1)).ToList();
+        var after = Wait(100);
+
+        Assert.All(during, story => Assert.True(story.Outcome == StoryOutcome.Open, story.End));
+        Assert.Matches(@"^\d+ failures, \d+ mended, after .* s; fault 1 ", during[^1].End);
+        Assert.Matches(@"^recovered .*; (\d+) failures, \1 mended, after", after.End);
+
+        ActionStory Wait(int seconds)
+        {
+            run.Wait(seconds);
+            return run.Stories[0];
+        }
+    }
+
+    [Fact]
+    public void A_ratio_is_counted()
+    {
+        var options = GradeCluster.ForJobs(SimulatedGrade.Full().Server);
+        var run = new HandRun(new(Purpose: Purpose.Queue), options);
+        run.Act("ratio set task_failed=0.3", 0);
+
+        var during = Enumerable.Range(0, 200).Select(_ => run.Wait(1)).ToList();
+
+        Assert.All(during, story => Assert.True(story.Outcome == StoryOutcome.Open, story.End));
+        Assert.Matches(@"^\d\d failures, \d\d mended, .*the ratio task_failed", during[^1].End);
+    }
+
+    [Fact]
+    public void A_framework_without_backoff_is_never_called_recovered()
+    {
+        var run = new HandRun(new(Bug.RelaunchesWithoutPause), SimulatedGrade.Full().Server);
+        run.Act($"{Loop} after=1s", 0);
+
+        var stories = Enumerable.Range(0, 130).Select(_ => run.Wait(1)).ToList();
+
+        Assert.DoesNotContain(stories, story => story.Outcome == StoryOutcome.Recovered);
+        Assert.StartsWith("lint warning LAUNCH-NO-PAUSE", stories[^1].End);
+    }
+}

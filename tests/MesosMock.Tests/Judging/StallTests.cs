@@ -1,0 +1,65 @@
+using MesosMock.Tests.ScenarioFiles;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>A framework is not blamed for time in which it or the mock did not run.</summary>
+public sealed class StallTests
+{
+    [Theory]
+    [InlineData(true, 0.25, 14)]
+    [InlineData(false, 14, 0)]
+    public void A_gap_is_a_stall_only_if_a_turn_was_due(bool wasDue, double now, int standstill)
+    {
+        var options = TestCluster.Options(1) with { HeartbeatInterval = TimeSpan.FromSeconds(3) };
+        var real = new TestCluster(options).Simulator.RealTime;
+        var time = new FakeTimeProvider();
+        using var driver = new RealTimeDriver(real, time, detectsStalls: true);
+        driver.EndTurn(wasDue, () => { });
+
+        time.Advance(TimeSpan.FromSeconds(14));
+        driver.BeginTurn();
+
+        Assert.Equal((now, standstill), (real.Now.TotalSeconds, real.Standstill.Seconds));
+    }
+
+    [Theory]
+    [InlineData(false, "fail broken: 1")]
+    [InlineData(true, "fail fail: 1")]
+    public void A_standstill_takes_back_later_verdicts_but_no_crash(bool crashes, string expected)
+    {
+        const string Step = "{ expect = 'call(KILL)', within = '5s' },";
+        var host = new TestHost(Step + Step);
+        host.World.Subscribe();
+        host.Pass(7);
+
+        host.World.Cluster.Simulator.RealTime.OnStall(TimeSpan.FromMinutes(1));
+        host.World.Act("frameworks disconnect all");
+        host.ExitCode = crashes ? 1 : null;
+
+        Assert.Equal(expected, host.Finish());
+    }
+
+    [Theory]
+    [InlineData(1500, 1500)]
+    [InlineData(500, 0)]
+    public void A_child_that_mostly_waits_for_a_processor_is_starved(long waited, long counted)
+    {
+        using var proc = new TemporaryFolder();
+        Write(1, "schedstat", "5 0 1");
+        Write(1, "children", "2 ");
+        Write(2, "schedstat", "5 0 1");
+        var meter = new StarvationMeter(proc.Path);
+        meter.Sample(1, TimeSpan.FromSeconds(2));
+
+        Write(2, "schedstat", $"5 {waited * 1_000_000} 1");
+        meter.Sample(1, TimeSpan.FromSeconds(4));
+
+        Assert.Equal(TimeSpan.FromMilliseconds(counted), meter.Take());
+
+        void Write(int id, string name, string text)
+        {
+            var thread = Directory.CreateDirectory(proc.PathOf($"{id}/task/{id}"));
+            File.WriteAllText(Path.Combine(thread.FullName, name), text);
+        }
+    }
+}

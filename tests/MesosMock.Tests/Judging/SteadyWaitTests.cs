@@ -1,0 +1,82 @@
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary><c>steady</c> outside a scenario.</summary>
+public sealed class SteadyWaitTests
+{
+    private const string Kill = "agents kill agent({agent}) --detect 20s";
+
+    [Theory]
+    [InlineData(Bug.None, true, "")]
+    [InlineData(Bug.None, false, "")]
+    [InlineData(Bug.WaitsForUnreachable, true, "did not run again")]
+    [InlineData(Bug.WaitsForUnreachable, false, "did not run again")]
+    public void It_holds_only_after_a_failure_was_detected_and_mended(
+        Bug bug, bool waitsBefore, string unmet)
+    {
+        var run = new HandRun(bug);
+        Assert.Equal("", waitsBefore ? Wait(run, 6) : "");
+        run.Act(Kill, 0);
+
+        var early = Wait(run, 19);
+        var late = Wait(run, 300);
+
+        Assert.Contains("unclear: the master still waits for S0", early);
+        Assert.Matches(unmet is "" ? "^$" : unmet, late);
+    }
+
+    [Theory]
+    [InlineData(Bug.IgnoresFailed, "tasks force task({task}) FAILED", "2 tasks running, not 3")]
+    [InlineData(Bug.DropsIdAtSilence, "frameworks silence all", "new id")]
+    [InlineData(Bug.KillsTasksWhenSubscribed, "frameworks disconnect all", "healthy task")]
+    public void A_later_action_does_not_make_a_failure_the_steady_state(
+        Bug bug, string line, string unmet)
+    {
+        var run = new HandRun(bug);
+        run.Act(line, 200);
+
+        run.Act("agents add", 20);
+
+        Assert.Contains(unmet, Wait(run, 60));
+    }
+
+    [Fact]
+    public void It_learns_the_whole_level_of_a_framework_that_is_starting()
+    {
+        var run = new HandRun(new() { Ramp = 8 }, seconds: 0);
+
+        Assert.Equal("", Wait(run, 60));
+
+        Assert.Equal(3, run.Cluster.View.Frameworks.Single().Tasks.Count);
+    }
+
+    [Fact]
+    public void It_holds_again_after_an_action_has_removed_the_framework()
+    {
+        var run = new HandRun();
+        Assert.Equal("", Wait(run, 6));
+
+        run.Act("frameworks remove all", 0);
+
+        Assert.NotEqual("", Wait(run, 6));
+        Assert.Equal("", Wait(run, 30));
+    }
+
+    [Fact]
+    public void A_framework_without_tasks_is_not_steady() => Assert.Equal(
+        "not steady: no task runs", Wait(new(new FrameworkTraits(Purpose: Purpose.Idle)), 60));
+
+    /// <returns>What was missing at the end; empty if it held.</returns>
+    private static string Wait(HandRun run, int seconds)
+    {
+        Assert.True(WaitExpression.TryParse("steady", out var steady, out _));
+        for (var i = 0; !steady!.IsMet(run.Cluster) && i < 4 * seconds; i++)
+        {
+            run.Wait(0.25);
+        }
+
+        return string.Concat(steady.DescribeUnmet());
+    }
+}
