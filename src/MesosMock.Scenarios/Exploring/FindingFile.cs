@@ -1,5 +1,3 @@
-using MesosMock.Simulation;
-
 namespace MesosMock.Scenarios.Exploring;
 
 /// <summary>Writes a failed burst as a scenario file with as few steps as show the failure.
@@ -21,8 +19,7 @@ internal static class FindingFile
             .. result.Rule is null ? [] : file.WaitForLinter,
         ];
         var server = isJob ? GradeCluster.ForJobs(plan.Server) : plan.Server;
-        var tables = (isJob ? LinesOf(facts.Seen.Job) : [])
-            .Concat(ClusterTables.LinesOf(new Cluster(server.Cluster, Instant.Epoch).View));
+        var tables = (isJob ? LinesOf(facts.Seen.Job) : []).Concat(GradeCluster.LinesOf(server));
         return $"seed = {plan.Server.Cluster.Seed}\n{CheckFile.Write(steps, file.Variables)}"
             + string.Concat(tables.Select(line => $"{line}\n"));
     }

@@ -172,7 +172,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             [new("never = 'lint(error)'"), new("never = 'lint(warning)', otherwise = 'weak'")];
         return $"# {check.Description}\nname = '{check.Id}'\n"
             + Write([.. Opening, .. lint, .. Steps.Skip(Opening.Count)], Variables)
-            + $"\n[cluster]\n{string.Concat(GradeCluster.Lines.Select(line => $"{line}\n"))}";
+            + string.Concat(GradeCluster.LinesOf(plan.Server).Select(line => $"{line}\n"));
     }
 
     private CheckStep[] LastTrouble(string step) =>

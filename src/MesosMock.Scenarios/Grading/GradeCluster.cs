@@ -1,9 +1,13 @@
+using MesosMock.Simulation;
+
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>The cluster of <c>grade</c>: like a real one, quick, and without trouble of its own.
 /// </summary>
 internal static class GradeCluster
 {
+    private const string Competitors = "emulation.resources.competitors";
+
     private static readonly TimeSpan JobTaskTime = TimeSpan.FromSeconds(3);
 
     // A configuration file may replace each of them.
@@ -16,19 +20,13 @@ internal static class GradeCluster
         ("emulation.task_state.delay_task_next_state", "250ms"),
     ];
 
-    // The starts of keys.
-    private static readonly string[] Ignored =
+    private static readonly Glob[] Dropped =
     [
-        "fault", "task_rule", "executor_rule", "speed", "allow_task_directives", "emulation.agent",
-        "emulation.resources", "emulation.task_state.ratio_", .. ScenarioReader.IgnoredKeys,
+        new("fault[*"), new("task_rule[*"), new("executor_rule[*].run_for"),
+        new("executor_rule[*].crash_after"), new("speed"), new("allow_task_directives"),
+        new("emulation.agent.ratio_*"), new("emulation.resources.ratio_*"),
+        new("emulation.task_state.ratio_*"),
     ];
-
-    /// <summary>The same as lines of a configuration.</summary>
-    public static IEnumerable<string> Lines => Defaults.Select(key =>
-        $"{key.Key} = "
-        + (bool.TryParse(key.Value, out _) || key.Value.All(char.IsAsciiDigit)
-            ? key.Value
-            : TomlText.Quote(key.Value)));
 
     /// <summary>Reads the configuration.</summary>
     /// <param name="path">The file of <c>--config</c>; null for none.</param>
@@ -41,21 +39,54 @@ internal static class GradeCluster
                 new FlagValue(key.Key, "grade", key.Value, IsNumber: false) { IsFallback = true }),
         ]);
 
-    /// <summary>One line for each table or key of the file that <see cref="Calm"/> leaves out.
-    /// </summary>
-    public static IEnumerable<string> WarnOfIgnored(IEnumerable<ConfigurationRow> rows) =>
-        from row in rows
-        where row.Source != ConfigurationRow.DefaultSource
-        let key = Array.Find(Ignored, key => row.Path.StartsWith(key, StringComparison.Ordinal))
-        where key is not null
-        group row by key into same
-        select $"{same.First().Source}: {same.First().Path} is ignored, like all keys that inject "
-            + "failures, write files or set addresses";
+    /// <summary>One line for each kind of key in the file that is left out.</summary>
+    public static IEnumerable<string> WarnOfIgnored(LoadedConfiguration loaded)
+    {
+        var usual = Load(null, null).Rows.Select(row => (row.Path, row.Value)).ToHashSet();
+        var isStarving = loaded.Settings is { } settings
+            && !HasLimitedCompetitors(settings.Server.Cluster.Resources);
+        return
+            from row in loaded.Rows
+            where row.Source != ConfigurationRow.DefaultSource
+                && !usual.Contains((row.Path, row.Value))
+            let kind = FindDropped(row)
+            where kind >= 0 || ScenarioReader.IgnoredKeys.Contains(row.Path)
+                || (isStarving && row.Path == Competitors)
+            group row by kind >= 0 ? $"{kind}" : row.Path into same
+            select $"{same.First().Source}: {same.First().Path} is ignored, like all keys that "
+                + "inject failures, end tasks, write files or set addresses";
+    }
 
-    /// <summary>Takes the cluster's shape, and leaves out all that breaks or ends tasks.</summary>
+    /// <summary>The mock of a configuration, with the keys that a written scenario needs.</summary>
+    public static MasterServerOptions ServerOf(LoadedConfiguration loaded)
+    {
+        var server = Calm(loaded.Settings?.Server ?? new());
+        var kept = ChangedKeys.Of(loaded.Rows.Where(row => FindDropped(row) < 0));
+        return server with { Cluster = server.Cluster with { ChangedKeys = kept } };
+    }
+
+    /// <summary>The <c>[cluster]</c> tables of a scenario that runs on this mock.</summary>
+    public static IEnumerable<string> LinesOf(MasterServerOptions server)
+    {
+        var cluster = new Cluster(server.Cluster, Instant.Epoch);
+        if (server.Lint.IsEnabled)
+        {
+            // Without a linter the tables would switch it off.
+            cluster.StartLinter(server.Lint);
+        }
+
+        return ClusterTables.LinesOf(cluster.View);
+    }
+
+    /// <summary>Keeps what describes the cluster and the executors, and leaves out all that breaks
+    /// or ends tasks.</summary>
     public static MasterServerOptions Calm(MasterServerOptions server)
     {
-        var (cluster, tasks) = (server.Cluster, server.Cluster.TaskState);
+        var cluster = server.Cluster;
+        var tasks = cluster.TaskState;
+        var resources = cluster.Resources;
+        var executors =
+            cluster.ExecutorRules.Select(rule => rule with { RunFor = null, CrashAfter = null });
         return ScenarioReader.Prepare(server with
         {
             Speed = 1,
@@ -63,10 +94,16 @@ internal static class GradeCluster
             {
                 Faults = [],
                 TaskRules = [],
-                ExecutorRules = [],
+                ExecutorRules = [.. executors],
                 AllowTaskDirectives = false,
-                Agent = new(),
-                Resources = new(),
+                Agent = new()
+                {
+                    DelayAgentDetected = cluster.Agent.DelayAgentDetected,
+                    DelayAgentRegistration = cluster.Agent.DelayAgentRegistration,
+                },
+                Resources = HasLimitedCompetitors(resources)
+                    ? resources with { RatioLost = 0 }
+                    : new(),
                 TaskState = new()
                 {
                     DelayTaskStaging = tasks.DelayTaskStaging,
@@ -88,4 +125,12 @@ internal static class GradeCluster
                 [new() { Match = "task(*)", RunFor = DurationDistribution.Constant(JobTaskTime) }],
         },
     };
+
+    /// <returns>The index of its pattern; -1 for a key that is kept.</returns>
+    private static int FindDropped(ConfigurationRow row) =>
+        Array.FindIndex(Dropped, pattern => pattern.Matches(row.Path, false));
+
+    /// <summary>A competitor without a limit takes all, and leaves the framework no room.</summary>
+    private static bool HasLimitedCompetitors(ResourceEmulationOptions resources) =>
+        resources is { CompetitorCpus: > 0, CompetitorMem: > 0 };
 }

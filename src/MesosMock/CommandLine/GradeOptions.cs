@@ -116,13 +116,11 @@ internal sealed class GradeOptions(string name)
     {
         var loaded = GradeCluster.Load(line.GetValue(_config), line.GetValue(_seed));
         problems.AddRange(loaded.Problems);
-        warnings.AddRange([.. loaded.Warnings, .. GradeCluster.WarnOfIgnored(loaded.Rows)]);
+        warnings.AddRange([.. loaded.Warnings, .. GradeCluster.WarnOfIgnored(loaded)]);
         var profile = TextOptions.Read(line, _profile, TextTypes.Choice<Profile>(), problems)
             ?? Profile.Standard;
-        var server = GradeCluster.Calm(loaded.Settings?.Server ?? new());
-        server = Programs.Apply(line, server with
+        var server = Programs.Apply(line, GradeCluster.ServerOf(loaded) with
         {
-            Cluster = server.Cluster with { ChangedKeys = ChangedKeys.Of(loaded.Rows) },
             Port = TextOptions.Read(line, _port, OptionTypes.Port.Text, problems) ?? 0,
         });
         warnings.AddRange(Programs.Announce(line));

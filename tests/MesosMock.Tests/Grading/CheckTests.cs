@@ -182,7 +182,7 @@ public sealed class CheckTests
         var plan = new GradePlan(GradeCluster.Load(null, null).Settings!.Server, []);
 
         var texts = CheckCatalogue.All.Select(check =>
-            new CheckFile(check, FrameworkFacts.Typical, plan).Show().Split("\n[cluster]")[0]);
+            new CheckFile(check, FrameworkFacts.Typical, plan).Show().Split("\n\n")[0] + "\n");
 
         Golden.Verify("grade-show.txt", string.Concat(texts.Select(text => $"{text}\n")));
     }

@@ -235,6 +235,6 @@ public sealed class GraderTests
         Assert.Equal(
             (2, 0, 0.0),
             (cluster.Agents.Single().Count, cluster.Faults.Count, cluster.TaskState.EndRatioSum));
-        Assert.Equal(2, GradeCluster.WarnOfIgnored(loaded.Rows).Count());
+        Assert.Equal(2, GradeCluster.WarnOfIgnored(loaded).Count());
     }
 }

@@ -1,0 +1,85 @@
+using MesosMock.Scenarios.Exploring;
+using static MesosMock.Tests.Grading.SimulatedGrade;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>What <c>grade</c> and <c>explore</c> keep of a configuration.</summary>
+public sealed class GradeClusterTests
+{
+    private const string Configuration = """
+        allow_task_directives = true
+        speed = 10
+        [emulation.task_state]
+        ratio_task_failed = 0.0
+        [emulation.agent]
+        delay_agent_detected = "75s"
+        [emulation.resources]
+        competitors = 1
+        competitor_cpus = 0.5
+        competitor_mem = 64
+        [[executor_rule]]
+        match = "task(*)"
+        labels = { run_for = "1.5" }
+        crash_after = "1s"
+        """;
+
+    [Theory]
+    [InlineData(Configuration, "allow_task_directives speed crash_after")]
+    [InlineData("emulation.resources.competitors = 1", "competitors")]
+    public void The_warnings_name_only_what_is_dropped(string text, string expected)
+    {
+        var warnings = GradeCluster.WarnOfIgnored(Load(text));
+
+        var keys = warnings.Select(line => line.Split(" is ignored")[0].Split(' ', '.')[^1]);
+        Assert.Equal(expected, string.Join(' ', keys));
+    }
+
+    [Fact]
+    public void The_mock_and_the_written_files_have_the_executor_but_not_its_crash()
+    {
+        var plan = Only("task-lost") with { Server = GradeCluster.ServerOf(Load(Configuration)) };
+        var facts = FrameworkFacts.Typical;
+
+        var shown = Read(new CheckFile(plan.Checks[0], facts, plan).Show());
+        var found = Read(FindingFile.Write(new(plan.Checks[0], Verdict.Fail, ""), facts, plan));
+
+        Assert.All([plan.Server, shown, found], server =>
+        {
+            var rule = Assert.Single(server.Cluster.ExecutorRules);
+            Assert.Equal("1.5", Assert.Single(rule.Labels).Value);
+            Assert.Null(rule.CrashAfter);
+            Assert.False(server.Cluster.AllowTaskDirectives);
+            Assert.True(server.Lint.IsEnabled);
+            Assert.Equal(1, server.Speed);
+            Assert.Equal(1, server.Cluster.Resources.Competitors);
+        });
+    }
+
+    [Theory]
+    [InlineData(Bug.None, "")]
+    [InlineData(Bug.IgnoresLost, "agent-new-id lost")]
+    public async Task What_is_kept_changes_no_verdict(Bug bug, string expected)
+    {
+        var plan = Only("agent-new-id", "agent-restarts", "offer-share", "master-failover");
+
+        var grade = await RunAsync(
+            new(bug), plan with { Server = GradeCluster.ServerOf(Load(Configuration)) });
+
+        Assert.Equal(expected, NotPassed(grade));
+    }
+
+    private static LoadedConfiguration Load(string text)
+    {
+        using var file = new TemporaryFile(text);
+        var loaded = GradeCluster.Load(file.Path, null);
+        Assert.Empty(loaded.Problems);
+        return loaded;
+    }
+
+    private static MasterServerOptions Read(string text)
+    {
+        var scenario = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None).Scenario;
+        Assert.NotNull(scenario);
+        return scenario.Server;
+    }
+}
