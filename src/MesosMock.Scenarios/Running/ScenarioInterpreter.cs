@@ -452,6 +452,7 @@ internal sealed class ScenarioInterpreter
         _subject.MarkStart(line);
         if (line is Step.Restart or Step.Pause)
         {
+            _cluster.Simulator.Linter?.OnProcessStopped(_subject.Name, line == Step.Restart);
             return step.IsOptional && _subject.ExitCode is not null
                 ? Task.FromResult(new LineOutcome(null, "the process has exited"))
                 : _process.StopAsync(line == Step.Pause, step.Down);

@@ -108,6 +108,16 @@ public sealed class Linter
 
     internal WatchedFramework? Find(FrameworkId id) => _frameworks.GetValueOrDefault(id);
 
+    /// <summary>A scenario kills or suspends the process of the frameworks of a name.</summary>
+    internal void OnProcessStopped(string? name, bool isKilled)
+    {
+        foreach (var stream in _streams.Values.Where(stream => stream.Attempt.Info.Name == name))
+        {
+            stream.WasDisturbed = true;
+            stream.IsKilled |= isKilled;
+        }
+    }
+
     internal void OnRequest(SeenRequest request)
     {
         if (request is SeenRequest.SubscribeWithStreamId { Info: var info })

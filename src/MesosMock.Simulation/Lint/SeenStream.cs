@@ -35,8 +35,12 @@ internal sealed class SeenStream(string id, Attempt attempt)
     /// <summary>Whether a record was corrupted, so that no later one may be understood.</summary>
     public bool IsSpoilt { get; set; }
 
-    /// <summary>Whether a fault ever changed the stream, or intercepted a call.</summary>
+    /// <summary>Whether a fault ever changed the stream or intercepted a call, or a scenario
+    /// stopped the process that reads it.</summary>
     public bool WasDisturbed { get; set; }
+
+    /// <summary>Whether a scenario has killed the process that reads it.</summary>
+    public bool IsKilled { get; set; }
 
     /// <summary>The text of its ERROR event; null without one.</summary>
     public string? Error { get; set; }

@@ -144,7 +144,9 @@ internal sealed class WatchedFramework
             return;
         }
 
-        (stream.EndedAt, stream.EndEntry, stream.IsEndedByClient) = (Now, entry, isByClient);
+        stream.EndedAt = Now;
+        stream.EndEntry = entry;
+        stream.IsEndedByClient = isByClient && !stream.IsKilled;
         stream.RunningAtEnd = Record.TaskCounts.Tracked(TaskState.Running);
 
         // A scheduler that a fault runs acts in the framework's name.
