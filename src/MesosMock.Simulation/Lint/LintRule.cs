@@ -120,5 +120,10 @@ internal abstract class AttemptRule : LintRule
 
     public abstract void OnAttempt(Attempt attempt);
 
+    /// <summary>Called about once a second for each subscribed framework of the name.</summary>
+    public virtual void OnTick()
+    {
+    }
+
     protected void Report(Claim claim) => Caller.Findings.Add(Info, Name, Name, claim);
 }

@@ -170,6 +170,7 @@ internal sealed class WatchedFramework
         }
 
         Array.ForEach(_rules, rule => rule.OnTick(stream));
+        Caller.OnTick();
     }
 }
 
@@ -212,6 +213,8 @@ internal sealed class WatchedName
 
         Array.ForEach(_rules, rule => rule.OnAttempt(attempt));
     }
+
+    public void OnTick() => Array.ForEach(_rules, rule => rule.OnTick());
 
     public void Forget(WatchedFramework framework) => _frameworks.Remove(framework);
 }

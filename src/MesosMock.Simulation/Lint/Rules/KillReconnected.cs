@@ -34,9 +34,7 @@ internal sealed class KillReconnected : FrameworkRule
     public override void OnSubscribed(SeenStream stream)
     {
         _killed.Clear();
-        _running = Framework.Streams.Count > 1
-            ? Framework.Record.TaskCounts.Tracked(TaskState.Running)
-            : 0;
+        _running = Framework.Streams.Count > 1 ? CountRunning() : 0;
         _copies = null;
     }
 
@@ -87,6 +85,11 @@ internal sealed class KillReconnected : FrameworkRule
             _suspicion = null;
         }
     }
+
+    /// <summary>A new master does not know the tasks of agents that are not back yet.</summary>
+    private int CountRunning() => Simulator.Masters.IsAwaitingAgents
+        ? Framework.Tasks.All.Count(task => task.State == TaskState.Running)
+        : Framework.Record.TaskCounts.Tracked(TaskState.Running);
 
     private void OnKill(TaskId id, SeenStream stream, in SeenCall seen)
     {

@@ -2,6 +2,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SubNewId : AttemptRule
 {
+    // A new master learns of the old id's tasks only when their agents register.
+    private readonly List<(WatchedFramework Old, SeenStream Last, long Entry)> _left = [];
+
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "SUB-NEW-ID",
@@ -21,22 +24,37 @@ internal sealed class SubNewId : AttemptRule
             return;
         }
 
-        foreach (var old in Caller.Frameworks.Where(framework => IsOrphaned(framework, attempt)))
+        _left.Clear();
+        _left.AddRange(Caller.Frameworks.Where(old => HasSameOwner(old, attempt))
+            .Select(old => (old, old.Streams[^1], attempt.Entry)));
+        OnTick();
+    }
+
+    public override void OnTick()
+    {
+        _left.RemoveAll(left => Caller.IsShared || !IsAwaySince(left.Old, left.Last));
+        foreach (var (old, last, entry) in _left.Where(left => HasTasks(left.Old)))
         {
-            var last = old.Streams[^1];
             Report(new(
                 old.Id.Value,
                 $"{Name} came back without its id: nobody looks after "
                     + $"{Counts.Of(old.Record.TaskCounts.Living, "task")} of {old.Id.Value}",
                 last.SubscribedEntry,
                 last.EndEntry,
-                attempt.Entry));
+                entry));
         }
+
+        _left.RemoveAll(left => HasTasks(left.Old));
     }
 
-    private static bool IsOrphaned(WatchedFramework old, Attempt attempt) =>
-        old is { Stream: null, Streams: [.., { Error: null }] }
-        && old.Record is { IsConnected: false, UnregisteredAt: null, TaskCounts.Living: > 0 }
-        && old.Record.Info.User == attempt.Info.User
+    private static bool HasSameOwner(WatchedFramework old, Attempt attempt) =>
+        old.Record.Info.User == attempt.Info.User
         && old.Record.Info.Principal == attempt.Info.Principal;
+
+    private static bool IsAwaySince(WatchedFramework old, SeenStream last) =>
+        old is { Stream: null, Record: { IsConnected: false, UnregisteredAt: null } }
+        && old.Streams[^1] == last
+        && last.Error is null;
+
+    private static bool HasTasks(WatchedFramework old) => old.Record.TaskCounts.Living > 0;
 }
