@@ -7,6 +7,9 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
 
     private readonly ConsoleSources _sources;
 
+    // Each master counts from 0, so after a failover two ids may end in the same number.
+    private bool _hasSameNumbers;
+
     public FrameworksPane(ConsoleSources sources)
         : base('2', "Frameworks", TargetKind.Framework)
     {
@@ -18,7 +21,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
                 IsWide = true,
                 GrowthMax = 40,
             },
-            new("ID", 14, (framework, line) => line.Add(ShortId.Of(framework.Id.Value)))
+            new("ID", 14, WriteId)
             {
                 IsId = true,
                 Priority = 2,
@@ -39,6 +42,8 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
     protected override IReadOnlyList<FrameworkView> RowsOf(ClusterView view)
     {
         _faults.Update(view);
+        _hasSameNumbers = view.Frameworks.CountBy(row => $"{ShortId.Of(row.Id.Value)}")
+            .Any(number => number.Value > 1);
         return view.Frameworks;
     }
 
@@ -119,4 +124,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
             _faults.WriteMark(framework, line.Add(Tone.Running, "● connected"));
         }
     }
+
+    private void WriteId(FrameworkView row, TextLine line) =>
+        line.Add(_hasSameNumbers ? row.Id.Value : ShortId.Of(row.Id.Value));
 }

@@ -201,7 +201,8 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
                 && column.Value.ValueKind != JsonValueKind.Object)
             .Select(column => column.Name)
             .ToArray();
-        var cells = rows.Select(row => columns.Select(column => Cell(row, column)).ToArray())
+        var texts = Array.ConvertAll(columns, column => CellsOf(rows, column));
+        var cells = rows.Select((_, i) => Array.ConvertAll(texts, column => column[i]))
             .Prepend([.. columns.Select(column => column.ToUpperInvariant())])
             .ToArray();
         var widths = columns.Select((_, i) => cells.Max(row => row[i].Length)).ToArray();
@@ -212,8 +213,16 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         }
     }
 
+    /// <summary>Each master counts from 0, so ids stay whole if two would look the same.</summary>
+    private static string[] CellsOf(JsonElement[] rows, string column)
+    {
+        var whole = Array.ConvertAll(rows, row => Cell(row, column));
+        var shortened = Array.ConvertAll(whole, ShortId.Shorten);
+        return shortened.Distinct().Count() == whole.Distinct().Count() ? shortened : whole;
+    }
+
     private static string Cell(JsonElement row, string column) =>
         row.TryGetProperty(column, out var value) && value.ValueKind != JsonValueKind.Null
-            ? ShortId.Shorten(value.ToString())
+            ? value.ToString()
             : "-";
 }

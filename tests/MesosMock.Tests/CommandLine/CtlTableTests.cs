@@ -1,0 +1,21 @@
+namespace MesosMock.Tests.CommandLine;
+
+public sealed class CtlTableTests
+{
+    private const string Master = "11111111-0000-4000-8000-000000000000";
+    private const string Next = "22222222-0000-4000-8000-000000000000";
+
+    [Theory]
+    [InlineData($"{Next}-0001", "0001")]
+    [InlineData($"{Next}-0000", $"{Next}-0000")]
+    public void Ids_are_shortened_only_if_they_still_differ(string id, string expected)
+    {
+        using var output = new StringWriter();
+        var context = new CommandContext(() => Stream.Null, output, output, null!); // runs no mock
+        var json = $$"""{"frameworks":[{"id":"{{Master}}-0000"},{"id":"{{id}}"}]}""";
+
+        new CtlPrinter(context, IsJson: false).Print(new("frameworks", null), new(200, json, null));
+
+        Assert.EndsWith($" {expected}", output.ToString().TrimEnd());
+    }
+}
