@@ -1,0 +1,27 @@
+using static MesosMock.Tests.Grading.SimulatedGrade;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>A failure of some agents hits those that have the work.</summary>
+public sealed class VictimTests
+{
+    [Theory]
+    [InlineData(Bug.None, "pass: recovered")]
+    [InlineData(Bug.WaitsForUnreachable, "pass: it waited for the agents and replaced nothing")]
+    [InlineData(Bug.KeepsReplacedTasks, "twice: ")]
+    public async Task Half_the_agents_are_taken_from_those_with_tasks(Bug bug, string expected)
+    {
+        var plan = Only("half-the-agents") with { Kind = FrameworkKind.Service };
+        var cluster = plan.Server.Cluster;
+        cluster = cluster with { Agents = [cluster.Agents[0] with { Count = 12 }] };
+
+        var grade = await RunAsync(
+            new(bug), plan with { Server = plan.Server with { Cluster = cluster } });
+
+        var check = grade.Checks[0];
+        Assert.StartsWith(expected, $"{check.Word}: {check.Sentence}");
+        var cutOff = check.Timeline.Lanes.Where(
+            lane => lane.Stretches.Any(stretch => stretch.State == "TASK_UNREACHABLE"));
+        Assert.Equal(2, cutOff.DistinctBy(lane => lane.Work).Count());
+    }
+}
