@@ -110,11 +110,19 @@ internal sealed partial record CheckResult(Check Check, Verdict Verdict, string 
     /// <summary>What it has assumed about the framework; null if it was not played.</summary>
     public FrameworkFacts? Facts { get; init; }
 
-    /// <summary>Whether a second run failed with the same damage; null without one.</summary>
-    public bool? HasFailedAgain { get; init; }
+    /// <summary>What came of running a failed check again; null if that was not done.</summary>
+    public CheckResult? SecondRun { get; init; }
 
-    public string? Repetition =>
-        HasFailedAgain is { } isSame ? $"It failed in {(isSame ? 2 : 1)} of 2 runs." : null;
+    public string? Repetition => SecondRun switch
+    {
+        null => null,
+        { Verdict: Verdict.Fail } second when second.Damage == Damage =>
+            "It failed in 2 of 2 runs.",
+        { Verdict: Verdict.Fail } second =>
+            $"It failed in 2 of 2 runs, the second time as {second.Word}: {second.Sentence}.",
+        { Verdict: Verdict.Pass or Verdict.Weak } => "It failed in 1 of 2 runs.",
+        var second => $"A second run was {second.Word}: {second.Sentence}.",
+    };
 
     /// <summary>Whether its only symptom is work that is missing or doubled.</summary>
     public bool IsAboutWork { get; init; }

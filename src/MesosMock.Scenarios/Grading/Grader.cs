@@ -97,8 +97,7 @@ internal sealed class Grader(
 
         var repeated = await Task.WhenAll(failures.Select(async first => first with
         {
-            HasFailedAgain =
-                (await player.PlayAsync(first.Check, first.Facts ?? _facts)).Damage == first.Damage,
+            SecondRun = await player.PlayAsync(first.Check, first.Facts ?? _facts),
         }));
         Array.ForEach(repeated, result => _results[result.Check] = Task.FromResult(result));
     }

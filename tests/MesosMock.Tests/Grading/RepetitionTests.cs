@@ -1,0 +1,29 @@
+namespace MesosMock.Tests.Grading;
+
+public sealed class RepetitionTests
+{
+    [Fact]
+    public void A_second_run_is_told_as_what_it_was()
+    {
+        var first = new CheckResult(CheckCatalogue.TaskFailed, Verdict.Fail, "why")
+        {
+            Damage = Damage.Lost,
+        };
+        CheckResult[] seconds =
+        [
+            first, first with { Damage = Damage.Dead }, new(first.Check, Verdict.Pass, ""),
+            new(first.Check, Verdict.Broken, "why"),
+        ];
+
+        var told = seconds.Select(second => (first with { SecondRun = second }).Repetition);
+
+        Assert.Equal(
+            [
+                "It failed in 2 of 2 runs.",
+                "It failed in 2 of 2 runs, the second time as dead: why.",
+                "It failed in 1 of 2 runs.",
+                "A second run was unclear: why.",
+            ],
+            told);
+    }
+}
