@@ -29,6 +29,9 @@ internal sealed class FreshPlayer(
 
     public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts)
     {
+        await StopIfAsync(
+            plan.Jobs > 1 && facts.SharesCheckpoint,
+            $"its copies would share their checkpoint. {StaleState.Remedy}");
         var result = await UseAsync(check, async bed =>
         {
             var isInDoubt = _isJobHalfDone;
@@ -134,11 +137,27 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
         }
     }
 
+    /// <summary>Ends what the last check, if any, has left, and waits for <c>steady</c>.</summary>
+    public static async Task<ScenarioResult> HealAsync(
+        TestBed bed, CheckResult? last, FrameworkFacts facts)
+    {
+        var assumptions = new Assumptions { Kind = facts.Kind };
+        if (last is { HasRecovered: false })
+        {
+            // A check that ended early may have left agents deactivated. If not, this is refused.
+            await bed.PlayAsync(
+                assumptions, new CheckStep("do = 'agents reactivate agent(state=deactivated)'"));
+        }
+
+        return await bed.PlayAsync(
+            assumptions, new("do = 'panic'"), new("wait = 'steady', within = '{patience}'"));
+    }
+
     private async Task<CheckResult> PlayAfterAsync(Task earlier, Check check, FrameworkFacts facts)
     {
         await earlier;
         listener.OnBegin(check);
-        _abortReason ??= _last is null ? null : await HealAsync(_last, facts);
+        _abortReason ??= _last is null ? null : await FindAbortReasonAsync(_last, facts);
         var result = _abortReason is null
             ? _last = await bed.PlayAsync(check, facts, isSteady: false)
             : _last?.Check.Ending == Ending.Open
@@ -150,21 +169,82 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
     }
 
     /// <returns>Why the framework is not steady again; null if it is.</returns>
-    private async Task<string?> HealAsync(CheckResult last, FrameworkFacts facts)
+    private async Task<string?> FindAbortReasonAsync(CheckResult last, FrameworkFacts facts)
     {
-        var assumptions = new Assumptions { Kind = facts.Kind };
-        if (!last.HasRecovered)
-        {
-            // A check that ended early may have left agents deactivated. If not, this is refused.
-            await bed.PlayAsync(
-                assumptions, new CheckStep("do = 'agents reactivate agent(state=deactivated)'"));
-        }
-
-        var healed = await bed.PlayAsync(
-            assumptions, new("do = 'panic'"), new("wait = 'steady', within = '{patience}'"));
+        var healed = await HealAsync(bed, last, facts);
         return healed.Verdict == Verdict.Pass
             ? null
             : "the framework is not steady since an earlier check, and grade can only restart a "
                 + $"command after --: {CheckVerdict.WhyStopped(healed)}";
+    }
+}
+
+/// <summary>Keeps a mock until a check fails, because the service's state outlives a mock.
+/// </summary>
+/// <param name="bed">The mock on which the service has built its state.</param>
+/// <param name="listener">Hears when a check begins.</param>
+internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
+    : ICheckPlayer, IDisposable
+{
+    // A check may require several others, which are asked for at once.
+    private readonly SemaphoreSlim _turn = new(1);
+    private CheckResult? _last;
+    private ScenarioResult? _newStart;
+
+    public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts)
+    {
+        if (check.IsFromStart)
+        {
+            return new(check, Verdict.NotApplicable, "the check needs a start without old state");
+        }
+
+        await _turn.WaitAsync();
+        try
+        {
+            listener.OnBegin(check);
+            return await PlayInTurnAsync(check, facts);
+        }
+        finally
+        {
+            listener.OnEnd(check);
+            _turn.Release();
+        }
+    }
+
+    public void Dispose() => _turn.Dispose();
+
+    private async Task<CheckResult> PlayInTurnAsync(Check check, FrameworkFacts facts)
+    {
+        if (_last is { Verdict: Verdict.Fail } or { HasFailedToStart: true }
+            || (await SharedPlayer.HealAsync(bed, _last, facts)).Verdict != Verdict.Pass)
+        {
+            return _last = await PlayOnNewMockAsync(check, facts);
+        }
+
+        var result = await bed.PlayAsync(check, facts, isSteady: true);
+        _last = result;
+
+        // Earlier checks may have made its pauses long. A database needs the volumes of this mock.
+        if (facts.Seen.HasVolumes
+            || result is not ({ Verdict: Verdict.Fail } or { WeakReason: WeakReason.Slow }))
+        {
+            return result;
+        }
+
+        _last = await PlayOnNewMockAsync(check, facts);
+        return _last.Verdict is Verdict.Unclear or Verdict.NotApplicable ? result : _last;
+    }
+
+    private async Task<CheckResult> PlayOnNewMockAsync(Check check, FrameworkFacts facts)
+    {
+        // State that has spoilt one start would spoil each further one.
+        if (_newStart is null or { Verdict: Verdict.Pass })
+        {
+            _newStart = await Probe.StartAsync(bed, facts);
+        }
+
+        return _newStart.Verdict == Verdict.Pass
+            ? await bed.PlayAsync(check, facts, isSteady: true)
+            : CheckVerdict.OfFailedStart(check, _newStart);
     }
 }

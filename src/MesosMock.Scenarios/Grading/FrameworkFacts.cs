@@ -59,6 +59,9 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// time limit does.</summary>
     public bool HasTimeLimit { get; init; }
 
+    /// <summary>Whether a job is known to leave out work that it did on another mock.</summary>
+    public bool SharesCheckpoint { get; init; }
+
     public bool HasProcess => Seen.HasProcess;
 
     public bool IsPartitionAware => Seen.Info?.Capabilities

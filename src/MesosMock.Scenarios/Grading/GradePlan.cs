@@ -32,6 +32,10 @@ internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check
     /// <summary>Whether the framework is started again when it exits.</summary>
     public bool IsSupervised { get; init; }
 
+    /// <summary>Whether there is a <c>--reset</c>, or the running framework uses its folder for
+    /// state. If not, it has no state, or state that outlives a mock.</summary>
+    public Func<bool> HasStatePerMock { get; init; } = () => true;
+
     /// <summary>Failures that need no second run.</summary>
     public Baseline Known { get; init; } = Baseline.None;
 

@@ -21,18 +21,29 @@ internal sealed class Grader(
     public async Task<GradeResult> RunAsync()
     {
         await using var bed = new TestBed(plan, start, CheckCatalogue.Peace.Id, cancellationToken);
+        var findings = bed.Findings;
         try
         {
             var probe = new Probe(plan, bed, listener);
             _facts = await probe.RunAsync();
             _peace = CheckVerdict.JudgePeace(_facts, probe.Result);
             listener.OnProbed(_facts);
+            ProvenFinding[] ofPeace = [.. bed.Findings];
             if (plan.IsByHand && _facts.Kind != FrameworkKind.Batch)
             {
                 await JudgeAllAsync(new SharedPlayer(bed, listener), isParallel: false);
             }
+            else if (plan.Jobs == 1 && await StaleState.WouldOutliveAsync(bed, _facts, plan))
+            {
+                listener.OnNote("its state outlives a mock, so the checks share one mock until one "
+                    + $"fails, and all its output is in peace.log. {StaleState.Remedy}");
+                using var player = new KeepingPlayer(bed, listener);
+                await JudgeAllAsync(player, isParallel: false);
+            }
             else
             {
+                // The restart that looked for state is no check, so its findings are not told.
+                findings = ofPeace;
                 await bed.DisposeAsync();
                 await JudgeFreshAsync(plan);
             }
@@ -44,10 +55,10 @@ internal sealed class Grader(
         catch (IOException error) when (_peace is not null)
         {
             // The command of --reset has failed. That must not lose the results so far.
-            return Conclude(bed.Findings, Verdict.Unclear, error.Message);
+            return Conclude(findings, Verdict.Unclear, error.Message);
         }
 
-        return Conclude(bed.Findings, Verdict.Skipped, "the run was interrupted");
+        return Conclude(findings, Verdict.Skipped, "the run was interrupted");
     }
 
     private async Task JudgeFreshAsync(GradePlan current)
@@ -214,7 +225,7 @@ internal sealed class Grader(
             {
                 Ending = Ending.Open,
             };
-        return player is FreshPlayer
+        return player is not SharedPlayer
             && (await player.PlayAsync(control, _facts)).HasReplacedHealthyTask;
     }
 

@@ -13,9 +13,18 @@ internal sealed class MockLauncher(
     // Frameworks that all start at once would take too long to subscribe.
     private static readonly SemaphoreSlim Starts = new(Environment.ProcessorCount);
 
+    private static readonly EnumerationOptions AllEntries =
+        new() { AttributesToSkip = FileAttributes.None };
+
     private int _count;
     private int _port;
     private IReadOnlyList<int>? _followerPorts;
+    private ScenarioRunner? _newest;
+
+    /// <inheritdoc cref="GradePlan.HasStatePerMock"/>
+    public bool HasStatePerMock() => run.Reset is not null || run.Mentions("{state_dir}")
+        || (_newest?.FindStateFolder() is { } folder && Directory.Exists(folder)
+            && Directory.EnumerateFileSystemEntries(folder, "*", AllEntries).Any());
 
     /// <summary>A <see cref="MockStarter"/>.</summary>
     public async Task<IScenarioRunner> StartAsync(
@@ -33,6 +42,7 @@ internal sealed class MockLauncher(
         }
         finally
         {
+            _newest = runner;
             _ = ReleaseAsync(runner?.Subscribed ?? Task.CompletedTask); // it cannot fail
         }
     }

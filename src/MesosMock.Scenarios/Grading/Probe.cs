@@ -16,6 +16,9 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     private readonly List<ScenarioResult> _seen = [];
     private bool _needsWork;
 
+    /// <summary>Two minutes, and the time that the end of a job that stays takes to show.</summary>
+    public static CheckStep EndOfJob { get; } = new("need = 'steady', within = '155s'");
+
     /// <summary>The last scenario, with the findings and the time of all.</summary>
     public ScenarioResult Result => _seen[^1] with
     {
@@ -46,7 +49,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     {
         _needsWork = plan is { Kind: FrameworkKind.Batch, HasWork: true };
         var facts = plan.Kind == FrameworkKind.Batch
-            ? await RunJobAsync(Given) ?? Aborted(NoEnd)
+            ? await RunWholeJobAsync(Given) ?? Aborted(NoEnd)
             : await ObserveAsync();
         if (StaleState.IsShownBy(_seen[0].Framework) && !plan.IsByHand)
         {
@@ -57,7 +60,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
                 : facts;
         }
 
-        return facts with
+        facts = facts with
         {
             Seen = Last.Framework,
             Calls =
@@ -70,6 +73,9 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
                 .ToDictionary(
                     rule => rule.Key, rule => rule.Max(proven => proven.Finding.Severity)),
         };
+        return plan.Jobs > 1 && MayHaveCheckpoint(facts)
+            ? facts with { SharesCheckpoint = await StaleState.SharesCheckpointAsync(bed, facts) }
+            : facts;
     }
 
     private async Task<FrameworkFacts> ObserveAsync()
@@ -106,7 +112,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         plan is { Kind: null, IsByHand: false }
         && _seen.SelectMany(result => result.Timeline.Lanes).SelectMany(lane => lane.Stretches)
             .Any(stretch => stretch.State == "TASK_FINISHED")
-            ? await RunJobAsync(RealEnd) ?? facts
+            ? await RunWholeJobAsync(RealEnd) ?? facts
             : facts;
 
     /// <summary>Learns the level, again and again while the framework still grows.</summary>
@@ -169,15 +175,25 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         return Last.Verdict == Verdict.Pass ? await LearnLevelAsync(queue) : Aborted();
     }
 
+    private bool MayHaveCheckpoint(FrameworkFacts? facts) =>
+        facts is { Kind: FrameworkKind.Batch, AbortReason: null }
+        && !plan.IsByHand && !plan.HasStatePerMock();
+
+    /// <summary>A first run may do only the rest of an earlier one.</summary>
+    /// <returns>Null if its work does not end.</returns>
+    private async Task<FrameworkFacts?> RunWholeJobAsync(string how)
+    {
+        var first = await RunJobAsync(how);
+        return MayHaveCheckpoint(first) ? await RunJobAsync(how) : first;
+    }
+
     /// <returns>Null if its work does not end.</returns>
     private async Task<FrameworkFacts?> RunJobAsync(string how)
     {
         await bed.StartAsync(FrameworkKind.Batch);
-
-        // Two minutes, and the time that the end of a job that stays takes to show.
         var isOver = await HoldsAsync(
             new() { Kind = FrameworkKind.Batch },
-            [.. CheckFile.OpeningOfJob(_needsWork), new("need = 'steady', within = '155s'")]);
+            [.. CheckFile.OpeningOfJob(_needsWork), EndOfJob]);
         var job = Last.Framework.Job;
         if (Last is { Verdict: Verdict.Unclear, Framework: { HasExited: true, ExitCode: 0 } })
         {

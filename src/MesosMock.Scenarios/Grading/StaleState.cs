@@ -5,11 +5,51 @@ namespace MesosMock.Scenarios.Grading;
 /// <summary>Notices a framework whose state has outlived an earlier mock.</summary>
 internal static partial class StaleState
 {
-    public const string Advice = "it subscribed with the id from an earlier mock, so it has old "
-        + "state. Let it keep its state in {state_dir}, or delete that with --reset CMD";
+    public const string Remedy =
+        "Let it keep its state in {state_dir}, or delete that with --reset CMD";
+
+    public const string Advice =
+        $"it subscribed with the id from an earlier mock, so it has old state. {Remedy}";
 
     public static bool IsShownBy(SeenFramework framework) =>
         framework.FirstId is { } id && IdOfMaster().IsMatch(id);
+
+    /// <summary>Whether a service would bring its state to the next mock. A restart tells that. A
+    /// new mock would tell it too late, since the volumes of a database end with the old one.
+    /// </summary>
+    public static async Task<bool> WouldOutliveAsync(
+        TestBed bed, FrameworkFacts facts, GradePlan plan)
+    {
+        if (facts is not { Kind: FrameworkKind.Service, AbortReason: null }
+            || facts.FindUnmetNeed(Needs.Restart) is not null
+            || !IdOfMaster().IsMatch(facts.Seen.Info?.Id?.Value ?? "")
+            || plan.HasStatePerMock())
+        {
+            return false;
+        }
+
+        var restarted = await bed.PlayAsync(
+            new Assumptions { Kind = facts.Kind },
+            new("do = 'restart'"),
+            new("need = 'event(SUBSCRIBED, framework={framework})', within = '60s'"),
+            new("need = 'count(framework({framework},state=connected)) == 1', within = '0s'"));
+        return restarted.Verdict == Verdict.Pass;
+    }
+
+    /// <summary>Cuts a job short, and sees whether it does less on the next mock.</summary>
+    public static async Task<bool> SharesCheckpointAsync(TestBed bed, FrameworkFacts facts)
+    {
+        var assumptions = new Assumptions { Kind = FrameworkKind.Batch };
+        var opening = CheckFile.OpeningOfJob(facts.NeedsWork);
+        var finish = new CheckStep("need = 'event(UPDATE, state=FINISHED)', within = '2m'");
+        await bed.StartAsync(FrameworkKind.Batch);
+        await bed.PlayAsync(
+            assumptions, [.. opening, finish, CheckFile.Pause(TimeSpan.FromSeconds(1))]);
+
+        await bed.StartAsync(FrameworkKind.Batch);
+        var next = await bed.PlayAsync(assumptions, [.. opening, Probe.EndOfJob]);
+        return next.Framework.Job.Finished.Count < facts.Seen.Job.Finished.Count;
+    }
 
     // An id that the framework has chosen itself is no state.
     [GeneratedRegex(@"^[0-9a-f]{8}(-[0-9a-f]{4,12}){4}-[0-9]{4,}\z")]

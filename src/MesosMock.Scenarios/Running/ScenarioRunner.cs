@@ -276,7 +276,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     }
 
     /// <returns>Null if it cannot be made, and no command has its placeholder.</returns>
-    private string? FindStateFolder()
+    public string? FindStateFolder()
     {
         try
         {

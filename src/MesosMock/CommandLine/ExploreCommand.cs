@@ -83,6 +83,7 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
             new GradeProgress(plan, context.Output, context.IsOutputTerminal(), time);
         var launcher = _options.CreateLauncher(
             line, plan, _options.Programs.Read(line, framework, folder), context.Error);
+        plan = plan with { HasStatePerMock = launcher.HasStatePerMock };
         var explorer = new Explorer(plan, launcher.StartAsync, progress, cancellationToken);
 
         // The time counts from the first burst.

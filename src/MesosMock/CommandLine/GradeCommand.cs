@@ -151,6 +151,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         };
         progress.OnNote(GradeText.Observing);
         var launcher = _options.CreateLauncher(line, plan, run, context.Error);
+        plan = plan with { HasStatePerMock = launcher.HasStatePerMock };
         var grade =
             await new Grader(plan, launcher.StartAsync, progress, cancellationToken).RunAsync();
         return grade with

@@ -12,7 +12,7 @@ public sealed class RepetitionTests
         CheckResult[] seconds =
         [
             first, first with { Damage = Damage.Dead }, new(first.Check, Verdict.Pass, ""),
-            new(first.Check, Verdict.Broken, "why"),
+            new(first.Check, Verdict.Unclear, "why"),
         ];
 
         var told = seconds.Select(second => (first with { SecondRun = second }).Repetition);

@@ -1,0 +1,69 @@
+using static MesosMock.Tests.Grading.SimulatedGrade;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>Frameworks with neither <c>{state_dir}</c> nor <c>--reset</c>.</summary>
+public sealed class OutsideStateTests
+{
+    [Fact]
+    public async Task A_database_with_a_file_of_its_own_passes_the_quick_profile()
+    {
+        var traits = new FrameworkTraits { Design = Design.Database, SharedStore = new() };
+
+        var grade = await GradeAsync(traits, Quick());
+
+        Assert.Equal("", NotPassed(grade));
+    }
+
+    [Theory]
+    [InlineData(Design.Task, "task-lost lost")]
+    [InlineData(Design.Database, "task-lost lost, update-twice unclear")]
+    public async Task A_bug_fails_its_check_and_not_the_next(Design design, string expected)
+    {
+        var traits = new FrameworkTraits(Bug.IgnoresLost) { Design = design, SharedStore = new() };
+
+        var grade = await GradeAsync(traits, Only("task-failed", "task-lost", "update-twice"));
+
+        Assert.Equal(expected, NotPassed(grade));
+    }
+
+    [Fact]
+    public async Task The_restart_that_looks_for_state_is_not_held_against_a_service_without_any()
+    {
+        var grade = await GradeAsync(new(Bug.ForgetsItsId), Only("peace", "task-lost"));
+
+        Assert.Equal("", NotPassed(grade));
+        Assert.Empty(grade.LateFindings);
+    }
+
+    [Theory]
+    [InlineData(Bug.None, 1, "")]
+    [InlineData(Bug.None, 3, "")]
+    [InlineData(Bug.IgnoresLost, 1, "task-lost lost")]
+    [InlineData(Bug.IgnoresLost, 3, "task-lost lost")]
+    public async Task A_job_is_not_blamed_for_the_checkpoint_of_another_run(
+        Bug bug, int jobs, string expected)
+    {
+        var traits = new FrameworkTraits(bug, Purpose.Batch) { Checkpoint = ["work-0"] };
+        var plan = Only("task-failed", "task-lost", "update-twice");
+
+        var grade = await GradeAsync(traits, plan with { Kind = FrameworkKind.Batch, Jobs = jobs });
+
+        Assert.Equal(expected, NotPassed(grade));
+        Assert.Equal(jobs > 1, grade.Facts.SharesCheckpoint);
+    }
+
+    [Fact]
+    public async Task A_job_without_a_checkpoint_still_runs_side_by_side()
+    {
+        var plan = Only("task-failed") with { Kind = FrameworkKind.Batch, Jobs = 3 };
+
+        var grade = await GradeAsync(new(Purpose: Purpose.Batch), plan);
+
+        Assert.Equal("", NotPassed(grade));
+        Assert.False(grade.Facts.SharesCheckpoint);
+    }
+
+    private static Task<GradeResult> GradeAsync(FrameworkTraits traits, GradePlan plan) =>
+        RunAsync(traits, plan with { HasStatePerMock = () => false });
+}
