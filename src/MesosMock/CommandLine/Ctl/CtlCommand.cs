@@ -77,6 +77,7 @@ internal static class CtlCommand
             return ExitCodes.Usage;
         }
 
+        var sender = new CtlSender(client, TimeProvider.System);
         var printer = new CtlPrinter(context, read.IsJson);
         try
         {
@@ -85,10 +86,10 @@ internal static class CtlCommand
                 var request = CtlRequest.Of(read.Words);
                 return request.Problem is { } mistake
                     ? Usage(mistake, context)
-                    : printer.Print(request, await request.SendAsync(client, cancellationToken));
+                    : printer.Print(request, await sender.SendAsync(request, cancellationToken));
             }
 
-            var script = new CtlScript(client, printer, context);
+            var script = new CtlScript(sender, printer, context);
             var code = await script.RunAsync(
                 read.File ?? CtlScript.StandardInput, cancellationToken);
 
@@ -162,7 +163,7 @@ internal sealed record CtlQuery(
             ]),
         new(Wait, "Waits until an expression holds: 'count(task(state=RUNNING)) == 6'.",
             [
-                new("timeout", "maximum time, such as 5s; default 30s"),
+                new("timeout", "maximum time, such as 5s, also for the mock to start; default 30s"),
                 new("after", "counts events and calls since that entry of the journal, not now; "
                     + "last-action: since the newest action"),
             ]),

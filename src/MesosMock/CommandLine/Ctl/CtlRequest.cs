@@ -70,10 +70,6 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
         return problem is null ? Of([line]) : Refused(problem);
     }
 
-    public Task<ControlResponse> SendAsync(
-        ControlClient client, CancellationToken cancellationToken) =>
-        client.SendAsync(Path, Body, cancellationToken);
-
     /// <summary>What users try who know <c>fault list</c>.</summary>
     private static bool IsList(IReadOnlyList<string> words) =>
         words is ["agents" or "frameworks" or "offers" or "tasks", "list", ..];

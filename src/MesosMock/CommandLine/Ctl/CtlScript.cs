@@ -7,7 +7,7 @@ namespace MesosMock.CommandLine;
 /// <c>ctl --file</c>: runs lines one after the other, and stops at the first that fails. A file is
 /// checked as a whole first. Lines of standard input run as they come.
 /// </summary>
-internal sealed class CtlScript(ControlClient client, CtlPrinter printer, CommandContext context)
+internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandContext context)
 {
     public const string StandardInput = "-";
 
@@ -166,7 +166,7 @@ internal sealed class CtlScript(ControlClient client, CtlPrinter printer, Comman
             _ = body.TryAdd("after", _lastAction.DeepClone());
         }
 
-        var answer = await request.SendAsync(client, cancellationToken);
+        var answer = await sender.SendAsync(request, cancellationToken);
         var code = (printer with { Place = place }).Print(request, answer);
         if (code == ExitCodes.Good && request.IsAction)
         {

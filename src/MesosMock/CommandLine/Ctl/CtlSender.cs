@@ -1,0 +1,69 @@
+using System.Net.Sockets;
+using System.Text.Json.Nodes;
+
+namespace MesosMock.CommandLine;
+
+/// <summary>Sends the requests of one <c>ctl</c>. If the first one is a wait, it also waits for a
+/// mock that is still starting. Later, a refused connection means that the mock has ended.
+/// </summary>
+internal sealed class CtlSender(ControlClient client, TimeProvider time)
+{
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(100);
+
+    // That of the control API.
+    private static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
+
+    private bool _hasSent;
+
+    /// <exception cref="HttpRequestException">The mock cannot be reached.</exception>
+    public Task<ControlResponse> SendAsync(CtlRequest request, CancellationToken cancellationToken)
+    {
+        var isFirst = !_hasSent;
+        _hasSent = true;
+        if (isFirst && request is { IsWait: true, Body: { } body }
+            && TryReadTimeout(body, out var timeout))
+        {
+            return WaitAsync(body, timeout, cancellationToken);
+        }
+
+        return client.SendAsync(request.Path, request.Body, cancellationToken);
+    }
+
+    private static bool TryReadTimeout(JsonObject body, out TimeSpan timeout)
+    {
+        timeout = TimeoutDefault;
+        return body["timeout"] is not { } given
+            || DurationText.TryParse(given.ToString(), out timeout, out _);
+    }
+
+    private async Task<ControlResponse> WaitAsync(
+        JsonObject body, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var start = time.GetTimestamp();
+        while (true)
+        {
+            try
+            {
+                return await client.SendAsync(CtlQuery.Wait, body, cancellationToken);
+            }
+            catch (HttpRequestException error) when (error.InnerException
+                is SocketException { SocketErrorCode: SocketError.ConnectionRefused })
+            {
+                // Nothing listens yet, so no mock has seen the request.
+                await Task.Delay(RetryInterval, time, cancellationToken);
+            }
+
+            var left = timeout - time.GetElapsedTime(start);
+            if (left <= TimeSpan.Zero)
+            {
+                throw new HttpRequestException(
+                    $"nothing began to listen there within {DurationText.Format(timeout)}");
+            }
+
+            body["timeout"] = left.TotalSeconds;
+
+            // The whole journal of this mock is younger than the wait.
+            body["after"] ??= 0;
+        }
+    }
+}

@@ -1,0 +1,104 @@
+using System.Net.Sockets;
+using System.Text.Json.Nodes;
+using MesosMock.Testing;
+
+namespace MesosMock.Tests.CommandLine;
+
+/// <summary><c>ctl wait</c> and a mock that does not listen yet.</summary>
+public sealed class CtlSenderTests : IDisposable
+{
+    private const string Wait = "wait call(SUBSCRIBE)";
+
+    private readonly LateMock _mock = new();
+    private readonly ControlClient _client;
+    private readonly CtlSender _sender;
+
+    public CtlSenderTests()
+    {
+        _client = new(new("http://mock"), _mock);
+        _sender = new(_client, new HurriedClock());
+    }
+
+    [Theory]
+    [InlineData("", 29.5, 0)]
+    [InlineData(" --timeout 2", 1.5, 0)]
+    [InlineData(" --timeout 1m --after 7", 59.5, 7)]
+    public async Task A_mock_that_starts_late_gets_the_rest_of_the_timeout(
+        string options, double secondsLeft, int after)
+    {
+        _mock.Refusals = 5;
+
+        var echo = JsonNode.Parse((await SendAsync(Wait + options)).Text);
+
+        Assert.Equal(secondsLeft, (double?)echo?["timeout"]);
+        Assert.Equal(after, (int?)echo?["after"]);
+    }
+
+    [Fact]
+    public async Task A_mock_that_never_starts_is_unreachable_after_the_timeout()
+    {
+        _mock.Refusals = 11;
+
+        var error = await Assert.ThrowsAsync<HttpRequestException>(
+            () => SendAsync($"{Wait} --timeout 1s"));
+
+        Assert.Equal("nothing began to listen there within 1s", error.Message);
+    }
+
+    [Fact]
+    public async Task An_action_does_not_wait_for_the_mock()
+    {
+        _mock.Refusals = 1;
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => SendAsync("panic"));
+    }
+
+    [Fact]
+    public async Task A_mock_that_has_ended_is_not_waited_for()
+    {
+        await SendAsync(Wait);
+        _mock.Refusals = 1;
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => SendAsync(Wait));
+    }
+
+    public void Dispose()
+    {
+        _client.Dispose();
+        _mock.Dispose();
+    }
+
+    private Task<ControlResponse> SendAsync(string line) =>
+        _sender.SendAsync(CtlRequest.Of(line), CancellationToken.None);
+
+    /// <summary>Ends each delay at once.</summary>
+    private sealed class HurriedClock : FakeTimeProvider
+    {
+        public override ITimer CreateTimer(
+            TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            var timer = base.CreateTimer(callback, state, dueTime, period);
+            Advance(dueTime);
+            return timer;
+        }
+    }
+
+    /// <summary>Refuses some connections, and then answers with the request's body.</summary>
+    private sealed class LateMock : HttpMessageHandler
+    {
+        public int Refusals { get; set; }
+
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            if (Refusals == 0)
+            {
+                return Task.FromResult(new HttpResponseMessage { Content = request.Content });
+            }
+
+            Refusals--;
+            throw new HttpRequestException(
+                "refused", new SocketException((int)SocketError.ConnectionRefused));
+        }
+    }
+}
