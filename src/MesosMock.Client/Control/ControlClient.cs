@@ -115,6 +115,25 @@ public sealed class ControlClient : IDisposable
             new() { ["lines"] = new JsonArray([.. lines.Select(line => (JsonNode)line)]) },
             cancellationToken);
 
+    /// <summary>The checks of <c>grade</c> for a framework, unless that is null, and the runs
+    /// with a number above <paramref name="after"/>.</summary>
+    internal Task<CheckListing> GetChecksAsync(
+        string? framework, long after, CancellationToken cancellationToken)
+    {
+        var query = QueryOf(("framework", framework), ("after", Text(after)));
+        return GetAsync<CheckListing>("checks" + query, cancellationToken);
+    }
+
+    /// <summary>Begins a check of <c>grade</c>, and does not wait for its verdict.</summary>
+    internal Task<ListedRun> PlayCheckAsync(
+        string check, string framework, CancellationToken cancellationToken) =>
+        CallAsync<ListedRun>(
+            "checks", new() { ["check"] = check, ["framework"] = framework }, cancellationToken);
+
+    /// <summary>Cancels the run with this number, if it still plays.</summary>
+    internal Task<ListedRun> CancelCheckAsync(long number, CancellationToken cancellationToken) =>
+        CallAsync<ListedRun>("checks/cancel", new() { ["number"] = number }, cancellationToken);
+
     /// <summary>All actions of the catalogue.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<IReadOnlyList<ActionDescription>> GetActionsAsync(

@@ -8,7 +8,9 @@ namespace MesosMock.Client.Control;
 /// <summary>Reads the JSON of the control API. The types that the executable reads are listed
 /// here, because the native program has no reflection.</summary>
 [JsonSerializable(typeof(ActionReport))]
+[JsonSerializable(typeof(CheckListing))]
 [JsonSerializable(typeof(LineChecks))]
+[JsonSerializable(typeof(ListedRun))]
 [JsonSerializable(typeof(MockOutput))]
 [JsonSerializable(typeof(MockState))]
 [JsonSerializable(typeof(ControlError))]

@@ -6,25 +6,20 @@ namespace MesosMock.Console.Commands;
 /// the verdicts so far.</summary>
 internal sealed class CheckSession(ConsoleContext context)
 {
-    // Older runs lose their place in the stories, but not in the list.
-    private const int RunsMax = 200;
-
     // A look goes through the framework's tasks.
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
 
-    private readonly List<CheckRun> _runs = [];
-    private readonly Dictionary<(string Framework, string Id), CheckRun> _verdicts = [];
     private FrameworkId? _chosen;
     private (FrameworkId Id, int Tasks, long At)? _looked;
 
-    /// <summary>The plays so far, the oldest first.</summary>
-    public IReadOnlyList<CheckRun> Runs => _runs;
+    /// <summary>The plays of all consoles, the oldest first.</summary>
+    public IReadOnlyList<CheckRun> Runs { get; private set; } = [];
 
     /// <summary>Null while no check plays.</summary>
-    public CheckRun? Playing => _runs is [.., { IsOver: false } run] ? run : null;
+    public CheckRun? Playing => Runs is [.., { IsOver: false } run] ? run : null;
 
     /// <summary>The last check, until another action follows it; else null.</summary>
-    public CheckRun? Current => _runs is [.., var run]
+    public CheckRun? Current => Runs is [.., var run]
         && !(context.View?.Stories is [.., var newest] && newest.Sequence > run.LastEntry)
             ? run
             : null;
@@ -57,22 +52,21 @@ internal sealed class CheckSession(ConsoleContext context)
     /// <summary>Follows the runner, after each snapshot.</summary>
     public void Update()
     {
-        if (Playing is not null && Runner?.Run is { } run)
-        {
-            _runs[^1] = run;
-            if (run.IsOver)
-            {
-                Conclude(run);
-            }
-        }
-
-        if (Runner is not null && Playing is null && Framework is { } framework
+        TakeRuns();
+        if (Runner is { Unavailable: null } && Framework is { } framework
             && (_looked is not { } looked || looked.Id != framework.Id
-                || (looked.Tasks != framework.RunningTasks
+                || (Playing is null && looked.Tasks != framework.RunningTasks
                     && context.Time.GetElapsedTime(looked.At) >= LookInterval)))
         {
             Survey();
         }
+    }
+
+    /// <summary>The mock was restarted, and may give the same ids again.</summary>
+    public void BeginRun()
+    {
+        _chosen = null;
+        _looked = null;
     }
 
     /// <summary>Asks which checks apply now.</summary>
@@ -97,11 +91,12 @@ internal sealed class CheckSession(ConsoleContext context)
 
     /// <summary>The last verdict of a check on the chosen framework; null for none.</summary>
     public CheckRun? FindVerdict(CheckEntry check) => Framework is { } framework
-        ? _verdicts.GetValueOrDefault((framework.Info.Name, check.Id))
+        ? Runs.LastOrDefault(run => run is { IsOver: true, State: not CheckState.Cancelled }
+            && run.Framework == framework.Info.Name && run.Entry.Id == check.Id)
         : null;
 
-    /// <summary>The check that has injected the failure of a story; null for none.</summary>
-    public CheckRun? FindByStory(long sequence) => _runs.Find(run => run.Story == sequence);
+    /// <summary>The check that ran the action of a story; null for none.</summary>
+    public CheckRun? FindByStory(long sequence) => Runs.LastOrDefault(run => run.Owns(sequence));
 
     /// <summary>Plays a check, or says why that is not possible.</summary>
     public void Play(CheckEntry check)
@@ -129,25 +124,35 @@ internal sealed class CheckSession(ConsoleContext context)
         }
     }
 
-    public void Cancel() => Runner?.Cancel();
+    public void Cancel()
+    {
+        if (Playing is { } run && !context.RefusesChanges())
+        {
+            Runner?.Cancel(run.Number);
+        }
+    }
 
     /// <summary>What the user can do next; null if the console can play no check.</summary>
     public ToneText? Suggest()
     {
-        if (Framework is null && _runs.Count > 0)
+        if (Framework is null && Runs.Count > 0)
         {
             return ToneText.Of(Tone.Dim, "the next check needs a connected framework");
         }
 
-        var (keys, text) =
-            Playing is not null ? ($"{Key} Enter", "cancels the check")
-            : Entries.Count == 0 || context.IsReadOnly ? ("", "")
-            : Next is { } next
-                ? ($"{Key} Enter", $"plays the next check, {next.Id}: {next.Description}")
-            : (Key, "lists the verdicts; all checks that apply here are played");
-        return keys.Length == 0
-            ? null
-            : new TextLine().Add(Tone.Key, keys).Add(Tone.Dim, $" {text}").Finish();
+        if (context.IsReadOnly || (Playing is null && Entries.Count == 0))
+        {
+            return null;
+        }
+
+        if (Playing is not null)
+        {
+            return Hint($"{Key} Enter", "cancels the check");
+        }
+
+        return Next is { } next
+            ? Hint($"{Key} Enter", $"plays the next check, {next.Id}: {next.Description}")
+            : Hint(Key, "lists the verdicts; all checks that apply here are played");
     }
 
     /// <summary>The current check in a few words, for the status line; may be empty.</summary>
@@ -156,6 +161,27 @@ internal sealed class CheckSession(ConsoleContext context)
             CheckText.ToneOf(run.State),
             $"{CheckText.SignOf(run.State)} {run.Entry.Id}: {CheckText.WordOf(run.State)}")
         : ToneText.Of(Tone.Dim, "");
+
+    private static ToneText Hint(string keys, string text) =>
+        new TextLine().Add(Tone.Key, keys).Add(Tone.Dim, $" {text}").Finish();
+
+    private void TakeRuns()
+    {
+        var awaited = Playing?.Number;
+        Runs = Runner?.Runs ?? [];
+
+        // Another console may have begun the check.
+        _chosen = Playing?.FrameworkId ?? _chosen;
+        if (Runs.LastOrDefault(run => run.Number == awaited) is { IsOver: true } ended)
+        {
+            Conclude(ended);
+        }
+
+        if (Runner?.TakeRefusal() is { } refusal)
+        {
+            context.Say(refusal, Tone.Lost);
+        }
+    }
 
     private string? FindRefusal(CheckEntry check) =>
         Playing is { } other ? $"check {other.Entry.Id} still plays; {Key} Enter cancels it"
@@ -175,19 +201,15 @@ internal sealed class CheckSession(ConsoleContext context)
 
         _chosen = framework.Id;
         runner.Play(check, framework);
-        _runs.Add(new(check, framework.Info.Name));
-        _runs.RemoveRange(0, Math.Max(0, _runs.Count - RunsMax));
         context.DropNote();
+        TakeRuns();
     }
 
     private void Conclude(CheckRun run)
     {
-        if (run.State != CheckState.Cancelled)
-        {
-            _verdicts[(run.Framework, run.Entry.Id)] = run;
-        }
-
-        var next = Next is { } check ? $" · {Key} Enter plays {check.Id}" : "";
+        var next = !context.IsReadOnly && Next is { } check
+            ? $" · {Key} Enter plays {check.Id}"
+            : "";
         context.Say(CheckText.TextOf(run) + next, CheckText.ToneOf(run.State));
         Survey();
     }

@@ -131,6 +131,7 @@ internal sealed class ConsoleApp
         switch (reply.Content)
         {
             case ReplyContent.Action { Result: var result }:
+                Context.Sources.CheckRunner?.NoteUserAction(result.Sequence);
                 Context.Show(EchoOf(result));
                 break;
             case ReplyContent.Refusal { Reason: var refusal }:

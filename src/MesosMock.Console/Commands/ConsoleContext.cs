@@ -39,8 +39,6 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>The story whose suggestion was on the screen last; 0 for none.</summary>
     public long SuggestingStory { get; set; }
 
-    public Trials Trials { get; private set; } = new();
-
     public CheckSession Checks => field ??= new(this);
 
     public ConsoleSources Sources { get; } = new() { Time = time };
@@ -182,7 +180,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     public void BeginRun(ulong seed)
     {
         (_done, _followed, LastRequest, Facts) = (null, 0, null, Facts with { Seed = seed });
-        Trials = new();
+        Checks.BeginRun();
         Say("the mock was restarted; earlier actions are gone", Tone.Lost);
     }
 

@@ -34,11 +34,11 @@ internal sealed class SidePanels(
             return [.. Welcome(view).SelectMany(line => line.Wrap(size.Width, wrap))];
         }
 
-        // While a story goes on, its steps matter more than the next trial.
-        var trial = DescribeTrial(view);
+        // While a story goes on, its steps matter more than the next check.
+        var next = Context.Checks.Suggest();
         var isOver = view.Stories is
             [.., { Outcome: StoryOutcome.Recovered or StoryOutcome.Unharmed }];
-        var height = size.Height - (trial is not null && isOver && size.Height > 3 ? 1 : 0);
+        var height = size.Height - (next is not null && isOver && size.Height > 3 ? 1 : 0);
         foreach (var story in view.Stories.Reverse().TakeWhile(_ => lines.Count < height))
         {
             var isNewest = ReferenceEquals(story, view.Stories[^1]);
@@ -49,7 +49,7 @@ internal sealed class SidePanels(
                 : [Summarize(story)]);
         }
 
-        return lines.Count < size.Height && trial is not null ? [.. lines, trial] : lines;
+        return lines.Count < size.Height && next is not null ? [.. lines, next] : lines;
     }
 
     public IReadOnlyList<ToneText> WriteInForce(Size size)
@@ -110,13 +110,6 @@ internal sealed class SidePanels(
             .Prepend(StoryText.HeadOf(story, now)).Concat(last);
     }
 
-    private ToneText? DescribeTrial(ClusterView view) =>
-        !Context.Facts.IsRemote ? Context.Checks.Suggest()
-        : Context.Trials.Describe(view) is { } text
-            ? new TextLine().Add(Tone.Key, app.KeyOf(GlobalKeys.Trial))
-                .Add(Tone.Dim, $" tries the next failure: {text}").Finish()
-            : null;
-
     private ToneText? Suggest()
     {
         if (Context.View?.Stories is not [.., { Suggestion: { } suggestion } story])
@@ -168,7 +161,7 @@ internal sealed class SidePanels(
                 + "then press one of the keys below.");
             yield return ToneText.Of(Tone.Dim, "This panel then shows how the framework reacted, "
                 + "and whether it recovered.");
-            yield return DescribeTrial(view) ?? ToneText.Of(Tone.Dim, "");
+            yield return Context.Checks.Suggest() ?? ToneText.Of(Tone.Dim, "");
             yield break;
         }
 

@@ -17,8 +17,7 @@ internal sealed class ConsoleSources
     /// </summary>
     public Action? StartDemo { get; set; }
 
-    /// <summary>Plays the checks of <c>grade</c>; null if the mock is in another process.
-    /// </summary>
+    /// <summary>Plays the checks of <c>grade</c>; null until the server runs.</summary>
     public ICheckRunner? CheckRunner { get; set; }
 
     public IClusterTraffic? Traffic { get; set; }

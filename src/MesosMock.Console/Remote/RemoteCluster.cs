@@ -22,6 +22,7 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
     private readonly ControlClient _calls;
     private readonly RemoteAddress _address;
     private readonly RemoteActions _actions;
+    private readonly RemoteChecks _checks;
     private readonly RemoteJournal _journal = new();
     private readonly RemoteTraffic _traffic = new();
     private readonly TimeProvider _time;
@@ -46,6 +47,7 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
         _address = new(url);
         _time = time;
         _actions = new(_calls, _address);
+        _checks = new(_calls, _address, request => Post(() => request(_stop.Token)));
     }
 
     /// <summary>Reports the current connection problem on any thread; empty text if there is
@@ -58,6 +60,8 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
     public IClusterTraffic Traffic => _traffic;
 
     public IClusterJournal Journal => _journal;
+
+    public ICheckRunner Checks => _checks;
 
     public void Start() => _run = Task.Run(RunAsync);
 
@@ -108,20 +112,23 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
     private static void Answer<T>(Action<T> take, T answer) =>
         ThreadPool.UnsafeQueueUserWorkItem(_ => take(answer), null);
 
+    private void Post<T>(Func<Task<T>> call, Action<T> take) =>
+        Post(async () => take(await call().ConfigureAwait(false)));
+
     // One at a time, so that quick key presses are handled in order.
-    private void Post<T>(Func<Task<T>> call, Action<T> take)
+    private void Post(Func<Task> call)
     {
         lock (_lock)
         {
-            _lastCall = PostAsync(_lastCall, call, take);
+            _lastCall = PostAsync(_lastCall, call);
         }
     }
 
-    private static async Task PostAsync<T>(Task before, Func<Task<T>> call, Action<T> take)
+    private static async Task PostAsync(Task before, Func<Task> call)
     {
         await before.ConfigureAwait(
             ConfigureAwaitOptions.ForceYielding | ConfigureAwaitOptions.SuppressThrowing);
-        take(await call().ConfigureAwait(false));
+        await call().ConfigureAwait(false);
     }
 
     private async Task RunAsync()
@@ -158,6 +165,7 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
                 var snapshot = await feed.NextAsync(_stop.Token).ConfigureAwait(false);
                 Take(snapshot, feed.Run);
                 Say(feed.Lack);
+                await _checks.RefreshAsync(_snapshots, _stop.Token).ConfigureAwait(false);
                 await Task.Delay(Interval, _time, _stop.Token).ConfigureAwait(false);
             }
         }
@@ -182,6 +190,7 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
             _mockRun = run;
             _journal.Clear();
             _traffic.BeginRun();
+            _checks.BeginRun();
             if (isKnown)
             {
                 Restarted?.Invoke();

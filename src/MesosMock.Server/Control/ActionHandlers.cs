@@ -30,6 +30,12 @@ internal sealed class ActionHandlers(EndpointServices services)
         }
 
         var reply = await services.Loop.PostAsync(new Command.Act(line));
+        if (reply.Content is ReplyContent.Action done
+            && services.Options.Checks is { IsCompletedSuccessfully: true } checks)
+        {
+            (await checks).NoteUserAction(done.Result.Sequence);
+        }
+
         return reply.Content switch
         {
             ReplyContent.Action { Result: var result } =>

@@ -105,6 +105,9 @@ public sealed record MasterServerOptions
     /// <summary>Whether the host calls <see cref="MasterServer.BeginRecord"/> itself.</summary>
     internal bool BeginsRecordLater { get; init; }
 
+    /// <summary>Completes when the host can play checks; null if it plays none.</summary>
+    internal Task<ICheckHost>? Checks { get; init; }
+
     /// <summary>Whether the control API is at the master's own listener.</summary>
     internal bool IsControlHere => IsControlEnabled && !HasControlListener;
 

@@ -1,23 +1,26 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Server.Control;
 
 namespace MesosMock.Hosting;
 
-/// <summary>Plays checks for the console, outside its thread.</summary>
-internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, IAsyncDisposable
+/// <summary>Plays checks for the local console and the control API, outside their threads.
+/// </summary>
+internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost, IAsyncDisposable
 {
     // A mock that has failed never answers a check that wants to end.
     private static readonly TimeSpan EndTimeMax = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
     private volatile CheckList? _list;
-    private volatile CheckRun? _run;
+    private volatile CheckRun[] _runs = [];
+    private string? _refusal;
     private CancellationTokenSource? _stop;
     private Task _looking = Task.CompletedTask;
     private bool _isDisposed;
 
     public CheckList? List => _list;
 
-    public CheckRun? Run => _run;
+    public IReadOnlyList<CheckRun> Runs => _runs;
 
     /// <summary>Completes when the last check has ended.</summary>
     public Task Playing { get; private set; } = Task.CompletedTask;
@@ -28,32 +31,67 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, IAsyncDispo
         _looking = Task.Run(async () =>
         {
             await earlier.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            _list = new(framework, [.. (await live.ListAsync(framework)).Select(EntryOf)]);
+            _list = new(framework, await ListAsync(framework));
         });
     }
 
+    public async Task<IReadOnlyList<CheckEntry>> ListAsync(FrameworkId framework) =>
+        [.. (await live.ListAsync(framework)).Select(EntryOf)];
+
     public void Play(CheckEntry check, FrameworkView framework)
+    {
+        if (Begin(check, framework) is null)
+        {
+            _refusal = "another check has just begun";
+        }
+    }
+
+    public string? TakeRefusal() => Interlocked.Exchange(ref _refusal, null);
+
+    public CheckRun? Begin(CheckEntry check, FrameworkView framework)
     {
         lock (_lock)
         {
-            if (_isDisposed || _run is { IsOver: false })
+            if (_isDisposed || _runs is [.., { IsOver: false }])
             {
-                return;
+                return null;
             }
 
             _stop?.Dispose();
             _stop = new();
             var token = _stop.Token;
-            var run = _run = new(check, framework.Info.Name);
-            Playing = Task.Run(() => PlayAsync(run, framework.Id, token), CancellationToken.None);
+            var run = new CheckRun(check, framework.Info.Name)
+            {
+                Number = _runs is [.., var last] ? last.Number + 1 : 1,
+                FrameworkId = framework.Id,
+                StartEntry = live.Server.Journal.Last,
+            };
+            _runs = [.. _runs.TakeLast(CheckRun.KeptMax - 1), run];
+            Playing = Task.Run(() => PlayAsync(check, framework.Id, token), CancellationToken.None);
+            return run;
         }
     }
 
-    public void Cancel()
+    public void Cancel(long number)
     {
         lock (_lock)
         {
-            _stop?.Cancel();
+            if (_runs is [.., var last] && last.Number == number)
+            {
+                _stop?.Cancel();
+            }
+        }
+    }
+
+    public void NoteUserAction(long sequence)
+    {
+        if (_runs is [.., var last] && last.Owns(sequence))
+        {
+            ChangeLast(run => run with
+            {
+                OtherActions =
+                    [.. run.OtherActions.TakeLast(StoryRecorder.StoriesMax - 1), sequence],
+            });
         }
     }
 
@@ -88,27 +126,37 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, IAsyncDispo
         _ => CheckState.Unclear,
     };
 
-    private async Task PlayAsync(CheckRun run, FrameworkId id, CancellationToken cancellationToken)
+    private async Task PlayAsync(
+        CheckEntry check, FrameworkId id, CancellationToken cancellationToken)
     {
-        var (state, sentence) = (CheckState.Unclear, "");
         try
         {
-            var play = new LivePlay(live, CheckCatalogue.Find(run.Entry.Id), id, story =>
-                _run = run = run with { State = CheckState.Playing, Story = story ?? run.Story });
+            var play = new LivePlay(live, CheckCatalogue.Find(check.Id), id, ShowProgress);
             var result = await play.RunAsync(cancellationToken);
-            (state, sentence) = (StateOf(result.Verdict), ShortId.Words(result.Sentence));
+            End(StateOf(result.Verdict), ShortId.Words(result.Sentence));
         }
         catch (Exception error)
         {
             // An error in a check must not stop the mock; the console shows it.
-            sentence = $"stopped by an internal error: {error.Message}";
+            End(CheckState.Unclear, $"stopped by an internal error: {error.Message}");
         }
+    }
 
-        _run = run with
+    private void ShowProgress(long? story) =>
+        ChangeLast(run => run with { State = CheckState.Playing, Story = story ?? run.Story });
+
+    private void End(CheckState state, string sentence) => ChangeLast(run => run with
+    {
+        State = state,
+        Sentence = sentence,
+        LastEntry = live.Server.Journal.Last,
+    });
+
+    private void ChangeLast(Func<CheckRun, CheckRun> change)
+    {
+        lock (_lock)
         {
-            State = state,
-            Sentence = sentence,
-            LastEntry = live.Server.Journal.Last,
-        };
+            _runs = [.. _runs.SkipLast(1), change(_runs[^1])];
+        }
     }
 }

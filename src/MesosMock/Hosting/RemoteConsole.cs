@@ -105,6 +105,7 @@ internal static class RemoteConsole
         using var hangUp = new HangUp(stop);
         cluster.ProblemChanged += console.ShowConnection;
         cluster.Restarted += () => _ = BeginRunAsync(console, client, stop.Token);
+        console.OfferChecks(cluster.Checks);
         console.Attach(cluster, cluster.Traffic, cluster.Journal, mock.Address.OriginalString);
         cluster.Start();
         var stopped = Task.Delay(Timeout.InfiniteTimeSpan, stop.Token);

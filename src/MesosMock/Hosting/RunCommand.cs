@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using System.Security.Cryptography;
+using MesosMock.Server.Control;
 using MesosMock.Server.Processes;
 using Serilog.Core;
 using Serilog.Extensions.Logging;
@@ -98,14 +99,9 @@ internal static class RunCommand
         var time = TimeProvider.System;
         var ratios = settings.File is { } path ? new RatioFile(path) : null;
         var start = time.GetTimestamp();
-        var options = settings.Server with
-        {
-            ControlToken = settings.Server.ControlToken ?? MockAddress.Token,
-            SaveRatios = ratios is null ? null : ratios.Save,
-            LogFile = settings.Log.File,
-            BeginsRecordLater = true,
-            Cluster = settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) },
-        };
+        var checkHost = new TaskCompletionSource<ICheckHost>(
+            TaskCreationOptions.RunContinuationsAsynchronously);
+        var options = OptionsOf(settings, ratios) with { Checks = checkHost.Task };
         options = production?.Complete(options) ?? options;
         await using var server = await MasterServer.StartAsync(options, loggers, time);
         using var setup = new ClientSetup(options, server);
@@ -141,6 +137,7 @@ internal static class RunCommand
         }
 
         await using var checks = new ConsoleChecks(new(server, setup, options, time));
+        checkHost.SetResult(checks);
         console?.OfferChecks(checks);
         console?.OfferDemo(demo.Start);
         console?.Attach(server.Console, server.Traffic, server.Journal, announcement.Url);
@@ -164,6 +161,16 @@ internal static class RunCommand
         return Conclude(
             summary, server.Findings, settings, server.HasBrokenFiles || loggers.HasBrokenFile);
     }
+
+    private static MasterServerOptions OptionsOf(Settings settings, RatioFile? ratios) =>
+        settings.Server with
+        {
+            ControlToken = settings.Server.ControlToken ?? MockAddress.Token,
+            SaveRatios = ratios is null ? null : ratios.Save,
+            LogFile = settings.Log.File,
+            BeginsRecordLater = true,
+            Cluster = settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) },
+        };
 
     /// <returns>The exit code, and the findings that fail the run above its summary.</returns>
     private static (int ExitCode, string LastLines) Conclude(

@@ -11,6 +11,8 @@ namespace MesosMock.EndToEndTests.Control;
 public sealed class OpenApiTests : IDisposable
 {
     private const string Output = "GET output";
+    private const string Play = "POST checks";
+    private const string Cancel = "POST checks/cancel";
     private const string Json = "application/json";
 
     private readonly HttpClient _http = new();
@@ -22,7 +24,8 @@ public sealed class OpenApiTests : IDisposable
         var api = await DescribeAsync(master.Port);
 
         var state = JsonNode.Parse(await AskAsync(api, "GET state", 200))!.AsObject();
-        foreach (var (name, operation) in api.Operations.Where(one => one.Key != Output))
+        string[] testedBelow = [Output, Play, Cancel];
+        foreach (var (name, operation) in api.Operations.ExceptBy(testedBelow, one => one.Key))
         {
             var example = operation["requestBody"]?["content"]?[Json]?["example"];
             await AskAsync(api, name, 200, example?.ToJsonString());
@@ -32,6 +35,24 @@ public sealed class OpenApiTests : IDisposable
             api.Root["components"]!["schemas"]!["ClusterState"]!["properties"]!.AsObject()
                 .Select(part => part.Key),
             state.Where(part => part.Value is not JsonArray { Count: 0 }).Select(part => part.Key));
+    }
+
+    [Fact]
+    public async Task The_answers_about_checks_fit_their_schemas()
+    {
+        await using var mock = await CheckingMaster.StartAsync();
+        var api = await DescribeAsync(mock.Url.Port);
+        var name = mock.Framework.Info.Name;
+        string Body(string check) => JsonSerializer.Serialize(new { check, framework = name });
+
+        await AskAsync(api, Play, 404, Body("peaec"));
+        await AskAsync(api, Play, 409, Body("task-failed"));
+        await AskAsync(api, Play, 200, Body("peace"));
+        await AskAsync(api, Cancel, 404, """{"number":2}""");
+        await AskAsync(api, Cancel, 200, """{"number":1}""");
+        await AskAsync(api, $"GET checks?framework={name}", 200);
+        await AskAsync(api, "GET checks?framework=nobody", 404);
+        await AskAsync(api, "GET checks?after=x", 400);
     }
 
     [LinuxFact(Linux.Processes)]
@@ -98,8 +119,11 @@ public sealed class OpenApiTests : IDisposable
         await using var master = await OwnMaster.StartAsync(
             options => options with { IsControlReadOnly = true });
 
-        await AskAsync(
-            await DescribeAsync(master.Port), "POST actions", 403, """{"action":"panic"}""");
+        var api = await DescribeAsync(master.Port);
+
+        await AskAsync(api, "POST actions", 403, """{"action":"panic"}""");
+        await AskAsync(api, Play, 403, """{"check":"peace","framework":"demo"}""");
+        await AskAsync(api, Cancel, 403, """{"number":1}""");
     }
 
     [Fact]
@@ -124,6 +148,7 @@ public sealed class OpenApiTests : IDisposable
     [InlineData("AgentState", typeof(AgentStatus))]
     [InlineData("Danger", typeof(Danger))]
     [InlineData("FaultState", typeof(FaultState))]
+    [InlineData("GradeCheckState", typeof(CheckState))]
     [InlineData("JournalKind", typeof(JournalKind))]
     [InlineData("ParameterType", typeof(ParameterType))]
     [InlineData("Severity", typeof(Simulation.Lint.Severity))]

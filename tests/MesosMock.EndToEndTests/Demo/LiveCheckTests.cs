@@ -35,7 +35,8 @@ public sealed class LiveCheckTests
         checks.Play(new("update-lost", ""), (await server.TakeViewAsync()).Frameworks[0]);
         await checks.Playing.WaitAsync(stop.Token);
 
-        var (run, view) = (checks.Run!, await server.TakeViewAsync());
+        var run = checks.Runs[0];
+        var view = await server.TakeViewAsync();
         await stop.CancelAsync();
         await demo;
         Assert.True(run.State == CheckState.Pass, CheckText.TextOf(run));

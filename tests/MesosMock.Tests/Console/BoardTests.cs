@@ -63,19 +63,6 @@ public sealed class BoardTests
     }
 
     [Fact]
-    public void A_remote_console_tries_the_next_failure_that_was_not_tried_by_hand()
-    {
-        var console = new PlayedConsole();
-        console.Terminal.App.Context.Facts = new() { IsRemote = true };
-        Assert.Contains("X tries the next failure: fail a task (1 of", console.Screen);
-
-        console.Press("c").Wait(70).Press("X").Wait(12);
-
-        Assert.EndsWith("FAILED", console.Lines[^1]);
-        Assert.Contains("X tries the next failure: fail the master over (3 of", console.Screen);
-    }
-
-    [Fact]
     public void A_task_that_has_ended_is_not_failed_again()
     {
         var console = new PlayedConsole().Press("f").Wait(1).Press("f");

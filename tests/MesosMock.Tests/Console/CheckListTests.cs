@@ -133,6 +133,35 @@ public sealed class CheckListTests
         Assert.Equal("second", _runner.Run?.Framework);
     }
 
+    [Fact]
+    public void A_mock_without_checks_says_why()
+    {
+        _runner.Unavailable = "no checks: it is too old";
+
+        Assert.Contains(_runner.Unavailable, Open().Press("X").Screen);
+    }
+
+    [Fact]
+    public void The_refusal_of_a_remote_mock_is_shown()
+    {
+        _runner.Refusal = "this mock is read-only";
+
+        Assert.Contains(_runner.Refusal, Open().Screen);
+    }
+
+    [Fact]
+    public void A_read_only_console_sees_the_check_of_another_but_cannot_cancel_it()
+    {
+        var console = Open();
+        console.Terminal.App.Context.IsReadOnly = true;
+        _runner.Play(new("task-failed", ""), console.Run.Cluster.View.Frameworks[0]);
+
+        var screen = console.Wait(0).Press("X Enter").Screen;
+
+        Assert.Contains("check task-failed, learning", screen);
+        Assert.Contains("the console is read-only", screen);
+    }
+
     private PlayedConsole Open()
     {
         var console = new PlayedConsole(100, 30);
@@ -171,6 +200,14 @@ public sealed class CheckListTests
 
         public CheckRun? Run { get; set; }
 
+        public IReadOnlyList<CheckRun> Runs => Run is null ? [] : [Run];
+
+        public string? Unavailable { get; set; }
+
+        public string? Refusal { get; set; }
+
+        public List<long> UserActions { get; } = [];
+
         public List<string> Played { get; } = [];
 
         public void Survey(FrameworkId framework) => List = new(framework, Checks);
@@ -178,9 +215,13 @@ public sealed class CheckListTests
         public void Play(CheckEntry check, FrameworkView framework)
         {
             Played.Add(check.Id);
-            Run = new(check, framework.Info.Name);
+            Run = new(check, framework.Info.Name) { FrameworkId = framework.Id };
         }
 
-        public void Cancel() => Run = Run! with { State = CheckState.Cancelled };
+        public string? TakeRefusal() => Refusal;
+
+        public void NoteUserAction(long sequence) => UserActions.Add(sequence);
+
+        public void Cancel(long number) => Run = Run! with { State = CheckState.Cancelled };
     }
 }

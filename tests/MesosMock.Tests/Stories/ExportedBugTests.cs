@@ -97,20 +97,17 @@ public sealed class ExportedBugTests
         await AssertTellsApartAsync(text, Bug.NeverAcknowledges);
     }
 
-    /// <summary>Runs the console's trials as a patient user does, until a story ends badly.
+    /// <summary>Runs the trials as a patient user does, until a story ends badly.
     /// </summary>
     /// <returns>That trial; null if there is none.</returns>
     private static string? TryAll(HandRun run)
     {
-        var context = new ConsoleContext(TimeProvider.System) { View = run.Cluster.View };
-        while (context.Trials.Describe(context.View) is { } trial)
+        foreach (var (trial, lines) in Trials.For(run))
         {
             var count = run.Stories.Count;
-            context.Trials.RunNext(context);
-            context.Dialog?.Press("y", context);
-            foreach (var act in context.TakeIntents().OfType<Intent.Act>())
+            foreach (var line in lines)
             {
-                run.Act(act.Line, 0);
+                run.Act(line, 0);
             }
 
             bool IsWell() => run.Stories.Skip(count).All(
@@ -125,8 +122,6 @@ public sealed class ExportedBugTests
             {
                 return trial;
             }
-
-            context.View = run.Cluster.View;
         }
 
         return null;

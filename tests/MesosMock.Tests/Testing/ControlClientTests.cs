@@ -16,6 +16,9 @@ public sealed class ControlClientTests
 
         await control.ActAsync("panic");
         await control.CheckAsync(["panic"]);
+        await control.GetChecksAsync(null, 0, CancellationToken.None);
+        await control.PlayCheckAsync("peace", "demo", CancellationToken.None);
+        await control.CancelCheckAsync(1, CancellationToken.None);
         await control.GetActionsAsync();
         await control.GetStateAsync();
         await control.GetFaultsAsync();

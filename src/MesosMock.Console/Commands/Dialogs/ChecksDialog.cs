@@ -34,9 +34,13 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
         {
             context.Say("the server has not started yet", Tone.Lost);
         }
+        else if (context.Sources.CheckRunner.Unavailable is { } reason)
+        {
+            context.Say(reason, Tone.Lost);
+        }
         else if (checks.Framework is null)
         {
-            var demo = context.View?.Frameworks.Count == 0
+            var demo = context.View?.Frameworks.Count == 0 && !context.Facts.IsRemote
                 ? $", or press {context.KeyOf(GlobalKeys.Demo, context.Everywhere)} for the demo"
                 : "";
             context.Say($"a check needs a connected framework; start yours{demo}", Tone.Lost);

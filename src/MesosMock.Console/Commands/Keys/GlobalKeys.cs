@@ -32,8 +32,7 @@ internal static class GlobalKeys
             context => context.Open(ChaosMenus.ForNoun("master", "master", context))),
         new(Suggested, "A", "", "runs the suggested action, after an action had no effect",
             context => context.RunSuggestion()),
-        new(Trial, "X", "", "lists checks to play; a remote console injects the next failure",
-            OpenChecks),
+        new(Trial, "X", "", "lists checks to play, with their verdicts", ChecksDialog.Open),
         new("time", "T", "", "opens the time menu: next event, step, speed",
             context => context.Open(ChaosMenus.ForNoun("time", "time", context))),
         new("panic", "!", "", "heals all but permanent ratios, drains and deactivations",
@@ -73,18 +72,6 @@ internal static class GlobalKeys
     ];
 
     private static bool IsPaused(ConsoleContext context) => context.View?.Clock.IsPaused == true;
-
-    private static void OpenChecks(ConsoleContext context)
-    {
-        if (context.Facts.IsRemote)
-        {
-            context.Trials.RunNext(context);
-        }
-        else
-        {
-            ChecksDialog.Open(context);
-        }
-    }
 
     private static void Step(ConsoleContext context)
     {

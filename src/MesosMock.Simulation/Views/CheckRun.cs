@@ -1,29 +1,8 @@
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Console.Data;
+namespace MesosMock.Simulation.Views;
 
-/// <summary>Plays the checks of <c>grade</c> on the running cluster, one at a time. No call
-/// blocks; the answers appear in the properties.</summary>
-internal interface ICheckRunner
-{
-    /// <summary>The answer to the last <see cref="Survey"/>; null before the first.</summary>
-    CheckList? List { get; }
-
-    /// <summary>The check that plays, or else the last one; null before the first.</summary>
-    CheckRun? Run { get; }
-
-    /// <summary>Finds out which checks apply to a framework now.</summary>
-    void Survey(FrameworkId framework);
-
-    /// <summary>Begins a check, unless one plays. <see cref="Run"/> has it at once.</summary>
-    void Play(CheckEntry check, FrameworkView framework);
-
-    void Cancel();
-}
-
-/// <summary>The checks for one framework, in the order in which they are suggested.</summary>
-internal sealed record CheckList(FrameworkId Framework, IReadOnlyList<CheckEntry> Checks);
-
+/// <summary>A check of <c>grade</c>, as consoles and the control API list it.</summary>
 /// <param name="Id">The name of the check.</param>
 /// <param name="Description">What happens, in one sentence.</param>
 internal sealed record CheckEntry(string Id, string Description)
@@ -40,6 +19,14 @@ internal sealed record CheckEntry(string Id, string Description)
 /// <param name="Framework">The name of the framework that is judged.</param>
 internal sealed record CheckRun(CheckEntry Entry, string Framework)
 {
+    /// <summary>The most runs that are kept; the oldest one is dropped.</summary>
+    public const int KeptMax = 200;
+
+    /// <summary>Counts the runs on one mock, from 1.</summary>
+    public long Number { get; init; }
+
+    public FrameworkId FrameworkId { get; init; }
+
     public CheckState State { get; init; }
 
     /// <summary>The explanation of the verdict; empty while it plays.</summary>
@@ -48,10 +35,20 @@ internal sealed record CheckRun(CheckEntry Entry, string Framework)
     /// <summary>The story of the action that injects the failure; null without one.</summary>
     public long? Story { get; init; }
 
+    /// <summary>The journal's newest entry when the check began.</summary>
+    public long StartEntry { get; init; }
+
     /// <summary>The journal's newest entry when the check ended.</summary>
     public long LastEntry { get; init; } = long.MaxValue;
 
+    /// <summary>The actions that users ran while it played.</summary>
+    public IReadOnlyList<long> OtherActions { get; init; } = [];
+
     public bool IsOver => State is not (CheckState.Learning or CheckState.Playing);
+
+    /// <summary>Whether the check itself ran the action with this number.</summary>
+    public bool Owns(long action) =>
+        action > StartEntry && action <= LastEntry && !OtherActions.Contains(action);
 }
 
 internal enum CheckState

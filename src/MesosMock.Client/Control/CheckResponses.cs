@@ -1,0 +1,24 @@
+namespace MesosMock.Client.Control;
+
+/// <summary>The answer of <c>GET checks</c>; <c>openapi.json</c> describes the members.</summary>
+internal sealed record CheckListing(
+    string? Unavailable, IReadOnlyList<ListedCheck>? Checks, IReadOnlyList<ListedRun>? Runs);
+
+internal sealed record ListedCheck(
+    string Id, string Description, string? Obstacle, bool MayEndFramework);
+
+internal sealed record ListedRun(
+    string Check, string Description, string Framework, string FrameworkId, string State)
+{
+    public long Number { get; init; }
+
+    public string Explanation { get; init; } = "";
+
+    public long? Story { get; init; }
+
+    public long StartSeq { get; init; }
+
+    public long? EndSeq { get; init; }
+
+    public IReadOnlyList<long> OtherActions { get; init; } = [];
+}

@@ -1,0 +1,145 @@
+using System.Text.Json;
+using MesosMock.Client.Control;
+using MesosMock.Protocol.V1;
+using MesosMock.Testing;
+
+namespace MesosMock.Console.Remote;
+
+/// <summary>The checks of a mock in another process, which plays them itself.</summary>
+/// <param name="control">Sends what the user asks for.</param>
+/// <param name="address">The mock.</param>
+/// <param name="post">Runs a request after the console's earlier ones.</param>
+internal sealed class RemoteChecks(
+    ControlClient control, RemoteAddress address, Action<Func<CancellationToken, Task>> post)
+    : ICheckRunner
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+
+    private volatile CheckList? _list;
+    private volatile CheckRun[] _runs = [];
+    private volatile string? _unavailable;
+    private string? _refusal;
+
+    public CheckList? List => _list;
+
+    public IReadOnlyList<CheckRun> Runs => _runs;
+
+    public string? Unavailable => _unavailable;
+
+    public void Survey(FrameworkId framework) => post(async cancellation =>
+    {
+        try
+        {
+            var listing = await control
+                .GetChecksAsync(framework.Value, after: long.MaxValue, cancellation)
+                .ConfigureAwait(false);
+            _list = new(framework, [.. listing.Checks?.Select(EntryOf) ?? []]);
+        }
+        catch (Exception error) when (error is ControlException || IsOfConnection(error))
+        {
+            // The framework or the mock has gone, which the snapshots show.
+        }
+    });
+
+    public void Play(CheckEntry check, FrameworkView framework) =>
+        Send(cancellation => control.PlayCheckAsync(check.Id, framework.Id.Value, cancellation));
+
+    public void Cancel(long number) =>
+        Send(cancellation => control.CancelCheckAsync(number, cancellation));
+
+    public string? TakeRefusal() => Interlocked.Exchange(ref _refusal, null);
+
+    /// <summary>Not needed: the control API notes each action that it runs.</summary>
+    public void NoteUserAction(long sequence)
+    {
+    }
+
+    /// <summary>The mock was restarted, perhaps in another version.</summary>
+    public void BeginRun()
+    {
+        _list = null;
+        _runs = [];
+        _unavailable = null;
+    }
+
+    /// <summary>Reads the runs that are new or still play. It takes the client of the snapshots,
+    /// whose connection outlasts a fault of the certificate.</summary>
+    public async Task RefreshAsync(ControlClient snapshots, CancellationToken cancellation)
+    {
+        if (_unavailable is not null)
+        {
+            return;
+        }
+
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        patience.CancelAfter(Patience);
+        var ended = Array.FindAll(_runs, run => run.IsOver);
+        var after = ended is [.., var last] ? last.Number : 0;
+        try
+        {
+            var listing = await snapshots.GetChecksAsync(null, after, patience.Token)
+                .ConfigureAwait(false);
+            var newer = listing.Runs?.Select(RunOf) ?? [];
+            _runs = [.. ended.Concat(newer).TakeLast(CheckRun.KeptMax)];
+            _unavailable = listing.Unavailable;
+        }
+        catch (ControlException error) when (error.Status == 404)
+        {
+            _unavailable = "no checks: the mock is older than this console; upgrade the mock";
+        }
+        catch (Exception error) when (error is ControlException || IsOfConnection(error))
+        {
+            // If this lasts, the request for the next snapshot reports it.
+        }
+    }
+
+    private static bool IsOfConnection(Exception error) =>
+        error is HttpRequestException or JsonException or IOException or OperationCanceledException;
+
+    private static CheckEntry EntryOf(ListedCheck check) => new(check.Id, check.Description)
+    {
+        Obstacle = check.Obstacle,
+        MayEndFramework = check.MayEndFramework,
+    };
+
+    private static CheckRun RunOf(ListedRun run) =>
+        new(new(run.Check, run.Description), run.Framework)
+        {
+            Number = run.Number,
+            FrameworkId = new(run.FrameworkId),
+            State = StateOf(run),
+            Sentence = run.Explanation,
+            Story = run.Story,
+            StartEntry = run.StartSeq,
+            LastEntry = run.EndSeq ?? long.MaxValue,
+            OtherActions = run.OtherActions,
+        };
+
+    private static CheckState StateOf(ListedRun run)
+    {
+        var name = run.State.Replace("_", "", StringComparison.Ordinal);
+        if (Enum.TryParse<CheckState>(name, ignoreCase: true, out var state))
+        {
+            return state;
+        }
+
+        // A newer mock may have states that this console does not know.
+        return run.EndSeq is null ? CheckState.Playing : CheckState.Unclear;
+    }
+
+    private void Send(Func<CancellationToken, Task> request) => post(async cancellation =>
+    {
+        try
+        {
+            await request(cancellation).ConfigureAwait(false);
+        }
+        catch (ControlException refused)
+        {
+            _refusal = refused.Message;
+        }
+        catch (Exception error) when (IsOfConnection(error))
+        {
+            _refusal = address.Explain(error);
+        }
+    });
+}

@@ -1,0 +1,187 @@
+using System.Globalization;
+using System.Text.Json;
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Control;
+
+/// <summary><c>checks</c>: lists, plays and cancels the checks of <c>grade</c>.</summary>
+internal sealed class CheckHandlers(EndpointServices services)
+{
+    private const string Unavailable =
+        "no checks: a test or a scenario runs this mock; start one with mesosmock";
+
+    public async Task<ControlAnswer?> ListAsync(HttpContext context)
+    {
+        var query = RequestQuery.Of(context);
+        var name = query["framework"];
+        if (!long.TryParse(
+            query["after"] ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var after))
+        {
+            return ControlAnswer.BadRequest("after must be the number of a run");
+        }
+
+        var host = await FindHostAsync();
+        IReadOnlyList<CheckEntry> checks = [];
+        if (host is not null && name is not null)
+        {
+            // This may run on a socket's thread, and the first list reads the catalogue.
+            await Task.Yield();
+            var found = FindFrameworks(await services.Loop.TakeViewAsync(), name);
+            if (found is not [var framework])
+            {
+                return RefuseChoice(found, name);
+            }
+
+            checks = await host.ListAsync(framework.Id);
+        }
+
+        var runs = host?.Runs.Where(run => run.Number > after) ?? [];
+        return ControlAnswer.Of(json =>
+        {
+            json.WriteString("unavailable"u8, host is null ? Unavailable : null);
+            json.WriteObjects("checks", checks, check => Write(check, json));
+            json.WriteObjects("runs", runs, run => Write(run, json));
+        });
+    }
+
+    public async Task<ControlAnswer?> PlayAsync(HttpContext context)
+    {
+        var (request, unreadable) =
+            await ControlBody.ReadAsync(context, services.Bodies, "check", "framework");
+        if (unreadable is not null)
+        {
+            return unreadable;
+        }
+
+        if (request.Find("check")?.Text() is not { } id)
+        {
+            return ControlAnswer.BadRequest("\"check\" must be an id such as \"task-failed\"");
+        }
+
+        if (request.Find("framework")?.Text() is not { } name)
+        {
+            return ControlAnswer.BadRequest("\"framework\" must be a framework's id or name");
+        }
+
+        if (services.Options.IsControlReadOnly)
+        {
+            return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, ReadOnlyGuard.Refusal);
+        }
+
+        return await FindHostAsync() is { } host
+            ? await BeginAsync(host, id, name)
+            : Conflict(Unavailable);
+    }
+
+    public async Task<ControlAnswer?> CancelAsync(HttpContext context)
+    {
+        var (request, unreadable) = await ControlBody.ReadAsync(context, services.Bodies, "number");
+        if (unreadable is not null)
+        {
+            return unreadable;
+        }
+
+        if (request.Find("number") is not { ValueKind: JsonValueKind.Number } given
+            || !given.TryGetInt64(out var number))
+        {
+            return ControlAnswer.BadRequest("\"number\" must be the number of a run");
+        }
+
+        if (services.Options.IsControlReadOnly)
+        {
+            return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, ReadOnlyGuard.Refusal);
+        }
+
+        var host = await FindHostAsync();
+        if (host?.Runs.FirstOrDefault(one => one.Number == number) is not { } run)
+        {
+            return ControlAnswer.Refuse(
+                StatusCodes.Status404NotFound, $"there is no run {number}; GET checks lists them");
+        }
+
+        host.Cancel(number);
+        return ControlAnswer.Of(json => Write(run, json));
+    }
+
+    /// <summary>The server listens a moment before its host can play checks.</summary>
+    private async Task<ICheckHost?> FindHostAsync() =>
+        services.Options.Checks is { } host ? await host.WaitAsync(services.Stopping) : null;
+
+    private async Task<ControlAnswer> BeginAsync(ICheckHost host, string id, string name)
+    {
+        // First, since that check may have disconnected the framework.
+        if (host.Runs is [.., { IsOver: false } other])
+        {
+            return Conflict($"check {other.Entry.Id} still plays; wait for it, or cancel it");
+        }
+
+        var view = await services.Loop.TakeViewAsync();
+        var found = FindFrameworks(view, name);
+        if (found is not [var framework])
+        {
+            return RefuseChoice(found, name);
+        }
+
+        var checks = await host.ListAsync(framework.Id);
+        if (checks.FirstOrDefault(one => one.Id == id) is not { } check)
+        {
+            string[] ids = [.. checks.Select(one => one.Id)];
+            return ControlAnswer.Refuse(
+                StatusCodes.Status404NotFound,
+                $"there is no check \"{id}\"{NearestName.Suggest(id, ids)}",
+                NearestName.FindAll(id, ids));
+        }
+
+        if (check.Obstacle is { } obstacle)
+        {
+            return Conflict($"check {id} does not apply: {obstacle}");
+        }
+
+        if (view.Clock.IsPaused)
+        {
+            return Conflict("time is paused; resume it, then play the check");
+        }
+
+        return host.Begin(check, framework) is { } run
+            ? ControlAnswer.Of(json => Write(run, json))
+            : Conflict("another check has just begun, or the mock is stopping");
+    }
+
+    private static FrameworkView[] FindFrameworks(ClusterView view, string name) =>
+    [
+        .. view.Frameworks.Where(one => one is { IsPhantom: false }
+            && (one.Id.Value == name || (one.IsConnected && one.Info.Name == name))),
+    ];
+
+    private static ControlAnswer RefuseChoice(FrameworkView[] found, string name) =>
+        found.Length == 0
+            ? ControlAnswer.Refuse(
+                StatusCodes.Status404NotFound, $"no framework \"{name}\" is connected")
+            : Conflict($"{found.Length} frameworks are named {name}; give an id");
+
+    private static ControlAnswer Conflict(string error) =>
+        ControlAnswer.Refuse(StatusCodes.Status409Conflict, error);
+
+    private static void Write(CheckEntry check, Utf8JsonWriter json)
+    {
+        json.WriteString("id"u8, check.Id);
+        json.WriteString("description"u8, check.Description);
+        json.WriteString("obstacle"u8, check.Obstacle);
+        json.WriteBoolean("may_end_framework"u8, check.MayEndFramework);
+    }
+
+    private static void Write(CheckRun run, Utf8JsonWriter json)
+    {
+        json.WriteNumber("number"u8, run.Number);
+        json.WriteString("check"u8, run.Entry.Id);
+        json.WriteString("description"u8, run.Entry.Description);
+        json.WriteString("framework"u8, run.Framework);
+        json.WriteString("framework_id"u8, run.FrameworkId.Value);
+        json.WriteString("state"u8, JsonNamingPolicy.SnakeCaseLower.ConvertName($"{run.State}"));
+        json.WriteString("explanation"u8, run.Sentence);
+        json.WriteNumberOrNull("story", run.Story);
+        json.WriteNumber("start_seq"u8, run.StartEntry);
+        json.WriteNumberOrNull("end_seq", run.IsOver ? run.LastEntry : null);
+        json.WriteNumbers("other_actions", run.OtherActions);
+    }
+}

@@ -1,0 +1,99 @@
+using System.Net;
+using MesosMock.Testing;
+
+namespace MesosMock.EndToEndTests.Control;
+
+/// <summary>A remote console plays checks through the control API.</summary>
+public sealed class RemoteCheckTests
+{
+    private static readonly CheckEntry Peace = new("peace", "");
+
+    private Task _request = Task.CompletedTask;
+
+    [Fact]
+    public async Task A_remote_console_lists_the_checks_of_a_local_one()
+    {
+        await using var mock = await CheckingMaster.StartAsync();
+        using var client = new ControlClient(mock.Url);
+        var remote = Attach(client);
+
+        remote.Survey(mock.Framework.Id);
+        await _request;
+
+        Assert.Equal(await mock.Checks.ListAsync(mock.Framework.Id), remote.List?.Checks);
+    }
+
+    [Fact]
+    public async Task A_remote_console_follows_its_check_to_the_end()
+    {
+        await using var mock = await CheckingMaster.StartAsync();
+        using var client = new ControlClient(mock.Url);
+        var remote = Attach(client);
+        remote.Play(Peace, mock.Framework);
+        await _request;
+        await remote.RefreshAsync(client, CancellationToken.None);
+
+        var action = await client.ActAsync("agents add");
+        remote.Cancel(remote.Runs[0].Number);
+        await _request;
+        await mock.Checks.Playing.WaitAsync(Patience.Max);
+        await remote.RefreshAsync(client, CancellationToken.None);
+        await remote.RefreshAsync(client, CancellationToken.None);
+
+        var run = Assert.Single(remote.Runs);
+        Assert.Equivalent(mock.Checks.Runs[0], run);
+        Assert.Equal(CheckState.Cancelled, run.State);
+        Assert.Equal([action.Sequence], run.OtherActions);
+    }
+
+    [Fact]
+    public async Task One_check_plays_at_a_time_for_all_consoles()
+    {
+        await using var mock = await CheckingMaster.StartAsync();
+        using var client = new ControlClient(mock.Url);
+        var remote = Attach(client);
+        mock.Checks.Play(Peace, mock.Framework);
+
+        remote.Play(Peace, mock.Framework);
+        await _request;
+
+        Assert.StartsWith("check peace still plays", remote.TakeRefusal());
+        Assert.Single(mock.Checks.Runs);
+    }
+
+    [Fact]
+    public async Task The_mock_of_a_test_says_why_it_has_no_checks()
+    {
+        await using var master = await OwnMaster.StartAsync();
+        await using var cluster = new RemoteCluster(
+            new($"http://127.0.0.1:{master.Port}"), new ClientAccess(), master.Clock);
+
+        cluster.Start();
+        await Patience.UntilAsync(() => Task.FromResult(
+            cluster.Checks.Unavailable is null ? "the console has no reason" : null));
+
+        Assert.Contains("a test or a scenario runs this mock", cluster.Checks.Unavailable);
+    }
+
+    [Fact]
+    public async Task A_mock_without_the_route_is_called_older()
+    {
+        using var older = new OlderMock();
+        using var client = new ControlClient(new("http://mock"), older);
+        var remote = Attach(client);
+
+        await remote.RefreshAsync(client, CancellationToken.None);
+
+        Assert.Contains("the mock is older than this console", remote.Unavailable);
+    }
+
+    private RemoteChecks Attach(ControlClient client) => new(
+        client, new(new("http://mock")), request => _request = request(CancellationToken.None));
+
+    private sealed class OlderMock : HttpMessageHandler
+    {
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken) =>
+            Task.FromResult(new HttpResponseMessage(HttpStatusCode.NotFound));
+    }
+}
