@@ -39,7 +39,10 @@ internal sealed class SidePanels(
         var isOver = view.Stories is
             [.., { Outcome: StoryOutcome.Recovered or StoryOutcome.Unharmed }];
         var height = size.Height - (next is not null && isOver && size.Height > 3 ? 1 : 0);
-        foreach (var story in view.Stories.Reverse().TakeWhile(_ => lines.Count < height))
+
+        // The actions of one check share a line.
+        var entries = view.Stories.Reverse().DistinctBy(NumberOf);
+        foreach (var story in entries.TakeWhile(_ => lines.Count < height))
         {
             var isNewest = ReferenceEquals(story, view.Stories[^1]);
             var room = size with { Height = height - lines.Count };
@@ -69,28 +72,34 @@ internal sealed class SidePanels(
         ];
     }
 
-    /// <summary>The story of a check's failure, its verdict, and the next check.</summary>
+    /// <summary>The story of a check, its verdict, and the next check.</summary>
     private ToneText[] WriteCheck(CheckRun run, ClusterView view, Size size)
     {
         var next = size.Height > 1 ? Context.Checks.Suggest() : null;
         var height = size.Height - (next is null ? 0 : 1);
         ToneText[] state = [.. CheckText.LineOf(run).Wrap(size.Width, wrap).Take(height)];
         var room = height - state.Length;
-        var story = view.Stories.LastOrDefault(story => story.Sequence == run.Story);
+        var story = CheckStory.Of(run, view.Stories);
         ToneText[] lines = story is null ? [] : [.. TellBriefly(story, view.Now, room)];
         var warnings = Warn(view, size.Width).Take(room - lines.Length);
         return [.. warnings, .. lines, .. state, .. next is null ? [] : (ToneText[])[next]];
     }
 
     private static IEnumerable<ToneText> TellBriefly(ActionStory story, Instant now, int height) =>
-        StoryText.Choose(story, height - 2).Select(StoryText.LineOf)
+        StoryText.Choose(story, height - 1).Select(StoryText.LineOf)
             .Prepend(StoryText.HeadOf(story, now))
-            .Append(ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}"))
             .Take(height);
+
+    /// <summary>The number of a story's entry; for a check, that of its failure.</summary>
+    private long NumberOf(ActionStory story) =>
+        Context.Checks.FindByStory(story.Sequence) is { } run
+            ? CheckStory.FindFailure(run, Context.View?.Stories ?? [])?.Sequence ?? story.Sequence
+            : story.Sequence;
 
     private ToneText Summarize(ActionStory story) =>
         Context.Checks.FindByStory(story.Sequence) is { } run
-            ? new TextLine().Add(Tone.Dim, $"#{story.Sequence}").Add(CheckText.LineOf(run)).Finish()
+            ? new TextLine().Add(Tone.Dim, $"#{NumberOf(story)}")
+                .Add(CheckText.LineOf(run)).Finish()
             : SummarizeEnd(story);
 
     private static ToneText SummarizeEnd(ActionStory story) => new TextLine()

@@ -133,6 +133,49 @@ public sealed class CheckListTests
         Assert.Equal("second", _runner.Run?.Framework);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_actions_of_a_check_are_one_story_with_one_last_line(bool isOver)
+    {
+        var console = Open().Press("X Enter");
+        console.Run.Act("agents add", 1);
+
+        Finish(console, isOver ? CheckState.Fail : CheckState.Playing);
+
+        Assert.DoesNotMatch("recovered after|no harm", console.Screen);
+        var page = ReadStories(console);
+        Assert.Contains("FAILED", Assert.Single(page, line => line.StartsWith('#')));
+        Assert.Contains(page, line => line.Contains(console.Run.Stories[0].Effect));
+        var end = Assert.Single(page, line => line.AsSpan().ContainsAny("✓✖◐"));
+        Assert.Contains("check task-failed", end);
+    }
+
+    [Fact]
+    public void An_action_of_the_user_during_a_check_keeps_its_own_story()
+    {
+        var console = Open().Press("X Enter f").Wait(12);
+        _runner.Run = _runner.Run! with { OtherActions = [Assert.Single(_runner.UserActions)] };
+
+        Finish(console, CheckState.Unclear);
+
+        Assert.Equal(2, ReadStories(console).Count(line => line.StartsWith('#')));
+    }
+
+    [Fact]
+    public void An_earlier_check_has_one_line_in_the_panel()
+    {
+        var console = Open().Press("X Enter");
+        console.Run.Act("agents add", 1);
+        Finish(console, CheckState.Pass).Run.Act("agents add", 1);
+
+        var panels = new SidePanels(console.Wait(0).Terminal.App, (text, _) => [text]);
+        var lines = panels.WriteStories(new(200, 40)).Select(line => line.Text).ToArray();
+
+        Assert.Equal(2, lines.Count(line => line.StartsWith('#')));
+        Assert.Single(lines, line => line.Contains("check task-failed, pass"));
+    }
+
     [Fact]
     public void A_mock_without_checks_says_why()
     {
@@ -160,6 +203,20 @@ public sealed class CheckListTests
 
         Assert.Contains("check task-failed, learning", screen);
         Assert.Contains("the console is read-only", screen);
+    }
+
+    private static string[] ReadStories(PlayedConsole console)
+    {
+        var page = new StoriesPage(console.Terminal.App.Context);
+        page.Fit(200, (text, _) => [text]);
+        return [.. Enumerable.Range(0, page.Count).Select(Read)];
+
+        string Read(int place)
+        {
+            var line = new TextLine();
+            page.Write(place, line);
+            return line.Finish().Text;
+        }
     }
 
     private PlayedConsole Open()

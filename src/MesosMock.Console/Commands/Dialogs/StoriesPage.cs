@@ -4,7 +4,7 @@ namespace MesosMock.Console.Commands;
 internal sealed class StoriesPage(ConsoleContext context) : Page
 {
     private IReadOnlyList<ToneText> _lines = [];
-    private (ClusterView? View, int Width) _written;
+    private (ClusterView? View, IReadOnlyList<CheckRun>? Runs, int Width) _written;
 
     public override string Title => "what followed (→ caused by the action, · came later)";
 
@@ -14,20 +14,17 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
 
     public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
-        if (_written == (context.View, width) || context.View is not { } view)
+        var checks = context.Checks;
+        if (_written == (context.View, checks.Runs, width) || context.View is not { } view)
         {
             return;
         }
 
-        _written = (view, width);
-        var checks = context.Checks;
-        var stories = view.Stories.Select(story => (
-            Place: story.Sequence,
-            Lines: Tell(story, view.Now, checks.FindByStory(story.Sequence))));
-
-        // A check that has injected no failure has only its verdict.
-        var verdicts = checks.Runs.Where(run => run.Story is null).Select(run => (
-            Place: run.LastEntry, Lines: EndOf(run)));
+        _written = (view, checks.Runs, width);
+        var stories = view.Stories.Where(story => checks.FindByStory(story.Sequence) is null)
+            .Select(story => (
+                Place: story.Sequence, Lines: Tell(story, view.Now).Append(EndOf(story))));
+        var verdicts = checks.Runs.Select(run => (Place: run.LastEntry, Lines: Tell(run, view)));
         _lines =
         [
             .. stories.Concat(verdicts).OrderBy(part => part.Place).Reverse()
@@ -37,11 +34,17 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         ];
     }
 
-    private IEnumerable<ToneText> Tell(ActionStory story, Instant now, CheckRun? run) =>
-        story.Steps.Select(StoryText.LineOf)
-            .Prepend(StoryText.HeadOf(story, now))
-            .Append(ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}"))
-            .Concat(run is null ? [] : EndOf(run));
+    private static IEnumerable<ToneText> Tell(ActionStory story, Instant now) =>
+        story.Steps.Select(StoryText.LineOf).Prepend(StoryText.HeadOf(story, now));
+
+    private static ToneText EndOf(ActionStory story) =>
+        ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}");
+
+    /// <summary>A check that has run no action has only its verdict.</summary>
+    private IEnumerable<ToneText> Tell(CheckRun run, ClusterView view) =>
+        CheckStory.Of(run, view.Stories) is { } story
+            ? Tell(story, view.Now).Concat(EndOf(run))
+            : EndOf(run);
 
     /// <summary>The newest verdict is followed by the next check.</summary>
     private IEnumerable<ToneText> EndOf(CheckRun run) =>

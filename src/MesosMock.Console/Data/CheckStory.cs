@@ -1,0 +1,39 @@
+namespace MesosMock.Console.Data;
+
+/// <summary>Joins the stories of a check's actions. The result has no end and tells of no
+/// recovery, since only the check's verdict judges it.</summary>
+internal static class CheckStory
+{
+    /// <returns>One story, named after the failure and timed from the first action; null if no
+    /// action of the check has a story.</returns>
+    public static ActionStory? Of(CheckRun run, IReadOnlyList<ActionStory> stories)
+    {
+        if (FindFailure(run, stories) is not { } failure)
+        {
+            return null;
+        }
+
+        ActionStory[] own = [.. stories.Where(story => run.Owns(story.Sequence))];
+        var start = own[0].Time;
+        var actions = own.Select(story => new StoryStep(
+            story.Time - start, StoryStepKind.Cluster, $"#{story.Sequence} {story.Effect}", true));
+
+        // Stories that overlap tell the same steps.
+        var steps = own.SelectMany(story => StepsOf(story, start))
+            .GroupBy(step => (step.After, step.Text))
+            .Select(same => same.FirstOrDefault(step => step.IsCaused) ?? same.First());
+        var all = own.Length > 1 ? actions.Concat(steps) : steps;
+        return new(failure.Sequence, start, failure.Line, failure.Effect)
+        {
+            Steps = [.. all.OrderBy(step => step.After)],
+        };
+    }
+
+    /// <summary>The story of the failure, else the check's first one; null for none.</summary>
+    public static ActionStory? FindFailure(CheckRun run, IReadOnlyList<ActionStory> stories) =>
+        stories.Where(story => run.Owns(story.Sequence)).MaxBy(one => one.Sequence == run.Story);
+
+    private static IEnumerable<StoryStep> StepsOf(ActionStory story, Instant start) => story.Steps
+        .Where(step => step.Kind != StoryStepKind.Recovered)
+        .Select(step => step with { After = story.Time - start + step.After });
+}
