@@ -18,6 +18,7 @@ internal static class CommandTable
         ["soak"] = SoakCommand.RunAsync,
         ["console"] = ConsoleCommand.RunAsync,
         ["lint"] = PairCommands.RunLintAsync,
+        ["stories"] = PairCommands.RunStoriesAsync,
         ["compare"] = PairCommands.RunCompareAsync,
         ["keys"] = KeysCommand.RunAsync,
         ["scale"] = ScaleCommand.RunAsync,

@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using MesosMock.Load.Rows;
 using MesosMock.Load.Targets;
 
@@ -20,6 +21,25 @@ internal static class PairCommands
             (target, isFirst) =>
                 TargetProcess.StartMockAsync(server, target with { HasLinter = isFirst }),
             ending);
+    }
+
+    /// <summary>After an action, from which on stories are recorded, and without one.</summary>
+    public static Task<int> RunStoriesAsync(IReadOnlyList<string> words, CancellationToken ending)
+    {
+        var arguments = new Arguments(words, Names);
+        return RunAsync(arguments, "with / without", StartAsync, ending);
+
+        async Task<TargetProcess> StartAsync(TargetOptions options, bool hasStory)
+        {
+            var mock = await TargetProcess.StartMockAsync(arguments.Server, options);
+            using var http = new HttpClient();
+            using var answer = await http.PostAsJsonAsync(
+                $"http://{mock.EndPoint}/mesosmock/v1/actions",
+                new { action = hasStory ? "panic" : "fault list" },
+                ending);
+            answer.EnsureSuccessStatusCode();
+            return mock;
+        }
     }
 
     /// <summary>One build and another.</summary>
