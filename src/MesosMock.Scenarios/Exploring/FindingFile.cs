@@ -19,7 +19,9 @@ internal static class FindingFile
             .. result.Rule is null ? [] : file.WaitForLinter,
         ];
         var server = isJob ? GradeCluster.ForJobs(plan.Server) : plan.Server;
-        var tables = (isJob ? LinesOf(facts.Seen.Job) : []).Concat(GradeCluster.LinesOf(server));
+        var isByNumber = result.Played is { Framework.IsByNumber: true };
+        var tables = (isJob ? LinesOf(facts.Seen.Job, isByNumber) : [])
+            .Concat(GradeCluster.LinesOf(server));
         return $"seed = {plan.Server.Cluster.Seed}\n{CheckFile.Write(steps, file.Variables)}"
             + string.Concat(tables.Select(line => $"{line}\n"));
     }
@@ -30,11 +32,14 @@ internal static class FindingFile
         new("wait = 'steady', within = '2m'"),
     ];
 
-    private static IEnumerable<string> LinesOf(JobOutcome job) =>
+    private static IEnumerable<string> LinesOf(JobOutcome job, bool isByNumber) =>
     [
         "",
         "[job]",
-        $"finishes = [{string.Join(", ", job.Finished.Select(task => TomlText.Quote(task.Name)))}]",
+        isByNumber ? $"finishes = {job.Finished.Count}" : $"finishes = [{NamesOf(job)}]",
         .. job.ExitCode is { } code ? [$"exit_code = {code}"] : (string[])[],
     ];
+
+    private static string NamesOf(JobOutcome job) =>
+        string.Join(", ", job.Finished.Select(task => TomlText.Quote(task.Name)));
 }

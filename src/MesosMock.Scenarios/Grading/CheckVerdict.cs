@@ -127,7 +127,14 @@ internal sealed partial class CheckVerdict(
         var sentence = "it seemed to have recovered, but then "
             + (step == steps[0] ? "a task failed" : "its process was restarted")
             + $": {Describe(problem)}";
-        plain = plain with { HasRecovered = false, HasFailedLiveness = true, IsAboutWork = true };
+        plain = plain with
+        {
+            Problem = problem,
+            HasRecovered = false,
+            HasFailedLiveness = true,
+            HasReplacedHealthyTask = problem.IsOfHealthyTask,
+            IsAboutWork = true,
+        };
         return step.Verdict == Verdict.Fail
             ? Failed(plain, problem.Damage, sentence)
             : Weak(plain, WeakReason.Other, $"{sentence}; that may be its backoff");

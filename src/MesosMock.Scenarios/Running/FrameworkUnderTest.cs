@@ -16,6 +16,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     private Simulator _simulator = null!; // set by Begin
     private TimelineRecorder _recorder = null!; // set by Begin
     private Judge? _judge;
+    private HostFacts _facts = HostFacts.Unknown;
     private TimeSpan? _exitedAt;
     private TimeSpan _blamelessAt;
     private TimeSpan _standstillBefore;
@@ -116,13 +117,14 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         _exitedAt = exitCode is null ? null : _exitedAt ?? Now;
         IsDetached |= exitCode == 0 && Record?.CanAnswer == true
             && Now - _exitedAt > Steadiness.ExitTime;
-        _judge?.Look(new()
+        _facts = new()
         {
             HasProcess = IsStarted && !IsDetached,
             IsStopped = isDown,
             ExitCode = IsDetached ? null : exitCode,
             Finished = _recorder.Finished,
-        });
+        };
+        _judge?.Look(_facts);
         if (Problem is not { Damage: Damage.Dead } || Doubt is not null)
         {
             _blamelessAt = Now;
@@ -142,6 +144,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     public void Disturb(string line)
     {
         _judge?.OnAction(givesWork: line == Step.Work);
+        _judge?.Look(_facts);
         _isDisturbed |= line != Step.Work;
         _wasStopped |= line is Step.Restart or Step.Pause;
     }

@@ -16,9 +16,9 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, IL
 
     public void BeginTurn()
     {
-        // A framework that waits for a processor is not slow. That is learned afterwards, and the
-        // linter's clock cannot go back, so it stands until it has lost as much time.
-        var now = time.Now - time.Starved;
+        // The linter must see the mock's stalls, after which it restarts its limits. That a
+        // framework has waited for a processor is learned afterwards; the clock then stands.
+        var now = time.Now + time.Stalled - time.Starved;
         _paused = IsPaused ? now - linter.Now : _paused;
         linter.Now = now - _paused > linter.Now ? now - _paused : linter.Now;
         linter.IsClosedByClient ??= hub.IsClosedByClient;

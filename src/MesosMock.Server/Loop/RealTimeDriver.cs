@@ -16,7 +16,6 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
     private readonly long _start = time.GetTimestamp();
     private ITimer? _timer;
     private TimeSpan _lastTurn;
-    private TimeSpan _stalled;
     private bool _isArmed;
     private volatile bool _hasFired;
 
@@ -28,11 +27,10 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
         if (detectsStalls && _isArmed && gap >= StallMin)
         {
             // Some time counts, so that limits also run out if every turn is that slow.
-            _stalled += gap - WakeInterval;
-            real.OnStall(gap);
+            real.OnStall(gap - WakeInterval);
         }
 
-        real.Now = now - _stalled;
+        real.Now = now - real.Stalled;
     }
 
     /// <param name="needsTurns">Whether an observer waits for time to pass.</param>

@@ -42,13 +42,17 @@ internal sealed class RealTime(Simulator simulator)
     /// </summary>
     public TimeSpan Starved { get; set; }
 
-    /// <summary>The sum of the mock's stalls that were long enough for a framework to react to.
+    /// <summary>The time in which the mock did not run.</summary>
+    public TimeSpan Stalled { get; private set; }
+
+    /// <summary>The sum of those stalls that were long enough for a framework to react to.
     /// </summary>
     public TimeSpan Standstill { get; private set; }
 
     /// <summary>The mock did not run for a time, which is left out of <see cref="Now"/>.</summary>
     public void OnStall(TimeSpan length)
     {
+        Stalled += length;
         if (length >= StandstillMin
             || length >= HeartbeatsMissed * simulator.Options.HeartbeatInterval)
         {

@@ -79,12 +79,11 @@ internal sealed class Judge
         }
     }
 
-    /// <summary>An action has run: what was calm before says nothing now.</summary>
+    /// <summary>An action has run: what was calm before says nothing now. Look next.</summary>
     /// <param name="givesWork">Whether it has given the framework work, and broken nothing.</param>
     public void OnAction(bool givesWork = false)
     {
         _calmSince = Now;
-        Problem ??= FindRecentChange(Steadiness.CalmTime);
         if (givesWork && Problem is not { IsOfHealthyTask: true })
         {
             _healthy.Release();

@@ -44,21 +44,4 @@ public sealed class ScenarioProcessTests
         static string? Find(string name, string start, params string[] path) =>
             ProgramFinder.Find(name, start, path, [".exe", ".cmd"]);
     }
-
-    [Fact]
-    public async Task A_standstill_of_the_run_is_not_blamed_on_the_framework()
-    {
-        var scenario = ScenarioReader.Read(
-            "a.toml", "step = [{ expect = 'call(KILL)' }]", ScenarioOverrides.None).Scenario!;
-        var clock = new TestClock();
-        var plan = new RunPlan(null, null) { PatienceByHand = TimeSpan.FromSeconds(1) };
-        await using var runner = await ScenarioRunner.StartAsync(scenario.Server, plan, clock);
-
-        var playing = runner.PlayAsync(scenario, CancellationToken.None);
-        clock.Advance(TimeSpan.FromSeconds(60));
-        var result = await clock.AdvanceUntilAsync(playing, TimeSpan.FromMilliseconds(500));
-
-        Assert.Equal((Verdict.Unclear, false), (result.Verdict, result.HasNoFramework));
-        Assert.StartsWith("the run stood still for ", result.AbortReason);
-    }
 }

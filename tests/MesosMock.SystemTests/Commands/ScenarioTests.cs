@@ -192,6 +192,27 @@ public sealed class ScenarioTests : IDisposable
     }
 
     /// <summary>In a container nobody may collect an orphan that has ended.</summary>
+    [FactWith("python3", "sh")]
+    public async Task A_standstill_of_the_mock_is_not_blamed_on_the_framework()
+    {
+        var file = Write("stall.toml", """
+            cluster.master.heartbeat_interval = "1s"
+            step = [
+              { wait = "count(task(state=RUNNING)) == 3", within = "3m" },
+              { never = "call(SUBSCRIBE)" },
+              { do = "work" },
+              { wait = "call(KILL)", within = "3m" },
+            ]
+            """);
+
+        // The stall is longer than the five heartbeats that the sample waits for.
+        const string Stall = "kill -STOP $PPID; sleep 12; kill -CONT $PPID";
+        var (exitCode, output, _) = await RunAsync(["run", file, "--work", Stall, .. Python]);
+
+        Assert.Equal(4, exitCode);
+        Assert.Contains("unclear: the computer was too slow", output);
+    }
+
     private void AssertNoProcessIsLeft() => Assert.All(
         Read("pids").Split('\n', StringSplitOptions.RemoveEmptyEntries),
         pid =>

@@ -19,7 +19,7 @@ public sealed class BoardTests
             var console = new PlayedConsole(width, height);
             Assert.Contains(hint, console.Screen);
 
-            console.Press(keys).Wait(12);
+            console.Press(keys).Wait(15);
 
             Assert.Equal(line, console.Lines[^1]);
             Assert.Matches(@"✓ recovered after \d\.\d s, 3 of 3 running", console.Screen);

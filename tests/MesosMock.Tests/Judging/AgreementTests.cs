@@ -22,7 +22,12 @@ public sealed class AgreementTests
         agents = [{ count = 3, resources = 'cpus:0.5;mem:64' }]
         """;
 
-    private static readonly string Roomy = string.Join('\n', GradeCluster.Lines);
+    private const string Roomy = """
+        realistic = true
+        master.heartbeat_interval = '3s'
+        mesos.agent_count = 4
+        emulation.task_state = { delay_task_starting = '250ms', delay_task_next_state = '250ms' }
+        """;
 
     private static readonly Dictionary<string, Row> Rows = new()
     {

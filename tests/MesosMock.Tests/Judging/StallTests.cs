@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Judging;
 public sealed class StallTests
 {
     [Theory]
-    [InlineData(true, 0.25, 14)]
+    [InlineData(true, 0.25, 13)]
     [InlineData(false, 14, 0)]
     public void A_gap_is_a_stall_only_if_a_turn_was_due(bool wasDue, double now, int standstill)
     {

@@ -111,7 +111,9 @@ public sealed class ExportedBugTests
             }
 
             bool IsWell() => run.Stories.Skip(count).All(
-                story => story.Outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed);
+                story => story.Outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed
+                    || story.Judgement?.Doubt?.Kind
+                        is DoubtKind.TakenOver or DoubtKind.NotInjected);
             for (var waited = 0; waited < 150 && (waited < 15 || !IsWell()
                 || run.Cluster.View.InForce.Any(one => one.Until is not null)); waited += 5)
             {

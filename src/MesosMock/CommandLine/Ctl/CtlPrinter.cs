@@ -55,8 +55,26 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         }
     });
 
-    private int PrintWait(ControlResponse answer) =>
-        Print(answer, root => WriteLine($"holds at {root.GetProperty("seq")}"));
+    private int PrintWait(ControlResponse answer)
+    {
+        var code = Print(answer, root => WriteLine($"holds at {root.GetProperty("seq")}"));
+        return answer.Status == 408 && IsUnclear(answer) ? ExitCodes.Broken : code;
+    }
+
+    private static bool IsUnclear(ControlResponse answer)
+    {
+        try
+        {
+            return JsonElement.Parse(answer.Text) is { ValueKind: JsonValueKind.Object } root
+                && root.TryGetProperty("unclear", out var reason)
+                && reason.ValueKind == JsonValueKind.String;
+        }
+        catch (JsonException)
+        {
+            // A proxy has answered, and its text was printed.
+            return false;
+        }
+    }
 
     /// <summary>Prints lists as tables, and journal entries as lines.</summary>
     private int PrintAnswer(ControlResponse answer)

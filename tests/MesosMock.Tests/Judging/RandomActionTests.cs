@@ -1,0 +1,82 @@
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>Thirty actions at random, some of which overlap.</summary>
+public sealed class RandomActionTests
+{
+    private const string Any = "--mode one";
+
+    private static readonly double[] Pauses = [0, 1, 4, 15, 40, 140];
+
+    private static readonly string[] Lines =
+    [
+        $"tasks force task(state=RUNNING) FAILED {Any}",
+        $"tasks force task(state=RUNNING) LOST {Any}",
+        $"tasks kill task(state=RUNNING) {Any}",
+        $"tasks crash-loop task(state=RUNNING) {Any} --for 30s",
+        $"agents kill all {Any}",
+        $"agents partition all {Any}",
+        $"agents partition all {Any} --detect 5s --return-after 20s",
+        $"agents restart all {Any}",
+        $"agents new-id all {Any}",
+        $"agents gone all {Any}",
+        $"agents drain all {Any}",
+        $"agents black-hole all {Any} --for 30s",
+        "agents add",
+        "frameworks disconnect all",
+        "frameworks silence all",
+        "frameworks expire all",
+        "frameworks no-offers all --for 3m",
+        "master failover",
+        "master failover --agents-back 20s",
+        "fault add update.duplicate --for 30s",
+        "fault add launch.lost --for 30s",
+        "fault add kill.lost --for 30s",
+        "fault add call.status-noise --for 20s",
+        "panic",
+    ];
+
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 20)];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public void A_correct_framework_fails_no_story_and_a_broken_one_does(int seed)
+    {
+        var correct = Play(Bug.None, seed);
+        var broken = Play(Bug.NeverResubscribes, seed);
+
+        Assert.True(!correct.Any(HasFailed), Describe(correct));
+        Assert.Contains(correct, story => story.Outcome == StoryOutcome.Recovered);
+        Assert.Contains(broken, HasFailed);
+    }
+
+    private static bool HasFailed(ActionStory story) => story.Judgement?.Verdict == Verdict.Fail;
+
+    /// <summary>The first story that has failed, and those around it.</summary>
+    private static string Describe(IReadOnlyList<ActionStory> stories)
+    {
+        var count = stories.TakeWhile(story => !HasFailed(story)).Count() + 3;
+        return string.Join('\n', stories.Take(count).TakeLast(5).Select(
+            story => $"{(story.Time - stories[0].Time).TotalSeconds} {story.Line}: {story.End}"));
+    }
+
+    private static IReadOnlyList<ActionStory> Play(Bug bug, int seed)
+    {
+        var random = new Random(seed);
+        var run = new HandRun(new(bug), SimulatedGrade.Full(seed).Server);
+        while (run.Stories.Count < 30)
+        {
+            // An action that finds no target is refused, and another one is drawn.
+            if (run.Cluster.Apply(new Command.Act(Lines[random.Next(Lines.Length)])).IsSuccess)
+            {
+                run.Wait(Pauses[random.Next(Pauses.Length)]);
+            }
+        }
+
+        run.Wait(150);
+        return run.Stories;
+    }
+}
