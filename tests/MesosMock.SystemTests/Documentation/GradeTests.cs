@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace MesosMock.SystemTests.Documentation;
 
 /// <summary>The command of docs/GRADE.md, in real time.</summary>
@@ -11,26 +9,24 @@ public sealed class GradeTests
         && block.Language == language).Text;
 
     [FactWith("python3", "sh")]
-    public async Task The_sample_framework_survives_the_quick_profile()
+    public Task The_quick_profile_passes_the_sample_and_fails_one_that_forgets_its_id() =>
+        RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, GradeAsync);
+
+    private static async Task<(int ExitCode, string Output)> GradeAsync(RecipeRun run)
     {
-        using var folder = new TemporaryFolder();
-        Directory.CreateSymbolicLink(
-            Path.Combine(folder.Path, "samples"), Path.Combine(Checkout.Root, "samples"));
-        var start = new ProcessStartInfo("sh", ["-c", BlockOf("sh")])
+        var command = run.Shorten(BlockOf("sh"), "--profile quick", "--only stream-closed");
+        var (exitCode, output) = await run.RunAsync("sh", "-c", command);
+        if (!run.IsBroken && exitCode == 0)
         {
-            WorkingDirectory = folder.Path,
-            Environment = { ["PATH"] = MockProgram.SearchPath, ["GITHUB_ACTIONS"] = "" },
-        };
+            Assert.Contains("sample-python is a service: keeps 3 tasks running", output);
+            Assert.Contains("survived  11 of 11", output);
+            Assert.Contains("TASK_LOST", Read("grade-output/task-lost.log"));
+            Assert.Contains("<h2>agent-returns", Read("report.html"));
+            Assert.Contains("<h2>stream-closed", Read("report.html"));
+        }
 
-        var (exitCode, output, errors) =
-            await Programs.RunAsync(start, timeMax: TimeSpan.FromMinutes(10));
+        return (exitCode, output);
 
-        Assert.True(exitCode == 0, output + errors);
-        Assert.Contains("sample-python is a service: keeps 3 tasks running", output);
-        Assert.Contains("survived  11 of 11", output);
-        Assert.Contains("TASK_LOST", Read("grade-output/task-lost.log"));
-        Assert.Contains("<h2>agent-returns", Read("report.html"));
-
-        string Read(string name) => File.ReadAllText(Path.Combine(folder.Path, name));
+        string Read(string name) => File.ReadAllText(run.Folder.PathOf(name));
     }
 }

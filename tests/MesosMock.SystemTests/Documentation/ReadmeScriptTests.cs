@@ -1,25 +1,37 @@
 namespace MesosMock.SystemTests.Documentation;
 
-/// <summary>The README's script for CI, as it stands, in a plain shell.</summary>
+/// <summary>The README's commands that break a framework, in a plain shell.</summary>
 public sealed class ReadmeScriptTests
 {
-    [TheoryWith("sh", "python3")]
-    [InlineData("call(RECONCILE)", 0)]
-    [InlineData("call(MESSAGE) --timeout 1s", 1)]
-    public async Task It_tells_whether_the_framework_recovered_and_leaves_no_process(
-        string awaited, int expected)
+    private static readonly CodeBlock[] Blocks =
+        [.. Pages.Blocks.Where(block => block.OtherTest == nameof(ReadmeScriptTests))];
+
+    [Fact]
+    public void Each_block_has_a_test() => Assert.Equal(2, Blocks.Length);
+
+    [FactWith("sh", "python3")]
+    public Task The_first_failures_show_a_lost_task_and_a_forgotten_id() => Task.WhenAll(
+        RecipeRun.AssertFindsAsync(SampleBug.ReplacesNoTask, run => BreakAsync(run, "90s")),
+        RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, run => BreakAsync(run, "2m")));
+
+    /// <summary>A process that is left keeps the output open, and this would not return.</summary>
+    [FactWith("sh", "python3")]
+    public Task The_script_fails_a_framework_that_forgets_its_id_and_leaves_no_process() =>
+        RecipeRun.AssertFindsAsync(
+            SampleBug.ForgetsId,
+            run => run.RunAsync("sh", "-c", run.Shorten(Blocks[1].Text, "2m", "15s")));
+
+    private static async Task<(int ExitCode, string Output)> BreakAsync(
+        RecipeRun run, string timeoutThatExpires)
     {
-        var script = Pages.Blocks.Single(block => block.OtherTest == nameof(ReadmeScriptTests))
-            .Text.Replace("call(RECONCILE)", awaited, StringComparison.Ordinal);
-
-        // A process that is left keeps the output open, and this would not return.
-        var (exitCode, output, errors) = await Programs.RunAsync(new("sh", ["-c", script])
-        {
-            WorkingDirectory = Checkout.Root,
-            Environment = { ["PATH"] = MockProgram.SearchPath },
-        });
-
-        Assert.True(exitCode == expected, output + errors);
-        Assert.Contains("framework sample-python reset", output);
+        string[] options = ["--realistic", "--keep-tasks-running"];
+        Assert.Contains($"`mesosmock {string.Join(' ', options)}`", Recipe.TextOf("README.md"));
+        await using var mock = await MockProcess.StartAsync(options);
+        var script = $"""
+            export MESOSMOCK_URL=http://127.0.0.1:{mock.Port}
+            trap 'kill $! || true; wait' EXIT
+            {Blocks[0].Text.ReplaceOnce("5050", $"{mock.Port}")}
+            """;
+        return await run.RunAsync("sh", "-ec", run.Shorten(script, timeoutThatExpires, "30s"));
     }
 }

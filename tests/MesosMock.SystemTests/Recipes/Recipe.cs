@@ -14,6 +14,14 @@ internal static class Recipe
 
     public static string TextOf(string file) => File.ReadAllText(Path.Combine(Checkout.Root, file));
 
+    /// <summary>Fails unless the old text occurs exactly once.</summary>
+    public static string ReplaceOnce(this string text, string old, string replacement)
+    {
+        var parts = text.Split(old);
+        Assert.True(parts.Length == 2, $"'{old}' occurs {parts.Length - 1} times in:\n{text}");
+        return string.Join(replacement, parts);
+    }
+
     /// <summary>A YAML file; every scalar is a string.</summary>
     public static JsonNode Read(string file) => JsonSerializer.SerializeToNode(
         new DeserializerBuilder().WithDuplicateKeyChecking().Build()
