@@ -23,12 +23,13 @@ jobs:
       - name: Start the mock
         run: |
           cd "$RUNNER_TEMP"
-          mesosmock --headless --port 0 --port-file port > mock.log 2>&1 &
+          mesosmock --headless --keep-tasks-running --port 0 --port-file port > mock.log 2>&1 &
           until [ -s port ]; do kill -0 $! || { cat mock.log; exit 1; }; sleep 0.1; done
           echo "MESOSMOCK_URL=http://127.0.0.1:$(cat port)" >> "$GITHUB_ENV"
       - name: The framework survives a failover
         run: |
           python3 framework.py "$MESOSMOCK_URL" &  # your framework
-          mesosmock ctl wait 'count(task(state=RUNNING)) > 0' --timeout 60s
+          mesosmock ctl wait steady --timeout 60s
           mesosmock ctl master failover --gap 1s
-          mesosmock ctl wait 'call(RECONCILE)' --after last-action --timeout 60s
+          mesosmock ctl wait steady --timeout 2m
+          mesosmock ctl lint --fail-on error

@@ -20,7 +20,7 @@ chaos:
   services:
     - name: $CI_REGISTRY_IMAGE/mesosmock
       alias: mesos
-      command: ["--hostname", "mesos"]
+      command: ["--hostname", "mesos", "--keep-tasks-running"]
   script:
     - |
       post() {
@@ -28,6 +28,6 @@ chaos:
           "http://mesos:5050/mesosmock/v1/$1" -d "$2"
       }
       python3 framework.py http://mesos:5050 &  # your framework
-      post wait '{"expr": "count(task(state=RUNNING)) > 0", "timeout": "60s"}'
+      post wait '{"expr": "steady", "timeout": "60s"}'
       post actions '{"action": "master failover --gap 1s"}'
-      post wait '{"expr": "call(RECONCILE)", "after": "last-action", "timeout": "60s"}'
+      post wait '{"expr": "steady and not lint(error)", "timeout": "2m"}'

@@ -15,7 +15,7 @@ internal static class MockContainer
 
     public static Dictionary<string, string> Variables => new() { ["MESOSMOCK_TOKEN"] = Token };
 
-    public static string[] Arguments => ["--headless", "--seed", "7"];
+    public static string[] Arguments => ["--headless", "--keep-tasks-running", "--seed", "7"];
 
     public static string[] HealthCheck => ["mesosmock", "ctl", "state", "--only", "clock"];
 
@@ -41,7 +41,15 @@ internal static class MockContainer
         await using var cluster = await MockContainer.ConnectAsync(MockContainer.UrlOf(container));
 
         startFramework(MockContainer.UrlOf(container));
-        await cluster.WaitForAsync("count(task(state=RUNNING)) > 0");
+        await MockContainer.SurvivesFailoverAsync(cluster, within: TimeSpan.FromMinutes(2));
+    }
+
+    /// <summary>Fails the master over, and throws unless the framework recovers in time.</summary>
+    public static async Task SurvivesFailoverAsync(MockCluster cluster, TimeSpan within)
+    {
+        await cluster.ExpectSteadyAsync(TimeSpan.FromMinutes(1));
         await cluster.ActAsync("master failover --gap 1s");
+        await cluster.ExpectSteadyAsync(within);
+        await cluster.ExpectNoFindingsAsync("error");
     }
 }

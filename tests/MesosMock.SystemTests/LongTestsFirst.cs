@@ -13,7 +13,10 @@ public sealed class LongTestsFirst : ITestCollectionOrderer
     public const string TypeName = $"{AssemblyName}.{nameof(LongTestsFirst)}";
 
     private static readonly string[] LongTests =
-        [nameof(GradeTests), nameof(SampleTests), nameof(Page.BrowserTests), nameof(ManualTests)];
+    [
+        nameof(GradeTests), nameof(SampleTests), nameof(Page.BrowserTests), nameof(ManualTests),
+        nameof(RecipeTests), nameof(ReadmeScriptTests),
+    ];
 
     public IEnumerable<ITestCollection> OrderTestCollections(
         IEnumerable<ITestCollection> testCollections) => testCollections.OrderByDescending(

@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Net;
+using MesosMock.Testing;
 
 namespace MesosMock.SystemTests.Recipes;
 
@@ -9,9 +11,10 @@ namespace MesosMock.SystemTests.Recipes;
 public sealed class RecipeTests : IAsyncLifetime, IDisposable
 {
     private const string Listening = "listening on ";
+    private const int CurlHttpError = 22;
 
-    private readonly TemporaryFolder _folder = new("samples/python/framework.py");
-    private readonly List<BackgroundProgram> _programs = [];
+    private readonly TemporaryFolder _folder = new();
+    private readonly ConcurrentStack<BackgroundProgram> _programs = [];
 
     /// <summary>Another address of the loopback stands for all addresses.</summary>
     [FactWith("bash", "setsid")]
@@ -86,46 +89,42 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid", "python3")]
-    public async Task The_steps_for_GitHub_start_the_mock_and_break_a_framework()
-    {
-        var steps = Recipe.Read(Recipe.GitHub).At("jobs.chaos.steps").AsArray();
-        var exported = Path.Combine(_folder.Path, "variables");
-        var variables = new Dictionary<string, string>
+    public Task The_test_for_Testcontainers_fails_a_framework_that_forgets_its_id() =>
+        RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, async run =>
         {
-            ["RUNNER_TEMP"] = _folder.Path,
-            ["GITHUB_ENV"] = exported,
-        };
-
-        foreach (var step in steps.TakeLast(2))
-        {
-            await Start(["bash", "-e", "-c", $"{step?.At("run")}"], variables).SucceedsAsync();
-            foreach (var pair in File.ReadLines(exported).Select(line => line.Split('=', 2)))
+            var url = await StartImageAsync(MockContainer.Arguments, MockContainer.Variables);
+            await using var cluster = await MockContainer.ConnectAsync(url);
+            Start(["python3", run.Folder.PathOf("framework.py"), $"{url}"]);
+            try
             {
-                variables[pair[0]] = pair[1];
+                await MockContainer.SurvivesFailoverAsync(
+                    cluster, run.IsBroken ? TimeSpan.FromSeconds(10) : Patience.Max);
+                return (0, "");
             }
-        }
+            catch (ExpectationException failure)
+            {
+                // The caller decides whether this run had to fail.
+                return (1, failure.Message);
+            }
+        });
 
-        Assert.Contains("call(RECONCILE)", $"{steps[^1]?.At("run")}");
-    }
+    [FactWith("bash", "setsid", "python3")]
+    public Task The_steps_for_GitHub_fail_a_framework_that_forgets_its_id() =>
+        RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, async run =>
+        {
+            var steps = Recipe.Read(Recipe.GitHub).At("jobs.chaos.steps").AsArray();
+            var exported = run.Folder.PathOf("variables");
+            await Start(
+                ["bash", "-ec", $"{steps[^2]?.At("run")}"],
+                new() { ["RUNNER_TEMP"] = run.Folder.Path, ["GITHUB_ENV"] = exported })
+                .SucceedsAsync();
+
+            return await RunJobAsync(run, $"{steps[^1]?.At("run")}", File.ReadAllLines(exported));
+        });
 
     [FactWith("bash", "setsid", "curl", "python3")]
-    public async Task The_job_for_GitLab_breaks_a_framework_through_its_service()
-    {
-        var job = Recipe.Read(Recipe.GitLab).At("chaos");
-        var service = $"{job.At("services.0.alias")}:{Recipe.Instructions("EXPOSE").Single()}";
-        var url = await StartImageAsync(job.At("services.0.command").Words());
-
-        // curl keeps the name in its requests; the framework gets the address.
-        File.WriteAllText(
-            Path.Combine(_folder.Path, ".curlrc"),
-            $"connect-to = {service}:{url.Authority}\nnoproxy = *\n");
-        var script = string.Join('\n', job.At("script").Words())
-            .Replace($"framework.py http://{service}", $"framework.py {url}");
-        var run = Start(["bash", "-e", "-c", script], new() { ["CURL_HOME"] = _folder.Path });
-
-        await run.SucceedsAsync();
-        await run.LineWithAsync("no subscription");
-    }
+    public Task The_job_for_GitLab_fails_a_framework_that_forgets_its_id() =>
+        RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, RunGitLabAsync, CurlHttpError);
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -139,10 +138,32 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    /// <summary>Runs a script, and ends the framework that it leaves, as a runner does.</summary>
+    private static Task<(int ExitCode, string Output)> RunJobAsync(
+        RecipeRun run, string script, params string[] variables)
+    {
+        var job = $"trap 'kill $!' EXIT\n{run.Shorten(script, "2m", "15s")}";
+        return run.RunAsync(["env", .. variables, "bash", "-ec", job]);
+    }
+
+    private async Task<(int ExitCode, string Output)> RunGitLabAsync(RecipeRun run)
+    {
+        var job = Recipe.Read(Recipe.GitLab).At("chaos");
+        var service = $"{job.At("services.0.alias")}:{Recipe.Instructions("EXPOSE").Single()}";
+        var url = await StartImageAsync(job.At("services.0.command").Words());
+
+        // curl keeps the name in its requests; the framework gets the address.
+        run.Save(".curlrc", $"connect-to = {service}:{url.Authority}\nnoproxy = *\n");
+        var script = string.Join('\n', job.At("script").Words())
+            .ReplaceOnce($"framework.py http://{service}", $"framework.py {url}");
+        return await RunJobAsync(run, script, $"CURL_HOME={run.Folder.Path}");
+    }
+
     private BackgroundProgram Start(string[] command, Dictionary<string, string>? variables = null)
     {
-        _programs.Add(new(command, _folder.Path, variables));
-        return _programs[^1];
+        var program = new BackgroundProgram(command, _folder.Path, variables);
+        _programs.Push(program);
+        return program;
     }
 
     /// <summary>Starts the image's entry point, and tells the address that it listens on.</summary>
