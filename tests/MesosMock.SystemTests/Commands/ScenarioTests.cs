@@ -29,18 +29,26 @@ public sealed class ScenarioTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [FactWith("python3")]
-    public async Task The_sample_framework_survives_the_examples_of_the_manual()
+    public async Task The_examples_of_the_manual_pass_the_sample_and_fail_a_broken_one()
     {
         string[] examples =
         [
             .. Pages.Blocks.Where(block => block.OtherTest == nameof(ScenarioTests))
-                .Select(block => Write($"{block.Line}.toml", block.Text)),
+                .Select(block => block.Text),
         ];
+        var loadsNoState = SampleBug.ForgetsId with
+        {
+            Condition = "if STATE_FILE and os.path.exists(STATE_FILE):",
+        };
 
-        var runs = await Task.WhenAll(examples.Select(file => RunAsync(["run", file, .. Python])));
-
-        Assert.NotEmpty(runs);
-        Assert.All(runs, run => Assert.True(run.ExitCode == 0, run.Output + run.Errors));
+        Assert.Equal(3, examples.Length);
+        await Task.WhenAll(
+            RecipeRun.AssertFindsAsync(
+                SampleBug.ReplacesNoTask, run => run.RunScenarioAsync(examples[0])),
+            RecipeRun.AssertFindsAsync(
+                SampleBug.KeepsCopies,
+                run => run.RunScenarioAsync(run.Shorten(examples[1], "60s\" },\n]", "7s\" },\n]"))),
+            RecipeRun.AssertFindsAsync(loadsNoState, run => run.RunScenarioAsync(examples[2])));
     }
 
     [FactWith("python3", "sh", "setsid")]
