@@ -1,5 +1,5 @@
 def test_a_failed_task_is_replaced(mesos):
     mesos.start("python3", "framework.py", "{url}")
-    mesos.wait("count(task(state=RUNNING)) == 3")
+    mesos.wait("steady", "60s")
     mesos.do("tasks force task(web-1) FAILED")
-    mesos.wait("event(UPDATE, task=web-1.2, state=RUNNING)")
+    mesos.wait("steady and not lint(error)", "60s")

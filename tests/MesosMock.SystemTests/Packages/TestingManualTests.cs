@@ -32,13 +32,21 @@ public sealed partial class TestingManualTests(PackedLibrary library)
         File.Copy(
             Path.Combine(Checkout.Root, "samples", "python", "framework.py"),
             Path.Combine(reader.Current, "framework.py"));
-        reader.Save(
-            "agent-gone.toml", ReaderFolder.BlocksOf(nameof(TestingManualTests), "toml")[0].Text);
+        var scenario = ReaderFolder.BlocksOf(nameof(TestingManualTests), "toml")[0].Text;
+        reader.Save("agent-gone.toml", scenario);
         reader.Save("Failing.cs", FailingTest(attribute, ofClass));
         var isLeftOut = template == "xunit" && Installed.Missing(["python3"]) is not null;
+        var broken = new BrokenFrameworks(reader);
+        if (template == "xunit" && !isLeftOut)
+        {
+            broken.AddTestsOfManual([.. Code.Select(block => WithPatience(block.Text))], scenario);
+            broken.AddTestsOfKeepAlive();
+        }
 
+        // The tests mostly wait, so all run at once.
+        var filter = isLeftOut ? "--filter FullyQualifiedName!~OwnFramework" : "";
         var (_, all) = await reader.TryAsync(
-            "dotnet test" + (isLeftOut ? " --filter FullyQualifiedName!~OwnFramework" : ""));
+            $"dotnet test {filter} -- xUnit.MaxParallelThreads=12");
         Assert.True(Repeat().IsMatch(all), all);
         await reader.TypeAsync("cd ..");
         var repeat = Repeat().Match(all).Groups[1].Value;
@@ -46,7 +54,8 @@ public sealed partial class TestingManualTests(PackedLibrary library)
 
         // The template has a test, too.
         Assert.NotEmpty(blocks);
-        AssertCounts(all, failed: 1, passed: blocks.Length + (isLeftOut ? 0 : 1));
+        broken.AssertEachFailed(all);
+        AssertCounts(all, failed: 1 + broken.Count, passed: blocks.Length + (isLeftOut ? 0 : 1));
         AssertCounts(again, failed: 1, passed: 0);
         Assert.Equal(Seed().Match(all).Value, Seed().Match(again).Value);
         Assert.Matches(Seed(), again);
@@ -87,6 +96,7 @@ public sealed partial class TestingManualTests(PackedLibrary library)
     [GeneratedRegex(@"repeat: +(dotnet test [^\r\n]*With_a_random_seed[^\r\n]*)")]
     private static partial Regex Repeat();
 
-    [GeneratedRegex(@"seed \d+\)")]
+    // The random seed: the other tests have seeds of one digit.
+    [GeneratedRegex(@"seed \d\d+\)")]
     private static partial Regex Seed();
 }

@@ -1,29 +1,40 @@
-using System.Diagnostics;
-
 namespace MesosMock.SystemTests.Samples;
 
 /// <summary>The fixtures for other languages, each with its first test.</summary>
 public sealed class FixtureTests
 {
+    private static readonly SampleBug ReplacesNoTaskInJavaScript = SampleBug.ReplacesNoTask with
+    {
+        Sample = "samples/javascript/framework.mjs",
+        Condition = "if (slot && ENDED.has(state))",
+        Replacement = "if (false)",
+    };
+
+    [Fact]
+    public void The_manual_shows_the_test_for_pytest() => Assert.Equal(
+        Recipe.TextOf("samples/python/test_framework.py").TrimEnd(),
+        Pages.Blocks.Single(block => block.OtherTest == nameof(FixtureTests)).Text);
+
     [FactWith("pytest")]
-    public Task The_fixture_for_pytest_runs_its_test() =>
-        RunAsync("python", "1 passed", "pytest", "-p", "no:cacheprovider");
+    public Task The_test_for_pytest_fails_a_framework_that_replaces_no_task() =>
+        RecipeRun.AssertFindsAsync(SampleBug.ReplacesNoTask, run =>
+        {
+            Copy(run, "python", "conftest.py", "test_framework.py");
+            return run.RunAsync("pytest");
+        });
 
     [FactWith("node")]
-    public Task The_fixture_for_node_runs_its_test() =>
-        RunAsync("javascript", "pass 1", "node", "--test", "framework.test.mjs");
-
-    private static async Task RunAsync(string language, string expected, params string[] command)
-    {
-        var start = new ProcessStartInfo(command[0], command[1..])
+    public Task The_test_for_node_fails_a_framework_that_replaces_no_task() =>
+        RecipeRun.AssertFindsAsync(ReplacesNoTaskInJavaScript, run =>
         {
-            WorkingDirectory = Path.Combine(Checkout.Root, "samples", language),
-            Environment = { ["PATH"] = MockProgram.SearchPath, ["PYTHONDONTWRITEBYTECODE"] = "1" },
-        };
+            Copy(run, "javascript", "mock.mjs", "framework.test.mjs");
+            return run.RunAsync("node", "--test", "framework.test.mjs");
+        });
 
-        var (exitCode, output, errors) = await Programs.RunAsync(start);
-
-        Assert.True(exitCode == 0, output + errors);
-        Assert.Contains(expected, output);
+    private static void Copy(RecipeRun run, string language, string fixture, string test)
+    {
+        var code = Recipe.TextOf($"samples/{language}/{test}");
+        run.Save(fixture, Recipe.TextOf($"samples/{language}/{fixture}"));
+        run.Save(test, run.Shorten(code, "(error)\", \"60s", "(error)\", \"10s"));
     }
 }
