@@ -128,7 +128,7 @@ public sealed partial class ReplayCommandTests
         foreach (var line in (string[])
             [
                 "ratio set failed=0.5 for 10s",
-                "fault add wire.fragment target=framework(beta) coalesce=3",
+                "fault add time.skew target=framework(beta)",
                 "time step 30s",
                 "agents add 1",
                 "undo",
