@@ -132,11 +132,10 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         using var ticks = new PeriodicTimer(TickInterval, _time);
         while (_result is null && !_server.Fault.IsCompleted)
         {
-            _isInterrupted = cancellationToken.IsCancellationRequested;
             _starvation.Sample((_framework as ChildProcess)?.Id, _time.GetElapsedTime(_start));
             _server.Tick();
             RunDeferred();
-            await ticks.WaitForNextTickAsync(CancellationToken.None);
+            await WaitForTickAsync(ticks, cancellationToken);
         }
 
         RunDeferred();
@@ -237,6 +236,20 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     public void Report(StepResult result) => _deferred.Enqueue(() => _plan.OnStep(result));
 
+    private async Task WaitForTickAsync(PeriodicTimer ticks, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await ticks.WaitForNextTickAsync(cancellationToken);
+        }
+        catch (OperationCanceledException)
+        {
+            // The next turn ends the scenario, unless the mock has failed.
+            _isInterrupted = true;
+            await Task.WhenAny(_server.ReadAsync(cluster => cluster.Now).AsTask(), _server.Fault);
+        }
+    }
+
     private void RunDeferred()
     {
         while (_deferred.TryDequeue(out var action))
@@ -254,7 +267,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
         cluster.Simulator.RealTime.Starved += _starvation.Take();
         var now = _time.GetElapsedTime(_start);
-        if (now >= _nextLookAt || interpreter.IsUrgent)
+        if (now >= _nextLookAt || interpreter.IsUrgent || _isInterrupted)
         {
             interpreter.Advance(cluster, _isInterrupted);
             if (_subject.Name is not null)

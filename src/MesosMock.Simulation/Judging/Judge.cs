@@ -154,7 +154,10 @@ internal sealed class Judge
             _liveJobs.RemoveAll(job => job.State == TaskState.Finished);
         }
 
-        var absence = _presence.Look(Expected.Kind != FrameworkKind.Service || HasNoWork);
+        // A first SUBSCRIBE may time out before the framework has read its id.
+        var isUnused = Steady is null && Framework is { Launches: 0, Tasks.Count: 0 };
+        var absence =
+            _presence.Look(Expected.Kind != FrameworkKind.Service || HasNoWork || isUnused);
         _tasks = new(Framework, _simulator, _countsJobs);
         HasJobs |= _tasks.Jobs.Count > 0;
         _calls.Look(Now, Framework.Metrics.AllCalls);

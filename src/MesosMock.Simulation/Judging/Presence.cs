@@ -76,7 +76,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     /// <summary>A framework of its name that has subscribed since it went away.</summary>
     private Framework? FindSuccessor() => simulator.FrameworkTable.Known.FirstOrDefault(
         other => other.CanAnswer && other.Info.Name == Name && other.Id != Framework.Id
-            && !Array.Exists(_namesakes, known => known.Id == other.Id));
+            && (Framework.Launches == 0 || !Array.Exists(_namesakes, one => one.Id == other.Id)));
 
     private Problem DescribeAbsence(bool mayChangeId)
     {

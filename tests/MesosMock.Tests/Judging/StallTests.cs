@@ -39,6 +39,20 @@ public sealed class StallTests
         Assert.Equal(expected, host.Finish());
     }
 
+    [Fact]
+    public void A_framework_whose_first_subscription_timed_out_is_judged_under_its_second()
+    {
+        var host = new TestHost("{ expect = 'steady' },");
+        var first = host.World.Cluster.Subscribe("web");
+        host.Pass(1);
+        host.World.Launch("web.1", "web");
+        host.Pass(1);
+
+        host.World.Cluster.Apply(new Command.StreamClosed(first.StreamId));
+
+        Assert.Equal("pass: 0", host.Finish());
+    }
+
     [Theory]
     [InlineData(1500, 1500)]
     [InlineData(500, 0)]
