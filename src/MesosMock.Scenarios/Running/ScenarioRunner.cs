@@ -236,6 +236,20 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     public void Report(StepResult result) => _deferred.Enqueue(() => _plan.OnStep(result));
 
+    /// <returns>Null if it cannot be made, and no command has its placeholder.</returns>
+    public string? FindStateFolder()
+    {
+        try
+        {
+            return _state.PathOf("");
+        }
+        catch (IOException) when (!_plan.Mentions("{state_dir}"))
+        {
+            // A read-only system can still run a framework that stores nothing.
+            return null;
+        }
+    }
+
     private async Task WaitForTickAsync(PeriodicTimer ticks, CancellationToken cancellationToken)
     {
         try
@@ -285,20 +299,6 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             var end = _time.GetElapsedTime(_start);
             var rest = (end - now) * PauseFactor;
             _nextLookAt = end + (rest < TickInterval ? rest : TickInterval);
-        }
-    }
-
-    /// <returns>Null if it cannot be made, and no command has its placeholder.</returns>
-    public string? FindStateFolder()
-    {
-        try
-        {
-            return _state.PathOf("");
-        }
-        catch (IOException) when (!_plan.Mentions("{state_dir}"))
-        {
-            // A read-only system can still run a framework that stores nothing.
-            return null;
         }
     }
 

@@ -9,7 +9,7 @@ internal sealed class StepResults(
     private readonly Dictionary<string, StepResult> _results = [];
     private long _start;
 
-    // The last step, if all that the scenario expects is steady; null otherwise.
+    // The last expect, if all that the scenario expects is steady; null otherwise.
     private Step? _closing;
 
     public void Begin(Scenario scenario)
@@ -17,9 +17,9 @@ internal sealed class StepResults(
         _start = journal.Last;
         var expectsOnlySteady = scenario.AllSteps.All(
             step => step is { Verb: not Verb.Expect } or { Expression: SteadyCondition.Word });
-        _closing = expectsOnlySteady && scenario.Steps is [.., { Verb: Verb.Expect } last]
-            ? last
-            : null;
+        var last = scenario.Steps.LastOrDefault(
+            step => step.Verb is Verb.Expect or Verb.Do or Verb.Crash or Verb.Repeat);
+        _closing = expectsOnlySteady && last is { Verb: Verb.Expect } ? last : null;
     }
 
     /// <summary>Of the rounds of a step, the first of the worst is kept.</summary>

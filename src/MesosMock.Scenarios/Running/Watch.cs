@@ -93,7 +93,7 @@ internal sealed class Watch(
         }
 
         Problem = problem;
-        Doubt = isHopeless ? null : judgement.Doubt;
+        Doubt = isHopeless && judgement.Doubt is not { IsFinal: true } ? null : judgement.Doubt;
         var what = _hasBrokenOff
             ? $"it did not hold for {DurationText.Format(step.Hold)} without a break"
             : "it did not hold";

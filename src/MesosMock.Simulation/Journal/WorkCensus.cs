@@ -52,8 +52,13 @@ internal sealed class WorkCensus
     /// <summary>The piece of work that a task is for; its name if that is not known.</summary>
     public static string PieceOf(ClusterTask task, KnownWork? known)
     {
+        if (known is null)
+        {
+            return task.Info.Name;
+        }
+
         var id = WorkKey.ById(task);
-        return known?.Keys.GetValueOrDefault(id) == true ? id.Text : task.Info.Name;
+        return known.Keys.GetValueOrDefault(id) ? id.Text : task.Info.Name;
     }
 
     /// <summary>What a later census is to take for granted.</summary>

@@ -91,7 +91,7 @@ internal sealed class SteadyCondition : StateCondition
         }
 
         _began ??= simulator.RealTime.Now;
-        var judgement = simulator.Stories.JudgeWait();
+        var judgement = simulator.Stories.JudgeWait(_began.Value);
         _doubt = judgement.Doubt;
         if (judgement.Problem is { } problem)
         {

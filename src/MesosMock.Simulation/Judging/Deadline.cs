@@ -17,7 +17,8 @@ internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Patience)
 internal sealed class Deadline(Limits limits, RealTime time)
 {
     private readonly TimeSpan _start = time.Now;
-    private readonly TimeSpan _starvedBefore = time.Starved;
+    private TimeSpan _starvedBefore = time.Starved;
+    private TimeSpan _starved;
     private TimeSpan _lookedAt = time.Now;
     private TimeSpan _excused;
     private bool _wasExcused;
@@ -41,8 +42,7 @@ internal sealed class Deadline(Limits limits, RealTime time)
     public Judgement DecideUnmet(Problem? problem, Doubt? doubt)
     {
         Count(doubt);
-        var starved = time.Starved - _starvedBefore;
-        var counted = Elapsed - _excused - starved;
+        var counted = Elapsed - _excused - _starved;
         _wasLate = counted >= limits.Prompt;
         if (problem is { IsFinal: true })
         {
@@ -66,8 +66,8 @@ internal sealed class Deadline(Limits limits, RealTime time)
             return new(Verdict.Fail, problem);
         }
 
-        return IsOverdue && starved > _excused
-            ? new(Verdict.Unclear, problem, new(DoubtKind.TooSlow, SpanText.Rough(starved)))
+        return IsOverdue && _starved > _excused
+            ? new(Verdict.Unclear, problem, new(DoubtKind.TooSlow, SpanText.Rough(_starved)))
             : new(Verdict.Open, problem);
     }
 
@@ -77,7 +77,12 @@ internal sealed class Deadline(Limits limits, RealTime time)
         {
             _excused += time.Now - _lookedAt;
         }
+        else
+        {
+            _starved += time.Starved - _starvedBefore;
+        }
 
+        _starvedBefore = time.Starved;
         _lookedAt = time.Now;
         _wasExcused = doubt is not null;
     }

@@ -11,6 +11,7 @@ internal sealed class HealthyTasks(Simulator simulator)
     private string? _stream;
     private Instant _since;
     private bool _isInterrupted;
+    private bool _hasHadAction;
     private bool _mayKill;
     private bool _mayCopy;
     private Problem? _harm;
@@ -27,10 +28,13 @@ internal sealed class HealthyTasks(Simulator simulator)
         _stream = stream;
         _since = simulator.Now;
         _isInterrupted = false;
+        _hasHadAction = false;
         _mayKill = tasks.Services.Exists(task => task.IsKillAsked);
         _mayCopy = _mayKill;
         _harm = null;
     }
+
+    public void OnAction() => _hasHadAction = true;
 
     /// <summary>The framework may replace its tasks until it is steady again.</summary>
     public void Release()
@@ -60,7 +64,12 @@ internal sealed class HealthyTasks(Simulator simulator)
         string[] killed = _mayKill
             ? []
             : [.. Tasks.Where(task => task.IsKillAsked).Select(task => task.Id.Value)];
-        KillsByDesign |= killed is not [] && !_isInterrupted;
+        if (killed is not [] && !_isInterrupted)
+        {
+            KillsByDesign |= !_hasHadAction;
+            Release();
+        }
+
         if (KillsByDesign || !_isInterrupted || Tasks is [])
         {
             return null;

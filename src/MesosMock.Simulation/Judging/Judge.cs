@@ -84,6 +84,7 @@ internal sealed class Judge
     public void OnAction(bool givesWork = false)
     {
         _calmSince = Now;
+        _healthy.OnAction();
         if (givesWork && Problem is not { IsOfHealthyTask: true })
         {
             _healthy.Release();
@@ -92,10 +93,10 @@ internal sealed class Judge
 
     /// <summary>Takes the state of the last look, which had no problem, as the steady one.
     /// </summary>
-    public void Learn()
+    public WorkComparison Learn()
     {
-        Adopt(learnsWork: true);
         _calls.Usual = _calls.Current;
+        return Adopt(learnsWork: true);
     }
 
     /// <summary>Takes the present state as the steady one, without having watched it.</summary>
@@ -105,12 +106,17 @@ internal sealed class Judge
     {
         Survey(HostFacts.Unknown);
         _healthy.Look(_presence, []);
+        var before = Steady;
         var steady = Adopt(learnsWork);
         var speed = _simulator.Clock.Speed;
         var age = (_simulator.Now - Framework.RegisteredAt) / speed;
         var recently = Steadiness.LearningTime * speed;
+
+        // A recent launch that has only restored the level is no sign of more to come.
+        var isGrowing = (before is null || before.MayGrow || steady.Level > before.Level)
+            && _tasks.Services.Exists(task => _simulator.Now - task.LaunchedAt < recently);
         steady.MayGrow = steady.Level < Math.Max(1, earlierLevel) || age < Steadiness.LearningTime
-            || _tasks.Services.Exists(task => _simulator.Now - task.LaunchedAt < recently)
+            || isGrowing
             || new Obstacles(Framework, _simulator).FindLackOfOffers([_tasks.Services[0]])
                 is not null;
         _calls.Usual = (Framework.Metrics.AllCalls / Math.Max(1, age.TotalSeconds)) + steady.Level;
@@ -125,7 +131,8 @@ internal sealed class Judge
         var absence = Survey(host);
         if (host.ExitCode is { } code && _presence.Stream is null)
         {
-            absence = new(ProblemKind.ProcessEnded, Name) { Found = code, IsFinal = true };
+            var mayLeave = code == 0 && _presence.IsTakenOver;
+            absence = new(ProblemKind.ProcessEnded, Name) { Found = code, IsFinal = !mayLeave };
         }
 
         Problem = Expected.Kind == FrameworkKind.Batch

@@ -24,6 +24,9 @@ internal sealed class Judges(Simulator simulator)
     // How another framework has failed since the last action; null if none has.
     private Problem? _failure;
 
+    // That a framework has answered an action with a TEARDOWN, and when that was last seen.
+    private (Problem Problem, TimeSpan Time)? _leave;
+
     public IEnumerable<Judge> All => _cases.Select(one => one.Judge);
 
     /// <summary>Whether the next look would not delay the cluster.</summary>
@@ -55,6 +58,12 @@ internal sealed class Judges(Simulator simulator)
     public void OnAction()
     {
         _failure = null;
+        if (_awaited is { Steady: null })
+        {
+            _isAwaitedFixed = false;
+            ChooseAwaited();
+        }
+
         _awaited?.OnAction();
         foreach (var one in _cases)
         {
@@ -90,6 +99,13 @@ internal sealed class Judges(Simulator simulator)
             judge.Look(HostFacts.Unknown);
         }
 
+        // Under a doubt that lasts, any number of batch jobs may come and go.
+        if (_cases.Count > CensusFrameworksMax)
+        {
+            _cases.RemoveAll(one => one.Judge is { Framework.HasLeft: true, Problem: null }
+                or { Doubt.IsFinal: true });
+        }
+
         AddNewcomers(learnsWork: false);
         return _cases.Select(Decide).MaxBy(RankOf) ?? new(Verdict.Pass);
     }
@@ -100,21 +116,21 @@ internal sealed class Judges(Simulator simulator)
     /// </summary>
     /// <param name="isDisturbed">Whether an action is still followed, and so looks are taken.
     /// </param>
-    public Judgement JudgeWait(bool isDisturbed)
+    /// <param name="began">The real time at which the wait began.</param>
+    public Judgement JudgeWait(bool isDisturbed, TimeSpan began)
     {
         if (!isDisturbed && MayLook)
         {
-            if (!_isAwaitedFixed)
-            {
-                Presume(learnsWork: true);
-            }
-
-            PlanNextLook();
-            AddNewcomers(learnsWork: true);
-            _awaited?.Look(HostFacts.Unknown);
+            LookForWait();
         }
 
-        if (_awaited is not { Steady: { } steady } awaited)
+        // The framework of the next test is no recovery of the one that this wait was about.
+        if (_leave is var (left, time) && began <= time)
+        {
+            return new(Verdict.Fail, left);
+        }
+
+        if (_awaited is not { } awaited)
         {
             return new(Verdict.Open, new(ProblemKind.NotSubscribed, "the framework"));
         }
@@ -126,6 +142,7 @@ internal sealed class Judges(Simulator simulator)
             return new(verdict, worst.Problem, worst.Doubt);
         }
 
+        var steady = awaited.Steady ?? awaited.Learn();
         if ((_failure ?? FindUnlearned(awaited, steady)) is { } problem)
         {
             return new(Verdict.Open, problem);
@@ -165,6 +182,25 @@ internal sealed class Judges(Simulator simulator)
         { Verdict: Verdict.Weak } => 1,
         _ => 0,
     };
+
+    private void LookForWait()
+    {
+        if (!_isAwaitedFixed)
+        {
+            Presume(learnsWork: true);
+        }
+
+        PlanNextLook();
+        AddNewcomers(learnsWork: true);
+        if (!_isAwaitedFixed && _awaited is { Steady.Level: 0, HasJobs: true })
+        {
+            // As in a scenario, the tasks of a framework that has only jobs make its level.
+            _awaited = new(_awaited.Framework, simulator);
+            _isAwaitedFixed = true;
+        }
+
+        _awaited?.Look(HostFacts.Unknown);
+    }
 
     /// <returns>Whether the cluster is small enough for a census.</returns>
     private bool PlanNextLook()
@@ -230,6 +266,7 @@ internal sealed class Judges(Simulator simulator)
         {
             one.LevelAtFailure = Math.Max(one.LevelAtFailure, one.Judge.Steady?.Level ?? 0);
             _failure = one.Judge.Framework == _awaited?.Framework ? _failure : problem;
+            _leave = problem.Kind == ProblemKind.Left ? (problem, simulator.RealTime.Now) : _leave;
         }
 
         return unmet;

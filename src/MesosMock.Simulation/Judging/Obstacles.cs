@@ -8,8 +8,14 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     // Missing tasks of more sizes than this are not looked at.
     private const int SizesMax = 8;
 
+    // Below this speed, filters and offers take much of any limit.
+    private const double SpeedMin = 0.2;
+
     // How long a fault that spares some attempts excuses a framework after each hit.
     private static readonly TimeSpan RetryTime = TimeSpan.FromSeconds(10);
+
+    // A framework that waits longer before it launches a failing task again has given up.
+    private static readonly TimeSpan BackoffMax = TimeSpan.FromMinutes(5);
 
     // A task that the mock starts more slowly would use up much of any limit.
     private static readonly TimeSpan StartTimeMax = TimeSpan.FromSeconds(30);
@@ -38,7 +44,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return doubt;
         }
 
-        doubt ??= FindSlowClock() ?? FindSlowStart(problem);
+        doubt ??= FindSlowClock(problem) ?? FindSlowStart(problem);
         if (doubt is null && tasks.Away is { Agent: var agent }
             && (problem.Kind != ProblemKind.WorkMissing || agent.Status == AgentStatus.Awaited))
         {
@@ -137,14 +143,18 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         }
 
         var hitsAll = rule.Options is { Probability: >= 1, Every: null, Cooldown.Ticks: 0 };
-        var isRecent = simulator.Now - hit < RetryTime * simulator.Clock.Speed;
-        return hitsAll || isRecent ? blocked | rule.Fault.BlocksWhenFiring : blocked;
+        var excuse = hitsAll ? BackoffMax : RetryTime;
+        var isRecent = simulator.Now - hit < excuse * simulator.Clock.Speed;
+
+        // Only a task that has ended surely tells the framework to try again.
+        var mayNotKnow = hitsAll && rule.Fault.BlocksWhenFiring != Blocks.Running;
+        return isRecent || mayNotKnow ? blocked | rule.Fault.BlocksWhenFiring : blocked;
     }
 
-    private Doubt? FindSlowClock() => simulator.Clock switch
+    private Doubt? FindSlowClock(Problem problem) => simulator.Clock switch
     {
         { IsPaused: true } => new(DoubtKind.ClockChanged, "paused", "time resume"),
-        { Speed: < 1 and var speed } => new(
+        { Speed: < 1 and var speed } when problem.EndsByItself || speed < SpeedMin => new(
             DoubtKind.ClockChanged,
             string.Create(CultureInfo.InvariantCulture, $"at {speed:0.###}x"),
             "time speed 1"),

@@ -7,6 +7,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     private Framework[] _namesakes = [];
     private long _frameworksSeen = -1;
     private TimeSpan _presentAt = simulator.RealTime.Now;
+    private TimeSpan _standstill;
     private bool _hasNewId;
 
     /// <summary>Its newest record, which a new master may not know yet.</summary>
@@ -24,9 +25,10 @@ internal sealed class Presence(Framework framework, Simulator simulator)
 
     private string Name => Framework.Info.Name;
 
-    /// <summary>Whether the master has removed it whatever it did, so that it needs a new id.
-    /// </summary>
-    private bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft && !Framework.HasTimedOut;
+    /// <summary>Whether it was removed whatever it did, so that it needs a new id: by an action,
+    /// or because its failover timeout ran out while the mock stood still.</summary>
+    private bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft
+        && (!Framework.HasTimedOut || simulator.RealTime.Standstill > _standstill);
 
     /// <param name="mayChangeId">Whether it loses nothing with its id.</param>
     /// <returns>Why it is not there with the id that it had; null if it is.</returns>
@@ -51,6 +53,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
         }
 
         _presentAt = simulator.RealTime.Now;
+        _standstill = simulator.RealTime.Standstill;
         if (_frameworksSeen != simulator.FrameworkTable.Seen)
         {
             _frameworksSeen = simulator.FrameworkTable.Seen;
@@ -87,7 +90,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
             return new(ProblemKind.Left, Name) { IsFinal = isFinal };
         }
 
-        if (Framework.HasTimedOut && !mayChangeId && !IsTakenOver)
+        if (IsRemoved && !IsRemovedByOthers && !mayChangeId && !IsTakenOver)
         {
             return new(ProblemKind.Removed, Name)
             {

@@ -36,6 +36,10 @@ internal sealed class WorkComparison
             var census = TakeCensus(ofServices: true);
             Known = census.Learn();
             Naming = census.Naming;
+        }
+
+        if (learnsWork || Level <= Steadiness.CensusTasksMax)
+        {
             _pieces = [.. tasks.Services.Select(task => WorkCensus.PieceOf(task, Known))];
         }
     }
@@ -139,7 +143,7 @@ internal sealed class WorkComparison
         }
 
         var pieces = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
-        IsByNumber |= hasNameless || _pieces?.IsSubsetOf(pieces) == false;
+        IsByNumber |= hasNameless || _pieces?.IsSubsetOf(pieces) != true;
         return null;
     }
 

@@ -88,7 +88,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public LastLine Conclude(bool isFollowed)
     {
         // Even the loss of an empty agent may end a framework.
-        var isDead = Problem is { Damage: Damage.Dead } && Judgement.Doubt is null;
+        var isDead = Problem is { Damage: Damage.Dead } or { IsFinal: true }
+            && Judgement.Doubt is null;
         if (cause.HasHitNothing && (cause.IsUnfired || !isDead))
         {
             var miss = Unclear(new(DoubtKind.NotInjected));

@@ -74,10 +74,11 @@ internal sealed class StoryRecorder(Simulator simulator)
     private TimeSpan Now => simulator.RealTime.Now;
 
     /// <summary>Answers a wait for <c>steady</c>.</summary>
-    public Judgement JudgeWait()
+    /// <param name="began">The real time at which the wait began.</param>
+    public Judgement JudgeWait(TimeSpan began)
     {
         EndTurn();
-        return _judges.JudgeWait(IsFollowing);
+        return _judges.JudgeWait(IsFollowing, began);
     }
 
     /// <summary>Whether failures were injected after an entry, and none has hit anything.</summary>

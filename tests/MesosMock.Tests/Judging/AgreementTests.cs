@@ -83,6 +83,10 @@ public sealed class AgreementTests
         ["starved"] = new(Bug.None, Fail, "Unclear TooSlow") { StarvedSeconds = 3600 },
         ["starved for a while"] =
             new(Bug.IgnoresFailed, Fail, "Fail WorkMissing") { StarvedSeconds = 9 },
+        ["time is a little slow"] =
+            new(Bug.IgnoresFailed, $"time speed 0.9;{Fail}", "Fail WorkMissing"),
+        ["time is very slow"] =
+            new(Bug.IgnoresFailed, $"time speed 0.1;{Fail}", "Unclear ClockChanged"),
         ["an empty agent dies"] =
             new(Bug.IgnoresFailed, "agents add;agents gone agent(S4)", "Unclear NotInjected"),
         ["a fault never fires"] =

@@ -64,6 +64,25 @@ public sealed class SteadyWaitTests
         Assert.Equal("", Wait(run, 30));
     }
 
+    [Theory]
+    [InlineData(Bug.None, "^$")]
+    [InlineData(Bug.RelaunchesWhenSubscribed, "the same work twice")]
+    public void Tasks_that_end_within_an_hour_count_if_there_are_no_others(Bug bug, string unmet)
+    {
+        var server = SimulatedGrade.Full().Server;
+        var minutes = DurationDistribution.Constant(TimeSpan.FromMinutes(10));
+        var cluster = server.Cluster with
+        {
+            TaskRules = [new() { Match = "task(*)", RunFor = minutes }],
+        };
+        var run = new HandRun(new(bug), server with { Cluster = cluster });
+        Assert.Equal("", Wait(run, 12));
+
+        run.Act("frameworks disconnect all", 0);
+
+        Assert.Matches(unmet, Wait(run, 30));
+    }
+
     [Fact]
     public void A_framework_without_tasks_is_not_steady() => Assert.Equal(
         "not steady: no task runs", Wait(new(new FrameworkTraits(Purpose: Purpose.Idle)), 60));
