@@ -3,6 +3,7 @@ using System.Text.Json;
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>How a script learns where the mock listens.</summary>
+[Trait(Tier.Name, Tier.Native)]
 public sealed class AnnouncementTests
 {
     [LinuxFact(Linux.Processes)]

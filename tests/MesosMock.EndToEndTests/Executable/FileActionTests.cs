@@ -3,6 +3,7 @@ using System.Text.Json;
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>Actions that write files, through the executable.</summary>
+[Trait(Tier.Name, Tier.Native)]
 public sealed class FileActionTests
 {
     private const string Before =

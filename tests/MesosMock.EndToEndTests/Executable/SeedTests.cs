@@ -1,6 +1,7 @@
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>The same seed and the same tasks give the same ends, in whatever order.</summary>
+[Trait(Tier.Name, Tier.Native)]
 public sealed class SeedTests
 {
     private static readonly string[] Frameworks = ["alpha", "beta", "gamma"];

@@ -4,6 +4,7 @@ using System.Text.Json;
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>The mock as a test in another language starts it.</summary>
+[Trait(Tier.Name, Tier.Native)]
 public sealed class SurroundingsTests
 {
     [LinuxFact(Linux.Processes)]

@@ -189,7 +189,7 @@ public sealed class ProductionClientTests
 
     private static async Task CtlAsync(string flags, int code, string text, string line = "faults")
     {
-        var (exitCode, _, errors) = await MockProcess.RunAsync($"ctl {flags} {line}".Split(' '));
+        var (exitCode, _, errors) = await MockCommand.RunAsync($"ctl {flags} {line}".Split(' '));
 
         Assert.True(exitCode == code, $"{flags}: {exitCode} {errors}");
         Assert.Contains(text, errors);

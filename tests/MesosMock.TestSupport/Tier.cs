@@ -1,4 +1,4 @@
-namespace MesosMock.Tests;
+namespace MesosMock.TestSupport;
 
 /// <summary>The trait of tests that <c>dotnet test</c> leaves to <c>.ci/run</c>.</summary>
 internal static class Tier
@@ -7,4 +7,8 @@ internal static class Tier
 
     /// <summary>Every bug and design of the test framework against every check.</summary>
     public const string Verdicts = "verdicts";
+
+    /// <summary>Tests that start the program many times, which is quick only if it is native.
+    /// </summary>
+    public const string Native = "native";
 }
