@@ -13,8 +13,7 @@ internal sealed class TaskSurvey
         Fingerprint = framework.GetHashCode() + framework.UnreachableTasks.Count;
         foreach (var task in framework.Tasks.Concat(FindAwaited(framework, simulator)))
         {
-            Fingerprint += HashCode.Combine(
-                task, task.State, task.Place, task.IsKillAsked, task.Kill is null);
+            Fingerprint += (long)task.GetHashCode() * NumberOfState(task);
             if (Steadiness.IsLive(task))
             {
                 Add(task, countsJobs || task.IsService(simulator));
@@ -42,7 +41,7 @@ internal sealed class TaskSurvey
     public int RunningFingerprint { get; private set; }
 
     /// <summary>Changes when any task does.</summary>
-    public int Fingerprint { get; }
+    public long Fingerprint { get; }
 
     /// <summary>The tasks that run on agents which a new master has not heard from.</summary>
     private static IEnumerable<ClusterTask> FindAwaited(Framework framework, Simulator simulator) =>
@@ -51,6 +50,13 @@ internal sealed class TaskSurvey
             : simulator.AgentTable.All.Where(agent => agent.Status == AgentStatus.Awaited)
                 .SelectMany(agent => agent.Tasks)
                 .Where(task => task.Framework == framework && task.Place != TaskPlace.Tracked);
+
+    /// <summary>Differs for each state, place and step of a kill, and is never 0.</summary>
+    private static int NumberOfState(ClusterTask task)
+    {
+        var kill = (task.IsKillAsked ? 1 : 0) + (task.Kill is null ? 0 : 2);
+        return 1 + kill + (4 * (int)task.Place) + (64 * (int)task.State);
+    }
 
     private void Add(ClusterTask task, bool isService)
     {

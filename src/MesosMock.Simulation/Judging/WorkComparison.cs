@@ -14,7 +14,7 @@ internal sealed class WorkComparison
     private readonly bool _countsJobs;
     private readonly HashSet<string>? _pieces;
     private Instant _since;
-    private int? _fingerprint;
+    private long? _fingerprint;
     private Problem? _problem;
 
     /// <summary>Takes the present tasks as the steady ones.</summary>

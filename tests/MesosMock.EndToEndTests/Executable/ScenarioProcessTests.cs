@@ -1,6 +1,4 @@
-using MesosMock.Scenarios.Files;
 using MesosMock.Scenarios.Processes;
-using MesosMock.Scenarios.Running;
 using MesosMock.Server.Common;
 
 namespace MesosMock.EndToEndTests.Executable;
