@@ -8,13 +8,17 @@ namespace MesosMock.Simulation.Judging;
 /// </summary>
 internal sealed class HealthyTasks(Simulator simulator)
 {
+    private readonly HashSet<ClusterTask> _ended = [];
     private string? _stream;
     private Instant _since;
     private bool _isInterrupted;
     private bool _hasHadAction;
-    private bool _mayKill;
-    private bool _mayCopy;
+    private bool _isReleased;
     private Problem? _harm;
+
+    // The framework's launches at the last look, and how many of the tasks had ended by the last.
+    private long _launches;
+    private int _endedAtLaunch;
 
     public IReadOnlyList<ClusterTask> Tasks { get; private set; } = [];
 
@@ -22,15 +26,17 @@ internal sealed class HealthyTasks(Simulator simulator)
     /// </summary>
     public bool KillsByDesign { get; set; }
 
-    public void OnSteady(TaskSurvey tasks, string? stream)
+    public void OnSteady(TaskSurvey tasks, Presence presence)
     {
         Tasks = tasks.Services;
-        _stream = stream;
+        _stream = presence.Stream;
+        _launches = presence.Framework.Launches;
+        _ended.Clear();
+        _endedAtLaunch = 0;
         _since = simulator.Now;
         _isInterrupted = false;
         _hasHadAction = false;
-        _mayKill = tasks.Services.Exists(task => task.IsKillAsked);
-        _mayCopy = _mayKill;
+        _isReleased = tasks.Services.Exists(task => task.IsKillAsked);
         _harm = null;
     }
 
@@ -39,15 +45,14 @@ internal sealed class HealthyTasks(Simulator simulator)
     /// <summary>The framework may replace its tasks until it is steady again.</summary>
     public void Release()
     {
-        _mayKill = true;
-        _mayCopy = true;
+        _isReleased = true;
         _harm = null;
     }
 
     /// <returns>The harm that it has done since it was steady; null for none.</returns>
     public Problem? Look(Presence presence, IReadOnlyList<string> copies)
     {
-        if (_harm is not null || (_mayKill && _mayCopy))
+        if (_harm is not null || _isReleased)
         {
             return _harm;
         }
@@ -61,9 +66,7 @@ internal sealed class HealthyTasks(Simulator simulator)
             NoteReasons(task);
         }
 
-        string[] killed = _mayKill
-            ? []
-            : [.. Tasks.Where(task => task.IsKillAsked).Select(task => task.Id.Value)];
+        var killed = FindKilled(framework);
         if (killed is not [] && !_isInterrupted)
         {
             KillsByDesign |= !_hasHadAction;
@@ -76,8 +79,9 @@ internal sealed class HealthyTasks(Simulator simulator)
         }
 
         // A task that was lost before may come back beside its replacement.
-        _mayCopy |= framework.Tasks.Any(task => task.OverAt is not null && Steadiness.IsLive(task));
-        if (!_mayCopy && (killed is not [] || copies is not []))
+        _isReleased |=
+            framework.Tasks.Any(task => task.OverAt is not null && Steadiness.IsLive(task));
+        if (!_isReleased && (killed is not [] || copies is not []))
         {
             var kind = killed is [] ? ProblemKind.HealthyTaskCopied : ProblemKind.HealthyTaskKilled;
             _harm = new(kind, framework.Info.Name)
@@ -90,18 +94,42 @@ internal sealed class HealthyTasks(Simulator simulator)
         return _harm;
     }
 
+    /// <summary>Whether a task has ended, and not by its framework's KILL.</summary>
+    private bool HasEnded(ClusterTask task) => _ended.Contains(task);
+
+    /// <summary>
+    /// Some frameworks restart all tasks when one of them ends. One that has launched a replacement
+    /// without a kill does not. The rest of a pod may always be killed.
+    /// </summary>
+    private string[] FindKilled(Framework framework)
+    {
+        var ended = _ended.Count;
+        var killed = Tasks.Where(task => task.IsKillAsked && !HasEnded(task))
+            .Where(task => task.Group?.Any(HasEnded) != true)
+            .Select(task => task.Id.Value).ToArray();
+        if (killed is [] && framework.Launches != _launches)
+        {
+            _endedAtLaunch = ended;
+        }
+
+        _launches = framework.Launches;
+        return ended > _endedAtLaunch || _isReleased ? [] : killed;
+    }
+
     private void NoteReasons(ClusterTask task)
     {
+        if (!Steadiness.IsLive(task) && (!task.IsKillAsked || task.State != TaskState.Killed))
+        {
+            _ended.Add(task);
+        }
+
         var agent = task.Agent;
         _isInterrupted |= agent.Trouble is { Kind: AgentOutageKind.Restarting };
         var isInDanger = task.Healthy == false
             || agent is { IsPartitioned: true } or { IsDeactivated: true }
                 or { Unavailability: not null } or { Trouble.Kind: not AgentOutageKind.Restarting };
-        _mayCopy |= isInDanger || task.State
+        _isReleased |= isInDanger || task.State
             is TaskState.Unreachable or TaskState.Lost or TaskState.Unknown
             or TaskState.GoneByOperator;
-
-        // Some frameworks restart all tasks when one of them ends.
-        _mayKill |= _mayCopy || (task.State != TaskState.Running && !task.IsKillAsked);
     }
 }

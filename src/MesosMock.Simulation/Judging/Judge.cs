@@ -191,7 +191,7 @@ internal sealed class Judge
     {
         _steadyAt = _simulator.Now;
         _launchesWhenSteady = Framework.Launches;
-        _healthy.OnSteady(_tasks, _presence.Stream);
+        _healthy.OnSteady(_tasks, _presence);
         Steady?.OnSteady();
     }
 

@@ -117,7 +117,7 @@ internal sealed class WorkComparison
         };
         if (tasks.Running + tasks.Starting < Level)
         {
-            return counts with { Tasks = census?.FindMissing() ?? [] };
+            return counts with { Tasks = NameMissing(tasks, census) };
         }
 
         if (Copies is not [])
@@ -145,6 +145,21 @@ internal sealed class WorkComparison
         var pieces = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
         IsByNumber |= hasNameless || _pieces?.IsSubsetOf(pieces) != true;
         return null;
+    }
+
+    /// <returns>No name at all if the names do not explain the whole lack.</returns>
+    private IReadOnlyList<string> NameMissing(TaskSurvey tasks, WorkCensus? census)
+    {
+        var lack = Level - tasks.Running - tasks.Starting;
+        if (census?.FindMissing() is { } lost && lost.Count == lack)
+        {
+            return lost;
+        }
+
+        // The census leaves out the work that the framework has killed itself.
+        var live = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
+        string[] absent = [.. (_pieces ?? []).Except(live).Order(StringComparer.Ordinal)];
+        return absent.Length == lack ? absent : [];
     }
 
     private Problem? CompareJobs(TaskSurvey tasks)

@@ -110,7 +110,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <param name="judgement">The judgement of a look.</param>
     /// <param name="changedAt">When tasks or streams last changed.</param>
     /// <param name="running">The end of a sentence that counts the tasks.</param>
-    /// <param name="followed">All stories that see this judgement.</param>
+    /// <param name="followed">The newest stories that see this judgement.</param>
     public void See(
         Judgement judgement, Instant changedAt, string? running, IEnumerable<StoryDraft> followed)
     {
@@ -121,7 +121,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Steps.Add(time, new(StoryStepKind.Recovered, $"recovered{End.Running}"), false);
         }
 
-        if (End.Problem is not null)
+        if (End.Problem is not null && followed.Contains(this))
         {
             _overlaps.UnionWith(
                 followed.Where(other => other != this).Select(other => other.Head.Sequence));

@@ -106,7 +106,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         if (Problem is { } problem)
         {
-            return Describe(problem, isFollowed);
+            return Describe(problem);
         }
 
         if (Running is null)
@@ -168,9 +168,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         return Unclear(doubt, Problem) with { Text = $"{Failures.Text}; {doubt.Text}" };
     }
 
-    private LastLine Describe(Problem problem, bool isFollowed)
+    private LastLine Describe(Problem problem)
     {
-        if (Judgement.Doubt is { } doubt && (isFollowed || doubt.IsFinal))
+        if (Judgement.Doubt is { } doubt)
         {
             return Unclear(doubt, problem);
         }
@@ -183,11 +183,6 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return new(StoryOutcome.Failed, text, Judgement);
         }
 
-        if (!isFollowed)
-        {
-            return Unclear(new(DoubtKind.OtherAction, "too many actions"));
-        }
-
         var isUsual = problem.EndsByItself || _blamedFor < UsualDelay;
         return new(isUsual ? StoryOutcome.Recovering : StoryOutcome.Disturbed, text, Judgement);
     }
@@ -196,11 +191,6 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         var open = new Judgement(Verdict.Open);
         var passed = new Judgement(_wasLate ? Verdict.Weak : Verdict.Pass);
-        if (!isFollowed && Judgement.Problem is not null)
-        {
-            return Unclear(new(DoubtKind.OtherAction, "too many actions"));
-        }
-
         if (_recovery is not { } recovery)
         {
             return isFollowed
@@ -219,7 +209,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var end = $"recovered {first}{After(recovery)}{Running}";
 
         // The next action may have ended what the framework had left as it was.
-        if (Unmended is { } left && left.Length >= LastingTrouble.LengthMin * simulator.Clock.Speed)
+        if (Unmended is { } left && left.Length >= Limits.Usual.Prompt * simulator.Clock.Speed)
         {
             return Unclear(new(DoubtKind.OtherAction, "the next action")) with
             {

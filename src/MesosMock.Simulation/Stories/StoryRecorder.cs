@@ -13,7 +13,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     // Entries whose effects can still be traced to an action; older ones are forgotten.
     private const int CausesMax = 100_000;
 
-    // At most so many stories are followed; later ones show how the oldest ends.
+    // At most so many stories get steps. Older ones only get their verdicts.
     private const int FollowedMax = 8;
 
     // The pause between two looks while no task and no stream changes.
@@ -22,6 +22,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     private readonly Judges _judges = new(simulator);
     private readonly List<StoryDraft> _stories = [];
     private readonly List<StoryDraft> _followed = [];
+    private readonly List<StoryDraft> _undecided = [];
 
     // The numbers of actions by the entries that they caused.
     private readonly Dictionary<long, long> _causes = [];
@@ -44,7 +45,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     public bool IsEmpty => _stories.Count == 0;
 
     /// <summary>Whether a story waits for its verdict, which needs real time to pass.</summary>
-    public bool IsFollowing => _followed.Count > 0;
+    public bool IsFollowing => _undecided.Count > 0;
 
     /// <summary>Whether the recorder needs the entries of the journal.</summary>
     public bool IsOn => _stories.Count > 0 || _ofAction is not null;
@@ -60,7 +61,7 @@ internal sealed class StoryRecorder(Simulator simulator)
             }
 
             // While the clock is paused, the interval between two looks never ends.
-            if (_followed.Count > 0 && _hasChanged && simulator.Clock.IsPaused)
+            if (IsFollowing && _hasChanged && simulator.Clock.IsPaused)
             {
                 Look();
             }
@@ -98,12 +99,12 @@ internal sealed class StoryRecorder(Simulator simulator)
             return;
         }
 
-        if (_followed.Count > 0)
+        if (IsFollowing)
         {
             Look();
         }
 
-        _followed.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
+        _undecided.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
             .ForEach(StopFollowing);
         if (!_followed.Exists(story => story.End.Problem is not null))
         {
@@ -258,6 +259,7 @@ internal sealed class StoryRecorder(Simulator simulator)
     {
         _stories.Remove(story);
         _followed.Remove(story);
+        _undecided.Remove(story);
         foreach (var (number, _) in _rules.Where(rule => rule.Value == story).ToArray())
         {
             _rules.Remove(number);
@@ -278,13 +280,18 @@ internal sealed class StoryRecorder(Simulator simulator)
     {
         if (!story.IsFollowed)
         {
+            _undecided.Add(story);
+        }
+
+        if (!_followed.Contains(story))
+        {
             _followed.Add(story);
         }
 
         story.Follow();
         if (_followed.Count > FollowedMax)
         {
-            StopFollowing(_followed[0]);
+            _followed.RemoveAt(0);
         }
     }
 
@@ -293,6 +300,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         story.StopFollowing();
         _last = (story, Now);
         _followed.Remove(story);
+        _undecided.Remove(story);
     }
 
     private void WatchForLapses(in JournalEntry entry)
@@ -466,7 +474,7 @@ internal sealed class StoryRecorder(Simulator simulator)
         var judgement = _judges.Look();
         var changedAt = _hasChanged ? _changedAt : simulator.Now;
         var running = DescribeRunning();
-        _followed.ForEach(story => story.See(judgement, changedAt, running, _followed));
+        _undecided.ForEach(story => story.See(judgement, changedAt, running, _followed));
         _hasChanged = false;
         _lookedAt = Now;
 
@@ -476,7 +484,7 @@ internal sealed class StoryRecorder(Simulator simulator)
             { Doubt.IsFinal: true } => Limits.Usual.Prompt,
             _ => TimeSpan.MaxValue,
         };
-        _followed.FindAll(story => Now - story.LastEffect >= quiet).ForEach(StopFollowing);
+        _undecided.FindAll(story => Now - story.LastEffect >= quiet).ForEach(StopFollowing);
         if (!IsFollowing)
         {
             _judges.Presume(learnsWork: false);

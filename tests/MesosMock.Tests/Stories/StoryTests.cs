@@ -172,6 +172,32 @@ public sealed class StoryTests
     }
 
     [Fact]
+    public void A_story_that_many_others_overlap_still_fails()
+    {
+        var run = new HandRun(Bug.IgnoresFailed);
+        run.Act(Fail, 1);
+        for (var i = 0; i < 12; i++)
+        {
+            run.Act("agents add", 1);
+        }
+
+        run.Wait(130);
+
+        Assert.Equal(StoryOutcome.Failed, run.Stories[0].Outcome);
+    }
+
+    [Theory]
+    [InlineData(Bug.None, "recovered after")]
+    [InlineData(Bug.KillsTasksWhenSubscribed, "flawed killed a healthy task: work-1.2, work-2.3")]
+    public void Healthy_tasks_stay_while_another_one_is_being_replaced(Bug bug, string end)
+    {
+        var run = new HandRun(bug);
+        run.Act(Fail, 2);
+
+        Assert.StartsWith(end, run.Act("frameworks reset all", 20).End);
+    }
+
+    [Fact]
     public void A_story_says_what_the_linter_waits_for()
     {
         var story = new HandRun(Bug.NeverReconciles).Act("master failover", 46);
