@@ -131,6 +131,7 @@ public sealed partial class ReplayCommandTests
                 "fault add time.skew target=framework(beta)",
                 "time step 30s",
                 "agents add 1",
+                "fault add kill.lost",
                 "undo",
             ])
         {
