@@ -26,6 +26,8 @@ jobs:
         with:
           node-version: 22
       - uses: mamba-org/setup-micromamba@v2
+      # Some tests mount folders in a user namespace.
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # It installs the rest by .ci/install.
       - run: .ci/run
 
