@@ -8,6 +8,9 @@ internal static class Tier
     /// <summary>Every bug and design of the test framework against every check.</summary>
     public const string Verdicts = "verdicts";
 
+    /// <summary>Long runs of random keys and clusters.</summary>
+    public const string Fuzz = "fuzz";
+
     /// <summary>Tests that start the program many times, which is quick only if it is native.
     /// </summary>
     public const string Native = "native";

@@ -4,6 +4,7 @@ using System.Text;
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary><c>mesosmock ctl</c> with lines from a file or from standard input.</summary>
+[Trait(Tier.Name, Tier.Native)]
 public sealed class CtlScriptTests
 {
     private const string Lines =

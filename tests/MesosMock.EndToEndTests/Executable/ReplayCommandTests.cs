@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary><c>mesosmock replay FILE</c> on records of the executable.</summary>
+[Trait(Tier.Name, Tier.Native)]
 public sealed partial class ReplayCommandTests
 {
     private const string Configuration = Lives.ShortLives +

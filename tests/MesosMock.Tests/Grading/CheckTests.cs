@@ -118,6 +118,7 @@ public sealed class CheckTests
     [Theory]
     [InlineData("")]
     [InlineData("a, b) \"{task}\" 😀")]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Any_name_does_for_a_framework_and_its_tasks(string name)
     {
         var grade = await RunAsync(new() { Name = name, TaskName = name }, Plain());

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Transfer;
 
 /// <summary>Views of random clusters in another process: nothing of them is lost.</summary>
+[Trait(Tier.Name, Tier.Fuzz)]
 public sealed class RandomClusterTests
 {
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 12)];
