@@ -40,6 +40,21 @@ public sealed class DemoSurvivalTests
         Assert.Equal(world.Launched.Count, world.Launched.Distinct().Count());
     }
 
+    [Fact]
+    public async Task A_step_ends_also_if_two_reads_divide_its_heartbeat()
+    {
+        var record = """{"type":"HEARTBEAT"}"""u8.ToArray();
+        await using var stream = new TappedStream(new MemoryStream(record));
+        var heard = stream.ExpectHeartbeatAsync();
+        var buffer = new byte[14];
+
+        Assert.Equal(14, await stream.ReadAsync(buffer));
+        Assert.Equal(6, await stream.ReadAsync(buffer));
+        Assert.Equal(0, await stream.ReadAsync(buffer));
+
+        await heard.WaitAsync(Patience.Max);
+    }
+
     /// <summary>
     /// Lets the fault act for a while. Tasks are restarted, and the stream is reset until the fault
     /// has fired, so that there is an opportunity for every kind.

@@ -18,10 +18,6 @@ internal sealed class DemoWorld : IAsyncDisposable
 
     private static readonly TimeSpan Recovery = TimeSpan.FromSeconds(60);
 
-    // Once in a while a step brings no heartbeat, and none can come while the clock stands.
-    // The next step then follows, and counts towards the time of the recovery.
-    private static readonly TimeSpan HeartbeatWait = TimeSpan.FromSeconds(10);
-
     private readonly MasterServer _server;
     private readonly TestClock _clock;
     private readonly FrameworkTap _tap = new();
@@ -93,9 +89,7 @@ internal sealed class DemoWorld : IAsyncDisposable
             // The step's heartbeat comes after all earlier events of the stream.
             var heard = _tap.ExpectHeartbeatAsync();
             _clock.Advance(Step);
-            await heard.WaitAsync(HeartbeatWait).ConfigureAwait(
-                ConfigureAwaitOptions.SuppressThrowing
-                    | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            await heard.WaitAsync(Patience.Max);
             await SettleAsync();
         }
     }

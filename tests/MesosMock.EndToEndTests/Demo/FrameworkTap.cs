@@ -59,38 +59,4 @@ internal sealed class FrameworkTap() : DelegatingHandler(new SocketsHttpHandler(
 
         return response;
     }
-
-    /// <summary>
-    /// An event stream. The framework reads on only when it has handled what it has read.
-    /// </summary>
-    private sealed class TappedStream(Stream events) : MemoryStream
-    {
-        private readonly TaskCompletionSource _closed =
-            new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        private volatile TaskCompletionSource? _expected;
-        private TaskCompletionSource? _read;
-
-        public async Task ExpectHeartbeatAsync()
-        {
-            _expected = new(TaskCreationOptions.RunContinuationsAsynchronously);
-            await Task.WhenAny(_expected.Task, _closed.Task);
-        }
-
-        public override async ValueTask<int> ReadAsync(
-            Memory<byte> buffer, CancellationToken cancellationToken = default)
-        {
-            _read?.TrySetResult();
-            var count = await events.ReadAsync(buffer, cancellationToken);
-            _read = buffer.Span[..count].IndexOf("HEARTBEAT"u8) >= 0 ? _expected : null;
-            return count;
-        }
-
-        protected override void Dispose(bool disposing)
-        {
-            _closed.TrySetResult();
-            events.Dispose();
-            base.Dispose(disposing);
-        }
-    }
 }

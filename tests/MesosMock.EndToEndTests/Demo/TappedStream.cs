@@ -1,0 +1,46 @@
+using System.Text;
+
+namespace MesosMock.EndToEndTests.Demo;
+
+/// <summary>
+/// An event stream. The framework reads on only when it has handled what it has read.
+/// </summary>
+internal sealed class TappedStream(Stream events) : MemoryStream
+{
+    private const string Heartbeat = "HEARTBEAT";
+
+    private readonly TaskCompletionSource _closed =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    private volatile TaskCompletionSource? _expected;
+    private TaskCompletionSource? _read;
+
+    // A read may end in the middle of the word, so its last characters are searched again.
+    private string _tail = "";
+
+    public Task ExpectHeartbeatAsync()
+    {
+        _expected = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        return Task.WhenAny(_expected.Task, _closed.Task);
+    }
+
+    public override async ValueTask<int> ReadAsync(
+        Memory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        _read?.TrySetResult();
+        var count = await events.ReadAsync(buffer, cancellationToken);
+        var text = _tail + Encoding.Latin1.GetString(buffer.Span[..count]);
+        _read = text.Contains(Heartbeat, StringComparison.Ordinal) ? _expected : null;
+
+        var tailLength = Math.Min(text.Length, Heartbeat.Length - 1);
+        _tail = text[^tailLength..];
+        return count;
+    }
+
+    protected override void Dispose(bool disposing)
+    {
+        _closed.TrySetResult();
+        events.Dispose();
+        base.Dispose(disposing);
+    }
+}
