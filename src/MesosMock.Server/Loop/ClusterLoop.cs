@@ -106,7 +106,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     public async ValueTask<T> ReadAsync<T>(Func<Cluster, T> read)
     {
         T result = default!; // set in the turn, unless the await throws
-        await EnterAsync(new() { Read = cluster => result = read(cluster) }).ConfigureAwait(false);
+        var entry = new MailboxEntry { Read = cluster => result = read(cluster) };
+        await EnterAsync(entry).ConfigureAwait(false);
         return result;
     }
 
@@ -117,8 +118,13 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         var isPrepared = false;
         while (!isPrepared)
         {
-            isPrepared = await ReadAsync(cluster => (preparation ??= new(cluster.Simulator)).Step())
-                .ConfigureAwait(false);
+            isPrepared = await ReadAsync(PrepareSome).ConfigureAwait(false);
+        }
+
+        bool PrepareSome(Cluster cluster)
+        {
+            preparation ??= new ViewPreparation(cluster.Simulator);
+            return preparation.Step();
         }
     }
 
@@ -159,16 +165,16 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     private void Run()
     {
         var turns = 0;
-        IThreadPoolWorkItem? left = null;
+        IThreadPoolWorkItem? streamWrite = null;
         do
         {
-            if (left is not null)
+            if (streamWrite is not null)
             {
-                ThreadPool.UnsafeQueueUserWorkItem(left, preferLocal: true);
-                left = null;
+                ThreadPool.UnsafeQueueUserWorkItem(streamWrite, preferLocal: true);
+                streamWrite = null;
             }
 
-            if (turns++ == TurnsPerRunMax)
+            if (turns == TurnsPerRunMax)
             {
                 ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
                 return;
@@ -177,7 +183,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             // Not empty: _unfinished counts this entry.
             _mailbox.TryDequeue(out var posted);
             TakeTurn(posted);
-            left = _hub.EndTurn();
+            turns++;
+            streamWrite = _hub.EndTurn();
         }
         while (Interlocked.Decrement(ref _unfinished) > 0);
 
@@ -186,11 +193,11 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         if (SynchronizationContext.Current is null
             && TaskScheduler.Current == TaskScheduler.Default)
         {
-            left?.Execute();
+            streamWrite?.Execute();
         }
-        else if (left is not null)
+        else if (streamWrite is not null)
         {
-            ThreadPool.UnsafeQueueUserWorkItem(left, preferLocal: false);
+            ThreadPool.UnsafeQueueUserWorkItem(streamWrite, preferLocal: false);
         }
     }
 

@@ -19,8 +19,17 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, IL
         // The linter must see the mock's stalls, after which it restarts its limits. That a
         // framework has waited for a processor is learned afterwards; the clock then stands.
         var now = time.Now + time.Stalled - time.Starved;
-        _paused = IsPaused ? now - linter.Now : _paused;
-        linter.Now = now - _paused > linter.Now ? now - _paused : linter.Now;
+        if (IsPaused)
+        {
+            _paused = now - linter.Now;
+        }
+
+        var counted = now - _paused;
+        if (counted > linter.Now)
+        {
+            linter.Now = counted;
+        }
+
         linter.IsClosedByClient ??= hub.IsClosedByClient;
     }
 
@@ -34,7 +43,8 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, IL
             linter.Tick(hub.IsStalled);
         }
 
-        return linter.TakeNews() is { Count: > 0 } news ? Report(news) : [];
+        var news = linter.TakeNews();
+        return news.Count > 0 ? Report(news) : [];
     }
 
     private List<Command.Report> Report(IReadOnlyList<LintNews> news)

@@ -37,7 +37,8 @@ internal sealed class MasterWatch(Cluster cluster)
 
         lock (_gate)
         {
-            (_master, _faults) = (cluster.Master, cluster.HttpFaults);
+            _master = cluster.Master;
+            _faults = cluster.HttpFaults;
             _changed?.Invoke(All, Faults);
         }
     }

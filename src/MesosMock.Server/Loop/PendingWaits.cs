@@ -129,7 +129,12 @@ internal sealed class PendingWait(WaitExpression expression, long after)
     /// this, <c>not lint(error)</c> would hold beside an error.</summary>
     public void TakeFindings(Cluster cluster)
     {
-        foreach (var finding in NeedsFindings ? cluster.View.Lint.From(Severity.Hint) : [])
+        if (!NeedsFindings)
+        {
+            return;
+        }
+
+        foreach (var finding in cluster.View.Lint.From(Severity.Hint))
         {
             expression.Observe(new JournalEntry
             {

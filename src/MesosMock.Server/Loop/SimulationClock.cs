@@ -32,10 +32,13 @@ internal sealed class SimulationClock(TimeProvider time, Instant start, double s
     public TimeSpan RealTimeUntil(Instant due)
     {
         var reading = _reading;
+        if (reading.State.IsPaused)
+        {
+            return TimeSpan.FromMilliseconds(WakeUp.DelayMax);
+        }
+
         var left = (due - NowBy(reading)).TotalMilliseconds / reading.State.Speed;
-        return TimeSpan.FromMilliseconds(reading.State.IsPaused
-            ? WakeUp.DelayMax
-            : Math.Clamp(Math.Ceiling(left), 0, WakeUp.DelayMax));
+        return TimeSpan.FromMilliseconds(Math.Clamp(Math.Ceiling(left), 0, WakeUp.DelayMax));
     }
 
     private Instant NowBy(Reading reading)
@@ -47,7 +50,8 @@ internal sealed class SimulationClock(TimeProvider time, Instant start, double s
 
         var elapsed = time.GetElapsedTime(reading.Timestamp);
         var factor = reading.State.Speed;
-        return reading.Moment + (factor == 1 ? elapsed : elapsed * factor);
+        var simulated = factor == 1 ? elapsed : elapsed * factor;
+        return reading.Moment + simulated;
     }
 
     /// <summary>The clock's time and state at its last change.</summary>
@@ -75,7 +79,12 @@ internal sealed class WakeUp(TimeProvider time, SimulationClock clock, Action ti
     /// </summary>
     public void ArmFor(Instant? due)
     {
-        if (due is { } moment && (_armedFor is not { } armed || moment < armed))
+        if (due is not { } moment)
+        {
+            return;
+        }
+
+        if (_armedFor is null || moment < _armedFor)
         {
             _armedFor = moment;
             _timer.Change(clock.RealTimeUntil(moment), Timeout.InfiniteTimeSpan);
