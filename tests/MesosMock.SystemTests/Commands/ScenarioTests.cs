@@ -199,7 +199,6 @@ public sealed class ScenarioTests : IDisposable
         AssertNoProcessIsLeft();
     }
 
-    /// <summary>In a container nobody may collect an orphan that has ended.</summary>
     [FactWith("python3", "sh")]
     public async Task A_standstill_of_the_mock_is_not_blamed_on_the_framework()
     {
@@ -213,14 +212,17 @@ public sealed class ScenarioTests : IDisposable
             ]
             """);
 
-        // The stall is longer than the five heartbeats that the sample waits for.
-        const string Stall = "kill -STOP $PPID; sleep 12; kill -CONT $PPID";
-        var (exitCode, output, _) = await RunAsync(["run", file, "--work", Stall, .. Python]);
+        // The stall lasts until the sample gives up its stream, which each open call delays.
+        const string Stall = "kill -STOP $PPID; "
+            + "until grep -q 'no subscription' log; do sleep 0.1; done; kill -CONT $PPID";
+        var (exitCode, output, _) = await RunAsync(
+            ["run", file, "--work", Stall, "--", "sh", "-c", "exec python3 framework.py > log"]);
 
         Assert.Equal(4, exitCode);
         Assert.Contains("unclear: the computer was too slow", output);
     }
 
+    /// <summary>In a container nobody may collect an orphan that has ended.</summary>
     private void AssertNoProcessIsLeft() => Assert.All(
         Read("pids").Split('\n', StringSplitOptions.RemoveEmptyEntries),
         pid =>
