@@ -143,8 +143,11 @@ internal struct MapBuilder<T>
     public void Set(T entry)
     {
         var before = entries.AsSpan();
-        isUnordered |= !before.IsEmpty
-            && string.CompareOrdinal(before[^1].Key, entry.Key) >= 0;
+        if (!before.IsEmpty && string.CompareOrdinal(before[^1].Key, entry.Key) >= 0)
+        {
+            isUnordered = true;
+        }
+
         entries.Add(entry);
     }
 

@@ -101,7 +101,13 @@ public static class WireCodec
         var reader = new Utf8JsonReader(body, options);
         try
         {
-            return reader.Read() && T.TryReadJson(ref reader, out message) && !reader.Read();
+            if (!reader.Read() || !T.TryReadJson(ref reader, out message))
+            {
+                return false;
+            }
+
+            var hasMoreTokens = reader.Read();
+            return !hasMoreTokens;
         }
         catch (JsonException)
         {

@@ -27,13 +27,15 @@ internal static class JsonDouble
     /// <summary>Writes the value; the span must hold 40 bytes.</summary>
     public static int Format(double value, Span<byte> output)
     {
-        if (!double.IsFinite(value))
+        if (double.IsNaN(value))
         {
-            return Copy(
-                double.IsNaN(value) ? "NaN"u8
-                : value > 0 ? "\"Infinity\""u8
-                : "\"-Infinity\""u8,
-                output);
+            return Copy("NaN"u8, output);
+        }
+
+        if (double.IsInfinity(value))
+        {
+            var text = value > 0 ? "\"Infinity\""u8 : "\"-Infinity\""u8;
+            return Copy(text, output);
         }
 
         var used = 0;
@@ -45,15 +47,19 @@ internal static class JsonDouble
 
         if (value < ExactIntegerMax && value == Math.Floor(value))
         {
-            _ = Utf8Formatter.TryFormat((long)value, output[used..], out var written);
+            Utf8Formatter.TryFormat((long)value, output[used..], out var written);
             used += written;
             return used + Copy(".0"u8, output[used..]);
         }
 
         var millionths = (long)((value * Million) + 0.5);
-        return used + (value < MillionthsMax && millionths / (double)Million == value
-            ? FormatMillionths(millionths, output[used..])
-            : FormatDigits(value, output[used..]));
+        var hasSixDecimalsAtMost = value < MillionthsMax && millionths / (double)Million == value;
+        if (hasSixDecimalsAtMost)
+        {
+            return used + FormatMillionths(millionths, output[used..]);
+        }
+
+        return used + FormatDigits(value, output[used..]);
     }
 
     /// <summary>
@@ -63,10 +69,10 @@ internal static class JsonDouble
     private static int FormatMillionths(long millionths, Span<byte> output)
     {
         var (whole, fraction) = Math.DivRem(millionths, Million);
-        _ = Utf8Formatter.TryFormat(whole, output, out var point);
+        Utf8Formatter.TryFormat(whole, output, out var point);
 
-        // The leading 1 keeps the zeros after the point, and gives way to the point.
-        _ = Utf8Formatter.TryFormat(Million + fraction, output[point..], out var length);
+        // Adding a million pads the fraction to six digits. The point overwrites the leading 1.
+        Utf8Formatter.TryFormat(Million + fraction, output[point..], out var length);
         output[point] = (byte)'.';
         return output[..(point + length)].TrimEnd((byte)'0').Length;
     }
@@ -89,7 +95,7 @@ internal static class JsonDouble
     private static (int Count, int Point) Digits(double value, Span<byte> digits)
     {
         Span<byte> text = stackalloc byte[40];
-        _ = value.TryFormat(text, out var length, "R");
+        value.TryFormat(text, out var length, "R");
         var count = 0;
         var point = 0;
         var isFraction = false;
@@ -103,11 +109,15 @@ internal static class JsonDouble
             else if (count > 0 || text[i] != '0')
             {
                 digits[count++] = text[i];
-                point += isFraction ? 0 : 1;
+                if (!isFraction)
+                {
+                    point++;
+                }
             }
-            else
+            else if (isFraction)
             {
-                point -= isFraction ? 1 : 0;
+                // This zero stands between the point and the first significant digit.
+                point--;
             }
         }
 
@@ -163,7 +173,7 @@ internal static class JsonDouble
         }
 
         output[used++] = (byte)'e';
-        _ = Utf8Formatter.TryFormat(exponent, output[used..], out var written);
+        Utf8Formatter.TryFormat(exponent, output[used..], out var written);
         return used + written;
     }
 

@@ -13,6 +13,9 @@ namespace MesosMock.Protocol.Json;
 /// </summary>
 internal static class JsonInput
 {
+    // A shorter number without an exponent always fits a double.
+    private const int NumberLengthMax = 300;
+
     /// <summary>
     /// Moves to the value of the next property; false at the end of the object. The name is empty
     /// if it contains escapes, since no field name does.
@@ -74,7 +77,7 @@ internal static class JsonInput
         if (reader.TokenType == JsonTokenType.Number
             && TryGetNearest(in reader, out var number)
             && double.IsFinite(number)
-            && !(number == 0 && double.IsNegative(number)))
+            && !IsNegativeZero(number))
         {
             value = number;
             return true;
@@ -97,7 +100,8 @@ internal static class JsonInput
         }
 
         value = T.CreateSaturating(number);
-        return long.CreateSaturating(value.Value) == number;
+        var isInRange = long.CreateSaturating(value.Value) == number;
+        return isInRange;
     }
 
     public static bool TryReadItems(
@@ -173,6 +177,8 @@ internal static class JsonInput
         return true;
     }
 
+    private static bool IsNegativeZero(double number) => number == 0 && double.IsNegative(number);
+
     private static bool IsEnd(in Utf8JsonReader reader, int depth) =>
         reader.CurrentDepth == depth
         && reader.TokenType is not (JsonTokenType.StartObject or JsonTokenType.StartArray);
@@ -180,7 +186,7 @@ internal static class JsonInput
     private static bool IsSkippable(in Utf8JsonReader reader) => reader.TokenType switch
     {
         JsonTokenType.Number =>
-            reader.ValueSpan.Length < 300 && !reader.ValueSpan.ContainsAny("eE"u8),
+            reader.ValueSpan.Length < NumberLengthMax && !reader.ValueSpan.ContainsAny("eE"u8),
         JsonTokenType.String or JsonTokenType.PropertyName => IsSimple(in reader),
         _ => true,
     };

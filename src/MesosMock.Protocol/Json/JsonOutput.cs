@@ -21,6 +21,12 @@ internal ref struct JsonOutput
 {
     private const int NumberSizeMax = 40;
     private const int ChunkSize = 512;
+    private const int BytesPerCharMax = 3;
+    private const int EscapeSizeMax = 6;
+    private const int QuotesSize = 2;
+
+    // A name has two quotes and a colon.
+    private const int NameOverhead = 3;
 
     private static readonly SearchValues<char> Escaped = SearchValues.Create(
         "\"\\\u0000\u0001\u0002\u0003\u0004\u0005\u0006\u0007\u0008\u0009\u000a\u000b\u000c"
@@ -75,11 +81,11 @@ internal ref struct JsonOutput
     public void Name(ReadOnlySpan<byte> name)
     {
         Item();
-        var room = Take(name.Length + 3);
-        room[0] = (byte)'"';
-        name.CopyTo(room[1..]);
-        room[^2] = (byte)'"';
-        room[^1] = (byte)':';
+        var target = Reserve(name.Length + NameOverhead);
+        target[0] = (byte)'"';
+        name.CopyTo(target[1..]);
+        target[^2] = (byte)'"';
+        target[^1] = (byte)':';
     }
 
     /// <summary>Writes the key of a map, which came from a client and may need escaping.</summary>
@@ -95,7 +101,7 @@ internal ref struct JsonOutput
     public void Key(string beginning, string end)
     {
         Item();
-        Ensure(((beginning.Length + end.Length) * 3) + 3);
+        Ensure(((beginning.Length + end.Length) * BytesPerCharMax) + NameOverhead);
         span[used++] = (byte)'"';
         Text(beginning);
         Text(end);
@@ -110,7 +116,7 @@ internal ref struct JsonOutput
     {
         if (!isFirst)
         {
-            Take(1)[0] = (byte)',';
+            Reserve(1)[0] = (byte)',';
         }
 
         isFirst = false;
@@ -121,14 +127,14 @@ internal ref struct JsonOutput
     public void Number(long value)
     {
         Ensure(NumberSizeMax);
-        _ = Utf8Formatter.TryFormat(value, span[used..], out var written);
+        Utf8Formatter.TryFormat(value, span[used..], out var written);
         used += written;
     }
 
     public void Number(ulong value)
     {
         Ensure(NumberSizeMax);
-        _ = Utf8Formatter.TryFormat(value, span[used..], out var written);
+        Utf8Formatter.TryFormat(value, span[used..], out var written);
         used += written;
     }
 
@@ -141,7 +147,7 @@ internal ref struct JsonOutput
     /// <summary>Writes text that needs no escaping, between quotes: an enum's name.</summary>
     public void Word(ReadOnlySpan<byte> value)
     {
-        Ensure(value.Length + 2);
+        Ensure(value.Length + QuotesSize);
         span[used++] = (byte)'"';
         value.CopyTo(span[used..]);
         used += value.Length;
@@ -152,16 +158,17 @@ internal ref struct JsonOutput
     public void String(string? value)
     {
         var text = value.AsSpan();
-        Ensure(text.Length + 2);
-        var room = span.Slice(used, text.Length + 2);
-        if (TryCopyPlain(text, room[1..]))
+        Ensure(text.Length + QuotesSize);
+        var target = span.Slice(used, text.Length + QuotesSize);
+        if (TryCopyPlain(text, target[1..]))
         {
-            room[0] = room[^1] = (byte)'"';
-            used += room.Length;
+            target[0] = (byte)'"';
+            target[^1] = (byte)'"';
+            used += target.Length;
             return;
         }
 
-        Ensure((text.Length * 3) + 2);
+        Ensure((text.Length * BytesPerCharMax) + QuotesSize);
         span[used++] = (byte)'"';
         Text(text);
         Ensure(1);
@@ -171,9 +178,9 @@ internal ref struct JsonOutput
     /// <summary>Writes bytes as padded standard base64.</summary>
     public void Base64(Bytes value)
     {
-        Ensure(Base64Text.GetMaxEncodedToUtf8Length(value.Length) + 2);
+        Ensure(Base64Text.GetMaxEncodedToUtf8Length(value.Length) + QuotesSize);
         span[used++] = (byte)'"';
-        _ = Base64Text.EncodeToUtf8(value.Span, span[used..], out _, out var written);
+        Base64Text.EncodeToUtf8(value.Span, span[used..], out _, out var written);
         used += written;
         span[used++] = (byte)'"';
     }
@@ -186,7 +193,7 @@ internal ref struct JsonOutput
     /// With <c>ContainsAny</c> and <c>Ascii.FromUtf16</c> instead, an UPDATE takes 6 % more
     /// processor time, and the tasks of GET_STATE take 10 % more.
     /// </remarks>
-    private static bool TryCopyPlain(ReadOnlySpan<char> text, Span<byte> room)
+    private static bool TryCopyPlain(ReadOnlySpan<char> text, Span<byte> target)
     {
         const int Step = 8;
         if (text.Length < Step)
@@ -198,7 +205,7 @@ internal ref struct JsonOutput
                     return false;
                 }
 
-                room[i] = (byte)text[i];
+                target[i] = (byte)text[i];
             }
 
             return true;
@@ -219,7 +226,8 @@ internal ref struct JsonOutput
                 return false;
             }
 
-            MemoryMarshal.Write(room[start..], Vector128.Narrow(part, part).AsUInt64().ToScalar());
+            var eightBytes = Vector128.Narrow(part, part).AsUInt64().ToScalar();
+            MemoryMarshal.Write(target[start..], eightBytes);
         }
 
         return true;
@@ -247,7 +255,7 @@ internal ref struct JsonOutput
                 plain = text.Length;
             }
 
-            Ensure(plain * 3);
+            Ensure(plain * BytesPerCharMax);
             Transcode(text[..plain]);
             text = text[plain..];
             if (!text.IsEmpty)
@@ -261,7 +269,7 @@ internal ref struct JsonOutput
     /// <summary>rapidjson: short escapes where JSON has one, else upper-case hex.</summary>
     private void Escape(char character)
     {
-        Ensure(6);
+        Ensure(EscapeSizeMax);
         span[used++] = (byte)'\\';
         var escape = character switch
         {
@@ -285,34 +293,34 @@ internal ref struct JsonOutput
 
     private void Transcode(ReadOnlySpan<char> text)
     {
-        _ = Utf8.FromUtf16(text, span[used..], out _, out var written);
+        Utf8.FromUtf16(text, span[used..], out _, out var written);
         used += written;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Start(byte bracket)
     {
-        Take(1)[0] = bracket;
+        Reserve(1)[0] = bracket;
         isFirst = true;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void End(byte bracket)
     {
-        Take(1)[0] = bracket;
+        Reserve(1)[0] = bracket;
         isFirst = false;
     }
 
-    private void Raw(ReadOnlySpan<byte> text) => text.CopyTo(Take(text.Length));
+    private void Raw(ReadOnlySpan<byte> text) => text.CopyTo(Reserve(text.Length));
 
     /// <summary>The next bytes of the text, which the caller has to fill.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private Span<byte> Take(int size)
+    private Span<byte> Reserve(int size)
     {
         Ensure(size);
-        var room = span.Slice(used, size);
+        var target = span.Slice(used, size);
         used += size;
-        return room;
+        return target;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -320,12 +328,12 @@ internal ref struct JsonOutput
     {
         if (span.Length - used < size)
         {
-            Renew(size);
+            NextChunk(size);
         }
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private void Renew(int size)
+    private void NextChunk(int size)
     {
         output.Advance(used);
         used = 0;

@@ -20,24 +20,25 @@ public static class JsonProof
         var reader = new Utf8JsonReader(json, new() { MaxDepth = LenientParser.DepthMax });
         try
         {
-            _ = reader.Read();
+            reader.Read();
             var found = ReadObject(ref reader, T.Descriptor, "the message");
             if (found is null)
             {
                 // Throws if anything follows the object.
-                _ = reader.Read();
+                reader.Read();
                 return null;
             }
 
-            return Place(json, (int)reader.TokenStartIndex, found);
+            return WithPosition(json, (int)reader.TokenStartIndex, found);
         }
         catch (JsonException error)
         {
-            var start = StartOf(json, (int)(error.LineNumber ?? 0));
-            return Place(
-                json,
-                Math.Min(json.Length, start + (int)(error.BytePositionInLine ?? 0)),
-                new(0, 0, error.Message.Split(" LineNumber:")[0].TrimEnd('.')));
+            var lineStart = FindLineStart(json, (int)(error.LineNumber ?? 0));
+            var offset = Math.Min(json.Length, lineStart + (int)(error.BytePositionInLine ?? 0));
+
+            // .NET appends its own position to the message.
+            var message = error.Message.Split(" LineNumber:")[0].TrimEnd('.');
+            return WithPosition(json, offset, Problem(message));
         }
     }
 
@@ -46,7 +47,7 @@ public static class JsonProof
     {
         if (reader.TokenType != JsonTokenType.StartObject)
         {
-            return new(0, 0, $"{name} must be an object in braces");
+            return Problem($"{name} must be an object in braces");
         }
 
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
@@ -54,14 +55,14 @@ public static class JsonProof
             var given = reader.GetString()!; // a name is never null
             if (message.Find(given) is not { } field)
             {
-                return new(0, 0, $"\"{given}\" is no field of {name}")
+                return Problem($"\"{given}\" is no field of {name}") with
                 {
                     Given = given,
                     Known = [.. message.Fields.Select(field => field.Name)],
                 };
             }
 
-            _ = reader.Read();
+            reader.Read();
             if (ReadField(ref reader, field) is { } problem)
             {
                 return problem;
@@ -92,7 +93,7 @@ public static class JsonProof
 
         if (!field.IsRepeated)
         {
-            return new(0, 0, $"{field.Name} must be one value, not a list");
+            return Problem($"{field.Name} must be one value, not a list");
         }
 
         while (reader.Read() && reader.TokenType != JsonTokenType.EndArray)
@@ -117,45 +118,53 @@ public static class JsonProof
                 var members = field.Enum!(); // as above
                 return isText && members.TryFind(reader.GetString()!, out _) // not null: isText
                     ? null
-                    : ReadWrongWord(ref reader, field, members);
+                    : DescribeInvalidEnum(ref reader, field, members);
             case FieldKind.String or FieldKind.Bytes:
-                return isText ? null : new(0, 0, $"{field.Name} must be a text in quotes");
+                return isText ? null : Problem($"{field.Name} must be a text in quotes");
             case FieldKind.Bool:
                 return reader.TokenType is JsonTokenType.True or JsonTokenType.False
                     ? null
-                    : new(0, 0, $"{field.Name} must be true or false");
+                    : Problem($"{field.Name} must be true or false");
             default:
                 // The codec accepts the text "Infinity" as a number.
                 return isText || reader.TokenType == JsonTokenType.Number
                     ? null
-                    : new(0, 0, $"{field.Name} must be a number");
+                    : Problem($"{field.Name} must be a number");
         }
     }
 
-    private static JsonProblem ReadWrongWord(
+    private static JsonProblem DescribeInvalidEnum(
         ref Utf8JsonReader reader, FieldDescriptor field, EnumDescriptor members)
     {
         string[] known = [.. members.Members.Select(member => member.Name)];
-        return reader.TokenType == JsonTokenType.String
-            ? new(0, 0, $"\"{reader.GetString()}\" is no value of {field.Name}")
-            {
-                Given = reader.GetString(),
-                Known = known,
-            }
-            : new(0, 0, $"{field.Name} must be a word in quotes, such as \"{known[^1]}\"");
-    }
-
-    private static JsonProblem Place(ReadOnlySpan<byte> json, int at, JsonProblem found)
-    {
-        var before = json[..at];
-        return found with
+        if (reader.TokenType != JsonTokenType.String)
         {
-            Line = before.Count((byte)'\n') + 1,
-            Column = Encoding.UTF8.GetCharCount(before[(before.LastIndexOf((byte)'\n') + 1)..]) + 1,
+            return Problem($"{field.Name} must be a word in quotes, such as \"{known[^1]}\"");
+        }
+
+        var given = reader.GetString();
+        return Problem($"\"{given}\" is no value of {field.Name}") with
+        {
+            Given = given,
+            Known = known,
         };
     }
 
-    private static int StartOf(ReadOnlySpan<byte> json, int line)
+    /// <summary>Creates a problem that has no position yet.</summary>
+    private static JsonProblem Problem(string message) => new(Line: 0, Column: 0, message);
+
+    private static JsonProblem WithPosition(ReadOnlySpan<byte> json, int offset, JsonProblem found)
+    {
+        var before = json[..offset];
+        var lineStart = before.LastIndexOf((byte)'\n') + 1;
+        return found with
+        {
+            Line = before.Count((byte)'\n') + 1,
+            Column = Encoding.UTF8.GetCharCount(before[lineStart..]) + 1,
+        };
+    }
+
+    private static int FindLineStart(ReadOnlySpan<byte> json, int line)
     {
         var start = 0;
         for (; line > 0; line--)

@@ -140,7 +140,7 @@ internal ref struct LenientParser(ReadOnlySpan<byte> input)
         var character = cursor.Next();
         while (character is (>= '0' and <= '9') or '+' or '-' or 'e' or 'E' or '.')
         {
-            _ = text.Append((char)character);
+            text.Append((char)character);
             character = cursor.Next();
         }
 
@@ -227,7 +227,7 @@ internal static class LenientString
             return false;
         }
 
-        var rune = new Rune(0);
+        Rune rune;
         if (!char.IsSurrogate(first))
         {
             rune = new Rune(first);
@@ -238,7 +238,8 @@ internal static class LenientString
         }
 
         Span<byte> encoded = stackalloc byte[4];
-        bytes.AddRange(encoded[..rune.EncodeToUtf8(encoded)]);
+        var length = rune.EncodeToUtf8(encoded);
+        bytes.AddRange(encoded[..length]);
         return true;
     }
 
@@ -283,7 +284,7 @@ internal static class LenientString
     }
 
     private static int HexValue(int character) =>
-        character <= '9' ? character - '0' : (character | 0x20) - 'a' + 10;
+        character <= '9' ? character - '0' : char.ToLowerInvariant((char)character) - 'a' + 10;
 }
 
 /// <summary>

@@ -35,9 +35,12 @@ internal static class LenientReader
         }
 
         var input = new ProtobufInput(buffer.WrittenSpan, MessageDepthMax);
-        return T.TryReadProtobuf(ref input, out message)
-            ? true
-            : throw new UnreachableException("The lenient reader wrote a message it cannot read.");
+        if (!T.TryReadProtobuf(ref input, out message))
+        {
+            throw new UnreachableException("The lenient reader wrote a message it cannot read.");
+        }
+
+        return true;
     }
 
     private static string? Convert<T>(JsonNode root, ArrayBufferWriter<byte> buffer)
@@ -253,20 +256,30 @@ internal static class LenientConverter
             problem = "Unexpected JSON type parsed";
         }
 
-        return problem is null
-            ? WriteField(field, parsed, ref output)
-            : $"Failed to parse '{Encoding.UTF8.GetString(node.Text)}' as a JSON "
-                + $"{(isBool ? "boolean" : "number")} for field '{field.Name}': {problem}";
+        if (problem is null)
+        {
+            return WriteField(field, parsed, ref output);
+        }
+
+        var text = Encoding.UTF8.GetString(node.Text);
+        var kind = isBool ? "boolean" : "number";
+        return $"Failed to parse '{text}' as a JSON {kind} for field '{field.Name}': {problem}";
     }
 
     private static bool IsExpected(JsonNodeKind kind, bool isBool) => isBool
         ? kind == JsonNodeKind.Boolean
         : kind is JsonNodeKind.Integer or JsonNodeKind.Float;
 
-    private static double? LenientInfinity(JsonNode node) =>
-        node.Text.AsSpan().SequenceEqual("Infinity"u8) ? double.PositiveInfinity
-        : node.Text.AsSpan().SequenceEqual("-Infinity"u8) ? double.NegativeInfinity
-        : null;
+    private static double? LenientInfinity(JsonNode node)
+    {
+        var text = node.Text.AsSpan();
+        if (text.SequenceEqual("Infinity"u8))
+        {
+            return double.PositiveInfinity;
+        }
+
+        return text.SequenceEqual("-Infinity"u8) ? double.NegativeInfinity : null;
+    }
 
     private static string Unexpected(string kind, FieldDescriptor field) =>
         $"Not expecting a JSON {kind} for field '{field.Name}'";
@@ -281,11 +294,13 @@ internal static class LenientBase64
     private static readonly SearchValues<byte> Digits = SearchValues.Create(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"u8);
 
+    private static ReadOnlySpan<byte> Blanks => " \t\n\v\f\r"u8;
+
     /// <summary>Decodes the text or reports the first invalid character.</summary>
     public static bool TryDecode(ReadOnlySpan<byte> text, out Bytes bytes, out string problem)
     {
         var digits = text.ToArray().TakeWhile(character => character != '=')
-            .Where(character => character is not ((byte)' ' or (>= (byte)'\t' and <= (byte)'\r')))
+            .Where(character => !Blanks.Contains(character))
             .ToArray();
         var invalid = digits.AsSpan().IndexOfAnyExcept(Digits);
         if (invalid >= 0)
@@ -297,8 +312,9 @@ internal static class LenientBase64
 
         // A last digit that stands alone has too few bits for a byte.
         var length = digits.Length % 4 == 1 ? digits.Length - 1 : digits.Length;
-        bytes = Bytes.FromBase64(Encoding.ASCII.GetString(digits, 0, length)
-            .PadRight((length + 3) / 4 * 4, '='));
+        var paddedLength = (length + 3) / 4 * 4;
+        var padded = Encoding.ASCII.GetString(digits, 0, length).PadRight(paddedLength, '=');
+        bytes = Bytes.FromBase64(padded);
         problem = "";
         return true;
     }

@@ -68,12 +68,14 @@ internal sealed class MissingFields
         {
             foreach (var value in node.Members.Values)
             {
-                CollectEntry(message, value, $"{path}[{index++}].");
+                CollectEntry(message, value, $"{path}[{index}].");
+                index++;
             }
         }
         else if (node.Kind == JsonNodeKind.Object)
         {
-            Collect(message, node, $"{path}[{index++}].");
+            Collect(message, node, $"{path}[{index}].");
+            index++;
         }
     }
 

@@ -16,6 +16,10 @@ internal ref struct ProtobufInput
     private const int TagSizeMax = 5;
     private const int VarintSizeMax = 10;
 
+    // A tag has the wire type in its low three bits, and above them a field number from 1.
+    private const int WireTypeMask = 0b111;
+    private const int TagMin = 1 << 3;
+
     private readonly ReadOnlySpan<byte> input;
     private int position;
     private int end;
@@ -71,7 +75,7 @@ internal ref struct ProtobufInput
         }
 
         if (TryReadVarint(TagSizeMax, out var value)
-            && value is >= 1 << 3 and <= uint.MaxValue)
+            && value is >= TagMin and <= uint.MaxValue)
         {
             tag = (uint)value;
             return true;
@@ -203,7 +207,7 @@ internal ref struct ProtobufInput
     }
 
     /// <summary>Skips the value of an unknown field.</summary>
-    public bool TrySkip(uint tag) => (WireType)(tag & 7) switch
+    public bool TrySkip(uint tag) => (WireType)(tag & WireTypeMask) switch
     {
         WireType.Varint => TryReadVarint(VarintSizeMax, out _),
         WireType.Fixed64 => TryAdvance(sizeof(ulong)),
@@ -221,7 +225,7 @@ internal ref struct ProtobufInput
         }
 
         depthLeft--;
-        var endTag = startTag + 1;
+        var endTag = startTag - (uint)WireType.StartGroup + (uint)WireType.EndGroup;
         while (TryReadTag(out var tag))
         {
             if (tag == endTag)

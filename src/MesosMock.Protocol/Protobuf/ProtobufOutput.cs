@@ -16,6 +16,7 @@ internal ref struct ProtobufOutput
     private const int FirstSize = 1024;
     private const int VarintSizeMax = 10;
     private const int TagSizeMax = 5;
+    private const int BytesPerCharMax = 3;
 
     private readonly IBufferWriter<byte> output;
     private byte[]? rented;
@@ -59,11 +60,11 @@ internal ref struct ProtobufOutput
     public void String(int field, string? value)
     {
         var text = value.AsSpan();
-        Ensure(TagSizeMax + VarintSizeMax + (text.Length * 3));
+        Ensure(TagSizeMax + VarintSizeMax + (text.Length * BytesPerCharMax));
         Tag(field, WireType.Length);
-        used++;
+        used++; // reserves a byte for the length
         var start = used;
-        _ = Utf8.FromUtf16(text, span[used..], out _, out var written);
+        Utf8.FromUtf16(text, span[used..], out _, out var written);
         used += written;
         SetLength(start);
     }
@@ -73,7 +74,7 @@ internal ref struct ProtobufOutput
     {
         Ensure(TagSizeMax + 1);
         Tag(field, WireType.Length);
-        used++;
+        used++; // reserves a byte for the length
         return used;
     }
 
@@ -110,15 +111,16 @@ internal ref struct ProtobufOutput
     private void SetLength(int start)
     {
         var length = used - start;
+        var lengthPosition = start - 1;
         if (length < 0x80)
         {
-            span[start - 1] = (byte)length;
+            span[lengthPosition] = (byte)length;
             return;
         }
 
         var extra = VarintSize((uint)length) - 1;
         span[start..used].CopyTo(span[(start + extra)..]);
-        used = start - 1;
+        used = lengthPosition;
         Varint((ulong)length);
         used += length;
     }

@@ -78,10 +78,25 @@ public sealed class RecordIoReader
 
     private bool TryReadLength()
     {
+        if (Error is not null)
+        {
+            return false;
+        }
+
         var text = pending.AsSpan(start, end - start);
         var lineEnd = text.IndexOf((byte)'\n');
-        var digits = lineEnd < 0 ? text : text[..lineEnd];
-        if (Error is not null || IsBad(digits, isComplete: lineEnd >= 0) || lineEnd < 0)
+        var isComplete = lineEnd >= 0;
+        var digits = isComplete ? text[..lineEnd] : text;
+        var isEmptyLine = lineEnd == 0;
+        if (isEmptyLine
+            || digits.Length > LengthDigitsMax
+            || digits.ContainsAnyExceptInRange((byte)'0', (byte)'9'))
+        {
+            Error = "The length of a record is not a number of 1 to 10 digits";
+            return false;
+        }
+
+        if (!isComplete)
         {
             return false;
         }
@@ -96,18 +111,6 @@ public sealed class RecordIoReader
         recordLength = (int)length;
         start += lineEnd + 1;
         return true;
-    }
-
-    private bool IsBad(ReadOnlySpan<byte> digits, bool isComplete)
-    {
-        if (digits.ContainsAnyExceptInRange((byte)'0', (byte)'9')
-            || digits.Length > LengthDigitsMax
-            || (isComplete && digits.IsEmpty))
-        {
-            Error = "The length of a record is not a number of 1 to 10 digits";
-        }
-
-        return Error is not null;
     }
 
     private void MakeRoom(int size)

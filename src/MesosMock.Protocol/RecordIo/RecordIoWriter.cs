@@ -34,7 +34,7 @@ public static class RecordIoWriter
     {
         ArgumentNullException.ThrowIfNull(output);
         var span = output.GetSpan(HeaderSizeMax + content.Length);
-        _ = Utf8Formatter.TryFormat(content.Length, span, out var written);
+        Utf8Formatter.TryFormat(content.Length, span, out var written);
         span[written++] = (byte)'\n';
         content.CopyTo(span[written..]);
         output.Advance(written + content.Length);
