@@ -49,9 +49,14 @@ internal static class Naming
         var result = aliasOf(parts[0]) ?? Word(parts[0]);
         for (var i = 1; i < parts.Length; i++)
         {
-            result = i == 1 && SuffixOwners.Contains(parts[0])
-                ? Word(parts[1]) + parts[0]
-                : result + Word(parts[i]);
+            if (i == 1 && SuffixOwners.Contains(parts[0]))
+            {
+                result = Word(parts[1]) + parts[0];
+            }
+            else
+            {
+                result += Word(parts[i]);
+            }
         }
 
         return result;
@@ -67,7 +72,8 @@ internal static class Naming
         }
 
         var owner = name.Substring(0, dot);
-        return (aliasOf(owner) ?? Message(owner, aliasOf)) + Word(name.Substring(dot + 1));
+        var ownerName = aliasOf(owner) ?? Message(owner, aliasOf);
+        return ownerName + Word(name.Substring(dot + 1));
     }
 
     /// <summary><c>GONE_BY_OPERATOR</c> becomes <c>GoneByOperator</c>.</summary>
@@ -79,8 +85,15 @@ internal static class Naming
     /// <summary>The length of the prefix that all names share, up to its last underscore.</summary>
     public static int CommonPrefix(IReadOnlyList<string> names)
     {
+        if (names.Count < 2)
+        {
+            return 0;
+        }
+
+        // Each name keeps at least one character.
+        var prefixMax = names.Min(name => name.Length) - 1;
         var prefix = 0;
-        for (var i = 0; names.Count > 1 && names.All(name => name.Length > i + 1); i++)
+        for (var i = 0; i < prefixMax; i++)
         {
             var character = names[0][i];
             if (names.Any(name => name[i] != character))
@@ -88,7 +101,10 @@ internal static class Naming
                 break;
             }
 
-            prefix = character == '_' ? i + 1 : prefix;
+            if (character == '_')
+            {
+                prefix = i + 1;
+            }
         }
 
         return prefix;

@@ -13,7 +13,12 @@ internal sealed class CodeWriter
     /// <summary>Adds one line, without indentation if it is empty.</summary>
     public CodeWriter Line(string line = "")
     {
-        text.Append(' ', line.Length > 0 ? depth * IndentSize : 0).Append(line).Append('\n');
+        if (line.Length > 0)
+        {
+            text.Append(' ', depth * IndentSize);
+        }
+
+        text.Append(line).Append('\n');
         return this;
     }
 
@@ -40,7 +45,8 @@ internal sealed class CodeWriter
     {
         depth--;
         var length = text.Length;
-        if (length > 1 && text[length - 1] == '\n' && text[length - 2] == '\n')
+        var endsWithEmptyLine = length > 1 && text[length - 1] == '\n' && text[length - 2] == '\n';
+        if (endsWithEmptyLine)
         {
             text.Length--;
         }
@@ -71,7 +77,8 @@ internal static class Docs
     /// <summary>Documents a message or an enum with its source.</summary>
     public static void Type(CodeWriter code, WireType type)
     {
-        var name = $"{(type is WireEnum ? "enum" : "message")} <c>{type.Name}</c>";
+        var kind = type is WireEnum ? "enum" : "message";
+        var name = $"{kind} <c>{type.Name}</c>";
         Element(code, "summary", type.Doc.Length > 0 ? type.Doc : $"The {name}.");
         Element(code, "remarks", $"<c>{type.Package.Source}</c>, {name}.");
     }
@@ -112,7 +119,12 @@ internal static class Docs
                 line = "";
             }
 
-            line += line.Length > 0 ? " " + word : word;
+            if (line.Length > 0)
+            {
+                line += " ";
+            }
+
+            line += word;
         }
 
         yield return line;
@@ -141,11 +153,13 @@ internal static class CSharpTypes
     public static string Property(WireMessage owner, WireField field)
     {
         var element = Element(owner, field);
-        return field.IsRepeated
-            ? $"Repeated<{element}>"
-            : field.Label == FieldLabel.Required || field.HoldsDefault
-                ? element
-                : element + "?";
+        if (field.IsRepeated)
+        {
+            return $"Repeated<{element}>";
+        }
+
+        var isAlwaysSet = field.Label == FieldLabel.Required || field.HoldsDefault;
+        return isAlwaysSet ? element : element + "?";
     }
 
     /// <summary>Whether one value of the field is a struct in C#.</summary>
@@ -153,26 +167,39 @@ internal static class CSharpTypes
         field.Type is WireMessage message ? message.IsValue : field.Kind != FieldKind.String;
 
     /// <summary>The codec of the field's message or enum.</summary>
-    public static string Codec(WireMessage owner, WireField field) =>
-        Qualify(owner, field.Type!, field.Type!.CodecName)
-        + (field.Kind == FieldKind.Enum ? ".Table" : "");
+    public static string Codec(WireMessage owner, WireField field)
+    {
+        var codec = Qualify(owner, field.Type!, field.Type!.CodecName);
+        return field.Kind == FieldKind.Enum ? codec + ".Table" : codec;
+    }
 
     /// <summary>The field's default as a C# expression.</summary>
     public static string Default(WireMessage owner, WireField field)
     {
         var value = field.Default!;
+        if (field.Type is WireEnum wireEnum)
+        {
+            var member = wireEnum.Members.Find(candidate => candidate.Name == value);
+            return $"{Element(owner, field)}.{member.MemberName}";
+        }
+
         return field.Kind switch
         {
             FieldKind.String => "\"" + value + "\"",
             FieldKind.Double => value.Contains(".") ? value : value + ".0",
-            FieldKind.Enum => Element(owner, field) + "."
-                + ((WireEnum)field.Type!).Members.Find(member => member.Name == value).MemberName,
             _ => value,
         };
     }
 
-    private static string Qualify(WireMessage owner, WireType type, string name) =>
-        type.Package.Namespace == owner.Package.Namespace || type.Package.Namespace == RootNamespace
-            ? name
-            : type.Package.Namespace.Substring(RootNamespace.Length + 1) + "." + name;
+    private static string Qualify(WireMessage owner, WireType type, string name)
+    {
+        var typeNamespace = type.Package.Namespace;
+        if (typeNamespace == owner.Package.Namespace || typeNamespace == RootNamespace)
+        {
+            return name;
+        }
+
+        var belowRoot = typeNamespace.Substring($"{RootNamespace}.".Length);
+        return $"{belowRoot}.{name}";
+    }
 }

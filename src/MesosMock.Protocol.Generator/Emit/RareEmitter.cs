@@ -10,9 +10,10 @@ internal static class RareEmitter
     {
         var name = field.PropertyName;
         var isSet = field.IsRepeated ? "!value.IsEmpty" : "value is not null";
+        var getter = field.IsRepeated ? $"rare?.{name} ?? default" : $"rare?.{name}";
         Docs.Element(code, "summary", Docs.Field(field));
         code.Open($"public {CSharpTypes.Property(message, field)} {name}")
-            .Line(field.IsRepeated ? $"get => rare?.{name} ?? default;" : $"get => rare?.{name};")
+            .Line($"get => {getter};")
             .Open("init")
             .Block(
                 $"if (rare is not null || {isSet})",

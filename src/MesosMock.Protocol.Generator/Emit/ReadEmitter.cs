@@ -9,34 +9,36 @@ internal static class ReadEmitter
     private const int Varint = 0;
     private const int Fixed64 = 1;
     private const int Length = 2;
+    private const int WireTypeBits = 3;
 
     public static void EmitJson(CodeWriter code, WireMessage message)
     {
-        Start(code, message, "TryReadJson", "Utf8JsonReader reader");
+        EmitStart(code, message, "TryReadJson", "Utf8JsonReader reader");
         RefuseUnlessObject(code);
+        var arms = message.Fields.Select(field => new SwitchArm(
+            $"{field.Name.Length} when property.SequenceEqual(\"{field.Name}\"u8) =>",
+            JsonReadCall(message, field, field.Local)));
         EmitFields(
             code,
             message,
-            "JsonInput.NextProperty(ref reader, out var property)",
-            "property.Length",
-            message.Fields.Select(field => (
-                $"{field.Name.Length} when property.SequenceEqual(\"{field.Name}\"u8) =>",
-                Json(message, field, field.Local))),
-            "JsonInput.TrySkip(ref reader, property)");
+            next: "JsonInput.NextProperty(ref reader, out var property)",
+            subject: "property.Length",
+            arms,
+            skip: "JsonInput.TrySkip(ref reader, property)");
         EmitEnd(code, message);
     }
 
     public static void EmitProtobuf(CodeWriter code, WireMessage message)
     {
-        Start(code, message, "TryReadProtobuf", "ProtobufInput input");
+        EmitStart(code, message, "TryReadProtobuf", "ProtobufInput input");
         code.RefuseIf("!input.TryEnter(out var outerEnd)");
         EmitFields(
             code,
             message,
-            "input.TryReadTag(out var tag)",
-            "tag",
-            message.FieldsByNumber.SelectMany(field => Protobuf(message, field)),
-            "input.TrySkip(tag)");
+            next: "input.TryReadTag(out var tag)",
+            subject: "tag",
+            message.FieldsByNumber.SelectMany(field => ProtobufArms(message, field)),
+            skip: "input.TrySkip(tag)");
         code.RefuseIf("!input.TryLeave(outerEnd)");
         EmitEnd(code, message);
     }
@@ -52,7 +54,7 @@ internal static class ReadEmitter
         code.Open("while (JsonInput.NextProperty(ref reader, out var property))")
             .Line($"{CSharpTypes.Element(entry, value)}? found = null;")
             .Line("if (property.IsEmpty")
-            .Line($"    || !{Json(entry, value, "found")}")
+            .Line($"    || !{JsonReadCall(entry, value, "found")}")
             .Block("    || found is not { } value)", "return false;")
             .Line("entries.Set(new(Encoding.UTF8.GetString(property), value));")
             .Close()
@@ -62,7 +64,8 @@ internal static class ReadEmitter
             .Line();
     }
 
-    private static void Start(CodeWriter code, WireMessage message, string method, string source) =>
+    private static void EmitStart(
+        CodeWriter code, WireMessage message, string method, string source) =>
         code.Line($"public static bool {method}(")
             .Open($"    ref {source}, out {message.TypeName}? message)")
             .Line("message = null;");
@@ -77,13 +80,13 @@ internal static class ReadEmitter
         WireMessage message,
         string next,
         string subject,
-        IEnumerable<(string Pattern, string Read)> cases,
+        IEnumerable<SwitchArm> arms,
         string skip)
     {
         code.Lines(message.Fields.Select(field => Variable(message, field)))
             .Open($"while ({next})")
             .Open($"var isRead = {subject} switch")
-            .Lines(cases.SelectMany(one => new[] { one.Pattern, $"    {one.Read}," }))
+            .Lines(arms.SelectMany(arm => new[] { arm.Pattern, $"    {arm.Read}," }))
             .Line($"_ => {skip},")
             .Close("};")
             .Line()
@@ -103,42 +106,61 @@ internal static class ReadEmitter
         };
     }
 
-    private static string Json(WireMessage owner, WireField field, string target) => field switch
-    {
-        { Label: FieldLabel.Map } =>
-            $"{CSharpTypes.Codec(owner, field)}.TryReadJsonMap(ref reader, out {target})",
-        { Label: FieldLabel.Repeated, Kind: FieldKind.Enum } =>
-            $"{CSharpTypes.Codec(owner, field)}.TryReadJsonItems(ref reader, out {target})",
-        { Label: FieldLabel.Repeated } => $"JsonInput.TryReadItems(ref reader, out {target})",
-        { Type: not null } =>
-            $"{CSharpTypes.Codec(owner, field)}.TryReadJson(ref reader, out {target})",
-        _ => $"JsonInput.TryRead(ref reader, out {target})",
-    };
+    private static string JsonReadCall(WireMessage owner, WireField field, string target) =>
+        field switch
+        {
+            { Label: FieldLabel.Map } =>
+                $"{CSharpTypes.Codec(owner, field)}.TryReadJsonMap(ref reader, out {target})",
+            { Label: FieldLabel.Repeated, Kind: FieldKind.Enum } =>
+                $"{CSharpTypes.Codec(owner, field)}.TryReadJsonItems(ref reader, out {target})",
+            { Label: FieldLabel.Repeated } => $"JsonInput.TryReadItems(ref reader, out {target})",
+            { Type: not null } =>
+                $"{CSharpTypes.Codec(owner, field)}.TryReadJson(ref reader, out {target})",
+            _ => $"JsonInput.TryRead(ref reader, out {target})",
+        };
 
     /// <summary>The tags of a field; a list of numbers has another one if it is packed.</summary>
-    private static IEnumerable<(string Pattern, string Read)> Protobuf(
+    private static IEnumerable<SwitchArm> ProtobufArms(
         WireMessage owner, WireField field)
     {
-        var (type, read) = field switch
+        var wireType = field.IsRepeated && !IsNumberList(field) ? Length : WireTypeOf(field.Kind);
+        var tag = TagOf(field, wireType);
+        yield return new SwitchArm(
+            $"{tag} => // {field.Name} = {field.Number}", ProtobufReadCall(owner, field));
+        if (IsNumberList(field))
         {
-            { Label: FieldLabel.Repeated, Kind: FieldKind.Enum or FieldKind.UInt32 } =>
-                (Varint, $"input.TryAdd(ref {field.Local}, {NumberReader(owner, field)})"),
-            { IsRepeated: true } => (Length, $"input.TryAdd(ref {field.Local})"),
-            { Kind: FieldKind.Enum } => (
-                Varint,
-                $"{CSharpTypes.Codec(owner, field)}.TryReadProtobuf(ref input, ref {field.Local})"),
-            { Kind: FieldKind.Message } => (
-                Length,
-                $"{CSharpTypes.Codec(owner, field)}.TryReadProtobuf(ref input, out {field.Local})"),
-            _ => (WireTypeOf(field.Kind), $"input.TryRead(out {field.Local})"),
-        };
-        yield return ($"{(field.Number << 3) | type} => // {field.Name} = {field.Number}", read);
-        if (field.IsRepeated && type == Varint)
-        {
-            yield return (
-                $"{(field.Number << 3) | Length} => // {field.Name}, packed",
-                read.Replace("TryAdd", "TryAddPacked"));
+            yield return new SwitchArm(
+                $"{TagOf(field, Length)} => // {field.Name}, packed",
+                $"input.TryAddPacked(ref {field.Local}, {NumberReader(owner, field)})");
         }
+    }
+
+    private static int TagOf(WireField field, int wireType) =>
+        (field.Number << WireTypeBits) | wireType;
+
+    private static bool IsNumberList(WireField field) =>
+        field.Label == FieldLabel.Repeated && field.Kind is FieldKind.Enum or FieldKind.UInt32;
+
+    private static string ProtobufReadCall(WireMessage owner, WireField field)
+    {
+        if (IsNumberList(field))
+        {
+            return $"input.TryAdd(ref {field.Local}, {NumberReader(owner, field)})";
+        }
+
+        if (field.IsRepeated)
+        {
+            return $"input.TryAdd(ref {field.Local})";
+        }
+
+        return field.Kind switch
+        {
+            FieldKind.Enum =>
+                $"{CSharpTypes.Codec(owner, field)}.TryReadProtobuf(ref input, ref {field.Local})",
+            FieldKind.Message =>
+                $"{CSharpTypes.Codec(owner, field)}.TryReadProtobuf(ref input, out {field.Local})",
+            _ => $"input.TryRead(out {field.Local})",
+        };
     }
 
     private static string NumberReader(WireMessage owner, WireField field) =>
@@ -148,7 +170,7 @@ internal static class ReadEmitter
 
     private static int WireTypeOf(FieldKind kind) => kind switch
     {
-        FieldKind.String or FieldKind.Bytes => Length,
+        FieldKind.String or FieldKind.Bytes or FieldKind.Message => Length,
         FieldKind.Double => Fixed64,
         _ => Varint,
     };
@@ -186,8 +208,8 @@ internal static class ReadEmitter
         {
             { IsRepeated: true } => field.Local + ".Build()",
             { HoldsDefault: true } => $"{field.Local} ?? {CSharpTypes.Default(message, field)}",
-            _ when CanBeAbsent(message, field) =>
-                field.Local + (field.Kind == FieldKind.String ? " ?? \"\"" : " ?? new()"),
+            { Kind: FieldKind.String } when CanBeAbsent(message, field) => field.Local + " ?? \"\"",
+            _ when CanBeAbsent(message, field) => field.Local + " ?? new()",
             { Label: FieldLabel.Required } when CSharpTypes.IsStruct(field) =>
                 field.Local + ".Value",
             _ => field.Local,
@@ -195,9 +217,26 @@ internal static class ReadEmitter
     }
 
     /// <summary>The key and the value of a map entry may be absent if they are empty.</summary>
-    private static bool CanBeAbsent(WireMessage owner, WireField field) =>
-        owner.IsMapEntry
-        && (field.Kind == FieldKind.String
-            || (field.Type is WireMessage message
-                && message.Fields.All(item => item.Label != FieldLabel.Required)));
+    private static bool CanBeAbsent(WireMessage owner, WireField field)
+    {
+        if (!owner.IsMapEntry)
+        {
+            return false;
+        }
+
+        if (field.Type is WireMessage message)
+        {
+            return message.Fields.All(item => item.Label != FieldLabel.Required);
+        }
+
+        return field.Kind == FieldKind.String;
+    }
+
+    /// <summary>One arm of the generated switch, and the call that reads its field.</summary>
+    private sealed class SwitchArm(string pattern, string read)
+    {
+        public string Pattern => pattern;
+
+        public string Read => read;
+    }
 }

@@ -6,8 +6,12 @@ internal static class RecordEmitter
     public static void Emit(CodeWriter code, WireMessage message)
     {
         Docs.Type(code, message);
-        var interfaces = $"IWireMessage<{message.TypeName}>"
-            + (message.IsMapEntry ? ", IMapEntry" : "");
+        var interfaces = $"IWireMessage<{message.TypeName}>";
+        if (message.IsMapEntry)
+        {
+            interfaces += ", IMapEntry";
+        }
+
         if (message.IsValue)
         {
             EmitStruct(code, message, interfaces);
@@ -98,11 +102,10 @@ internal static class RecordEmitter
         code.Line($"static MessageDescriptor IWireMessage<{type}>.Descriptor =>")
             .Line($"    {message.CodecName}.Descriptor;")
             .Line();
-        foreach (var (format, reader, writer) in new[]
-        {
-            ("Json", "Utf8JsonReader", "JsonOutput"),
-            ("Protobuf", "ProtobufInput", "ProtobufOutput"),
-        })
+        EmitFormat("Json", reader: "Utf8JsonReader", writer: "JsonOutput");
+        EmitFormat("Protobuf", reader: "ProtobufInput", writer: "ProtobufOutput");
+
+        void EmitFormat(string format, string reader, string writer)
         {
             code.Line($"static void IWireMessage<{type}>.Write{format}(")
                 .Line($"    {type} message, ref {writer} output) =>")
@@ -130,8 +133,17 @@ internal static class RecordEmitter
 
     private static string Descriptor(WireMessage owner, WireField field)
     {
-        var written = field.HasWrittenDefault || field.IsShownEmpty ? ", true" : "";
-        written += field.HasWrittenDefault && field.IsExplicit ? ", true" : "";
+        // These are the optional arguments HasWrittenDefault and IsExplicit of FieldDescriptor.
+        var flags = "";
+        if (field.HasWrittenDefault && field.IsExplicit)
+        {
+            flags = ", true, true";
+        }
+        else if (field.HasWrittenDefault || field.IsShownEmpty)
+        {
+            flags = ", true";
+        }
+
         var type = field.Kind switch
         {
             FieldKind.Enum => $" {{ Enum = static () => {CSharpTypes.Codec(owner, field)} }}",
@@ -140,6 +152,6 @@ internal static class RecordEmitter
             _ => "",
         };
         return $"new(\"{field.Name}\", {field.Number}, FieldLabel.{field.Label}, "
-            + $"FieldKind.{field.Kind}{written}){type}";
+            + $"FieldKind.{field.Kind}{flags}){type}";
     }
 }

@@ -39,51 +39,53 @@ internal static class WriteEmitter
 
     private static void EmitJson(CodeWriter code, WireMessage owner, WireField field)
     {
-        var name = $"output.Name(\"{field.Name}\"u8);";
+        var writeName = $"output.Name(\"{field.Name}\"u8);";
         var property = "message." + field.GivenName;
         if (field.IsShownEmpty)
         {
-            EmitJsonItems(code.Line(name), owner, field, property);
+            code.Line(writeName);
+            EmitJsonItems(code, owner, field, property);
         }
         else if (field.IsRepeated)
         {
-            code.Open($"if (!{property}.IsEmpty)").Line(name);
+            code.Open($"if (!{property}.IsEmpty)").Line(writeName);
             EmitJsonItems(code, owner, field, property);
             code.Close().Line();
         }
         else if (field.HoldsDefault)
         {
-            code.Line(name).Line(Json(owner, field, property));
+            code.Line(writeName).Line(JsonCall(owner, field, property));
         }
         else if (field.HasWrittenDefault)
         {
             var value = $"({property} ?? {CSharpTypes.Default(owner, field)})";
             code.Block(
                 $"if ({property} is not null || !output.OmitsUnset)",
-                name,
-                Json(owner, field, value));
+                writeName,
+                JsonCall(owner, field, value));
         }
         else
         {
-            EmitSet(code, field, value => [name, Json(owner, field, value)]);
+            EmitSet(code, field, value => [writeName, JsonCall(owner, field, value)]);
         }
     }
 
     private static void EmitJsonItems(
         CodeWriter code, WireMessage owner, WireField field, string property)
     {
-        var items = $"foreach (var item in {property})";
+        var loop = $"foreach (var item in {property})";
         if (field.Label == FieldLabel.Map)
         {
             var entry = (WireMessage)field.Type!;
+            var writeValue = JsonCall(entry, entry.Fields[1], "item.Value");
             code.Line("output.StartObject();")
-                .Block(items, "output.Key(item.Key);", Json(entry, entry.Fields[1], "item.Value"))
+                .Block(loop, "output.Key(item.Key);", writeValue)
                 .Line("output.EndObject();");
         }
         else
         {
             code.Line("output.StartArray();")
-                .Block(items, "output.Item();", Json(owner, field, "item"))
+                .Block(loop, "output.Item();", JsonCall(owner, field, "item"))
                 .Line("output.EndArray();");
         }
     }
@@ -93,17 +95,17 @@ internal static class WriteEmitter
         var property = "message." + field.GivenName;
         if (field.IsRepeated)
         {
-            code.Block($"foreach (var item in {property})", Protobuf(owner, field, "item"));
+            code.Block($"foreach (var item in {property})", ProtobufCall(owner, field, "item"));
         }
         else if (field.HoldsDefault)
         {
             code.Block(
                 $"if ({property} != {CSharpTypes.Default(owner, field)})",
-                Protobuf(owner, field, property));
+                ProtobufCall(owner, field, property));
         }
         else
         {
-            EmitSet(code, field, value => [Protobuf(owner, field, value)]);
+            EmitSet(code, field, value => [ProtobufCall(owner, field, value)]);
         }
     }
 
@@ -121,7 +123,7 @@ internal static class WriteEmitter
         }
     }
 
-    private static string Json(WireMessage owner, WireField field, string value) =>
+    private static string JsonCall(WireMessage owner, WireField field, string value) =>
         field.Kind switch
         {
             FieldKind.String => $"output.String({value});",
@@ -135,7 +137,7 @@ internal static class WriteEmitter
             _ => $"output.Number({value});",
         };
 
-    private static string Protobuf(WireMessage owner, WireField field, string value) =>
+    private static string ProtobufCall(WireMessage owner, WireField field, string value) =>
         field.Kind switch
         {
             FieldKind.Message => CSharpTypes.Codec(owner, field)

@@ -11,6 +11,9 @@ internal sealed class PackageParser(string file)
 {
     private const string DocMark = "--";
 
+    // A field has a number, a label, a type and a name. Its options follow.
+    private const int FieldWordCount = 4;
+
     private static readonly char[] Blanks = [' '];
 
     private readonly WirePackage package = new();
@@ -109,7 +112,7 @@ internal sealed class PackageParser(string file)
 
         wireEnum.Members.Add(new WireEnumMember
         {
-            Number = Number(words[0]),
+            Number = ParseNumber(words[0]),
             Name = words[1],
             Doc = doc,
         });
@@ -117,17 +120,15 @@ internal sealed class PackageParser(string file)
 
     private void ReadField(string[] words, string doc)
     {
-        if (type is not WireMessage message || words.Length < 4)
+        if (type is not WireMessage message || words.Length < FieldWordCount)
         {
             throw Error("a field is written: number label type name [options]");
         }
 
         var field = new WireField
         {
-            Number = Number(words[0]),
-            Label = Enum.TryParse(words[1], ignoreCase: true, out FieldLabel label)
-                ? label
-                : throw Error($"'{words[1]}' is not a label"),
+            Number = ParseNumber(words[0]),
+            Label = ParseLabel(words[1]),
             TypeName = words[2],
             Name = words[3],
             PropertyName = Naming.Pascal(words[3]),
@@ -135,8 +136,9 @@ internal sealed class PackageParser(string file)
             Line = line,
         };
         ReadOptions(field, words);
-        if (field.IsRare
-            && (message.IsValue || field.Label == FieldLabel.Required || field.Default != null))
+        var isAlwaysStored =
+            message.IsValue || field.Label == FieldLabel.Required || field.Default != null;
+        if (field.IsRare && isAlwaysStored)
         {
             throw Error("a rare field cannot be required, have a default or be part of a value");
         }
@@ -146,15 +148,17 @@ internal sealed class PackageParser(string file)
 
     private void ReadOptions(WireField field, string[] words)
     {
-        for (var i = 4; i < words.Length; i++)
+        for (var i = FieldWordCount; i < words.Length; i++)
         {
             switch (words[i])
             {
                 case "=" when i + 1 < words.Length:
-                    field.Default = words[++i];
+                    i++;
+                    field.Default = words[i];
                     break;
                 case "as" when i + 1 < words.Length:
-                    field.PropertyName = words[++i];
+                    i++;
+                    field.PropertyName = words[i];
                     break;
                 case "deprecated":
                     field.IsDeprecated = true;
@@ -163,7 +167,8 @@ internal sealed class PackageParser(string file)
                     field.IsExplicit = true;
                     break;
                 case "tracked" when field.Default != null:
-                    field.IsExplicit = field.IsTracked = true;
+                    field.IsExplicit = true;
+                    field.IsTracked = true;
                     break;
                 case "shown" when field.Label == FieldLabel.Repeated:
                     field.IsShownEmpty = true;
@@ -177,10 +182,25 @@ internal sealed class PackageParser(string file)
         }
     }
 
-    private int Number(string word) =>
-        int.TryParse(word, NumberStyles.Integer, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : throw Error($"'{word}' is not a number");
+    private int ParseNumber(string word)
+    {
+        if (!int.TryParse(word, NumberStyles.Integer, CultureInfo.InvariantCulture, out var number))
+        {
+            throw Error($"'{word}' is not a number");
+        }
+
+        return number;
+    }
+
+    private FieldLabel ParseLabel(string word)
+    {
+        if (!Enum.TryParse(word, ignoreCase: true, out FieldLabel label))
+        {
+            throw Error($"'{word}' is not a label");
+        }
+
+        return label;
+    }
 
     private SchemaException Error(string problem) => new(file, line, problem);
 }

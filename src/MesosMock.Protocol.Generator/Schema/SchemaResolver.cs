@@ -16,8 +16,9 @@ internal sealed class SchemaResolver
             resolver.Register(package);
         }
 
-        foreach (var message in packages.SelectMany(package => package.Types)
-            .OfType<WireMessage>().ToList())
+        // This is a copy, because resolving a map adds the type of its entries.
+        var messages = packages.SelectMany(package => package.Types).OfType<WireMessage>().ToList();
+        foreach (var message in messages)
         {
             foreach (var field in message.Fields)
             {
