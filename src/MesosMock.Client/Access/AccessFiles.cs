@@ -17,7 +17,7 @@ internal static class AccessFiles
     private const string Scheme = "file://";
 
     // A device or a pipe may be endless.
-    private const int LettersMax = 1 << 20;
+    private const int CharactersMax = 1 << 20;
 
     // A pipe, as from <(command) in a shell, can be read only once.
     private static readonly ConcurrentDictionary<string, string> Pipes = [];
@@ -34,14 +34,20 @@ internal static class AccessFiles
         var isFile = given.StartsWith(Scheme, StringComparison.Ordinal) || File.Exists(given);
         if (!isFile)
         {
-            // The text may be a secret, so the message does not repeat it.
-            return given.Split(':', 2) is [[_, ..] principal, var secret]
-                ? (principal, secret)
-                : throw new ArgumentException(
+            var parts = given.Split(':', 2);
+            if (parts.Length < 2 || parts[0].Length == 0)
+            {
+                // The text may be a secret, so the message does not repeat it.
+                throw new ArgumentException(
                     $"{name}: is neither principal:secret nor a file that exists");
+            }
+
+            return (parts[0], parts[1]);
         }
 
-        return ParseCredential(ReadText(name, given).Trim()) ?? throw new ArgumentException(
+        var text = ReadText(name, given).Trim();
+        var credential = text.StartsWith('{') ? ParseJsonCredential(text) : ParseCredential(text);
+        return credential ?? throw new ArgumentException(
             $"{name}: {given} has no credential; allowed: "
             + """{"principal":"…","secret":"…"}, a master's list of these, """
             + "or a line with principal and secret");
@@ -63,9 +69,12 @@ internal static class AccessFiles
         var keyName = access.NameOf(nameof(access.KeyFile));
         if (access.CertFile is not { } path)
         {
-            return access.KeyFile is null
-                ? null
-                : throw new ArgumentException($"{keyName}: needs {name}");
+            if (access.KeyFile is not null)
+            {
+                throw new ArgumentException($"{keyName}: needs {name}");
+            }
+
+            return null;
         }
 
         var text = ReadText(name, path);
@@ -75,10 +84,9 @@ internal static class AccessFiles
         {
             // Windows cannot use a key that comes straight from PEM.
             using var pair = X509Certificate2.CreateFromPem(text, key);
-            return SslStreamCertificateContext.Create(
-                X509CertificateLoader.LoadPkcs12(pair.Export(X509ContentType.Pkcs12), null),
-                chain,
-                offline: true);
+            var pkcs12 = pair.Export(X509ContentType.Pkcs12);
+            var certificate = X509CertificateLoader.LoadPkcs12(pkcs12, password: null);
+            return SslStreamCertificateContext.Create(certificate, chain, offline: true);
         }
         catch (Exception error) when (error is CryptographicException or ArgumentException)
         {
@@ -89,28 +97,39 @@ internal static class AccessFiles
         }
     }
 
-    /// <summary>
-    /// The forms of Mesos: JSON with one credential or with a master's list, or a line of text.
-    /// </summary>
+    /// <summary>Reads Mesos's text form: the first line that is no comment.</summary>
     private static (string, string)? ParseCredential(string text)
     {
-        if (!text.StartsWith('{'))
+        var lines = text.Split(['\r', '\n'], StringSplitOptions.TrimEntries);
+        var first = lines.FirstOrDefault(line => line.Length > 0 && !line.StartsWith('#')) ?? "";
+        var words = first.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
+        if (words.Length == 1)
         {
-            var line = text.Split(['\r', '\n'], StringSplitOptions.TrimEntries)
-                .FirstOrDefault(text => text is [not '#', ..], "");
-            var words = line.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
-            return (words.Length == 1 ? words[0].Split(':', 2) : words) is [var name, var secret]
-                ? (name, secret)
-                : null;
+            words = words[0].Split(':', 2);
         }
 
+        return words is [var principal, var secret] ? (principal, secret) : null;
+    }
+
+    /// <summary>Reads Mesos's JSON forms: one credential, or the first of a list.</summary>
+    private static (string, string)? ParseJsonCredential(string text)
+    {
         try
         {
-            var root = JsonNode.Parse(text);
-            var first = root?["credentials"] is JsonArray and [var item, ..] ? item : root;
-            return (string?)first?["principal"] is [_, ..] principal
-                ? (principal, (string?)first["secret"] ?? "")
-                : null;
+            var credential = JsonNode.Parse(text);
+            if (credential?["credentials"] is JsonArray { Count: > 0 } list)
+            {
+                credential = list[0];
+            }
+
+            var principal = (string?)credential?["principal"];
+            if (string.IsNullOrEmpty(principal))
+            {
+                return null;
+            }
+
+            var secret = (string?)credential?["secret"] ?? "";
+            return (principal, secret);
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException
             or ArgumentException)
@@ -135,7 +154,12 @@ internal static class AccessFiles
             throw new ArgumentException(problem, error);
         }
 
-        return certificates.Count > 0 ? certificates : throw new ArgumentException(problem);
+        if (certificates.Count == 0)
+        {
+            throw new ArgumentException(problem);
+        }
+
+        return certificates;
     }
 
     private static string ReadText(string name, string given)
@@ -169,11 +193,18 @@ internal static class AccessFiles
     {
         using var reader = new StreamReader(path);
         var text = new StringBuilder();
-        while (text.Length < LettersMax && reader.Read() is >= 0 and var character)
+        while (text.Length < CharactersMax)
         {
+            var character = reader.Read();
+            if (character < 0)
+            {
+                break;
+            }
+
             text.Append((char)character);
         }
 
-        return reader.BaseStream.CanSeek ? $"{text}" : Pipes.GetOrAdd(path, $"{text}");
+        var isPipe = !reader.BaseStream.CanSeek;
+        return isPipe ? Pipes.GetOrAdd(path, text.ToString()) : text.ToString();
     }
 }

@@ -20,7 +20,11 @@ internal sealed class AccessHandler : DelegatingHandler
 
     /// <summary>Creates one above a handler that does TLS by itself.</summary>
     public AccessHandler(ClientAccess access, HttpMessageHandler inner)
-        : base(inner) => (_access, _authorization) = (access, access.ReadAuthorization());
+        : base(inner)
+    {
+        _access = access;
+        _authorization = access.ReadAuthorization();
+    }
 
     /// <summary>Creates one that sets up TLS, too.</summary>
     public AccessHandler(ClientAccess access, SocketsHttpHandler sockets)
@@ -52,10 +56,11 @@ internal sealed class AccessHandler : DelegatingHandler
         request.Headers.Authorization ??= _authorization;
         try
         {
-            var (asked, authorization) = (request.RequestUri, request.Headers.Authorization);
+            var requested = request.RequestUri;
+            var authorization = request.Headers.Authorization;
             var response = await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
             if (response.StatusCode == HttpStatusCode.Unauthorized
-                && IsOtherMaster(asked, request.RequestUri))
+                && IsOtherMaster(requested, request.RequestUri))
             {
                 // .NET has followed a redirect to the leader, and has dropped the header.
                 response.Dispose();
@@ -72,18 +77,30 @@ internal sealed class AccessHandler : DelegatingHandler
 
             return response;
         }
-        catch (HttpRequestException error) when (request.RequestUri is { } url
-            && Explain(error, url.Scheme == Uri.UriSchemeHttps) is { } reason)
+        catch (HttpRequestException error) when (request.RequestUri is { } url)
         {
+            var reason = Explain(error, isHttps: url.Scheme == Uri.UriSchemeHttps);
+            if (reason is null)
+            {
+                throw;
+            }
+
             throw new AccessException($"{url.GetLeftPart(UriPartial.Authority)} {reason}", error);
         }
     }
 
     /// <summary>Only the same computer is told the secret again, in the same scheme.</summary>
-    private static bool IsOtherMaster(Uri? asked, Uri? reached) =>
-        asked is not null && reached is not null
-        && asked.Port != reached.Port && asked.Scheme == reached.Scheme
-        && (asked.Host == reached.Host || (asked.IsLoopback && reached.IsLoopback));
+    private static bool IsOtherMaster(Uri? requested, Uri? reached)
+    {
+        if (requested is null || reached is null)
+        {
+            return false;
+        }
+
+        var areBothLocal = requested.IsLoopback && reached.IsLoopback;
+        var isSameHost = requested.Host == reached.Host || areBothLocal;
+        return isSameHost && requested.Scheme == reached.Scheme && requested.Port != reached.Port;
+    }
 
     /// <returns>Null if TLS is surely not the cause.</returns>
     private string? Explain(HttpRequestException error, bool isHttps)
@@ -109,17 +126,18 @@ internal sealed class AccessHandler : DelegatingHandler
             AuthenticationException => "does not speak TLS; use http://",
             _ when error.HttpRequestError == HttpRequestError.SecureConnectionError =>
                 $"broke off the TLS handshake; if it does not speak TLS, use http://; {advice}",
-            _ when isClosed => "closed the connection without an answer; "
-                + (isHttps ? advice : "if it speaks TLS, use https://"),
+            _ when isClosed && isHttps => $"closed the connection without an answer; {advice}",
+            _ when isClosed =>
+                "closed the connection without an answer; if it speaks TLS, use https://",
             _ => null,
         };
     }
 
     // It throws, since false would not say why.
     private bool Validate(
-        object sender, X509Certificate? shown, X509Chain? chain, SslPolicyErrors errors)
+        object sender, X509Certificate? presented, X509Chain? chain, SslPolicyErrors errors)
     {
-        if (shown is not X509Certificate2 certificate || chain is null)
+        if (presented is not X509Certificate2 certificate || chain is null)
         {
             return false;
         }
@@ -131,15 +149,23 @@ internal sealed class AccessHandler : DelegatingHandler
             isPinned = authorities.Any(
                 known => known.RawDataMemory.Span.SequenceEqual(certificate.RawDataMemory.Span));
             chain.ChainPolicy.CustomTrustStore.AddRange(authorities);
-            errors = chain.Build(certificate)
-                ? errors & ~SslPolicyErrors.RemoteCertificateChainErrors
-                : errors | SslPolicyErrors.RemoteCertificateChainErrors;
+            if (chain.Build(certificate))
+            {
+                errors &= ~SslPolicyErrors.RemoteCertificateChainErrors;
+            }
+            else
+            {
+                errors |= SslPolicyErrors.RemoteCertificateChainErrors;
+            }
         }
 
         var problem = FindProblem(certificate, chain, errors, isPinned);
-        return problem is null || _access.Insecure
-            ? true
-            : throw new CertificateException(problem + DescribeWayOut());
+        if (problem is not null && !_access.Insecure)
+        {
+            throw new CertificateException(problem + SuggestInsecure());
+        }
+
+        return true;
     }
 
     private string? FindProblem(
@@ -151,9 +177,9 @@ internal sealed class AccessHandler : DelegatingHandler
         if (!isPinned && errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors)
             && flaws != X509ChainStatusFlags.NotTimeValid)
         {
-            return "has a certificate of an authority that is not "
-                + (_access.CaFile is null ? "trusted" : $"in {_access.CaFile}")
-                + $"; give that authority's file with {caFile}";
+            var expected = _access.CaFile is null ? "trusted" : $"in {_access.CaFile}";
+            return $"has a certificate of an authority that is not {expected}; "
+                + $"give that authority's file with {caFile}";
         }
 
         if (!isPinned && errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch))
@@ -171,8 +197,8 @@ internal sealed class AccessHandler : DelegatingHandler
             : "has a certificate that has expired";
     }
 
-    // Only a client that has an authority can have met a fault; others lack that authority.
-    private string DescribeWayOut() => _access.CaFile is null
+    // Without a CA file the likely cause is the missing file, not a fault of the mock.
+    private string SuggestInsecure() => _access.CaFile is null
         ? ""
         : $"; if a fault causes this, {_access.NameOf(nameof(ClientAccess.Insecure))} skips the "
             + "check, so that you can end it";

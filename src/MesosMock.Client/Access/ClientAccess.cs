@@ -65,21 +65,34 @@ public sealed record ClientAccess
     /// <returns>The completed copy.</returns>
     public ClientAccess WithEnvironment()
     {
-        // A variable must not displace what is given, or be paired with it.
-        var hasIdentity = Token is not null || Credential is not null;
-        return this with
-        {
-            Token = hasIdentity ? Token : Variable("TOKEN"),
-            Credential = hasIdentity ? Credential : Variable("CREDENTIAL"),
-            CaFile = CaFile ?? Variable("CA_FILE"),
-            CertFile = CertFile ?? Variable("CERT_FILE"),
-            KeyFile = KeyFile ?? (CertFile is null ? Variable("KEY_FILE") : null),
-        };
+        var access = this with { CaFile = CaFile ?? ReadVariable("CA_FILE") };
 
-        static string? Variable(string name) =>
-            Environment.GetEnvironmentVariable($"MESOSMOCK_{name}")?.Trim() is [_, ..] value
-                ? value
-                : null;
+        // A variable must not displace what is given, or be paired with it.
+        if (Token is null && Credential is null)
+        {
+            access = access with
+            {
+                Token = ReadVariable("TOKEN"),
+                Credential = ReadVariable("CREDENTIAL"),
+            };
+        }
+
+        if (CertFile is null)
+        {
+            access = access with
+            {
+                CertFile = ReadVariable("CERT_FILE"),
+                KeyFile = KeyFile ?? ReadVariable("KEY_FILE"),
+            };
+        }
+
+        return access;
+
+        static string? ReadVariable(string name)
+        {
+            var value = Environment.GetEnvironmentVariable($"MESOSMOCK_{name}")?.Trim();
+            return string.IsNullOrEmpty(value) ? null : value;
+        }
     }
 
     /// <summary>Reads all files.</summary>
@@ -134,17 +147,27 @@ public sealed record ClientAccess
         ArgumentNullException.ThrowIfNull(response);
         var server = response.RequestMessage?.RequestUri?.GetLeftPart(UriPartial.Authority);
         var takesBasic = response.Headers.WwwAuthenticate.Any(header => header.Scheme == "Basic");
-        var (credential, token) = (NameOf(nameof(Credential)), NameOf(nameof(Token)));
-        return (Token, Credential) switch
+        var credential = NameOf(nameof(Credential));
+        var token = NameOf(nameof(Token));
+        if (!string.IsNullOrEmpty(Token))
         {
-            ([_, ..], _) => $"{server} refuses the token (401); check {token}"
-                + (takesBasic ? $", or give a credential with {credential} instead" : ""),
-            (_, not null) when takesBasic => $"{server} refuses the credential (401): it "
-                + $"is wrong or has expired; check {credential}",
-            _ when takesBasic => $"{server} needs a credential (401); give principal:secret or a "
-                + $"file with {credential}",
-            _ => $"{server} needs its token (401); give it with {token}",
-        };
+            var hint = takesBasic ? $", or give a credential with {credential} instead" : "";
+            return $"{server} refuses the token (401); check {token}{hint}";
+        }
+
+        if (!takesBasic)
+        {
+            return $"{server} needs its token (401); give it with {token}";
+        }
+
+        if (Credential is null)
+        {
+            return $"{server} needs a credential (401); give principal:secret or a "
+                + $"file with {credential}";
+        }
+
+        return $"{server} refuses the credential (401): it is wrong or has expired; "
+            + $"check {credential}";
     }
 
     /// <summary>Leaves out the secrets, which a record would print.</summary>
@@ -154,16 +177,24 @@ public sealed record ClientAccess
     /// <summary>The header for each request; null for none.</summary>
     internal AuthenticationHeaderValue? ReadAuthorization()
     {
-        if (Token is [_, ..])
+        if (!string.IsNullOrEmpty(Token))
         {
-            return Token.All(character => character is > ' ' and <= '~')
-                ? new("Bearer", Token)
-                : throw new ArgumentException("the token has a character that no header takes; "
+            var isVisibleAscii = Token.All(character => character is > ' ' and <= '~');
+            if (!isVisibleAscii)
+            {
+                throw new ArgumentException("the token has a character that no header takes; "
                     + "use visible ASCII without spaces");
+            }
+
+            return new AuthenticationHeaderValue("Bearer", Token);
         }
 
-        return AccessFiles.ReadCredential(this) is var (principal, secret)
-            ? new("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes($"{principal}:{secret}")))
-            : null;
+        if (AccessFiles.ReadCredential(this) is not { } credential)
+        {
+            return null;
+        }
+
+        var bytes = Encoding.UTF8.GetBytes($"{credential.Principal}:{credential.Secret}");
+        return new AuthenticationHeaderValue("Basic", Convert.ToBase64String(bytes));
     }
 }

@@ -18,7 +18,7 @@ internal sealed class ActionParameters : IEnumerable<KeyValuePair<string, string
 
     /// <summary>Adds a duration; an infinite one becomes <c>never</c>.</summary>
     public void Add(string name, TimeSpan? value) =>
-        Add(name, value is { } span ? TextOf(span) : null);
+        Add(name, value is { } span ? FormatDuration(span) : null);
 
     public void Add(string name, double? value) =>
         Add(name, value?.ToString(CultureInfo.InvariantCulture));
@@ -37,9 +37,14 @@ internal sealed class ActionParameters : IEnumerable<KeyValuePair<string, string
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    private static string TextOf(TimeSpan span) => span == Timeout.InfiniteTimeSpan
-        ? "never"
-        : string.Create(
-            CultureInfo.InvariantCulture,
-            $"{(decimal)span.Ticks / TimeSpan.TicksPerMillisecond}ms");
+    private static string FormatDuration(TimeSpan span)
+    {
+        if (span == Timeout.InfiniteTimeSpan)
+        {
+            return "never";
+        }
+
+        var milliseconds = (decimal)span.Ticks / TimeSpan.TicksPerMillisecond;
+        return string.Create(CultureInfo.InvariantCulture, $"{milliseconds}ms");
+    }
 }

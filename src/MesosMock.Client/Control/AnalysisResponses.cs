@@ -106,7 +106,7 @@ public sealed record MockStory
     /// <summary>When the frameworks first recovered; null if they have not.</summary>
     public double? RecoveredAfter { get; init; }
 
-    /// <summary>The other actions that were followed during the same trouble.</summary>
+    /// <summary>The other actions that were followed during the same problem.</summary>
     public IReadOnlyList<long> Overlaps { get; init; } = [];
 
     /// <summary>Why the action hits nothing; null if it may hit something.</summary>

@@ -35,15 +35,21 @@ public sealed class ControlClient : IDisposable
     }
 
     /// <summary>Creates a client with the given handler.</summary>
-    internal ControlClient(Uri url, HttpMessageHandler handler) =>
-        (_root, _access, _http) = (RootOf(url), new(), new(handler));
+    internal ControlClient(Uri url, HttpMessageHandler handler)
+    {
+        _root = RootOf(url);
+        _access = new ClientAccess();
+        _http = new HttpClient(handler);
+    }
 
     /// <summary>Creates a client without a timeout: a wait has a timeout of its own.</summary>
     internal ControlClient(Uri url, ClientAccess access, Action<SocketsHttpHandler>? configure)
     {
         ArgumentNullException.ThrowIfNull(url);
         ArgumentNullException.ThrowIfNull(access);
-        (_root, _access, _http) = (RootOf(url), access, access.CreateClient(url, configure));
+        _root = RootOf(url);
+        _access = access;
+        _http = access.CreateClient(url, configure);
     }
 
     /// <summary>The limit for each request.</summary>
@@ -70,7 +76,7 @@ public sealed class ControlClient : IDisposable
     /// <exception cref="ControlException">The line is invalid or not possible now.</exception>
     public Task<ActionReport> ActAsync(
         string line, CancellationToken cancellationToken = default) =>
-        ActAsync(line, null, [], cancellationToken);
+        ActAsync(line, targets: null, parameters: [], cancellationToken);
 
     /// <summary>Runs an action, given in parts. Values need no quotes.</summary>
     /// <param name="action">Noun and verb, such as <c>agents kill</c>.</param>
@@ -98,7 +104,7 @@ public sealed class ControlClient : IDisposable
     /// <summary>Runs an action without targets.</summary>
     internal Task<ActionReport> ActAsync(
         string action, ActionParameters parameters, CancellationToken cancellationToken) =>
-        ActAsync(action, null, parameters, cancellationToken);
+        ActAsync(action, targets: null, parameters, cancellationToken);
 
     /// <summary>Checks which lines would be refused now, without running them.</summary>
     /// <param name="lines">Lines of the action language.</param>
@@ -110,10 +116,12 @@ public sealed class ControlClient : IDisposable
 
     /// <summary>What <see cref="CheckAsync"/> returns, and what each line would do.</summary>
     internal Task<LineChecks> ExamineAsync(
-        IEnumerable<string> lines, CancellationToken cancellationToken) => CallAsync<LineChecks>(
-            "check",
-            new() { ["lines"] = new JsonArray([.. lines.Select(line => (JsonNode)line)]) },
-            cancellationToken);
+        IEnumerable<string> lines, CancellationToken cancellationToken)
+    {
+        var array = new JsonArray([.. lines.Select(line => (JsonNode)line)]);
+        var body = new JsonObject { ["lines"] = array };
+        return CallAsync<LineChecks>("check", body, cancellationToken);
+    }
 
     /// <summary>The checks of <c>grade</c> for a framework, unless that is null, and the runs
     /// with a number above <paramref name="after"/>.</summary>
@@ -203,11 +211,16 @@ public sealed class ControlClient : IDisposable
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <exception cref="ControlException">No such task was started as a process.</exception>
     public Task<MockOutput> GetOutputAsync(
-        string task, string? framework = null, CancellationToken cancellationToken = default) =>
-        GetAsync<MockOutput>(
-            $"output?task={Uri.EscapeDataString(task)}"
-                + (framework is null ? "" : $"&framework={Uri.EscapeDataString(framework)}"),
-            cancellationToken);
+        string task, string? framework = null, CancellationToken cancellationToken = default)
+    {
+        var route = $"output?task={Uri.EscapeDataString(task)}";
+        if (framework is not null)
+        {
+            route += $"&framework={Uri.EscapeDataString(framework)}";
+        }
+
+        return GetAsync<MockOutput>(route, cancellationToken);
+    }
 
     /// <summary>Entries of the journal, oldest first.</summary>
     /// <param name="after">Only entries with a higher number.</param>
@@ -293,10 +306,13 @@ public sealed class ControlClient : IDisposable
         }
 
         var response = await SendAsync("wait", body, cancellationToken).ConfigureAwait(false);
-        return ControlJson.Read<WaitReport>(
-            response.Status == (int)HttpStatusCode.RequestTimeout
-                ? response.Text
-                : TextOf(response));
+        var hasTimedOut = response.Status == (int)HttpStatusCode.RequestTimeout;
+        if (!hasTimedOut)
+        {
+            ThrowIfRefused(response);
+        }
+
+        return ControlJson.Read<WaitReport>(response.Text);
     }
 
     /// <summary>The machine-readable description of the control API.</summary>
@@ -315,8 +331,8 @@ public sealed class ControlClient : IDisposable
     internal async Task<ControlResponse> SendAsync(
         string route, JsonObject? body, CancellationToken cancellationToken)
     {
-        using var request = new HttpRequestMessage(
-            body is null ? HttpMethod.Get : HttpMethod.Post, new Uri(_root, route));
+        var method = body is null ? HttpMethod.Get : HttpMethod.Post;
+        using var request = new HttpRequestMessage(method, new Uri(_root, route));
         if (body is not null)
         {
             var type = new MediaTypeHeaderValue("application/json");
@@ -334,31 +350,46 @@ public sealed class ControlClient : IDisposable
             new Uri(_root, route), HttpCompletionOption.ResponseHeadersRead, cancellationToken);
 
     private Task<T> GetAsync<T>(string route, CancellationToken cancellationToken) =>
-        CallAsync<T>(route, null, cancellationToken);
+        CallAsync<T>(route, body: null, cancellationToken);
 
     private async Task<T> CallAsync<T>(
-        string route, JsonObject? body, CancellationToken cancellationToken) => ControlJson.Read<T>(
-            TextOf(await SendAsync(route, body, cancellationToken).ConfigureAwait(false)));
+        string route, JsonObject? body, CancellationToken cancellationToken)
+    {
+        var response = await SendAsync(route, body, cancellationToken).ConfigureAwait(false);
+        ThrowIfRefused(response);
+        return ControlJson.Read<T>(response.Text);
+    }
 
-    private async Task<string> GetTextAsync(string route, CancellationToken cancellationToken) =>
-        TextOf(await SendAsync(route, null, cancellationToken).ConfigureAwait(false));
+    private async Task<string> GetTextAsync(string route, CancellationToken cancellationToken)
+    {
+        var response = await SendAsync(route, body: null, cancellationToken).ConfigureAwait(false);
+        ThrowIfRefused(response);
+        return response.Text;
+    }
 
     private async Task<ControlResponse> ReadAsync(
-        HttpResponseMessage response, CancellationToken cancellationToken) => new(
-            (int)response.StatusCode,
-            await response.Content.ReadAsStringAsync(cancellationToken).ConfigureAwait(false),
-            response.StatusCode == HttpStatusCode.Unauthorized
-                ? _access.ExplainUnauthorized(response)
-                : null);
+        HttpResponseMessage response, CancellationToken cancellationToken)
+    {
+        var text = await response.Content.ReadAsStringAsync(cancellationToken)
+            .ConfigureAwait(false);
+        var isUnauthorized = response.StatusCode == HttpStatusCode.Unauthorized;
+        var denial = isUnauthorized ? _access.ExplainUnauthorized(response) : null;
+        return new ControlResponse((int)response.StatusCode, text, denial);
+    }
 
-    private string TextOf(ControlResponse response) =>
-        response.IsGood ? response.Text : throw RefusalOf(response);
+    private void ThrowIfRefused(ControlResponse response)
+    {
+        if (!response.IsGood)
+        {
+            throw RefusalOf(response);
+        }
+    }
 
     private ControlException RefusalOf(ControlResponse response) => response.Refusal
-        ?? new(
+        ?? new ControlException(
             response.Status,
             $"no control API at {_root} (HTTP {response.Status}); check the address",
-            []);
+            nearest: []);
 
     private static string QueryOf(params (string Name, string? Value)[] parts)
     {

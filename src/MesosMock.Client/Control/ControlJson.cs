@@ -16,15 +16,20 @@ namespace MesosMock.Client.Control;
 [JsonSerializable(typeof(ControlError))]
 internal sealed partial class ControlJson : JsonSerializerContext
 {
-    private static readonly Lazy<JsonSerializerOptions> Reading = new(() => new()
+    private static readonly Lazy<JsonSerializerOptions> ReadOptions = new(CreateReadOptions);
+
+    public static T Read<T>(string text)
+    {
+        var typeInfo = (JsonTypeInfo<T>)ReadOptions.Value.GetTypeInfo(typeof(T));
+        return JsonSerializer.Deserialize(text, typeInfo)
+            ?? throw new JsonException("the control API returned null");
+    }
+
+    private static JsonSerializerOptions CreateReadOptions() => new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
         TypeInfoResolver = CreateResolver(),
-    });
-
-    public static T Read<T>(string text) =>
-        JsonSerializer.Deserialize(text, (JsonTypeInfo<T>)Reading.Value.GetTypeInfo(typeof(T)))
-        ?? throw new JsonException("the control API returned null");
+    };
 
     // Generated code sets a missing list to null. Reflection keeps the documented empty list.
     [UnconditionalSuppressMessage("Trimming", "IL2026", Justification = "Behind its switch.")]
@@ -46,12 +51,15 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
     {
         get
         {
+            if (Denial is not null)
+            {
+                return new ControlException(Status, Denial, nearest: []);
+            }
+
             try
             {
-                return Denial is not null ? new(Status, Denial, [])
-                    : ControlJson.Read<ControlError>(Text) is ({ } error, var nearest)
-                        ? new(Status, error, nearest ?? [])
-                    : null;
+                var (error, nearest) = ControlJson.Read<ControlError>(Text);
+                return error is null ? null : new ControlException(Status, error, nearest ?? []);
             }
             catch (JsonException)
             {

@@ -33,12 +33,21 @@ public sealed record ActionReport
     /// <summary>The number of the fault rule that the action added.</summary>
     /// <value>Null if it added none.</value>
     [JsonIgnore]
-    public int? FaultNumber =>
-        UndoAction is { } line && line.StartsWith(HealFault, StringComparison.Ordinal)
-        && int.TryParse(
-            line[HealFault.Length..], NumberStyles.None, CultureInfo.InvariantCulture, out var n)
-            ? n
-            : null;
+    public int? FaultNumber
+    {
+        get
+        {
+            if (UndoAction is null || !UndoAction.StartsWith(HealFault, StringComparison.Ordinal))
+            {
+                return null;
+            }
+
+            var digits = UndoAction[HealFault.Length..];
+            var isNumber = int.TryParse(
+                digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
+            return isNumber ? number : null;
+        }
+    }
 }
 
 /// <summary>A target of an action.</summary>

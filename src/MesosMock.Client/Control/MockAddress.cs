@@ -13,37 +13,49 @@ internal static partial class MockAddress
 
     private const string UrlVariable = "MESOSMOCK_URL";
 
-    /// <summary>The token if nothing else says one; null for none.</summary>
+    /// <summary>The token from the environment; null for none.</summary>
     public static string? Token => new ClientAccess().WithEnvironment().Token;
 
     /// <summary>The error in a token; null if a header takes it.</summary>
-    public static string? FindTokenProblem(string? token) =>
-        new ClientAccess { Token = token }.FindProblems() is [var problem] ? problem : null;
+    public static string? FindTokenProblem(string? token)
+    {
+        var problems = new ClientAccess { Token = token }.FindProblems();
+        return problems.Count == 1 ? problems[0] : null;
+    }
 
     /// <summary>Address without an option.</summary>
     public static string Default =>
-        Environment.GetEnvironmentVariable(UrlVariable) is { Length: > 0 } set
-            ? set
+        Environment.GetEnvironmentVariable(UrlVariable) is { Length: > 0 } url
+            ? url
             : OfPort("5050");
 
     /// <summary>Address for a port on this machine.</summary>
     public static string OfPort(string port) => $"127.0.0.1:{port}";
 
     /// <summary>Error message for an invalid port; null if the port is valid.</summary>
-    public static string? FindProblem(string port) =>
-        ushort.TryParse(port, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-        && number > 0
-            ? null
-            : $"--port: \"{port}\" is not a port; use 1 to 65535";
+    public static string? FindProblem(string port)
+    {
+        var isNumber = ushort.TryParse(
+            port, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
+        return isNumber && number > 0 ? null : $"--port: \"{port}\" is not a port; use 1 to 65535";
+    }
 
     /// <summary>Parses a URL with or without a scheme; null if it is invalid.</summary>
-    public static Uri? Read(string url, ClientAccess access) => Uri.TryCreate(
-            url.Contains("://", StringComparison.Ordinal) ? url : $"{SchemeOf(access)}://{url}",
-            UriKind.Absolute,
-            out var address)
-        && address.Scheme is "http" or "https"
-        ? new(WithoutUser(address.OriginalString))
-        : null;
+    public static Uri? Read(string url, ClientAccess access)
+    {
+        if (!url.Contains("://", StringComparison.Ordinal))
+        {
+            url = $"{SchemeOf(access)}://{url}";
+        }
+
+        if (!Uri.TryCreate(url, UriKind.Absolute, out var address))
+        {
+            return null;
+        }
+
+        var isHttp = address.Scheme is "http" or "https";
+        return isHttp ? new Uri(WithoutUser(address.OriginalString)) : null;
+    }
 
     /// <summary>Creates a client, or writes the mistakes of its flags and returns null.</summary>
     public static ControlClient? Connect(Uri address, ClientAccess access, TextWriter errors)
@@ -62,12 +74,17 @@ internal static partial class MockAddress
         $"invalid URL \"{WithoutUser(url)}\"; use http://HOST:PORT";
 
     /// <summary>Error message for a mock that does not answer.</summary>
-    public static string Describe(Uri address, HttpRequestException error) =>
-        error is AccessException
-            ? $"mesosmock: {error.Message}"
-            : $"mesosmock: cannot reach {address.OriginalString}: "
-                + $"{error.InnerException?.Message ?? error.Message}; "
-                + "mesosmock starts a mock; --url selects another address";
+    public static string Describe(Uri address, HttpRequestException error)
+    {
+        if (error is AccessException)
+        {
+            return $"mesosmock: {error.Message}";
+        }
+
+        var reason = error.InnerException?.Message ?? error.Message;
+        return $"mesosmock: cannot reach {address.OriginalString}: {reason}; "
+            + "mesosmock starts a mock; --url selects another address";
+    }
 
     /// <summary>Messages repeat the URL, so it must not have a password.</summary>
     private static string WithoutUser(string url) => UserInfo().Replace(url, "");
