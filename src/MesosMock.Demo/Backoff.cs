@@ -33,7 +33,7 @@ internal sealed class RetryList(TimeSpan first, TimeSpan longest)
     {
         if (!_entries.ContainsKey(taskId))
         {
-            _entries.Add(taskId, new(agentId, new(first, longest)) { Due = due });
+            _entries.Add(taskId, new Entry(agentId, new Backoff(first, longest)) { Due = due });
         }
     }
 

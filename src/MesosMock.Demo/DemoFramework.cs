@@ -43,21 +43,22 @@ public sealed class DemoFramework
         DemoOptions options, Action<string>? log, HttpMessageHandler? handler, TimeProvider time)
     {
         ArgumentNullException.ThrowIfNull(options);
-        (_log, _handler) = (log ?? (_ => { }), handler);
+        _log = log ?? (_ => { });
+        _handler = handler;
         _options = options with
         {
             Principal = options.Principal ?? AccessFiles.ReadCredential(options.Access)?.Principal,
         };
-        _loop = new(time, options.Pace);
+        _loop = new EventLoop(time, options.Pace);
         var saved = options.StateDirectory is { } directory ? SavedFramework.Read(directory) : null;
         var workload = new Workload(options, saved);
-        _tasks = new(workload, options, _log);
+        _tasks = new TaskTracker(workload, options, _log);
         if (saved is not null)
         {
             _tasks.Restore(saved, _loop.Now);
         }
 
-        _offers = new(workload, _tasks, options);
+        _offers = new OfferMatcher(workload, _tasks, options);
     }
 
     /// <summary>Runs until it is cancelled.</summary>
@@ -90,13 +91,20 @@ public sealed class DemoFramework
     internal Task WhenIdleAsync() => _loop.PostAsync(() => { });
 
     // Streams stay open; calls have a timeout of their own.
-    private HttpClient CreateClient() => _handler is null
-        ? _options.Access.CreateClient(
-            _options.Master, handler => handler.AllowAutoRedirect = false)
-        : new(new AccessHandler(_options.Access, _handler), disposeHandler: false)
+    private HttpClient CreateClient()
+    {
+        if (_handler is null)
+        {
+            return _options.Access.CreateClient(
+                _options.Master, sockets => sockets.AllowAutoRedirect = false);
+        }
+
+        var handler = new AccessHandler(_options.Access, _handler);
+        return new HttpClient(handler, disposeHandler: false)
         {
             Timeout = Timeout.InfiniteTimeSpan,
         };
+    }
 
     /// <summary>Handles an event. Calls go into the outbox, so this never blocks.</summary>
     private void OnEvent(string type, JsonElement message, Outbox outbox)

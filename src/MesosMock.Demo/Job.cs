@@ -38,7 +38,11 @@ internal sealed class Job(string name, bool isService)
     public TimeSpan NotBefore { get; private set; }
 
     /// <summary>A task ID that was never used before.</summary>
-    public string NextTaskId() => $"{name}.{++Attempts}";
+    public string NextTaskId()
+    {
+        Attempts++;
+        return $"{name}.{Attempts}";
+    }
 
     public bool IsWanted(TimeSpan now) => !IsDone && Current is null && now >= NotBefore;
 

@@ -15,7 +15,7 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
     // In real time: a fast clock does not make the network faster.
     private static readonly TimeSpan QuietTimeMin = TimeSpan.FromSeconds(0.5);
 
-    private readonly TimeSpan _patience =
+    private readonly TimeSpan _quietTimeout =
         QuietTime > QuietTimeMin * pace ? QuietTime : QuietTimeMin * pace;
 
     private TimeSpan _quietSince;
@@ -23,13 +23,18 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
     private bool _isAsking;
 
     /// <summary>An event other than a heartbeat came: the master works.</summary>
-    public void OnEvent() => (_quietSince, _rival) = (loop.Now, null);
+    public void OnEvent()
+    {
+        _quietSince = loop.Now;
+        _rival = null;
+    }
 
     /// <summary>Asks the other masters when ours has been quiet for a while.</summary>
     /// <returns>The master that leads instead of ours; null if ours seems to lead.</returns>
     public Uri? FindSuccessor(Outbox outbox)
     {
-        if (client.Masters.Known.Count == 1 || _isAsking || loop.Now < _quietSince + _patience)
+        var wasHeardRecently = loop.Now < _quietSince + _quietTimeout;
+        if (client.Masters.Known.Count == 1 || _isAsking || wasHeardRecently)
         {
             return null;
         }
@@ -52,10 +57,12 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
             _isAsking = false;
             if (quietSince != _quietSince)
             {
+                // An event came in the meantime, so our master works.
                 return;
             }
 
-            (_quietSince, _rival) = (loop.Now, rival);
+            _quietSince = loop.Now;
+            _rival = rival;
             if (rival is not null)
             {
                 outbox.Send(Calls.Reconcile([]));

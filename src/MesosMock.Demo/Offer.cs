@@ -10,7 +10,9 @@ internal sealed class Offer
 
     private Offer(string id, string agentId, JsonElement offer, TimeSpan receivedAt)
     {
-        (Id, AgentId, ReceivedAt) = (id, agentId, receivedAt);
+        Id = id;
+        AgentId = agentId;
+        ReceivedAt = receivedAt;
         HasUnavailability = offer.At("unavailability").ValueKind == JsonValueKind.Object;
         foreach (var resource in offer.Items("resources"))
         {

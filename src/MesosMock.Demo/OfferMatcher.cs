@@ -20,20 +20,21 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
     public void OnSubscribed(TimeSpan now)
     {
         _offers.Clear();
-        PutOffRevive(now);
+        PostponeRevive(now);
     }
 
     public void OnOffers(IEnumerable<JsonElement> offers, Outbox outbox, TimeSpan now)
     {
         _offers.AddRange(offers.Select(offer => Offer.Read(offer, now)).OfType<Offer>());
-        PutOffRevive(now);
+        PostponeRevive(now);
         LaunchJobs(outbox, now);
 
         // Declined together, offers of one agent return as one larger offer.
-        Decline(
-            _offers.GroupBy(offer => offer.AgentId).Where(group => group.Count() > 1)
-                .SelectMany(group => group),
-            outbox);
+        var onSameAgent = _offers
+            .GroupBy(offer => offer.AgentId)
+            .Where(group => group.Count() > 1)
+            .SelectMany(group => group);
+        Decline(onSameAgent, outbox);
     }
 
     /// <summary>A launch on a rescinded offer would fail.</summary>
@@ -51,7 +52,7 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
         }
     }
 
-    private void PutOffRevive(TimeSpan now)
+    private void PostponeRevive(TimeSpan now)
     {
         _revives.Reset();
         _nextRevive = now + _revives.Next();
@@ -64,7 +65,10 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
         var isRoomMissing = false;
         foreach (var job in workload.Wanted(now).ToArray())
         {
-            isRoomMissing |= !TryPlace(job, now);
+            if (!TryPlace(job, now))
+            {
+                isRoomMissing = true;
+            }
         }
 
         foreach (var offer in _offers.Where(offer => offer.Jobs.Count > 0).ToArray())
@@ -81,16 +85,30 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
 
     /// <summary>Places a job on the best offer with room: prefers agents without maintenance,
     /// without crashes, and with few of our tasks.</summary>
-    private bool TryPlace(Job job, TimeSpan now) => _offers
-        .OrderBy(offer => offer.HasUnavailability)
-        .ThenBy(offer => tasks.Crashes.IsAvoided(offer.AgentId, now))
-        .ThenBy(offer => tasks.CountOn(offer.AgentId) + offer.Jobs.Count)
-        .Any(offer => offer.TryAdd(job));
+    private bool TryPlace(Job job, TimeSpan now)
+    {
+        var bestFirst = _offers
+            .OrderBy(offer => offer.HasUnavailability)
+            .ThenBy(offer => tasks.Crashes.IsAvoided(offer.AgentId, now))
+            .ThenBy(offer => tasks.CountOn(offer.AgentId) + offer.Jobs.Count);
+        foreach (var offer in bestFirst)
+        {
+            if (offer.TryAdd(job))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     private void Accept(Offer offer, Outbox outbox, TimeSpan now)
     {
-        TrackedTask[] launched =
-            [.. offer.Jobs.Select(job => tasks.Launch(job, offer.AgentId, now))];
+        List<TrackedTask> launched = [];
+        foreach (var job in offer.Jobs)
+        {
+            launched.Add(tasks.Launch(job, offer.AgentId, now));
+        }
 
         // Before the call: after a crash, a launch that is not saved would be made twice.
         tasks.Save();

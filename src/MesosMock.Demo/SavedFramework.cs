@@ -32,7 +32,8 @@ internal sealed record SavedFramework(
     /// <summary>The rename is atomic, so a crash leaves the old state or the new one.</summary>
     public static void Write(string directory, string json)
     {
-        var path = Path.Combine(Directory.CreateDirectory(directory).FullName, FileName);
+        var folder = Directory.CreateDirectory(directory);
+        var path = Path.Combine(folder.FullName, FileName);
         File.WriteAllText($"{path}.new", json);
         File.Move($"{path}.new", path, overwrite: true);
     }

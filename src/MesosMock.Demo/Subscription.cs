@@ -45,9 +45,12 @@ internal sealed class Subscription : IDisposable
         Action<string, JsonElement, Outbox> received,
         Action<string> log)
     {
-        (_options, _loop, _received, _log) = (options, loop, received, log);
-        _master = new(http, options);
-        _leader = new(_master, loop, options.Pace);
+        _options = options;
+        _loop = loop;
+        _received = received;
+        _log = log;
+        _master = new MasterClient(http, options);
+        _leader = new LeaderWatch(_master, loop, options.Pace);
     }
 
     /// <summary>The ID to subscribe with; null for a new framework.</summary>
@@ -65,7 +68,14 @@ internal sealed class Subscription : IDisposable
         }
         else if (_loop.Now >= _nextAttempt && !_isAsking)
         {
-            _ = _isTakenOver ? AskForOthersAsync() : SubscribeAsync();
+            if (_isTakenOver)
+            {
+                _ = AskForOthersAsync();
+            }
+            else
+            {
+                _ = SubscribeAsync();
+            }
         }
 
         if (Outbox is { } outbox && _leader.FindSuccessor(outbox) is { } successor)
@@ -92,16 +102,8 @@ internal sealed class Subscription : IDisposable
     {
         var connection = new Connection(_master, _loop.Time);
         _connection = connection;
-        var (reason, retryAfter) = await connection.RunAsync(
-            FrameworkId,
-            message => _loop.PostAsync(() =>
-            {
-                // Events of a closed stream are out of date.
-                if (_connection == connection)
-                {
-                    OnEvent(message, connection);
-                }
-            })).ConfigureAwait(false);
+        var (reason, retryAfter) = await connection.RunAsync(FrameworkId, PostEventAsync)
+            .ConfigureAwait(false);
         _loop.Post(() =>
         {
             if (_connection == connection)
@@ -110,6 +112,15 @@ internal sealed class Subscription : IDisposable
             }
 
             connection.Dispose();
+        });
+
+        Task PostEventAsync(JsonElement message) => _loop.PostAsync(() =>
+        {
+            // Events of a closed stream are out of date.
+            if (_connection == connection)
+            {
+                OnEvent(message, connection);
+            }
         });
     }
 
@@ -158,8 +169,10 @@ internal sealed class Subscription : IDisposable
             _loop.Post,
             () => _loop.Now,
             (result, type) => OnCallFailed(result, type, connection));
-        _log($"subscribed as {frameworkId}"
-            + (_options.OtherMasters.Count > 0 ? $" at {_master.Masters.Leader.Authority}" : ""));
+        var where = _options.OtherMasters.Count > 0
+            ? $" at {_master.Masters.Leader.Authority}"
+            : "";
+        _log($"subscribed as {frameworkId}{where}");
     }
 
     /// <summary>The master closes the stream after an ERROR event.</summary>
@@ -208,12 +221,17 @@ internal sealed class Subscription : IDisposable
     {
         _connection?.Close();
         Outbox?.Dispose();
-        (_connection, Outbox) = (null, null);
+        _connection = null;
+        Outbox = null;
         var pause = _isTakenOver ? TakeoverPause : _pauses.Next();
-        pause = retryAfter > pause ? retryAfter.Value : pause;
+        if (retryAfter is { } requested && requested > pause)
+        {
+            pause = requested;
+        }
 
         // Random, so that many frameworks do not return to the master at once.
-        _nextAttempt = _loop.Now + (pause * (0.5 + (Random.Shared.NextDouble() / 2)));
+        var jitter = 0.5 + (Random.Shared.NextDouble() / 2);
+        _nextAttempt = _loop.Now + (pause * jitter);
         _log($"disconnected: {reason}");
     }
 
@@ -227,8 +245,10 @@ internal sealed class Subscription : IDisposable
         _loop.Post(() =>
         {
             _isAsking = false;
-            _isTakenOver = isConnected != false;
-            _nextAttempt = _loop.Now + (_isTakenOver ? TakeoverPause : TimeSpan.Zero);
+
+            // Without an answer, assume that the other scheduler is still there.
+            _isTakenOver = isConnected ?? true;
+            _nextAttempt = _isTakenOver ? _loop.Now + TakeoverPause : _loop.Now;
         });
     }
 }

@@ -12,7 +12,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(15);
 
     // Wait this long before asking, because an update may be on its way.
-    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ReconcileDelay = TimeSpan.FromSeconds(1);
 
     // A task that ran this long before it failed does not count as a crash.
     private static readonly TimeSpan StableTime = TimeSpan.FromSeconds(20);
@@ -21,7 +21,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     private readonly RetryList _reconciles = new(PauseMin, PauseMax);
     private readonly RetryList _kills = new(PauseMin, PauseMax);
     private readonly RecentUpdates _updates = new();
-    private string? _written;
+    private string? _savedJson;
     private TimeSpan _nextImplicitReconcile;
 
     /// <summary>The ID under which the tasks were launched; null before the first.</summary>
@@ -41,8 +41,12 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         {
             if (workload.Find(jobName) is { } job)
             {
-                _tasks[taskId] = new(taskId, job, agentId, now);
-                job.Current = isCurrent ? _tasks[taskId] : job.Current;
+                var task = new TrackedTask(taskId, job, agentId, now);
+                _tasks[taskId] = task;
+                if (isCurrent)
+                {
+                    job.Current = task;
+                }
             }
             else
             {
@@ -70,10 +74,10 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
                 .ToJson();
 
             // Most updates change nothing, and a disk is slow.
-            if (json != _written)
+            if (json != _savedJson)
             {
                 SavedFramework.Write(directory, json);
-                _written = json;
+                _savedJson = json;
             }
         }
     }
@@ -148,7 +152,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     {
         if (_tasks.ContainsKey(task.Id))
         {
-            _reconciles.Restart(task.Id, task.AgentId, now + Moment);
+            _reconciles.Restart(task.Id, task.AgentId, now + ReconcileDelay);
         }
     }
 
@@ -187,7 +191,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         foreach (var (taskId, agentId) in kills)
         {
             outbox.Send(Calls.Kill(taskId, agentId));
-            _reconciles.Add(taskId, agentId, now + Moment);
+            _reconciles.Add(taskId, agentId, now + ReconcileDelay);
         }
 
         if (_reconciles.TakeDue(now) is { Count: > 0 } uncertain)
@@ -216,7 +220,8 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
 
     private void OnState(string taskId, string? agentId, JsonElement status, TimeSpan now)
     {
-        var (state, reason) = (status.Text("state") ?? "", status.Text("reason"));
+        var state = status.Text("state") ?? "";
+        var reason = status.Text("reason");
         if (TaskStates.PhaseOf(state, reason) is not { } phase)
         {
             return;

@@ -21,12 +21,14 @@ internal sealed class TrackedTask(string id, Job job, string agentId, TimeSpan s
     public void Enter(TaskPhase phase, TimeSpan now)
     {
         // Updates can arrive out of order: a running task does not start again.
-        if (phase == Phase || (phase == TaskPhase.Starting && Phase == TaskPhase.Running))
+        var isOutOfOrder = phase == TaskPhase.Starting && Phase == TaskPhase.Running;
+        if (phase == Phase || isOutOfOrder)
         {
             return;
         }
 
-        (Phase, Since) = (phase, now);
+        Phase = phase;
+        Since = now;
     }
 }
 

@@ -15,10 +15,13 @@ internal sealed class Workload
         {
             if (!job.IsService)
             {
-                _jobs.Add(new(job.Name, isService: false));
+                _jobs.Add(new Job(job.Name, isService: false));
             }
 
-            Find(job.Name)?.Attempts = job.Attempts;
+            if (Find(job.Name) is { } restored)
+            {
+                restored.Attempts = job.Attempts;
+            }
         }
 
         FillQueue();
@@ -46,7 +49,8 @@ internal sealed class Workload
     {
         while (_jobs.Count(job => !job.IsService) < _slots)
         {
-            _jobs.Add(new($"batch-{++Batches}", isService: false));
+            Batches++;
+            _jobs.Add(new Job($"batch-{Batches}", isService: false));
         }
     }
 }

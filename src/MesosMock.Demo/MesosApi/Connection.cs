@@ -9,7 +9,7 @@ internal sealed class Connection(MasterClient client, TimeProvider time) : IDisp
 {
     private readonly CancellationTokenSource _stop = new();
     private readonly long _openedAt = time.GetTimestamp();
-    private long _heardAt = time.GetTimestamp();
+    private long _lastReadAt = time.GetTimestamp();
 
     /// <summary>Stream ID for all other calls; null until the stream is open.</summary>
     public string? StreamId { get; private set; }
@@ -18,17 +18,17 @@ internal sealed class Connection(MasterClient client, TimeProvider time) : IDisp
     public bool IsSubscribed { get; set; }
 
     /// <summary>Real time since the last byte.</summary>
-    public TimeSpan Silence => time.GetElapsedTime(Volatile.Read(ref _heardAt));
+    public TimeSpan Silence => time.GetElapsedTime(Volatile.Read(ref _lastReadAt));
 
     /// <summary>Real time since the stream was requested.</summary>
     public TimeSpan Age => time.GetElapsedTime(_openedAt);
 
     /// <summary>Opens the stream and reads it until it ends.</summary>
     /// <param name="frameworkId">Our ID; null before the first registration.</param>
-    /// <param name="received">Handles each event; the next one is read after that.</param>
+    /// <param name="onEvent">Handles each event; the next one is read after that.</param>
     /// <returns>Why the stream ended, and how long to wait before a retry.</returns>
     public async Task<(string Reason, TimeSpan? RetryAfter)> RunAsync(
-        string? frameworkId, Func<JsonElement, Task> received)
+        string? frameworkId, Func<JsonElement, Task> onEvent)
     {
         try
         {
@@ -44,7 +44,7 @@ internal sealed class Connection(MasterClient client, TimeProvider time) : IDisp
             StreamId = MasterClient.StreamIdOf(response);
             await using var body = await response.Content.ReadAsStreamAsync(_stop.Token)
                 .ConfigureAwait(false);
-            await ReadAsync(body, received).ConfigureAwait(false);
+            await ReadAsync(body, onEvent).ConfigureAwait(false);
             return ("the stream ended", null);
         }
         catch (OperationCanceledException)
@@ -64,14 +64,14 @@ internal sealed class Connection(MasterClient client, TimeProvider time) : IDisp
 
     public void Dispose() => _stop.Dispose();
 
-    private async Task ReadAsync(Stream body, Func<JsonElement, Task> received)
+    private async Task ReadAsync(Stream body, Func<JsonElement, Task> onEvent)
     {
         var reader = new RecordReader(
-            body, () => Volatile.Write(ref _heardAt, time.GetTimestamp()));
+            body, () => Volatile.Write(ref _lastReadAt, time.GetTimestamp()));
         while (await reader.ReadAsync(_stop.Token).ConfigureAwait(false) is { } record)
         {
             using var document = JsonDocument.Parse(record);
-            await received(document.RootElement.Clone()).WaitAsync(_stop.Token)
+            await onEvent(document.RootElement.Clone()).WaitAsync(_stop.Token)
                 .ConfigureAwait(false);
         }
     }

@@ -23,11 +23,12 @@ internal static class EventFields
     }
 
     /// <returns>The text; null if it is missing or empty.</returns>
-    public static string? Text(this JsonElement element, params ReadOnlySpan<string> path) =>
-        element.At(path) is { ValueKind: JsonValueKind.String } text
-        && text.GetString() is { Length: > 0 } found
-            ? found
-            : null;
+    public static string? Text(this JsonElement element, params ReadOnlySpan<string> path)
+    {
+        var value = element.At(path);
+        var text = value.ValueKind == JsonValueKind.String ? value.GetString() : null;
+        return string.IsNullOrEmpty(text) ? null : text;
+    }
 
     public static double Number(this JsonElement element, params ReadOnlySpan<string> path) =>
         element.At(path) is { ValueKind: JsonValueKind.Number } number ? number.GetDouble() : 0;

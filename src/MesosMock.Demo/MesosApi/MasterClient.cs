@@ -18,10 +18,11 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
     /// <summary>Opens an event stream at the leader, without reading its body.</summary>
     /// <exception cref="HttpRequestException">No master answers.</exception>
     public Task<HttpResponseMessage> SubscribeAsync(
-        string? frameworkId, CancellationToken cancellationToken) => SendToLeaderAsync(
-        SchedulerPath,
-        WithId(Calls.Subscribe(options, frameworkId), frameworkId),
-        cancellationToken);
+        string? frameworkId, CancellationToken cancellationToken)
+    {
+        var call = WithId(Calls.Subscribe(options, frameworkId), frameworkId);
+        return SendToLeaderAsync(SchedulerPath, call, cancellationToken);
+    }
 
     /// <returns>The ID of a stream, required in every other call.</returns>
     public static string? StreamIdOf(HttpResponseMessage response) =>
@@ -34,17 +35,17 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
         JsonObject call, string frameworkId, string? streamId, CancellationToken stop)
     {
         using var request = RequestFor(
-            new(Masters.Leader, SchedulerPath), WithId(call, frameworkId));
+            new Uri(Masters.Leader, SchedulerPath), WithId(call, frameworkId));
         request.Headers.Add(StreamHeader, streamId);
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        patience.CancelAfter(options.CallTimeout);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        timeout.CancelAfter(options.CallTimeout);
         try
         {
-            using var response = await http.SendAsync(request, patience.Token)
+            using var response = await http.SendAsync(request, timeout.Token)
                 .ConfigureAwait(false);
             var text = response.StatusCode == HttpStatusCode.Accepted
                 ? ""
-                : await response.Content.ReadAsStringAsync(patience.Token).ConfigureAwait(false);
+                : await response.Content.ReadAsStringAsync(timeout.Token).ConfigureAwait(false);
             return new(
                 OutcomeOf(response.StatusCode, text),
                 Describe(response, text),
@@ -68,13 +69,13 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
     /// <returns>Whether one is connected; null if unknown.</returns>
     public async Task<bool?> IsConnectedAsync(string frameworkId)
     {
-        using var patience = new CancellationTokenSource(options.CallTimeout);
+        using var timeout = new CancellationTokenSource(options.CallTimeout);
         try
         {
             using var response = await SendToLeaderAsync(
-                OperatorPath, new() { ["type"] = "GET_FRAMEWORKS" }, patience.Token)
+                OperatorPath, new() { ["type"] = "GET_FRAMEWORKS" }, timeout.Token)
                 .ConfigureAwait(false);
-            var body = await response.Content.ReadAsByteArrayAsync(patience.Token)
+            var body = await response.Content.ReadAsByteArrayAsync(timeout.Token)
                 .ConfigureAwait(false);
             using var document = JsonDocument.Parse(body);
             return document.RootElement.Items("get_frameworks", "frameworks")
@@ -93,21 +94,30 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
     /// <returns>The leader that most others name, if ours names another one; else null.</returns>
     public async Task<Uri?> FindRivalAsync()
     {
-        // Not compared with our own address of the leader: masters may know it by another name.
         var leader = Masters.Leader;
-        var own = AskWhoLeadsAsync(leader);
-        var others = await Task.WhenAll(
-            Masters.Known.Where(master => master != leader).Select(AskWhoLeadsAsync))
-            .ConfigureAwait(false);
-        var named = others.OfType<Uri>().GroupBy(master => master).MaxBy(Enumerable.Count)?.Key;
-        return named == await own.ConfigureAwait(false) || named == leader ? null : named;
+        var askingLeader = AskWhoLeadsAsync(leader);
+        var others = Masters.Known.Where(master => master != leader);
+        var answers = await Task.WhenAll(others.Select(AskWhoLeadsAsync)).ConfigureAwait(false);
+        var votes = answers.OfType<Uri>().GroupBy(master => master);
+        var namedByOthers = votes.MaxBy(group => group.Count())?.Key;
+
+        // The masters may know our leader by another name than we do, so its own answer counts.
+        var namedByLeader = await askingLeader.ConfigureAwait(false);
+        var isOurLeader = namedByOthers == namedByLeader || namedByOthers == leader;
+        return isOurLeader ? null : namedByOthers;
     }
 
     /// <summary>An answer in one line for the log.</summary>
-    public string Describe(HttpResponseMessage response, string text) =>
-        response.StatusCode == HttpStatusCode.Unauthorized
-            ? options.Access.ExplainUnauthorized(response)
-            : $"{(int)response.StatusCode} {text.Split('\n', 2)[0].Trim()}".TrimEnd();
+    public string Describe(HttpResponseMessage response, string text)
+    {
+        if (response.StatusCode == HttpStatusCode.Unauthorized)
+        {
+            return options.Access.ExplainUnauthorized(response);
+        }
+
+        var firstLine = text.Split('\n', 2)[0].Trim();
+        return $"{(int)response.StatusCode} {firstLine}".TrimEnd();
+    }
 
     /// <summary>The delay from the <c>Retry-After</c> header.</summary>
     public static TimeSpan? RetryAfterOf(HttpResponseMessage response) =>
@@ -117,7 +127,7 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
         string path, JsonObject call, CancellationToken cancellationToken) =>
         Masters.SendToLeaderAsync(async master =>
         {
-            using var request = RequestFor(new(master, path), call);
+            using var request = RequestFor(new Uri(master, path), call);
             return await http.SendAsync(
                 request, HttpCompletionOption.ResponseHeadersRead, cancellationToken)
                 .ConfigureAwait(false);
@@ -126,10 +136,10 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
     /// <returns>The leader as a master knows it; null if it does not tell.</returns>
     private async Task<Uri?> AskWhoLeadsAsync(Uri master)
     {
-        using var patience = new CancellationTokenSource(options.CallTimeout);
+        using var timeout = new CancellationTokenSource(options.CallTimeout);
         try
         {
-            using var response = await http.GetAsync(new Uri(master, "/redirect"), patience.Token)
+            using var response = await http.GetAsync(new Uri(master, "/redirect"), timeout.Token)
                 .ConfigureAwait(false);
             return Masters.TargetOf(response);
         }

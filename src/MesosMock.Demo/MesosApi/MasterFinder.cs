@@ -12,7 +12,7 @@ internal sealed class MasterFinder(DemoOptions options)
     public const int RedirectsMax = 5;
 
     private Uri _leader = RootOf(options.Master);
-    private Uri? _named;
+    private Uri? _preferred;
     private int _searches;
 
     /// <summary>The masters of the settings.</summary>
@@ -23,7 +23,7 @@ internal sealed class MasterFinder(DemoOptions options)
     public Uri Leader => Volatile.Read(ref _leader);
 
     /// <summary>Lets the next search begin with a master that is said to lead.</summary>
-    public void Prefer(Uri master) => Volatile.Write(ref _named, master);
+    public void Prefer(Uri master) => Volatile.Write(ref _preferred, master);
 
     /// <summary>Sends a request to one master after the other, to each at most once.</summary>
     /// <param name="send">Sends it to a master.</param>
@@ -33,17 +33,18 @@ internal sealed class MasterFinder(DemoOptions options)
     public async Task<HttpResponseMessage> SendToLeaderAsync(
         Func<Uri, Task<HttpResponseMessage>> send)
     {
-        // Each search begins elsewhere, so that a master that hangs does not stop all of them.
-        var first = (int)((uint)(Interlocked.Increment(ref _searches) - 1) % Known.Count);
-        Uri?[] order =
-            [Interlocked.Exchange(ref _named, null), .. Known.Skip(first), .. Known.Take(first)];
         HashSet<Uri> asked = [];
         List<string> reasons = [];
         HttpResponseMessage? busy = null;
-        foreach (var master in order.OfType<Uri>().Where(master => !asked.Contains(master)))
+        foreach (var master in NextSearchOrder())
         {
-            if (await FollowAsync(master, send, asked, reasons).ConfigureAwait(false)
-                is not { } response)
+            if (asked.Contains(master))
+            {
+                continue;
+            }
+
+            var response = await FollowAsync(master, send, asked, reasons).ConfigureAwait(false);
+            if (response is null)
             {
                 continue;
             }
@@ -71,11 +72,19 @@ internal sealed class MasterFinder(DemoOptions options)
 
         // Mesos says //host:port/path. Our own scheme stays in any case, so that no redirect can
         // send the credentials over a plain connection.
-        var location = values.ToString();
-        return location.Split("//", 2) is ["" or "http:" or "https:", var rest]
-            && Uri.TryCreate($"{options.Master.Scheme}://{rest}", UriKind.Absolute, out var url)
-                ? RootOf(new UriBuilder(url) { Host = options.RedirectHost ?? url.Host }.Uri)
-                : null;
+        var parts = values.ToString().Split("//", 2);
+        if (parts.Length < 2 || parts[0] is not ("" or "http:" or "https:"))
+        {
+            return null;
+        }
+
+        if (!Uri.TryCreate($"{options.Master.Scheme}://{parts[1]}", UriKind.Absolute, out var url))
+        {
+            return null;
+        }
+
+        var target = new UriBuilder(url) { Host = options.RedirectHost ?? url.Host };
+        return RootOf(target.Uri);
     }
 
     // Mesos says 307. A proxy in front of it may say something else, and the call stays a POST.
@@ -84,6 +93,21 @@ internal sealed class MasterFinder(DemoOptions options)
 
     private static Uri RootOf(Uri url) => new(url, "/");
 
+    // Each search begins elsewhere, so that a master that hangs does not stop all of them.
+    private List<Uri> NextSearchOrder()
+    {
+        var earlierSearches = (uint)(Interlocked.Increment(ref _searches) - 1);
+        var first = (int)(earlierSearches % Known.Count);
+        List<Uri> order = [.. Known.Skip(first), .. Known.Take(first)];
+        var preferred = Interlocked.Exchange(ref _preferred, null);
+        if (preferred is not null)
+        {
+            order.Insert(0, preferred);
+        }
+
+        return order;
+    }
+
     /// <returns>The answer at the end of the redirects; null if there is none.</returns>
     private async Task<HttpResponseMessage?> FollowAsync(
         Uri master,
@@ -91,10 +115,10 @@ internal sealed class MasterFinder(DemoOptions options)
         HashSet<Uri> asked,
         List<string> reasons)
     {
-        List<Uri> way = [];
+        List<Uri> visited = [];
         while (asked.Add(master))
         {
-            way.Add(master);
+            visited.Add(master);
             HttpResponseMessage response;
             try
             {
@@ -115,9 +139,9 @@ internal sealed class MasterFinder(DemoOptions options)
 
             var target = TargetOf(response);
             response.Dispose();
-            if (target is null || way.Contains(target) || way.Count > RedirectsMax)
+            if (target is null || visited.Contains(target) || visited.Count > RedirectsMax)
             {
-                var path = string.Join(" -> ", way.Select(url => url.Authority));
+                var path = string.Join(" -> ", visited.Select(url => url.Authority));
                 reasons.Add(target is null
                     ? $"{path} redirects to no valid address"
                     : $"the redirects do not end: {path} -> {target.Authority}");

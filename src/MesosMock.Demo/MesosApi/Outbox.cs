@@ -26,9 +26,9 @@ internal sealed class Outbox : IDisposable
     private readonly Action<CallResult, string> _failed;
     private readonly CancellationTokenSource _stop = new();
     private readonly Queue<Item> _waiting = [];
-    private readonly List<Item> _repeats = [];
+    private readonly List<Item> _retries = [];
     private readonly CancellationToken _stopToken;
-    private int _out;
+    private int _callsInFlight;
     private bool _isClosed;
 
     /// <summary>Creates an outbox.</summary>
@@ -42,7 +42,10 @@ internal sealed class Outbox : IDisposable
         Func<TimeSpan> clock,
         Action<CallResult, string> failed)
     {
-        (_call, _post, _clock, _failed) = (call, post, clock, failed);
+        _call = call;
+        _post = post;
+        _clock = clock;
+        _failed = failed;
         _stopToken = _stop.Token;
     }
 
@@ -55,7 +58,8 @@ internal sealed class Outbox : IDisposable
     {
         if (!_isClosed && _waiting.Count < WaitingMax)
         {
-            _waiting.Enqueue(new(call, answered, repeats ? new(FirstPause, LongestPause) : null));
+            var backoff = repeats ? new Backoff(FirstPause, LongestPause) : null;
+            _waiting.Enqueue(new Item(call, answered, backoff));
             SendWaiting();
         }
     }
@@ -64,9 +68,9 @@ internal sealed class Outbox : IDisposable
     public void Tick()
     {
         var now = _clock();
-        foreach (var item in _repeats.Where(item => item.Due <= now).ToArray())
+        foreach (var item in _retries.Where(item => item.Due <= now).ToArray())
         {
-            _repeats.Remove(item);
+            _retries.Remove(item);
             _waiting.Enqueue(item);
         }
 
@@ -79,14 +83,14 @@ internal sealed class Outbox : IDisposable
         _stop.Cancel();
         _stop.Dispose();
         _waiting.Clear();
-        _repeats.Clear();
+        _retries.Clear();
     }
 
     private void SendWaiting()
     {
-        while (_out < CallsOutMax && _waiting.TryDequeue(out var item))
+        while (_callsInFlight < CallsOutMax && _waiting.TryDequeue(out var item))
         {
-            _out++;
+            _callsInFlight++;
             _ = SendAsync(item, _stopToken);
         }
     }
@@ -106,7 +110,7 @@ internal sealed class Outbox : IDisposable
 
     private void OnAnswered(Item item, CallResult result)
     {
-        _out--;
+        _callsInFlight--;
         item.Answered?.Invoke(result);
         if (_isClosed)
         {
@@ -120,9 +124,13 @@ internal sealed class Outbox : IDisposable
                 && result.Outcome is CallOutcome.Busy or CallOutcome.Unknown)
             {
                 var pause = pauses.Next();
-                var asked = result.RetryAfter ?? TimeSpan.Zero;
-                item.Due = _clock() + (pause > asked ? pause : asked);
-                _repeats.Add(item);
+                if (result.RetryAfter is { } requested && requested > pause)
+                {
+                    pause = requested;
+                }
+
+                item.Due = _clock() + pause;
+                _retries.Add(item);
             }
         }
 

@@ -8,15 +8,15 @@ namespace MesosMock.Demo.MesosApi;
 /// chunks do not match records, so a read may end anywhere.
 /// </summary>
 /// <param name="stream">Body of the response to SUBSCRIBE.</param>
-/// <param name="heard">Called after every read: a slow stream is alive, too.</param>
-internal sealed class RecordReader(Stream stream, Action heard)
+/// <param name="onRead">Called after every read: a slow stream is alive, too.</param>
+internal sealed class RecordReader(Stream stream, Action onRead)
 {
     /// <summary>Maximum length of a record in bytes. Longer ones are invalid.</summary>
-    public const int RecordBytesMax = 256 << 20;
+    public const int RecordBytesMax = 256 * 1024 * 1024;
 
     private const int LengthDigitsMax = 10;
 
-    private readonly byte[] _buffer = new byte[64 << 10];
+    private readonly byte[] _buffer = new byte[64 * 1024];
     private int _next;
     private int _end;
 
@@ -31,9 +31,12 @@ internal sealed class RecordReader(Stream stream, Action heard)
         {
             if (_next == _end && !await FillAsync(cancellationToken).ConfigureAwait(false))
             {
-                return digits.Length == 0
-                    ? null
-                    : throw new InvalidDataException("the stream ends within a length");
+                if (digits.Length > 0)
+                {
+                    throw new InvalidDataException("the stream ends within a length");
+                }
+
+                return null;
             }
 
             var character = (char)_buffer[_next++];
@@ -50,15 +53,21 @@ internal sealed class RecordReader(Stream stream, Action heard)
             digits.Append(character);
         }
 
-        return await ReadBodyAsync(LengthOf(digits.ToString()), cancellationToken)
+        return await ReadBodyAsync(ParseLength(digits.ToString()), cancellationToken)
             .ConfigureAwait(false);
     }
 
-    private static int LengthOf(string digits) =>
-        int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var length)
-        && length <= RecordBytesMax
-            ? length
-            : throw new InvalidDataException($"\"{digits}\" is no length of a record");
+    private static int ParseLength(string digits)
+    {
+        var isNumber = int.TryParse(
+            digits, NumberStyles.None, CultureInfo.InvariantCulture, out var length);
+        if (!isNumber || length > RecordBytesMax)
+        {
+            throw new InvalidDataException($"\"{digits}\" is no length of a record");
+        }
+
+        return length;
+    }
 
     // The buffer grows with the received data, so that a wrong length costs no memory.
     private async Task<byte[]> ReadBodyAsync(int length, CancellationToken cancellationToken)
@@ -83,7 +92,7 @@ internal sealed class RecordReader(Stream stream, Action heard)
     {
         _next = 0;
         _end = await stream.ReadAsync(_buffer, cancellationToken).ConfigureAwait(false);
-        heard();
+        onRead();
         return _end > 0;
     }
 }
