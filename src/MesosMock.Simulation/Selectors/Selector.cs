@@ -15,21 +15,23 @@ namespace MesosMock.Simulation.Targets;
 public sealed class Selector
 {
     // With many names, such as marked rows, this avoids comparing each with every target.
-    private readonly HashSet<string>? _exact;
+    private readonly HashSet<string>? _exactNames;
 
     internal Selector(
         TargetKind? kind, ImmutableArray<Glob> names, ImmutableArray<FieldCondition> fields)
     {
-        _exact = names.Length > 1 && !names.Any(name => name.IsOpen)
-            ? names.Select(name => name.Text).ToHashSet(StringComparer.Ordinal)
-            : null;
+        if (names.Length > 1 && !names.Any(name => name.IsOpen))
+        {
+            _exactNames = names.Select(name => name.Text).ToHashSet(StringComparer.Ordinal);
+        }
+
         Kind = kind;
         Names = names;
         Fields = fields;
     }
 
     /// <summary>Selects all targets of the requested kind.</summary>
-    public static Selector All { get; } = new(null, [], []);
+    public static Selector All { get; } = new(kind: null, names: [], fields: []);
 
     /// <summary>The kind of target; null for <c>all</c>.</summary>
     public TargetKind? Kind { get; }
@@ -40,8 +42,7 @@ public sealed class Selector
     internal bool IsExact =>
         Names.Length + Fields.Length > 0
         && !Names.Any(name => name.IsOpen)
-        && Fields.All(condition => condition.Field is TargetField.Id or TargetField.Name
-            && !condition.Globs.Any(glob => glob.IsOpen));
+        && Fields.All(IsExactName);
 
     /// <summary>
     /// Whether the selector is for existing tasks, by id or state, and hardly any later ones.
@@ -77,14 +78,14 @@ public sealed class Selector
     /// <param name="task">The task.</param>
     /// <param name="view">The snapshot that contains it.</param>
     public bool IsFor(TaskView task, ClusterView view) => Kind == TargetKind.Task
-        && MatchesName(task.Info.Name, task.Id.Value, null)
+        && MatchesName(task.Info.Name, task.Id.Value)
         && Fields.All(field => SelectorMatcher.Matches(task, field, view));
 
     /// <summary>
     /// Whether the selector is for frameworks and matches this one; agents match only by id.
     /// </summary>
     /// <param name="framework">The framework.</param>
-    public bool IsFor(FrameworkView framework) => IsFor(framework, null);
+    public bool IsFor(FrameworkView framework) => IsFor(framework, view: null);
 
     /// <summary>Whether the selector is for frameworks and matches this one.</summary>
     /// <param name="framework">The framework.</param>
@@ -109,10 +110,20 @@ public sealed class Selector
     /// <summary>
     /// Whether the selector names exactly one target of a kind, without wildcards.
     /// </summary>
-    internal bool NamesOne(TargetKind kind) => Kind == kind
-        && (Names is [{ IsOpen: false }]
-            || (Names.IsEmpty && Fields.Any(field =>
-                field is { Field: TargetField.Id, Globs: [{ IsOpen: false }] })));
+    internal bool NamesOne(TargetKind kind)
+    {
+        if (Kind != kind)
+        {
+            return false;
+        }
+
+        if (!Names.IsEmpty)
+        {
+            return IsOneExactValue(Names);
+        }
+
+        return Fields.Any(field => field.Field == TargetField.Id && IsOneExactValue(field.Globs));
+    }
 
     internal bool Matches(Agent agent) => Kind switch
     {
@@ -128,7 +139,7 @@ public sealed class Selector
         null => true,
         TargetKind.Agent => Matches(task.Agent),
         TargetKind.Framework or TargetKind.Stream => Matches(task.Framework),
-        TargetKind.Task => MatchesName(task.Info.Name, task.Id.Value, null)
+        TargetKind.Task => MatchesName(task.Info.Name, task.Id.Value)
             && Fields.All(field => SelectorMatcher.Matches(task, field)),
         _ => false,
     };
@@ -138,7 +149,7 @@ public sealed class Selector
         null => true,
         TargetKind.Agent => Matches(offer.Agent),
         TargetKind.Framework or TargetKind.Stream => Matches(offer.Framework),
-        TargetKind.Offer => MatchesName(SelectorMatcher.ShortIdOf(offer), offer.Id.Value, null)
+        TargetKind.Offer => MatchesName(SelectorMatcher.ShortIdOf(offer), offer.Id.Value)
             && Fields.All(field => SelectorMatcher.Matches(offer, field)),
         _ => false,
     };
@@ -146,28 +157,42 @@ public sealed class Selector
     internal bool Matches(Framework framework) => Kind switch
     {
         null => true,
-        TargetKind.Framework => MatchesFramework(framework, null),
+        TargetKind.Framework => MatchesFramework(framework, streamId: null),
         TargetKind.Stream =>
             framework.StreamId is { } stream && MatchesFramework(framework, stream),
         _ => false,
     };
 
-    private bool MatchesFramework(Framework framework, string? streamId) =>
-        (MatchesName(framework.Info.Name, SelectorMatcher.ShortIdOf(framework), framework.Id.Value)
-            || (streamId is not null && MatchesName(streamId, null, null)))
-        && Fields.All(field => SelectorMatcher.Matches(framework, field));
+    private static bool IsExactName(FieldCondition condition) =>
+        condition.Field is TargetField.Id or TargetField.Name
+        && !condition.Globs.Any(glob => glob.IsOpen);
 
-    private bool MatchesName(string? first, string? second, string? third)
+    private static bool IsOneExactValue(ImmutableArray<Glob> globs) =>
+        globs.Length == 1 && !globs[0].IsOpen;
+
+    private bool MatchesFramework(Framework framework, string? streamId)
+    {
+        var shortId = SelectorMatcher.ShortIdOf(framework);
+        var isNamed = MatchesName(framework.Info.Name, shortId, framework.Id.Value);
+        if (!isNamed && streamId is not null)
+        {
+            isNamed = MatchesName(streamId);
+        }
+
+        return isNamed && Fields.All(field => SelectorMatcher.Matches(framework, field));
+    }
+
+    private bool MatchesName(string? first, string? second = null, string? third = null)
     {
         if (Names.IsEmpty)
         {
             return true;
         }
 
-        if (_exact is not null)
+        if (_exactNames is not null)
         {
-            return _exact.Contains(first ?? "") || _exact.Contains(second ?? "")
-                || _exact.Contains(third ?? "");
+            return _exactNames.Contains(first ?? "") || _exactNames.Contains(second ?? "")
+                || _exactNames.Contains(third ?? "");
         }
 
         foreach (var name in Names)

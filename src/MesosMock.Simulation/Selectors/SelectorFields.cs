@@ -54,16 +54,19 @@ internal static class TargetFields
         foreach (var (known, value) in Named)
         {
             var hasKey = known.EndsWith('.');
-            if (hasKey && name.Length > known.Length
-                ? name.StartsWith(known, StringComparison.Ordinal)
-                : !hasKey && name == known)
+            var isMatch = hasKey
+                ? name.Length > known.Length && name.StartsWith(known, StringComparison.Ordinal)
+                : name == known;
+            if (isMatch)
             {
-                (field, key) = (value, hasKey ? name[known.Length..] : null);
+                field = value;
+                key = hasKey ? name[known.Length..] : null;
                 return true;
             }
         }
 
-        (field, key) = (default, null);
+        field = default;
+        key = null;
         return false;
     }
 
@@ -83,38 +86,42 @@ internal static class TargetStates
 {
     private const string TaskPrefix = "TASK_";
 
-    private static readonly string[] OfAgents =
+    private static readonly string[] AgentStates =
     [
         "registered", "partitioned", "disconnected", "unreachable", "gone", "removed",
         "deactivated", "draining", "drained", "awaited",
     ];
 
-    private static readonly string[] OfFrameworks = ["connected", "disconnected"];
+    private static readonly string[] FrameworkStates = ["connected", "disconnected"];
 
     /// <summary>Why a state is invalid for a kind of target; null if it is valid.</summary>
     public static ActionRefusal? Check(TargetKind kind, string text)
     {
-        var known = KnownOf(kind);
-        var state = kind == TargetKind.Task
-            && text.StartsWith(TaskPrefix, StringComparison.OrdinalIgnoreCase)
-                ? text[TaskPrefix.Length..]
-                : text;
-        var (asWritten, without) = (new Glob(text), new Glob(state));
-        return known.Any(word => without.Matches(word, ignoreCase: true)
-                || (kind == TargetKind.Task
-                    && asWritten.Matches(TaskPrefix + word, ignoreCase: true)))
-            ? null
-            : ActionRefusal.Unknown(
-                $"\"{state}\" is no state of {SelectorParser.WordOf(kind)}(…); allowed: "
-                    + string.Join(", ", known),
-                state,
-                known);
+        var known = StatesOf(kind);
+        var isTask = kind == TargetKind.Task;
+        var hasPrefix = isTask && text.StartsWith(TaskPrefix, StringComparison.OrdinalIgnoreCase);
+        var state = hasPrefix ? text[TaskPrefix.Length..] : text;
+        var withoutPrefix = new Glob(state);
+        if (known.Any(word => withoutPrefix.Matches(word, ignoreCase: true)))
+        {
+            return null;
+        }
+
+        var asWritten = new Glob(text);
+        if (isTask && known.Any(word => asWritten.Matches(TaskPrefix + word, ignoreCase: true)))
+        {
+            return null;
+        }
+
+        var message = $"\"{state}\" is no state of {SelectorParser.WordOf(kind)}(…); allowed: "
+            + string.Join(", ", known);
+        return ActionRefusal.Unknown(message, state, known);
     }
 
-    private static IReadOnlyList<string> KnownOf(TargetKind kind) => kind switch
+    private static IReadOnlyList<string> StatesOf(TargetKind kind) => kind switch
     {
-        TargetKind.Agent => OfAgents,
+        TargetKind.Agent => AgentStates,
         TargetKind.Task => EnumNames<TaskState>.All,
-        _ => OfFrameworks,
+        _ => FrameworkStates,
     };
 }

@@ -73,8 +73,8 @@ internal static class SelectorMatcher
     public static bool Matches(Offer offer, FieldCondition condition) =>
         condition.Field switch
         {
-            TargetField.Id => Any(condition, offer.Id.Value, ShortIdOf(offer)),
-            TargetField.Role => Any(condition, offer.Role),
+            TargetField.Id => Accepts(condition, offer.Id.Value, ShortIdOf(offer)),
+            TargetField.Role => Accepts(condition, offer.Role),
             TargetField.Framework => MatchesFramework(offer.Framework, condition),
             TargetField.Agent => MatchesAgent(offer.Agent, condition),
             _ => Matches(offer.Agent, condition),
@@ -84,7 +84,7 @@ internal static class SelectorMatcher
         condition.Field switch
         {
             TargetField.Role =>
-                framework.Roles.Any(subscription => Any(condition, subscription.Role)),
+                framework.Roles.Any(subscription => Accepts(condition, subscription.Role)),
             TargetField.Agent =>
                 framework.Tasks.Any(task => MatchesAgent(task.Agent, condition)),
             _ => MatchesFramework(condition, framework.Id, framework.Info, framework.StreamId),
@@ -95,7 +95,7 @@ internal static class SelectorMatcher
         condition.Field switch
         {
             TargetField.Role => framework.Roles
-                .Any(subscription => Any(condition, subscription.Role)),
+                .Any(subscription => Accepts(condition, subscription.Role)),
             TargetField.Agent => framework.Tasks.Any(task => MatchesAgent(task, condition, view)),
             _ => MatchesFramework(condition, framework.Id, framework.Info, framework.StreamId),
         };
@@ -105,11 +105,12 @@ internal static class SelectorMatcher
         FieldCondition condition, AgentId id, AgentInfo info, IEnumerable<string> states) =>
         condition.Field switch
         {
-            TargetField.Id => Any(condition, id.Value, Suffix(id.Value)),
-            TargetField.Name or TargetField.Host => Any(condition, info.Hostname, null, true),
+            TargetField.Id => Accepts(condition, id.Value, Suffix(id.Value)),
+            TargetField.Name or TargetField.Host =>
+                Accepts(condition, info.Hostname, ignoreCase: true),
             TargetField.Rack => IsInRack(condition, info),
             TargetField.Attribute => HasAttribute(condition, info, condition.Key),
-            TargetField.State => states.Any(word => Any(condition, word, null, true)),
+            TargetField.State => states.Any(word => Accepts(condition, word, ignoreCase: true)),
             _ => false,
         };
 
@@ -118,15 +119,15 @@ internal static class SelectorMatcher
         FieldCondition condition, TaskInfo info, string role, TaskState state) =>
         condition.Field switch
         {
-            TargetField.Id => Any(condition, info.TaskId.Value),
-            TargetField.Name => Any(condition, info.Name),
-            TargetField.Role => Any(condition, role),
+            TargetField.Id => Accepts(condition, info.TaskId.Value),
+            TargetField.Name => Accepts(condition, info.Name),
+            TargetField.Role => Accepts(condition, role),
             TargetField.Label => HasLabel(condition, info.Labels),
-            TargetField.State => Any(
+            TargetField.State => Accepts(
                 condition,
                 EnumNames<TaskState>.Name(state),
                 EnumNames<TaskState>.ShortName(state),
-                true),
+                ignoreCase: true),
             _ => null,
         };
 
@@ -134,12 +135,11 @@ internal static class SelectorMatcher
         FieldCondition condition, FrameworkId id, FrameworkInfo info, string? streamId) =>
         condition.Field switch
         {
-            TargetField.Id => Any(condition, id.Value, Suffix(id.Value))
-                || Any(condition, streamId),
-            TargetField.Name => Any(condition, info.Name),
-            TargetField.Host => Any(condition, info.Hostname, null, true),
-            TargetField.State => Any(
-                condition, streamId is null ? "disconnected" : "connected", null, true),
+            TargetField.Id => Accepts(condition, id.Value, Suffix(id.Value))
+                || Accepts(condition, streamId),
+            TargetField.Name => Accepts(condition, info.Name),
+            TargetField.Host => Accepts(condition, info.Hostname, ignoreCase: true),
+            TargetField.State => Accepts(condition, ConnectionState(streamId), ignoreCase: true),
             TargetField.Label => HasLabel(condition, info.Labels),
             _ => false,
         };
@@ -158,13 +158,18 @@ internal static class SelectorMatcher
         TaskView task, FieldCondition condition, ClusterView? view) =>
         IsAgent(condition, task.AgentId, view?.FindAgent(task.AgentId)?.Hostname);
 
+    private static string ConnectionState(string? streamId) =>
+        streamId is null ? "disconnected" : "connected";
+
     private static bool IsFramework(FieldCondition condition, string? name, FrameworkId id) =>
-        Any(condition, name) || Any(condition, id.Value, Suffix(id.Value));
+        Accepts(condition, name) || Accepts(condition, id.Value, Suffix(id.Value));
 
     private static bool IsAgent(FieldCondition condition, AgentId id, string? hostname) =>
-        Any(condition, id.Value, Suffix(id.Value)) || Any(condition, hostname, null, true);
+        Accepts(condition, id.Value, Suffix(id.Value))
+        || Accepts(condition, hostname, ignoreCase: true);
 
-    private static bool Any(
+    /// <summary>Whether a pattern of the condition matches the text or its alias.</summary>
+    private static bool Accepts(
         FieldCondition condition, string? text, string? alias = null, bool ignoreCase = false)
     {
         foreach (var glob in condition.Globs)
@@ -183,7 +188,7 @@ internal static class SelectorMatcher
     {
         foreach (var label in labels?.Items ?? [])
         {
-            if (label.Key == condition.Key && Any(condition, label.Value ?? ""))
+            if (label.Key == condition.Key && Accepts(condition, label.Value ?? ""))
             {
                 return true;
             }
@@ -195,15 +200,29 @@ internal static class SelectorMatcher
     private static bool IsInRack(FieldCondition condition, AgentInfo agent) =>
         agent.Attributes.Any(attribute => attribute.Name == RackAttribute)
             ? HasAttribute(condition, agent, RackAttribute)
-            : Any(condition, agent.Domain?.FaultDomain?.Zone.Name);
+            : Accepts(condition, agent.Domain?.FaultDomain?.Zone.Name);
 
     /// <summary>
     /// Whether a value of an attribute matches. A name may occur twice, and a set has several
     /// values.
     /// </summary>
-    private static bool HasAttribute(FieldCondition condition, AgentInfo agent, string? name) =>
-        agent.Attributes.Any(attribute => attribute.Name == name
-            && ValuesOf(attribute).Any(value => Any(condition, value)));
+    private static bool HasAttribute(FieldCondition condition, AgentInfo agent, string? name)
+    {
+        foreach (var attribute in agent.Attributes)
+        {
+            if (attribute.Name != name)
+            {
+                continue;
+            }
+
+            if (ValuesOf(attribute).Any(value => Accepts(condition, value)))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     private static IEnumerable<string> ValuesOf(AgentAttribute attribute) =>
         attribute switch

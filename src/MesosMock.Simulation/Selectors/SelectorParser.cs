@@ -20,9 +20,17 @@ internal static class SelectorParser
     public static bool IsMeant(string text)
     {
         var end = text.AsSpan().IndexOfAny("(:\"= ");
-        return text == AllWord
-            || (end > 0 && text[end] is '(' && text[..end].All(char.IsAsciiLetter))
-            || (end > 0 && text[end] is ':' && TryReadKind(text[..end], out _));
+        if (end <= 0)
+        {
+            return text == AllWord;
+        }
+
+        return text[end] switch
+        {
+            '(' => text[..end].All(char.IsAsciiLetter),
+            ':' => TryReadKind(text[..end], out _),
+            _ => false,
+        };
     }
 
     /// <summary>Parses a selector; returns the problem, or null.</summary>
@@ -37,7 +45,9 @@ internal static class SelectorParser
         }
 
         var end = text.AsSpan().IndexOfAny("(:");
-        if (end < 0 || (text[end] == '(' && text[^1] != ')'))
+        var hasParenthesis = end >= 0 && text[end] == '(';
+        var isUnclosed = hasParenthesis && !text.EndsWith(')');
+        if (end < 0 || isUnclosed)
         {
             return ActionRefusal.Bad($"\"{text}\" is not a selector; {Form}");
         }
@@ -49,7 +59,7 @@ internal static class SelectorParser
                 $"\"{word}\" is no kind of target; {Form}", word, KindWords);
         }
 
-        var list = text[end] == '(' ? text[(end + 1)..^1] : text[(end + 1)..];
+        var list = hasParenthesis ? text[(end + 1)..^1] : text[(end + 1)..];
         return ParseMatches(text, kind, list, out selector);
     }
 
@@ -65,19 +75,23 @@ internal static class SelectorParser
             return null;
         }
 
-        var (first, rest) = (word[..end], word[(end + 1)..].TrimEnd(')'));
-        return TargetFields.TryParse(first, out var field, out _) && TargetFields.Has(kind, field)
-                ? $"{WordOf(kind)}:{first}={rest}"
-            : NearestName.Find(first, KindWords) is { } near ? $"{near}:{rest}"
-            : null;
+        var first = word[..end];
+        var rest = word[(end + 1)..].TrimEnd(')');
+        if (TargetFields.TryParse(first, out var field, out _) && TargetFields.Has(kind, field))
+        {
+            return $"{WordOf(kind)}:{first}={rest}";
+        }
+
+        var nearestKind = NearestName.Find(first, KindWords);
+        return nearestKind is null ? null : $"{nearestKind}:{rest}";
     }
 
     private static bool TryReadKind(string word, out TargetKind kind)
     {
         var singular = word.EndsWith('s') ? word[..^1] : word;
-        var place = Array.IndexOf(KindWords, singular);
-        kind = place < 0 ? default : (TargetKind)place;
-        return place >= 0;
+        var index = Array.IndexOf(KindWords, singular);
+        kind = index < 0 ? default : (TargetKind)index;
+        return index >= 0;
     }
 
     private static ActionRefusal? ParseMatches(
@@ -96,7 +110,7 @@ internal static class SelectorParser
 
             if (name is null)
             {
-                names.Add(new(value));
+                names.Add(new Glob(value));
                 continue;
             }
 
@@ -110,7 +124,7 @@ internal static class SelectorParser
                 return noState;
             }
 
-            fields.Add((field, key, new(value)));
+            fields.Add((field, key, new Glob(value)));
         }
 
         selector = new(kind, names.ToImmutable(), Group(fields));
@@ -118,11 +132,13 @@ internal static class SelectorParser
     }
 
     private static ImmutableArray<FieldCondition> Group(
-        List<(TargetField Field, string? Key, Glob Glob)> fields) =>
-        [
-            .. fields.GroupBy(term => (term.Field, term.Key)).Select(group => new FieldCondition(
-                group.Key.Field, group.Key.Key, [.. group.Select(term => term.Glob)])),
-        ];
+        List<(TargetField Field, string? Key, Glob Glob)> fields)
+    {
+        var globsByField = fields.GroupBy(term => (term.Field, term.Key), term => term.Glob);
+        var conditions = globsByField.Select(
+            globs => new FieldCondition(globs.Key.Field, globs.Key.Key, [.. globs]));
+        return [.. conditions];
+    }
 
     private static ActionRefusal? ReadField(
         TargetKind kind, string name, out TargetField field, out string? key)
@@ -151,14 +167,16 @@ internal static class SelectorParser
         var isQuoted = false;
 
         // Spaces around a match do not count, unless they stand in quotes.
-        var kept = 0;
+        var trimmedLength = 0;
         for (var i = 0; i < list.Length; i++)
         {
             var character = list[i];
-            if (character == '"' && isQuoted && i + 1 < list.Length && list[i + 1] == '"')
+            var isNextQuote = i + 1 < list.Length && list[i + 1] == '"';
+            if (character == '"' && isQuoted && isNextQuote)
             {
-                part.Append(list[i++]);
-                kept = part.Length;
+                i++;
+                part.Append(character);
+                trimmedLength = part.Length;
             }
             else if (character == '"')
             {
@@ -166,19 +184,19 @@ internal static class SelectorParser
             }
             else if (character == ',' && !isQuoted)
             {
-                matches.Add((name, part.ToString(0, kept)));
+                matches.Add((name, part.ToString(0, trimmedLength)));
                 name = null;
                 Clear();
             }
             else if (character == '=' && !isQuoted && name is null)
             {
-                name = part.ToString(0, kept);
+                name = part.ToString(0, trimmedLength);
                 Clear();
             }
             else if (isQuoted || !char.IsWhiteSpace(character))
             {
                 part.Append(character);
-                kept = part.Length;
+                trimmedLength = part.Length;
             }
             else if (part.Length > 0)
             {
@@ -186,13 +204,13 @@ internal static class SelectorParser
             }
         }
 
-        matches.Add((name, isQuoted ? "" : part.ToString(0, kept)));
+        matches.Add((name, isQuoted ? "" : part.ToString(0, trimmedLength)));
         return matches;
 
         void Clear()
         {
             part.Clear();
-            kept = 0;
+            trimmedLength = 0;
         }
     }
 }
@@ -209,9 +227,13 @@ internal static class SelectorWriter
             return SelectorParser.AllWord;
         }
 
-        var parts = selector.Names.Select(name => Quote(name.Text)).Concat(
-            selector.Fields.SelectMany(field => field.Globs.Select(glob =>
-                $"{Quote(TargetFields.NameOf(field.Field, field.Key))}={Quote(glob.Text)}")));
+        var parts = selector.Names.Select(name => Quote(name.Text)).ToList();
+        foreach (var field in selector.Fields)
+        {
+            var fieldName = Quote(TargetFields.NameOf(field.Field, field.Key));
+            parts.AddRange(field.Globs.Select(glob => $"{fieldName}={Quote(glob.Text)}"));
+        }
+
         return Join(kind, parts);
     }
 

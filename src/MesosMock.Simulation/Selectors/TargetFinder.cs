@@ -11,19 +11,22 @@ internal sealed class TargetFinder(Simulator simulator)
     {
         if (selector.Kind is TargetKind.Task or TargetKind.Offer)
         {
-            var of = selector.Kind == TargetKind.Task
+            var owners = selector.Kind == TargetKind.Task
                 ? Tasks(selector).Select(task => task.Agent)
                 : Offers(selector).Select(offer => offer.Agent);
-            return [.. of.Distinct().OrderBy(agent => agent.Index)];
+            return [.. owners.Distinct().OrderBy(agent => agent.Index)];
         }
 
         var found = simulator.AgentTable.All
             .Where(agent => selector.Matches(agent)
                 && (agent.IsPresent || AsksForState(selector)))
             .ToArray();
-        return found.Length > 0 || !selector.IsExact
-            ? found
-            : [.. simulator.AgentTable.All.Where(selector.Matches)];
+        if (found.Length == 0 && selector.IsExact)
+        {
+            return [.. simulator.AgentTable.All.Where(selector.Matches)];
+        }
+
+        return found;
     }
 
     public IReadOnlyList<ClusterTask> Tasks(Selector selector)
@@ -35,14 +38,16 @@ internal sealed class TargetFinder(Simulator simulator)
 
         // An ended task stays among the others until its terminal update is acknowledged, so a
         // selector with a state searches both lists.
-        return AsksForState(selector) || (found.Length == 0 && selector.IsExact)
-            ?
-            [
-                .. found,
-                .. simulator.FrameworkTable.Known.SelectMany(framework => framework.CompletedTasks)
-                    .Where(selector.Matches),
-            ]
-            : found;
+        var isNamedTaskMissing = found.Length == 0 && selector.IsExact;
+        if (AsksForState(selector) || isNamedTaskMissing)
+        {
+            var completed = simulator.FrameworkTable.Known
+                .SelectMany(framework => framework.CompletedTasks)
+                .Where(selector.Matches);
+            return [.. found, .. completed];
+        }
+
+        return found;
     }
 
     public IReadOnlyList<Offer> Offers(Selector selector) =>
@@ -56,10 +61,10 @@ internal sealed class TargetFinder(Simulator simulator)
     {
         if (selector.Kind is TargetKind.Task or TargetKind.Offer)
         {
-            var of = selector.Kind == TargetKind.Task
+            var owners = selector.Kind == TargetKind.Task
                 ? Tasks(selector).Select(task => task.Framework)
                 : Offers(selector).Select(offer => offer.Framework);
-            return [.. of.Distinct()];
+            return [.. owners.Distinct()];
         }
 
         return [.. simulator.FrameworkTable.Known.Where(selector.Matches)];

@@ -15,7 +15,7 @@ public readonly record struct TargetMode(int? Count, int? Percent)
     public static TargetMode All => default;
 
     /// <summary>Any one of the selected targets.</summary>
-    public static TargetMode One => new(1, null);
+    public static TargetMode One => new(Count: 1, Percent: null);
 
     /// <summary>Parses the text form.</summary>
     /// <param name="text"><c>one</c>, <c>all</c>, <c>3</c> or <c>30%</c>.</param>
@@ -30,24 +30,29 @@ public readonly record struct TargetMode(int? Count, int? Percent)
         }
 
         var isShare = text.EndsWith('%');
-        if (!int.TryParse(
-                isShare ? text[..^1] : text,
-                NumberStyles.None,
-                CultureInfo.InvariantCulture,
-                out var number)
-            || number == 0
-            || (isShare && number > 100))
+        var digits = isShare ? text[..^1] : text;
+        var numberMax = isShare ? 100 : int.MaxValue;
+        var isNumber = int.TryParse(
+            digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
+        if (!isNumber || number == 0 || number > numberMax)
         {
             return false;
         }
 
-        mode = isShare ? new(null, number) : new(number, null);
+        mode = isShare ? new(Count: null, Percent: number) : new(Count: number, Percent: null);
         return true;
     }
 
     /// <inheritdoc/>
-    public override string ToString() =>
-        Percent is { } percent ? $"{percent}%" : Count is { } count ? $"{count}" : "all";
+    public override string ToString()
+    {
+        if (Percent is { } percent)
+        {
+            return $"{percent}%";
+        }
+
+        return Count is { } count ? $"{count}" : "all";
+    }
 
     /// <summary>Whether all targets are taken, without a random draw.</summary>
     internal bool TakesAll(int count) => Wanted(count) >= count;
@@ -66,14 +71,29 @@ public readonly record struct TargetMode(int? Count, int? Percent)
         }
 
         var drawn = targets.Index()
-            .OrderBy(candidate =>
-                random.Bits(
-                    "target", DeterministicRandom.Subject(idOf(candidate.Item)), occurrence))
+            .OrderBy(candidate => DrawRank(candidate.Item))
             .Take(wanted)
             .OrderBy(candidate => candidate.Index);
         return [.. drawn.Select(candidate => candidate.Item)];
+
+        ulong DrawRank(T target) =>
+            random.Bits("target", DeterministicRandom.Subject(idOf(target)), occurrence);
     }
 
-    private int Wanted(int count) => Count
-        ?? (Percent is { } percent ? (int)(((long)count * percent + 99) / 100) : count);
+    private int Wanted(int total)
+    {
+        if (Count is { } count)
+        {
+            return count;
+        }
+
+        if (Percent is { } percent)
+        {
+            // Adding 99 rounds the share up.
+            var hundredths = (long)total * percent;
+            return (int)((hundredths + 99) / 100);
+        }
+
+        return total;
+    }
 }

@@ -35,8 +35,8 @@ public sealed class AgentProcessView
         _tasks =
         [
             .. CompletedOn(agent, simulator)
-                .Select(task => new AgentTaskView(task, false, simulator)),
-            .. agent.Tasks.Select(task => new AgentTaskView(task, true, simulator)),
+                .Select(task => new AgentTaskView(task, isKept: false, simulator)),
+            .. agent.Tasks.Select(task => new AgentTaskView(task, isKept: true, simulator)),
         ];
         _executors = [.. agent.Executors.Select(executor => new AgentExecutorView(executor))];
     }
@@ -84,7 +84,7 @@ public sealed class AgentProcessView
     public IReadOnlyDictionary<TaskState, long> Ends { get; }
 
     /// <summary>The frameworks that have executors here, or had some.</summary>
-    public IReadOnlyList<AgentFrameworkView> Frameworks => field ??= Group();
+    public IReadOnlyList<AgentFrameworkView> Frameworks => field ??= GroupByFramework();
 
     /// <summary>For how many containers the agent's fetcher succeeded.</summary>
     internal long Fetches { get; }
@@ -96,12 +96,22 @@ public sealed class AgentProcessView
     /// What the agent's executors and tasks hold. Unlike the master, the agent counts what it gives
     /// to command executors (src/slave/slave.cpp, Slave::_resources_used).
     /// </summary>
-    internal ResourcesView Used => new(ResourceSet.Sum(
-        Frameworks.SelectMany(framework => framework.Executors)
-            .Where(executor => !executor.IsCompleted)
-            .SelectMany(executor => executor.Tasks.Where(task => task.IsLive)
-                .Select(task => task.Task.Resources.Set)
-                .Append(ResourceSet.FromWire(executor.Info.Resources)))));
+    internal ResourcesView Used
+    {
+        get
+        {
+            var executors = Frameworks
+                .SelectMany(framework => framework.Executors)
+                .Where(executor => !executor.IsCompleted);
+            return new ResourcesView(ResourceSet.Sum(executors.SelectMany(ResourcesHeldBy)));
+        }
+    }
+
+    private static IEnumerable<ResourceSet> ResourcesHeldBy(AgentExecutorView executor) =>
+        executor.Tasks
+            .Where(task => task.IsLive)
+            .Select(task => task.Task.Resources.Set)
+            .Append(ResourceSet.FromWire(executor.Info.Resources));
 
     /// <summary>
     /// The tasks that the master remembers of an agent; the agent itself keeps no others.
@@ -112,20 +122,16 @@ public sealed class AgentProcessView
             .Where(task => task.Agent == agent
                 && !agent.Tasks.Contains((task.Framework.Id, task.Id)));
 
-    private AgentFrameworkView[] Group()
+    private AgentFrameworkView[] GroupByFramework()
     {
-        var alive = _executors.ToDictionary(executor => (executor.FrameworkId, executor.Id));
-        var withTasks = _tasks
-            .GroupBy(task => (task.Task.FrameworkId, task.ExecutorId))
-            .Select(group => new AgentExecutorView([.. group], alive.Remove(group.Key)))
-            .ToArray();
-        return
-        [
-            .. withTasks.Concat(_executors.Where(executor =>
-                    alive.ContainsKey((executor.FrameworkId, executor.Id))))
-                .GroupBy(executor => executor.FrameworkId)
-                .Select(group => new AgentFrameworkView(group.Key, [.. group])),
-        ];
+        var alive = _executors.Select(executor => (executor.FrameworkId, executor.Id)).ToHashSet();
+        var tasksByExecutor = _tasks.ToLookup(task => (task.Task.FrameworkId, task.ExecutorId));
+        var withTasks = tasksByExecutor.Select(
+            tasks => new AgentExecutorView([.. tasks], isAlive: alive.Contains(tasks.Key)));
+        var withoutTasks = _executors.Where(
+            executor => !tasksByExecutor.Contains((executor.FrameworkId, executor.Id)));
+        var byFramework = withTasks.Concat(withoutTasks).GroupBy(executor => executor.FrameworkId);
+        return [.. byFramework.Select(group => new AgentFrameworkView(group.Key, [.. group]))];
     }
 }
 
@@ -235,7 +241,7 @@ public sealed class AgentExecutorView
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class AgentTaskView
 {
-    private readonly TaskStatusInfo? _last;
+    private readonly TaskStatusInfo? _lastStatus;
 
     internal AgentTaskView(ClusterTask task, bool isKept, Simulator simulator)
     {
@@ -245,7 +251,7 @@ public sealed class AgentTaskView
         ExecutorId = task.AgentExecutorId;
         IsKept = isKept;
         IsQueued = task.Stage < TaskStage.Starting;
-        _last = task.LastReport;
+        _lastStatus = task.LastReport;
         Container = task.Container;
         ExecutorContainer = task.Executor is { } executor ? executor.Container : task.Container;
         NextContainerId = simulator.Containers.NextExecutorId(task);
@@ -281,13 +287,35 @@ public sealed class AgentTaskView
     public double MemoryShare { get; }
 
     /// <summary>The task's newest state.</summary>
-    public TaskState State => _last?.State ?? (IsKept ? TaskState.Staging : Task.State);
+    public TaskState State
+    {
+        get
+        {
+            if (_lastStatus is not null)
+            {
+                return _lastStatus.State;
+            }
+
+            return IsKept ? TaskState.Staging : Task.State;
+        }
+    }
 
     /// <summary>Whether that state is terminal.</summary>
     public bool HasEnded => State.IsTerminal();
 
     /// <summary>The updates of its executor, one per state, oldest first.</summary>
-    public Repeated<TaskStatusInfo> Statuses => field.IsEmpty ? field = ReadStatuses() : field;
+    public Repeated<TaskStatusInfo> Statuses
+    {
+        get
+        {
+            if (field.IsEmpty)
+            {
+                field = ReadStatuses();
+            }
+
+            return field;
+        }
+    }
 
     /// <summary>The task's container; null until its executor has it.</summary>
     public ContainerStatus? Container { get; }
@@ -310,13 +338,22 @@ public sealed class AgentTaskView
 
     /// <summary>
     /// Whether the task is over and nobody has acknowledged that. The agent takes no more updates
-    /// of a
-    /// framework that is removed, so its tasks stay like this, in their last state
+    /// of a framework that is removed, so its tasks stay like this, in their last state
     /// (src/slave/slave.cpp, Slave::statusUpdate and Slave::executorTerminated).
     /// </summary>
-    internal bool IsTerminated => IsKept
-        ? HasEnded
-        : !HasEnded || Task.Statuses is [.., { Reason: TaskStatusReason.FrameworkRemoved }];
+    internal bool IsTerminated
+    {
+        get
+        {
+            if (IsKept)
+            {
+                return HasEnded;
+            }
+
+            var lastReason = Task.Statuses.IsEmpty ? null : Task.Statuses[^1].Reason;
+            return !HasEnded || lastReason == TaskStatusReason.FrameworkRemoved;
+        }
+    }
 
     /// <summary>When the task reached a state first; null if it did not.</summary>
     public Instant? ReachedAt(TaskState state)
@@ -329,7 +366,8 @@ public sealed class AgentTaskView
             }
         }
 
-        return Statuses.FirstOrDefault(status => status.State == state)?.Timestamp is { } seconds
+        var first = Statuses.FirstOrDefault(status => status.State == state);
+        return first?.Timestamp is { } seconds
             ? Instant.Epoch + TimeSpan.FromSeconds(seconds)
             : null;
     }
@@ -338,8 +376,17 @@ public sealed class AgentTaskView
     private Repeated<TaskStatusInfo> ReadStatuses()
     {
         var known = Task.Statuses.Where(status => status.Uuid is not null).ToArray();
-        return _last is { } last && (known is [] || known[^1].Uuid != last.Uuid)
-            ? [.. known.Where(status => status.State != last.State), last]
-            : [.. known];
+        if (_lastStatus is not { } last)
+        {
+            return [.. known];
+        }
+
+        var masterHasLast = known.Length > 0 && known[^1].Uuid == last.Uuid;
+        if (masterHasLast)
+        {
+            return [.. known];
+        }
+
+        return [.. known.Where(status => status.State != last.State), last];
     }
 }

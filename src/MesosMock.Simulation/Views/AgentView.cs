@@ -31,8 +31,8 @@ public sealed partial class AgentView : HolderView
         Total = new(agent.Total);
         Unallocated = new(agent.Unallocated);
         Tasks = agent.TrackedTasks;
-        Executors = new([.. agent.Executors.Where(executor => executor.IsTracked)
-            .Select(executor => executor.View)]);
+        var trackedExecutors = agent.Executors.Where(executor => executor.IsTracked);
+        Executors = new([.. trackedExecutors.Select(executor => executor.View)]);
         Operations = ViewList<OperationView>.Of(
             agent.Operations, static operation => operation.View);
         Offers = ViewList<OfferView>.Of(agent.Offers, static offer => offer.View);
@@ -103,7 +103,7 @@ public sealed partial class AgentView : HolderView
     /// unreachable (src/master/http.cpp, Master::Http::_drainAgent).
     /// </summary>
     internal Instant? DrainToldAt =>
-        Drain is { StartedAt: var start } && start >= RegisteredAt ? start : null;
+        Drain is { } drain && drain.StartedAt >= RegisteredAt ? drain.StartedAt : null;
 
     /// <summary>When the agent registered, or re-registered after it was unreachable.</summary>
     public Instant RegisteredAt { get; }

@@ -28,14 +28,17 @@ public sealed partial class ClusterView
             simulator.FrameworkTable.Known, static framework => framework.View);
         CompletedFrameworks = ViewList<FrameworkView>.Of(
             simulator.FrameworkTable.Completed, static framework => framework.View);
-        (UsedCpus, UsedMem) = (simulator.Metrics.Used.Of("cpus"), simulator.Metrics.Used.Of("mem"));
+        UsedCpus = simulator.Metrics.Used.Of("cpus");
+        UsedMem = simulator.Metrics.Used.Of("mem");
         OperatorStreams = simulator.OperatorSubscribers.Count;
         Clock = simulator.Clock;
-        RatioValues = [.. EmulationSettings.All.Select(key => new KeyValuePair<string, RatioValue>(
-            key.Name, key.Read(simulator.SettingOverrides.InForce)))];
-        TemporaryRatios =
-            [.. simulator.SettingOverrides.Temporaries.Select(change => new TemporaryRatio(
-            change.Key.Name, change.Key.Read(simulator.SettingOverrides.Lasting), change.Until))];
+        var overrides = simulator.SettingOverrides;
+        var activeValues = EmulationSettings.All.Select(
+            key => KeyValuePair.Create(key.Name, key.Read(overrides.InForce)));
+        RatioValues = [.. activeValues];
+        var temporaryValues = overrides.Temporaries.Select(change =>
+            new TemporaryRatio(change.Key.Name, change.Key.Read(overrides.Lasting), change.Until));
+        TemporaryRatios = [.. temporaryValues];
         TaskEnds = [.. simulator.Tasks.Ends.Ends];
         DrawnEnds = [.. simulator.Tasks.Ends.Draws];
         Faults = [.. simulator.Faults.Rules.Select(rule => new FaultView(rule))];
@@ -51,7 +54,7 @@ public sealed partial class ClusterView
     internal IReadOnlyList<ActionStory> Stories { get; }
 
     /// <summary>
-    /// The outages, faults and settings that are in force. Collected on first use.
+    /// The outages, faults and settings that are active. Collected on first use.
     /// </summary>
     internal IReadOnlyList<InForce> InForce => field ??= Views.InForce.FindAll(this);
 
@@ -75,10 +78,10 @@ public sealed partial class ClusterView
     /// <summary>The simulated time of the snapshot.</summary>
     public Instant Now { get; }
 
-    /// <summary>The settings of tasks in force.</summary>
+    /// <summary>The active settings of tasks.</summary>
     public TaskStateOptions Ratios { get; }
 
-    /// <summary>The settings of agents in force.</summary>
+    /// <summary>The active settings of agents.</summary>
     public AgentEmulationOptions AgentRatios { get; }
 
     /// <summary>
@@ -122,7 +125,7 @@ public sealed partial class ClusterView
     /// <summary>The speed of simulated time, and whether it is paused.</summary>
     public ClockState Clock { get; }
 
-    /// <summary>The settings in force, by their names in lines, such as task_failed.</summary>
+    /// <summary>The active settings, by their names in lines, such as task_failed.</summary>
     public IReadOnlyList<KeyValuePair<string, RatioValue>> RatioValues { get; }
 
     /// <summary>The temporary settings, with the values that they return to.</summary>
@@ -285,7 +288,8 @@ public interface IClusterJournal
     IReadOnlyList<JournalEntry> Read(long after, int limit)
     {
         var entries = new JournalEntry[limit];
-        return new ArraySegment<JournalEntry>(entries, 0, Read(after, entries));
+        var count = Read(after, entries);
+        return new ArraySegment<JournalEntry>(entries, 0, count);
     }
 }
 

@@ -27,9 +27,15 @@ public sealed partial class FaultView
     /// <summary>Whether the rule applies to a task, as its target or a replacement task.</summary>
     /// <param name="task">The task.</param>
     /// <param name="view">The snapshot that contains the task.</param>
-    public bool IsFor(TaskView task, ClusterView view) =>
-        Selector?.IsFor(task, view) == true
-        || (!_successors.IsEmpty && _successors.Contains((task.FrameworkId, task.Info.Name)));
+    public bool IsFor(TaskView task, ClusterView view)
+    {
+        if (Selector is not null && Selector.IsFor(task, view))
+        {
+            return true;
+        }
+
+        return !_successors.IsEmpty && _successors.Contains((task.FrameworkId, task.Info.Name));
+    }
 
     /// <summary>The rule's number.</summary>
     public int Number { get; }

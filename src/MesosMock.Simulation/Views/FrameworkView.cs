@@ -78,8 +78,7 @@ public sealed partial class FrameworkView : HolderView
 
     /// <summary>
     /// When the framework is removed unless it subscribes again: its failover timeout. Null while
-    /// it is
-    /// connected, and after a master failover, since the new master has no such limit.
+    /// it is connected, and after a master failover, since the new master has no such limit.
     /// </summary>
     public Instant? ExpiresAt { get; }
 

@@ -16,15 +16,12 @@ internal sealed class FrameworkWaits
             return;
         }
 
-        var others = view.Frameworks.SelectMany(Of).Where(view.IsLong).ToArray();
+        var others = view.Frameworks.SelectMany(FindWaits).Where(view.IsLong).ToArray();
         var statuses = view.Unacknowledged;
         Count = others.Length + CountLong(statuses, view);
-        Longest =
-        [
-            .. statuses.Take(FrameworkWait.ListedMax).Where(view.IsLong).Concat(others)
-                .OrderBy(wait => wait.Since)
-                .Take(FrameworkWait.ListedMax),
-        ];
+        var longStatuses = statuses.Take(FrameworkWait.ListedMax).Where(view.IsLong);
+        var oldestFirst = longStatuses.Concat(others).OrderBy(wait => wait.Since);
+        Longest = [.. oldestFirst.Take(FrameworkWait.ListedMax)];
     }
 
     /// <summary>The longest waits, in order.</summary>
@@ -33,29 +30,37 @@ internal sealed class FrameworkWaits
     /// <summary>The number of all such waits.</summary>
     public int Count { get; }
 
-    /// <summary>Searches by halves, since the statuses are in order of their waits.</summary>
+    /// <summary>Uses a binary search, since the statuses are in order of their waits.</summary>
     private static int CountLong(ViewList<FrameworkWait> statuses, ClusterView view)
     {
-        var (from, to) = (0, statuses.Count);
+        var from = 0;
+        var to = statuses.Count;
         while (from < to)
         {
             var middle = (from + to) / 2;
-            (from, to) = view.IsLong(statuses[middle]) ? (middle + 1, to) : (from, middle);
+            if (view.IsLong(statuses[middle]))
+            {
+                from = middle + 1;
+            }
+            else
+            {
+                to = middle;
+            }
         }
 
         return from;
     }
 
-    private static IEnumerable<FrameworkWait> Of(FrameworkView framework)
+    private static IEnumerable<FrameworkWait> FindWaits(FrameworkView framework)
     {
         if (framework.IsPhantom)
         {
             yield break;
         }
 
-        if (framework.DisconnectedAt is { } left)
+        if (framework.DisconnectedAt is { } disconnectedAt)
         {
-            yield return new(WaitKind.Subscribe, framework.Id, framework.Info.Name, left)
+            yield return new(WaitKind.Subscribe, framework.Id, framework.Info.Name, disconnectedAt)
             {
                 Count = framework.LivingTasks,
                 Until = framework.ExpiresAt,
@@ -187,7 +192,7 @@ public static class WaitWords
     public static string Tell(FrameworkWait wait, Instant now)
     {
         ArgumentNullException.ThrowIfNull(wait);
-        return $"{What(wait)} ({SpanText.Rough(now - wait.Since)})";
+        return $"{Describe(wait)} ({SpanText.Rough(now - wait.Since)})";
     }
 
     /// <summary>Describes what the framework has to do, and what happens until then.</summary>
@@ -199,7 +204,7 @@ public static class WaitWords
         ArgumentNullException.ThrowIfNull(wait);
         return wait.Kind switch
         {
-            WaitKind.Acknowledge => OfUpdate(wait),
+            WaitKind.Acknowledge => AdviseAcknowledge(wait),
             WaitKind.AcknowledgeOperationStatus =>
                 "Call ACKNOWLEDGE_OPERATION_STATUS with the agent_id, operation_id and uuid of the "
                     + "status; until then the agent sends it again and again.",
@@ -209,11 +214,11 @@ public static class WaitWords
             WaitKind.AnswerInverseOffers =>
                 "Call ACCEPT_INVERSE_OFFERS or DECLINE_INVERSE_OFFERS; the maintenance does not "
                     + "wait for the answer.",
-            _ => OfAbsence(wait, now),
+            _ => AdviseSubscribe(wait, now),
         };
     }
 
-    private static string What(FrameworkWait wait) => wait.Kind switch
+    private static string Describe(FrameworkWait wait) => wait.Kind switch
     {
         WaitKind.Acknowledge => $"{wait.TaskId?.Value} waits for ACKNOWLEDGE of "
             + EnumNames<TaskState>.Name(wait.State ?? default),
@@ -226,31 +231,40 @@ public static class WaitWords
         _ => $"{wait.FrameworkName} is disconnected",
     };
 
-    private static string OfUpdate(FrameworkWait wait) => wait switch
+    private static string AdviseAcknowledge(FrameworkWait wait)
     {
-        { WrongAcknowledgements: > 0 and var wrong } =>
-            $"{Counts.Of(wrong, "ACKNOWLEDGE call")} did not fit: take agent_id and uuid from the "
-                + "status of the update.",
-        { HeldBack: > 0 and var more } =>
-            "Call ACKNOWLEDGE with the agent_id, task_id and uuid of the update; until then the "
-                + $"agent holds back {Counts.Of(more, "further update")} of the task.",
-        _ => "Call ACKNOWLEDGE with the agent_id, task_id and uuid of the update; until then the "
-            + "agent sends no other update of the task.",
-    };
-
-    private static string OfAbsence(FrameworkWait wait, Instant now)
-    {
-        var (tasks, are, run) = wait.Count == 1
-            ? ("its task", "is", "runs")
-            : ($"its {wait.Count} tasks", "are", "run");
-        var end = (wait.Until, wait.Count) switch
+        if (wait.WrongAcknowledgements > 0)
         {
-            ({ } until, 0) => $"; else it is removed in {SpanText.Rough(until - now)}",
-            ({ } until, _) =>
-                $"; else it is removed in {SpanText.Rough(until - now)} and {tasks} {are} killed",
-            (null, 0) => "",
-            _ => $"; {tasks} {run} on until then",
+            var calls = Counts.Of(wait.WrongAcknowledgements, "ACKNOWLEDGE call");
+            return $"{calls} did not fit: take agent_id and uuid from the status of the update.";
+        }
+
+        var consequence = wait.HeldBack > 0
+            ? $"holds back {Counts.Of(wait.HeldBack, "further update")}"
+            : "sends no other update";
+        return "Call ACKNOWLEDGE with the agent_id, task_id and uuid of the update; until then the "
+            + $"agent {consequence} of the task.";
+    }
+
+    private static string AdviseSubscribe(FrameworkWait wait, Instant now)
+    {
+        const string Advice = "Call SUBSCRIBE with the id that it had";
+        if (wait.Until is not { } until)
+        {
+            return wait.Count switch
+            {
+                0 => $"{Advice}.",
+                1 => $"{Advice}; its task runs on until then.",
+                _ => $"{Advice}; its {wait.Count} tasks run on until then.",
+            };
+        }
+
+        var removal = $"else it is removed in {SpanText.Rough(until - now)}";
+        return wait.Count switch
+        {
+            0 => $"{Advice}; {removal}.",
+            1 => $"{Advice}; {removal} and its task is killed.",
+            _ => $"{Advice}; {removal} and its {wait.Count} tasks are killed.",
         };
-        return $"Call SUBSCRIBE with the id that it had{end}.";
     }
 }

@@ -36,7 +36,7 @@ public sealed record HeldMessageView(
     }
 
     /// <summary>The message's direction in words: <c>to demo</c> or <c>of demo</c>.</summary>
-    public string Way => $"{(IsCall ? "of" : "to")} {FrameworkName}";
+    public string Way => IsCall ? $"of {FrameworkName}" : $"to {FrameworkName}";
 
     /// <summary>The message as JSON on one line.</summary>
     public string ToJson() =>

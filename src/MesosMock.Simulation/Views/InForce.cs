@@ -22,59 +22,62 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
     /// <summary>The number of its fault rule; 0 for none.</summary>
     public int Rule { get; init; }
 
-    /// <summary>Lists all that is in force. Agents that are alike share an entry.</summary>
+    /// <summary>Lists all that is active. Agents that are alike share an entry.</summary>
     public static IReadOnlyList<InForce> FindAll(ClusterView view) =>
     [
-        .. OfAgents(view),
-        .. OfPausedTasks(view),
-        .. view.Frameworks.Where(framework => framework.IsStarved).Select(framework => new InForce(
-            InForceKind.Framework,
-            $"no offers to {framework.Info.Name}",
-            $"frameworks heal {SelectorWriter.Write(TargetKind.Framework, [framework.Id.Value])}")
-        {
-            Until = framework.OfferedAgainAt,
-        }),
-        .. view.Faults.Where(fault => fault.State is FaultState.Armed or FaultState.Spent
-            || fault is { State: FaultState.Disarmed, Fired: > 0 }).Select(Of),
-        .. OfHeldMessages(view),
-        .. OfRatios(view),
-        .. OfClock(view.Clock),
+        .. FindAgents(view),
+        .. FindPausedTasks(view),
+        .. view.Frameworks.Where(framework => framework.IsStarved).Select(DescribeStarved),
+        .. view.Faults.Where(IsActive).Select(DescribeFault),
+        .. FindHeldMessages(view),
+        .. FindRatios(view),
+        .. FindClockChanges(view.Clock),
     ];
 
-    private static IEnumerable<InForce> OfAgents(ClusterView view) => view.AllAgents
-        .Where(agent => EndOf(agent.Condition) is not null)
-        .GroupBy(agent => (agent.Condition, agent.ReturnsAt is null))
+    private static IEnumerable<InForce> FindAgents(ClusterView view) => view.AllAgents
+        .Where(agent => EndingActionOf(agent.Condition) is not null)
+        .GroupBy(agent => (agent.Condition, IsPermanent: agent.ReturnsAt is null))
         .OrderByDescending(agents => agents.Key.Condition)
-        .Select(agents =>
-        {
-            var condition = agents.Key.Condition;
-            string[] ids = [.. agents.Select(agent => $"{ShortId.Of(agent.Id.Value)}")];
-            var who = ids.Length <= NamesMax ? string.Join(", ", ids) : $"{ids.Length:N0} agents";
-            return new InForce(
-                InForceKind.Agent,
-                $"{who} {AgentConditions.WordOf(condition)}",
-                $"{EndOf(condition)} {SelectorWriter.Write(TargetKind.Agent, ids)}")
-            {
-                Condition = condition,
-                Until = agents.Max(agent => agent.ReturnsAt),
-            };
-        });
+        .Select(agents => DescribeAgents([.. agents], agents.Key.Condition));
 
-    private static InForce[] OfPausedTasks(ClusterView view)
+    private static InForce DescribeAgents(AgentView[] agents, AgentCondition condition)
     {
-        // A simulated cluster may have too many tasks to look at each.
-        string[] ids =
-        [
-            .. view.Frameworks.Where(_ => view.Options.RunsTasks)
-                .SelectMany(framework => framework.Tasks.Concat(framework.UnreachableTasks))
-                .Where(task => task.Process is { IsPaused: true }).Select(task => task.Id.Value),
-        ];
-        var who = ids is [var only] ? ShortId.Shorten(only) : $"{ids.Length:N0} tasks";
-        var line = $"tasks resume {SelectorWriter.Write(TargetKind.Task, ids)}";
-        return ids.Length == 0 ? [] : [new(InForceKind.Task, $"{who} paused", line)];
+        string[] ids = [.. agents.Select(agent => $"{ShortId.Of(agent.Id.Value)}")];
+        var subject = ids.Length <= NamesMax ? string.Join(", ", ids) : $"{ids.Length:N0} agents";
+        return new InForce(
+            InForceKind.Agent,
+            $"{subject} {AgentConditions.WordOf(condition)}",
+            $"{EndingActionOf(condition)} {SelectorWriter.Write(TargetKind.Agent, ids)}")
+        {
+            Condition = condition,
+            Until = agents.Max(agent => agent.ReturnsAt),
+        };
     }
 
-    private static string? EndOf(AgentCondition condition) => condition switch
+    private static InForce[] FindPausedTasks(ClusterView view)
+    {
+        // A simulated cluster may have too many tasks to look at each.
+        if (!view.Options.RunsTasks)
+        {
+            return [];
+        }
+
+        var ids = view.Frameworks
+            .SelectMany(framework => framework.Tasks.Concat(framework.UnreachableTasks))
+            .Where(task => task.Process is { IsPaused: true })
+            .Select(task => task.Id.Value)
+            .ToArray();
+        if (ids.Length == 0)
+        {
+            return [];
+        }
+
+        var subject = ids is [var only] ? ShortId.Shorten(only) : $"{ids.Length:N0} tasks";
+        var line = $"tasks resume {SelectorWriter.Write(TargetKind.Task, ids)}";
+        return [new InForce(InForceKind.Task, $"{subject} paused", line)];
+    }
+
+    private static string? EndingActionOf(AgentCondition condition) => condition switch
     {
         AgentCondition.Withheld => "offers release",
         AgentCondition.Deactivated or AgentCondition.Drained or AgentCondition.Draining =>
@@ -84,16 +87,36 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
         _ => null,
     };
 
-    private static InForce Of(FaultView fault) => new(
-        InForceKind.Fault, $"fault {fault.Number} {fault.FaultId}", $"fault heal {fault.Number}")
+    private static InForce DescribeStarved(FrameworkView framework)
     {
-        Rule = fault.Number,
-        Until = fault.HealsAt,
-        Note = (fault.Target is { } target ? $"on {ShortId.Shorten(target)}, " : "")
-            + $"fired {fault.Fired:N0}",
+        var text = $"no offers to {framework.Info.Name}";
+        var selector = SelectorWriter.Write(TargetKind.Framework, [framework.Id.Value]);
+        return new InForce(InForceKind.Framework, text, $"frameworks heal {selector}")
+        {
+            Until = framework.OfferedAgainAt,
+        };
+    }
+
+    private static bool IsActive(FaultView fault) => fault.State switch
+    {
+        FaultState.Armed or FaultState.Spent => true,
+        FaultState.Disarmed => fault.Fired > 0,
+        _ => false,
     };
 
-    private static IEnumerable<InForce> OfHeldMessages(ClusterView view) => view.HeldMessages
+    private static InForce DescribeFault(FaultView fault)
+    {
+        var text = $"fault {fault.Number} {fault.FaultId}";
+        var target = fault.Target is null ? "" : $"on {ShortId.Shorten(fault.Target)}, ";
+        return new InForce(InForceKind.Fault, text, $"fault heal {fault.Number}")
+        {
+            Rule = fault.Number,
+            Until = fault.HealsAt,
+            Note = $"{target}fired {fault.Fired:N0}",
+        };
+    }
+
+    private static IEnumerable<InForce> FindHeldMessages(ClusterView view) => view.HeldMessages
         .CountBy(message => message.Rule)
         .Select(held => new InForce(
             InForceKind.Held,
@@ -102,14 +125,12 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
 
     /// <summary>Ratios above 0, and delays and switches that differ from the configuration.
     /// </summary>
-    private static IEnumerable<InForce> OfRatios(ClusterView view)
+    private static IEnumerable<InForce> FindRatios(ClusterView view)
     {
         var configured = new EmulationValues(view.Options.TaskState, view.Options.Agent);
         foreach (var (name, value) in view.RatioValues)
         {
-            var usual = value is RatioValue.Share
-                ? new RatioValue.Share(0)
-                : EmulationSettings.Find(name)?.Read(configured) ?? value;
+            var usual = FindUsualValue(name, value, configured);
             if (value.ToString() == usual.ToString())
             {
                 continue;
@@ -118,7 +139,7 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
             var text = value is RatioValue.Share { Value: var share }
                 ? string.Create(CultureInfo.InvariantCulture, $"{NameOf(name)} {share * 100:0.##}%")
                 : $"{name} {value}";
-            var line = ActionRequest.ToLine("ratio set", null, [new(name, $"{usual}")]);
+            var line = ActionRequest.ToLine("ratio set", targets: null, [new(name, $"{usual}")]);
             yield return new(InForceKind.Ratio, text, line)
             {
                 Until = view.TemporaryRatios.Where(ratio => ratio.Name == name)
@@ -127,13 +148,25 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
         }
     }
 
+    private static RatioValue FindUsualValue(
+        string name, RatioValue current, EmulationValues configured)
+    {
+        if (current is RatioValue.Share)
+        {
+            return new RatioValue.Share(0);
+        }
+
+        var setting = EmulationSettings.Find(name);
+        return setting?.Read(configured) ?? current;
+    }
+
     /// <summary><c>FAILED</c> for <c>task_failed</c>.</summary>
     private static string NameOf(string ratio) =>
         ratio.StartsWith("task_", StringComparison.Ordinal)
             ? ratio["task_".Length..].ToUpperInvariant()
             : ratio;
 
-    private static IEnumerable<InForce> OfClock(ClockState clock)
+    private static IEnumerable<InForce> FindClockChanges(ClockState clock)
     {
         if (clock.IsPaused)
         {

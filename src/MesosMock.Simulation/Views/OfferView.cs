@@ -60,7 +60,7 @@ public sealed partial class OfferView
         Hostname = _agent.Hostname,
         Url = _url,
         Domain = _agent.Domain,
-        Resources = Resources.Set.ToWire(new(Role, HasRefinement: true)),
+        Resources = Resources.Set.ToWire(new ResourceFormat(Role, HasRefinement: true)),
         Attributes = _agent.Attributes,
         ExecutorIds = ExecutorIds,
         Unavailability = Unavailability,

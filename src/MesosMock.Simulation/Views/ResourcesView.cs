@@ -9,7 +9,7 @@ public sealed class ResourcesView
 {
     internal static readonly ResourcesView Empty = new(ResourceSet.Empty);
 
-    private Written? _written;
+    private CachedWireForm? _cache;
 
     internal ResourcesView(ResourceSet set) => Set = set;
 
@@ -56,9 +56,17 @@ public sealed class ResourcesView
     /// The resources as v1 messages with <c>reservations</c>, without <c>allocation_info</c> and
     /// without <c>role</c>.
     /// </summary>
-    public Repeated<Resource> ToWire() => _written is { Role: null } written
-        ? written.Resources
-        : Keep(null, [], Set.ToWire(new(null, HasRefinement: true)));
+    public Repeated<Resource> ToWire()
+    {
+        if (_cache is { Role: null } cached)
+        {
+            return cached.Resources;
+        }
+
+        var resources = Set.ToWire(new ResourceFormat(AllocationRole: null, HasRefinement: true));
+        CacheIfShared(role: null, sent: [], resources);
+        return resources;
+    }
 
     /// <summary>
     /// The resources as v1 messages in the form of the answers to operators: with <c>role</c>,
@@ -77,20 +85,25 @@ public sealed class ResourcesView
     /// </summary>
     /// <param name="sent">The resources in the task's description; this is their sum.</param>
     /// <param name="role">The role that they are allocated to.</param>
-    internal Repeated<Resource> AsSent(Repeated<Resource> sent, string role) =>
-        _written is { } written && written.Role == role && written.Sent == sent
-            ? written.Resources
-            : Keep(role, sent, WireResources.Upgrade(sent, role));
-
-    private Repeated<Resource> Keep(
-        string? role, Repeated<Resource> sent, Repeated<Resource> resources)
+    internal Repeated<Resource> AsSent(Repeated<Resource> sent, string role)
     {
-        // With sums that need no dictionaries, it saved 40 % of the time of a large /state.
-        // Any thread may read and write it; the worst is that the work is done twice.
-        _written = IsShared ? new(role, sent, resources) : null;
+        if (_cache is { } cached && cached.Role == role && cached.Sent == sent)
+        {
+            return cached.Resources;
+        }
+
+        var resources = WireResources.Upgrade(sent, role);
+        CacheIfShared(role, sent, resources);
         return resources;
     }
 
-    private sealed record Written(
+    private void CacheIfShared(string? role, Repeated<Resource> sent, Repeated<Resource> resources)
+    {
+        // This cache and sums without dictionaries saved 40 % of the time of a large /state.
+        // Any thread may read and write it; the worst is that the work is done twice.
+        _cache = IsShared ? new CachedWireForm(role, sent, resources) : null;
+    }
+
+    private sealed record CachedWireForm(
         string? Role, Repeated<Resource> Sent, Repeated<Resource> Resources);
 }

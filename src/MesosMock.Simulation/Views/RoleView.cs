@@ -71,7 +71,7 @@ internal sealed class RoleViews
 
         foreach (var name in cluster.Settings.Weights.Keys.Concat(cluster.Settings.Quotas.Keys))
         {
-            roles.At(name);
+            roles.GetOrAdd(name);
         }
 
         if (cluster.Options.Roles.Count > 0)
@@ -103,7 +103,7 @@ internal sealed class RoleViews
     {
         foreach (var role in framework.Roles)
         {
-            var subscribed = At(role.Role);
+            var subscribed = GetOrAdd(role.Role);
             subscribed.FrameworkIds.Add(framework.Id);
             if (role.IsSuppressed)
             {
@@ -119,7 +119,7 @@ internal sealed class RoleViews
             // framework stays under a role that it left until it uses nothing there.
             if (!framework.Roles.Any(role => role.Role == used.Role))
             {
-                At(used.Role).FrameworkIds.Add(framework.Id);
+                GetOrAdd(used.Role).FrameworkIds.Add(framework.Id);
             }
         }
 
@@ -156,18 +156,18 @@ internal sealed class RoleViews
 
     private void ForEachUpwards(string name, Action<Role> act)
     {
-        At(name);
-        for (var above = name; above.Length > 0; above = RoleNames.ParentOf(above))
+        GetOrAdd(name);
+        for (var ancestor = name; ancestor.Length > 0; ancestor = RoleNames.ParentOf(ancestor))
         {
-            act(_roles[above]);
+            act(_roles[ancestor]);
         }
     }
 
-    private Role At(string name)
+    private Role GetOrAdd(string name)
     {
-        for (var above = name; above.Length > 0; above = RoleNames.ParentOf(above))
+        for (var ancestor = name; ancestor.Length > 0; ancestor = RoleNames.ParentOf(ancestor))
         {
-            _roles.TryAdd(above, new());
+            _roles.TryAdd(ancestor, new Role());
         }
 
         return _roles[name];
@@ -207,12 +207,17 @@ internal static class RoleSums
 {
     /// <summary>What tasks and executors use; roles that use none are missing.</summary>
     public static IReadOnlyList<RoleResourcesView> Used(
-        ViewList<TaskView> tasks, ViewList<ExecutorView> executors) => Of(
-            tasks.Where(task => task.HoldsResources).Select(task => (task.Role, task.Resources))
-                .Concat(executors.Select(executor => (executor.Role, executor.Resources))));
+        ViewList<TaskView> tasks, ViewList<ExecutorView> executors)
+    {
+        var usedByTasks = tasks
+            .Where(task => task.HoldsResources)
+            .Select(task => (task.Role, task.Resources));
+        var usedByExecutors = executors.Select(executor => (executor.Role, executor.Resources));
+        return SumByRole(usedByTasks.Concat(usedByExecutors));
+    }
 
     public static IReadOnlyList<RoleResourcesView> Offered(ViewList<OfferView> offers) =>
-        Of(offers.Select(offer => (offer.Role, offer.Resources)));
+        SumByRole(offers.Select(offer => (offer.Role, offer.Resources)));
 
     /// <summary>All parts in the form of answers to operators, with their roles.</summary>
     public static Repeated<Resource> ToOperatorWire(IReadOnlyList<RoleResourcesView> parts) =>
@@ -223,7 +228,7 @@ internal static class RoleSums
     public static ResourcesView Total(IEnumerable<RoleResourcesView> parts) =>
         Sum(parts.Select(part => part.Resources));
 
-    private static IReadOnlyList<RoleResourcesView> Of(
+    private static IReadOnlyList<RoleResourcesView> SumByRole(
         IEnumerable<(string Role, ResourcesView Resources)> parts) =>
     [
         .. parts.Where(part => !part.Resources.IsEmpty)

@@ -13,10 +13,18 @@ internal sealed record ProcessView(string? Sandbox, int? Id, bool IsPaused);
 internal sealed record TaskOutput(string Sandbox, string Stdout, string Stderr)
 {
     /// <summary>The lines of a file, which a terminal can show as they are.</summary>
-    public static IEnumerable<string> LinesOf(string text) => text.Length == 0
-        ? []
-        : text.ReplaceLineEndings("\n").TrimEnd('\n').Split('\n')
-            .Select(line => SafeText.Of(line.Replace("\t", "    ", StringComparison.Ordinal)));
+    public static IEnumerable<string> LinesOf(string text)
+    {
+        if (text.Length == 0)
+        {
+            return [];
+        }
+
+        var lines = text.ReplaceLineEndings("\n").TrimEnd('\n').Split('\n');
+        return lines
+            .Select(line => line.Replace("\t", "    ", StringComparison.Ordinal))
+            .Select(line => SafeText.Of(line));
+    }
 }
 
 /// <summary>Gives a console the output of real tasks.</summary>

@@ -84,22 +84,35 @@ public sealed partial class TaskView
     /// <summary>
     /// The task's states, oldest first, with those that the master has forgotten.
     /// </summary>
-    internal IReadOnlyList<ToldState> History =>
-    [
-        .. _earlier,
-        .. Statuses.Select((status, place) => new ToldState(status, ReachedAt(place)))
-            .Where(told => _earlier is not [.., var last]
-                || (told.Time + ToldState.Rounding > last.Time
-                    && told.Status.State != last.Status.State)),
-    ];
+    internal IReadOnlyList<ToldState> History
+    {
+        get
+        {
+            var current = Statuses.Select(
+                (status, index) => new ToldState(status, ReachedAt(index)));
+            if (_earlier.Count == 0)
+            {
+                return [.. current];
+            }
+
+            var lastEarlier = _earlier[^1];
+            var later = current
+                .Where(state => state.Time + ToldState.Rounding > lastEarlier.Time)
+                .Where(state => state.Status.State != lastEarlier.Status.State);
+            return [.. _earlier, .. later];
+        }
+    }
 
     /// <summary>
     /// When the task reached the state of a status. The status itself may be a later one with the
     /// same state, such as the result of a health check.
     /// </summary>
     /// <param name="index">The index of the status.</param>
-    public Instant ReachedAt(int index) => Instant.Epoch + TimeSpan.FromSeconds(
-        _firstTimes?[index] ?? Statuses[index].Timestamp ?? 0);
+    public Instant ReachedAt(int index)
+    {
+        var seconds = _firstTimes?[index] ?? Statuses[index].Timestamp;
+        return Instant.Epoch + TimeSpan.FromSeconds(seconds ?? 0);
+    }
 
     /// <summary>
     /// The task as a v1 message, as in GET_TASKS and TASK_ADDED. Created at each use, since a

@@ -139,9 +139,11 @@ public abstract class TrafficMessage
         /// <inheritdoc/>
         public override byte[] Encode(WireFormat format) => Encode(call, format);
 
-        private static IEnumerable<string> LaunchedBy(OfferOperation operation) =>
-            (operation.Launch?.TaskInfos ?? operation.LaunchGroup?.TaskGroup.Tasks)
-                ?.Select(task => task.TaskId.Value) ?? [];
+        private static IEnumerable<string> LaunchedBy(OfferOperation operation)
+        {
+            var tasks = operation.Launch?.TaskInfos ?? operation.LaunchGroup?.TaskGroup.Tasks;
+            return tasks?.Select(task => task.TaskId.Value) ?? [];
+        }
     }
 
     /// <summary>An event for a scheduler.</summary>

@@ -1,7 +1,8 @@
 namespace MesosMock.Simulation.Views;
 
 // How snapshots are sent to another process: see ViewCodec. A new property of a type is a new line
-// at the end of its constructor here.
+// at the end of its constructor here. Each constructor does both directions: with a source it
+// writes that snapshot, and with null it reads one.
 
 public sealed partial class ClusterView
 {
@@ -24,7 +25,7 @@ public sealed partial class ClusterView
         TemporaryRatios = codec.List(source?.TemporaryRatios, RecordCopies.Of);
         TaskEnds = codec.List(source?.TaskEnds, RecordCopies.Of);
         DrawnEnds = codec.List(source?.DrawnEnds, RecordCopies.Of);
-        Faults = codec.List(source?.Faults, (part, fault) => new(part, fault));
+        Faults = codec.List(source?.Faults, (part, fault) => new FaultView(part, fault));
         Settings = codec.Shared(Shapes.Settings, source?.Settings);
         Unacknowledged = codec.Views(Shapes.Waits, source?.Unacknowledged);
         HeldMessages = codec.Views(Shapes.HeldMessages, source?.HeldMessages);

@@ -12,12 +12,7 @@ internal sealed class ViewPreparation(Simulator simulator)
     // An agent's snapshot also lists its tasks and offers.
     private const int TasksPerAgent = 10;
 
-    private readonly IEnumerator<int> _pages = simulator.FrameworkTable.Known.ToArray()
-        .SelectMany(framework => framework.Tasks.Prepare()
-            .Concat(framework.CompletedTasks.Prepare())
-            .Concat(framework.Offers.Prepare()))
-        .Concat(simulator.AgentTable.Prepare().Select(agents => agents * TasksPerAgent))
-        .GetEnumerator();
+    private readonly IEnumerator<int> _pages = PreparePages(simulator).GetEnumerator();
 
     /// <returns>Whether it has come to the end.</returns>
     public bool Step()
@@ -32,4 +27,17 @@ internal sealed class ViewPreparation(Simulator simulator)
 
         return false;
     }
+
+    /// <summary>Prepares one page for each item, which is the cost of that page in tasks.</summary>
+    private static IEnumerable<int> PreparePages(Simulator simulator)
+    {
+        var frameworks = simulator.FrameworkTable.Known.ToArray();
+        var agentPages = simulator.AgentTable.Prepare().Select(agents => agents * TasksPerAgent);
+        return frameworks.SelectMany(PrepareFramework).Concat(agentPages);
+    }
+
+    private static IEnumerable<int> PrepareFramework(Framework framework) =>
+        framework.Tasks.Prepare()
+            .Concat(framework.CompletedTasks.Prepare())
+            .Concat(framework.Offers.Prepare());
 }

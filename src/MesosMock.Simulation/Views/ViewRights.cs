@@ -19,14 +19,17 @@ public sealed class ViewRights
     private readonly Authorizer? _authorizer;
     private readonly string? _principal;
 
-    private ViewRights(Authorizer? authorizer, string? principal) =>
-        (_authorizer, _principal) = (authorizer, principal);
+    private ViewRights(Authorizer? authorizer, string? principal)
+    {
+        _authorizer = authorizer;
+        _principal = principal;
+    }
 
     /// <summary>The rights to see everything.</summary>
-    public static ViewRights All { get; } = new(null, null);
+    public static ViewRights All { get; } = new(authorizer: null, principal: null);
 
     /// <summary>Whether the master's flags are shown.</summary>
-    public bool SeesFlags => Allows(AclAction.ViewFlags, null);
+    public bool SeesFlags => Allows(AclAction.ViewFlags, value: null);
 
     /// <summary>The rights of a reader.</summary>
     /// <param name="authorizer">The master's; null if it has none.</param>
@@ -53,7 +56,7 @@ public sealed class ViewRights
 
     /// <summary>The tasks of a framework that are shown.</summary>
     public IEnumerable<TaskView> Filter(IEnumerable<TaskView> tasks, FrameworkView framework) =>
-        Restricts(AclAction.ViewTasks) ? Select(tasks, framework) : tasks;
+        Restricts(AclAction.ViewTasks) ? VisibleTasks(tasks, framework) : tasks;
 
     /// <summary>The roles that are shown.</summary>
     public IEnumerable<RoleView> Filter(IEnumerable<RoleView> roles) =>
@@ -87,31 +90,62 @@ public sealed class ViewRights
             { FrameworkAdded: { } added } => Sees(added.Framework.FrameworkInfo),
             { FrameworkUpdated: { } updated } => Sees(updated.Framework.FrameworkInfo),
             { FrameworkRemoved: { } removed } => Sees(removed.FrameworkInfo),
-            _ => !UsersOfEvents.TryGetValue(message, out var users)
-                || (Allows(AclAction.ViewFrameworks, users.Framework)
-                    && Allows(AclAction.ViewTasks, users.Task)),
+            _ => SeesTaskOf(message),
         };
         return isShown ? message : null;
     }
 
     /// <summary>Remembers which task an event is about, for <see cref="Filter(Event)"/>.</summary>
-    internal static void Attribute(Event message, ClusterTask task) => UsersOfEvents.Add(
-        message, new(task.Framework.Info.User, task.User ?? task.Framework.Info.User));
+    internal static void Attribute(Event message, ClusterTask task)
+    {
+        var frameworkUser = task.Framework.Info.User;
+        UsersOfEvents.Add(message, new TaskUsers(frameworkUser, task.User ?? frameworkUser));
+    }
 
     internal bool Sees(FrameworkInfo info) => Allows(AclAction.ViewFrameworks, info.User);
 
     /// <summary>An operation is shown if all its resources are.</summary>
-    internal bool Sees(OperationView operation) =>
-        !Restricts(AclAction.ViewRoles)
-        || OperationRequest.Of(operation.Info).All(
-            request => request.Resource is not { } resource || Sees(resource));
+    internal bool Sees(OperationView operation)
+    {
+        if (!Restricts(AclAction.ViewRoles))
+        {
+            return true;
+        }
 
-    private bool Sees(Resource resource) =>
-        (resource.Role is null or RoleNames.Star || SeesRole(resource.Role))
-        && resource.Reservations.All(reservation => SeesRole(reservation.Role ?? ""))
-        && (resource.AllocationInfo?.Role is not { } allocated || SeesRole(allocated));
+        var resources = OperationRequest.Of(operation.Info).Select(request => request.Resource);
+        return resources.OfType<Resource>().All(Sees);
+    }
 
-    private IEnumerable<TaskView> Select(IEnumerable<TaskView> tasks, FrameworkView framework) =>
+    private bool Sees(Resource resource)
+    {
+        if (resource.Role is { } role && role != RoleNames.Star && !SeesRole(role))
+        {
+            return false;
+        }
+
+        if (resource.Reservations.Any(reservation => !SeesRole(reservation.Role ?? "")))
+        {
+            return false;
+        }
+
+        var allocatedRole = resource.AllocationInfo?.Role;
+        return allocatedRole is null || SeesRole(allocatedRole);
+    }
+
+    /// <summary>An event that is about no task is shown.</summary>
+    private bool SeesTaskOf(Event message)
+    {
+        if (!UsersOfEvents.TryGetValue(message, out var users))
+        {
+            return true;
+        }
+
+        return Allows(AclAction.ViewFrameworks, users.Framework)
+            && Allows(AclAction.ViewTasks, users.Task);
+    }
+
+    private IEnumerable<TaskView> VisibleTasks(
+        IEnumerable<TaskView> tasks, FrameworkView framework) =>
         tasks.Where(task => Allows(AclAction.ViewTasks, task.User ?? framework.Info.User));
 
     private bool Restricts(AclAction action) => _authorizer?.Restricts(action) ?? false;
