@@ -4,7 +4,7 @@ namespace MesosMock.Testing;
 public sealed class FaultActions
 {
     // Separates a fault's own parameter from a parameter of the rule with the same name.
-    private const string OfFault = "parameters.";
+    private const string FaultParameterPrefix = "parameters.";
 
     private readonly ControlClient _control;
 
@@ -34,7 +34,7 @@ public sealed class FaultActions
                 { "for", rule.Lasting },
                 { "dry-run", rule.DryRun },
                 { "armed", rule.IsArmed ? "true" : "false" },
-                { OfFault, rule.Parameters },
+                { FaultParameterPrefix, rule.Parameters },
             },
             cancellationToken);
     }

@@ -11,13 +11,13 @@ internal sealed class Expectations(ControlClient control, Uri url)
 {
     private static readonly TimeSpan ReportTimeoutMin = TimeSpan.FromSeconds(5);
 
-    // The mock sees the end of the calm time only at its next look.
-    private static readonly TimeSpan LookTime = TimeSpan.FromSeconds(1);
+    // The mock sees the end of the calm time only at its next poll.
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     private bool _hasBeenSteady;
 
     /// <summary>Default timeout of a wait, in real time.</summary>
-    public required TimeSpan Patience { get; init; }
+    public required TimeSpan DefaultTimeout { get; init; }
 
     /// <summary>Folder for journals; null for the system's temporary folder.</summary>
     public string? JournalFolder { get; init; }
@@ -26,7 +26,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
     public long Start { get; init; }
 
     /// <summary>Completes on an internal error of the mock; null for a remote mock.</summary>
-    public Task<Exception>? Broken { get; init; }
+    public Task<Exception>? InternalError { get; init; }
 
     /// <summary>The test that made the cluster; null if none did, as in a fixture.</summary>
     public string? Test { get; init; }
@@ -42,19 +42,17 @@ internal sealed class Expectations(ControlClient control, Uri url)
     {
         // After the first await the test is no longer on the stack.
         var test = TestRun.FindName();
-        var patience = within ?? Patience;
-        var report = await WaitAsync(expression, patience, after, cancellationToken)
+        var timeout = within ?? DefaultTimeout;
+        var report = await WaitAsync(expression, timeout, after, cancellationToken)
             .ConfigureAwait(false);
-        return report.IsMet
-            ? report.Sequence.Value
-            : throw await FailAsync(
-                new(
-                    $"within {patience.TotalSeconds:0.###} s",
-                    expression,
-                    report.Nearest,
-                    after),
-                test,
-                cancellationToken).ConfigureAwait(false);
+        if (report.IsMet)
+        {
+            return report.Sequence.Value;
+        }
+
+        var failed = new FailedExpectation(
+            $"within {timeout.TotalSeconds:0.###} s", expression, report.Nearest, after);
+        throw await FailAsync(failed, test, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Waits and checks that an expression does not hold.</summary>
@@ -67,14 +65,12 @@ internal sealed class Expectations(ControlClient control, Uri url)
             .ConfigureAwait(false);
         if (report.IsMet || report.Forgotten)
         {
-            throw await FailAsync(
-                new(
-                    $"within {during.TotalSeconds:0.###} s",
-                    $"never {expression}",
-                    report.IsMet ? [$"it held at journal entry {report.Sequence}"] : report.Nearest,
-                    after),
-                test,
-                cancellationToken).ConfigureAwait(false);
+            var misses = report.IsMet
+                ? [$"it held at journal entry {report.Sequence}"]
+                : report.Nearest;
+            var failed = new FailedExpectation(
+                $"within {during.TotalSeconds:0.###} s", $"never {expression}", misses, after);
+            throw await FailAsync(failed, test, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -83,8 +79,8 @@ internal sealed class Expectations(ControlClient control, Uri url)
     public async Task IsSteadyAsync(TimeSpan? within, CancellationToken cancellationToken)
     {
         var calm = _hasBeenSteady ? Steadiness.CalmTime : Steadiness.LearningTime;
-        await HoldsAsync("steady", (within ?? Patience) + calm + LookTime, null, cancellationToken)
-            .ConfigureAwait(false);
+        var timeout = (within ?? DefaultTimeout) + calm + PollInterval;
+        await HoldsAsync("steady", timeout, after: null, cancellationToken).ConfigureAwait(false);
         _hasBeenSteady = true;
     }
 
@@ -101,9 +97,9 @@ internal sealed class Expectations(ControlClient control, Uri url)
         ];
         if (found.Length > 0)
         {
-            throw await FailAsync(
-                new("so far", $"not lint({severity})", found, null), test, cancellationToken)
-                .ConfigureAwait(false);
+            var failed = new FailedExpectation(
+                "so far", $"not lint({severity})", found, After: null);
+            throw await FailAsync(failed, test, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -119,7 +115,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
     private async Task<WaitReport> WaitAsync(
         string expression, TimeSpan time, long? after, CancellationToken cancellationToken)
     {
-        if (Broken is null)
+        if (InternalError is null)
         {
             return await control.WaitAsync(expression, time, after ?? Start, cancellationToken)
                 .ConfigureAwait(false);
@@ -127,13 +123,14 @@ internal sealed class Expectations(ControlClient control, Uri url)
 
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var wait = control.WaitAsync(expression, time, after ?? Start, stop.Token);
-        if (await Task.WhenAny(wait, Broken).ConfigureAwait(false) == wait)
+        var first = await Task.WhenAny(wait, InternalError).ConfigureAwait(false);
+        if (first == wait)
         {
             return await wait.ConfigureAwait(false);
         }
 
         await stop.CancelAsync().ConfigureAwait(false);
-        var error = await Broken.ConfigureAwait(false);
+        var error = await InternalError.ConfigureAwait(false);
         throw new InvalidOperationException(
             $"internal error in the mock: {error.Message}", error);
     }
@@ -142,19 +139,20 @@ internal sealed class Expectations(ControlClient control, Uri url)
         FailedExpectation failed, string? test, CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        stop.CancelAfter(Patience > ReportTimeoutMin ? Patience : ReportTimeoutMin);
+        stop.CancelAfter(DefaultTimeout > ReportTimeoutMin ? DefaultTimeout : ReportTimeoutMin);
         var state = await control.GetStateAsync(
             "seed,clock,agents,frameworks,tasks,faults,waits", cancellationToken: stop.Token)
             .ConfigureAwait(false);
         var journal = await control.GetJournalAsync(
             limit: JournalFile.EntriesMax, cancellationToken: stop.Token).ConfigureAwait(false);
         var file = JournalFile.Write(JournalFolder, url.Port, journal);
-        var command = TestRun.CommandFor(test ?? Test, Broken is null ? null : state.Seed);
+        var isRemote = InternalError is null;
+        var command = TestRun.CommandFor(test ?? Test, isRemote ? null : state.Seed);
         failed = failed with
         {
             After = failed.After ?? Start,
             Started = [.. Frameworks.Select(item => ($"{item.Name} {item.Status}", item.Output))],
-            Repeat = Broken is null
+            Repeat = isRemote
                 ? [command, $"after a new start of the mock with --seed {state.Seed}"]
                 : [command],
         };
@@ -186,7 +184,7 @@ internal static class FailureReport
         Uri url,
         MockState state,
         IReadOnlyList<MockJournalEntry> journal,
-        string file) => FailureText.Of(failed with { JournalFile = file }, new()
+        string file) => FailureText.Of(failed with { JournalFile = file }, new ReportedCluster
         {
             Address = url.Authority,
             Seed = state.Seed,

@@ -20,7 +20,7 @@ namespace MesosMock.Testing;
 /// </example>
 public sealed class MockCluster : IAsyncDisposable
 {
-    internal static readonly TimeSpan PatienceDefault = TimeSpan.FromSeconds(10);
+    internal static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(10);
 
     private readonly MasterServer? _server;
 
@@ -115,7 +115,7 @@ public sealed class MockCluster : IAsyncDisposable
         var setup = new ClientSetup(settings, server);
         try
         {
-            return Over(server, setup, options, settings.Speed, test);
+            return ForServer(server, setup, options, settings.Speed, test);
         }
         catch
         {
@@ -141,24 +141,22 @@ public sealed class MockCluster : IAsyncDisposable
     {
         options ??= new();
         var test = TestRun.FindName();
-        var access = (options.Access with { Token = options.Token ?? options.Access.Token })
-            .WithEnvironment();
+        var given = options.Access with { Token = options.Token ?? options.Access.Token };
+        var access = given.WithEnvironment();
         var control = ControlClient.Create(url, access);
         try
         {
             // This holds at once, and returns the number of the newest journal entry.
             var now = await control.WaitAsync(
                 "count(agent(*)) >= 0", cancellationToken: cancellationToken).ConfigureAwait(false);
-            return new(url, null, control, new(control, url)
+            var expectations = new Expectations(control, url)
             {
-                Patience = options.Patience,
+                DefaultTimeout = options.Patience,
                 JournalFolder = options.JournalFolder,
                 Start = now.Sequence ?? 0,
                 Test = test,
-            })
-            {
-                Access = access,
             };
+            return new MockCluster(url, server: null, control, expectations) { Access = access };
         }
         catch
         {
@@ -184,7 +182,7 @@ public sealed class MockCluster : IAsyncDisposable
             BatchSlots = 0,
             Pace = Speed,
         };
-        return Keep(new(
+        return Keep(new RunningFramework(
             options.Name,
             (log, token) => new DemoFramework(options, log).RunAsync(token),
             isOwn: true));
@@ -240,7 +238,7 @@ public sealed class MockCluster : IAsyncDisposable
             start.Environment[name] = value is null ? null : settings.Fill(value);
         }
 
-        return Keep(new(start, settings));
+        return Keep(new RunningFramework(start, settings));
     }
 
     /// <summary>Selects agents.</summary>
@@ -380,13 +378,12 @@ public sealed class MockCluster : IAsyncDisposable
         int count = 1,
         TimeSpan? within = null,
         long? after = null,
-        CancellationToken cancellationToken = default) =>
-        Expectations.HoldsAsync(
-            $"call({type}{Fields(("task", task), ("agent", agent), ("framework", framework))})"
-                + $" >= {count}",
-            within,
-            after,
-            cancellationToken);
+        CancellationToken cancellationToken = default)
+    {
+        var fields = Fields(("task", task), ("agent", agent), ("framework", framework));
+        return Expectations.HoldsAsync(
+            $"call({type}{fields}) >= {count}", within, after, cancellationToken);
+    }
 
     /// <summary>Expects events for a scheduler or an operator.</summary>
     /// <param name="type">For example <c>UPDATE</c>.</param>
@@ -411,9 +408,10 @@ public sealed class MockCluster : IAsyncDisposable
         long? after = null,
         CancellationToken cancellationToken = default)
     {
+        var stateName = state is { } given ? EnumNames<TaskState>.Name(given) : null;
         var fields = Fields(
             ("task", task),
-            ("state", state is { } given ? EnumNames<TaskState>.Name(given) : null),
+            ("state", stateName),
             ("reason", reason),
             ("framework", framework));
         return Expectations.HoldsAsync(
@@ -468,8 +466,11 @@ public sealed class MockCluster : IAsyncDisposable
         new(_server!, Setup!, plan, TimeProvider.System); // scenarios start their own mock
 
     /// <summary>Creates a cluster that uses the given client.</summary>
-    internal static MockCluster Over(ControlClient control, Uri url) =>
-        new(url, null, control, new(control, url) { Patience = PatienceDefault });
+    internal static MockCluster Over(ControlClient control, Uri url)
+    {
+        var expectations = new Expectations(control, url) { DefaultTimeout = DefaultTimeout };
+        return new MockCluster(url, server: null, control, expectations);
+    }
 
     /// <summary>
     /// Stops the frameworks that it started. Then stops the cluster, or disconnects from a mock in
@@ -494,7 +495,7 @@ public sealed class MockCluster : IAsyncDisposable
         }
     }
 
-    private static MockCluster Over(
+    private static MockCluster ForServer(
         MasterServer server,
         ClientSetup setup,
         MockClusterOptions options,
@@ -512,13 +513,14 @@ public sealed class MockCluster : IAsyncDisposable
         // A test must be able to end a fault of the certificate. Nobody else can answer at this
         // port, since this process holds it.
         var control = ControlClient.Create(url, access with { Insecure = true });
-        return new(url, server, control, new(control, url)
+        var expectations = new Expectations(control, url)
         {
-            Patience = options.Patience,
+            DefaultTimeout = options.Patience,
             JournalFolder = options.JournalFolder,
-            Broken = server.Fault,
+            InternalError = server.Fault,
             Test = test,
-        })
+        };
+        return new MockCluster(url, server, control, expectations)
         {
             Speed = speed,
             Setup = setup,

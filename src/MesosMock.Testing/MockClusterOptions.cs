@@ -82,7 +82,7 @@ public sealed record MockClusterOptions
 
     /// <summary>Default timeout of waits and expectations, in real time.</summary>
     /// <value>Default 10 s.</value>
-    public TimeSpan Patience { get; init; } = MockCluster.PatienceDefault;
+    public TimeSpan Patience { get; init; } = MockCluster.DefaultTimeout;
 
     /// <summary>Folder for the journals of failed expectations.</summary>
     /// <value>Default null: the system's temporary folder.</value>

@@ -31,21 +31,25 @@ public static class MockScenario
         ArgumentNullException.ThrowIfNull(startFramework);
         options ??= new();
         var scenario = Load(file, options);
-        var cluster = await MockCluster.StartAsync(
-            ServerOptions.WithOpenControl(scenario.Server) with
-            {
-                Cluster = scenario.Server.Cluster with { RunsTasks = options.RunTasks },
-                TaskEnvironment = [.. options.TaskEnvironment],
-            },
-            new() { JournalFolder = options.JournalFolder, Loggers = options.Loggers },
-            TestRun.FindName()).ConfigureAwait(false);
+        var settings = ServerOptions.WithOpenControl(scenario.Server) with
+        {
+            Cluster = scenario.Server.Cluster with { RunsTasks = options.RunTasks },
+            TaskEnvironment = [.. options.TaskEnvironment],
+        };
+        var clusterOptions = new MockClusterOptions
+        {
+            JournalFolder = options.JournalFolder,
+            Loggers = options.Loggers,
+        };
+        var cluster = await MockCluster.StartAsync(settings, clusterOptions, TestRun.FindName())
+            .ConfigureAwait(false);
         await using (cluster.ConfigureAwait(false))
         {
             var lines = TextReport.Begin(scenario).ToList();
-            var runner = cluster.CreateRunner(new(null, null)
+            var runner = cluster.CreateRunner(new RunPlan(Command: null, Work: null)
             {
                 StartFramework = () => startFramework(cluster),
-                GiveWork = options.Work is { } work ? () => TryAsync(() => work(cluster)) : null,
+                GiveWork = options.Work is { } work ? () => RunWorkAsync(work, cluster) : null,
                 OnStep = step => lines.AddRange(TextReport.Progress(step)),
             });
 
@@ -54,11 +58,19 @@ public static class MockScenario
                 .ConfigureAwait(false);
             cancellationToken.ThrowIfCancellationRequested();
             var report = string.Join('\n', [.. lines, .. TextReport.End(result, [])]);
-            return result.Verdict is Verdict.Fail or Verdict.Unclear
-                || (result.Verdict == Verdict.Weak && options.FailOnWeak)
-                ? throw await cluster.Expectations.FailAsync(report, scenario.Server.Cluster.Seed)
-                    .ConfigureAwait(false)
-                : report;
+            var hasFailed = result.Verdict switch
+            {
+                Verdict.Fail or Verdict.Unclear => true,
+                Verdict.Weak => options.FailOnWeak,
+                _ => false,
+            };
+            if (hasFailed)
+            {
+                throw await cluster.Expectations.FailAsync(report, scenario.Server.Cluster.Seed)
+                    .ConfigureAwait(false);
+            }
+
+            return report;
         }
     }
 
@@ -78,18 +90,18 @@ public static class MockScenario
         CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(runScheduler);
-        return RunAsync(
-            file,
-            cluster => cluster.Keep(new("scheduler", (_, token) => runScheduler(cluster, token))),
-            options,
-            cancellationToken);
+        return RunAsync(file, StartScheduler, options, cancellationToken);
+
+        RunningFramework StartScheduler(MockCluster cluster) => cluster.Keep(
+            new RunningFramework("scheduler", (_, token) => runScheduler(cluster, token)));
     }
 
     private static Scenario Load(string file, MockScenarioOptions options)
     {
         ArgumentException.ThrowIfNullOrEmpty(file);
-        var loaded = ScenarioReader.Load(
-            TestRun.PathOf(file), new(options.Variables, (long?)(TestRun.Seed ?? options.Seed)));
+        var path = TestRun.PathOf(file);
+        var seed = (long?)(TestRun.Seed ?? options.Seed);
+        var loaded = ScenarioReader.Load(path, new ScenarioOverrides(options.Variables, seed));
         if (loaded.Scenario is not { } scenario)
         {
             throw new ArgumentException(string.Join(Environment.NewLine, loaded.Problems));
@@ -101,17 +113,21 @@ public static class MockScenario
                 $"{file} has no variable \"{name}\"{NearestName.Suggest(name, loaded.Variables)}");
         }
 
-        return scenario.NeedsWork && options.Work is null
-            ? throw new ArgumentException($"{file}: do = \"work\" needs the option Work")
-            : scenario;
+        if (scenario.NeedsWork && options.Work is null)
+        {
+            throw new ArgumentException($"{file}: do = \"work\" needs the option Work");
+        }
+
+        return scenario;
     }
 
     /// <returns>Why the work failed; null if it did not.</returns>
-    private static async Task<string?> TryAsync(Func<Task> work)
+    private static async Task<string?> RunWorkAsync(
+        Func<MockCluster, Task> work, MockCluster cluster)
     {
         try
         {
-            await work().ConfigureAwait(false);
+            await work(cluster).ConfigureAwait(false);
             return null;
         }
         catch (Exception error) when (error is not OutOfMemoryException)

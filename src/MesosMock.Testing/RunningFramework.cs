@@ -26,7 +26,7 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
     private readonly Queue<string> _lines = new();
 
     // The unfinished line of standard output, and that of standard error.
-    private readonly StringBuilder[] _rests = [new(), new()];
+    private readonly StringBuilder[] _unfinishedLines = [new(), new()];
     private readonly char[] _lastCharacters = new char[2];
     private readonly CancellationTokenSource _stop = new();
     private readonly ChildProcess? _process;
@@ -44,7 +44,7 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         // setsid would turn a missing program into an exit code, but callers expect an exception.
         var path = FindExecutable(start.FileName);
         start.FileName = path ?? start.FileName;
-        _process = new(start, settings, TimeProvider.System, new()
+        _process = new ChildProcess(start, settings, TimeProvider.System, new()
         {
             OnOutput = Append,
             MayHaveGroup = path is not null,
@@ -70,7 +70,7 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         {
             try
             {
-                await run(Add, _stop.Token).ConfigureAwait(false);
+                await run(AddLine, _stop.Token).ConfigureAwait(false);
                 return 0;
             }
             catch (Exception error) when (!isOwn)
@@ -78,7 +78,11 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
                 // The report of a failure shows it.
                 var isStopped =
                     error is OperationCanceledException && _stop.IsCancellationRequested;
-                Append(isStopped ? "" : $"{error}\n", isError: true);
+                if (!isStopped)
+                {
+                    Append($"{error}\n", isError: true);
+                }
+
                 return 1;
             }
         });
@@ -91,9 +95,14 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         {
             lock (_lock)
             {
+                if (IsOutputOpen)
+                {
+                    return [.. _lines];
+                }
+
                 // The last line of a program may have no line end.
-                var rests = _rests.Where(rest => rest.Length > 0 && _process?.IsOutputOpen != true);
-                return [.. _lines, .. rests.Select(rest => $"{rest}")];
+                var unfinished = _unfinishedLines.Where(line => line.Length > 0);
+                return [.. _lines, .. unfinished.Select(line => line.ToString())];
             }
         }
     }
@@ -108,13 +117,23 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         {
             lock (_lock)
             {
-                return _lastStatus ?? ExitCode switch
+                if (_lastStatus is not null)
                 {
-                    null => "runs",
-                    var code when _process?.IsOutputOpen == true => $"exited with code {code}, but "
-                        + "its output is still open: a process that it started may run on",
-                    var code => $"ended with exit code {code}",
-                };
+                    return _lastStatus;
+                }
+
+                if (ExitCode is not { } code)
+                {
+                    return "runs";
+                }
+
+                if (IsOutputOpen)
+                {
+                    return $"exited with code {code}, but "
+                        + "its output is still open: a process that it started may run on";
+                }
+
+                return $"ended with exit code {code}";
             }
         }
     }
@@ -123,6 +142,8 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
 
     IReadOnlyList<string> IFrameworkProcess.LastLines => [.. Output.TakeLast(ReportedLinesMax)];
 
+    private bool IsOutputOpen => _process is { IsOutputOpen: true };
+
     /// <summary>Null while it runs, and after the test has stopped it.</summary>
     private int? ExitCode
     {
@@ -130,10 +151,17 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         {
             lock (_lock)
             {
-                return _disposal is not null ? null
-                    : _run is { IsCompletedSuccessfully: true } ? _run.Result
-                    : _run is { IsCompleted: true } ? 1
-                    : _process?.ExitCode;
+                if (_disposal is not null)
+                {
+                    return null;
+                }
+
+                if (_run is { IsCompleted: true })
+                {
+                    return _run.IsCompletedSuccessfully ? _run.Result : 1;
+                }
+
+                return _process?.ExitCode;
             }
         }
     }
@@ -146,30 +174,46 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
             _lastStatus ??= ExitCode is { } code
                 ? $"ended with exit code {code}"
                 : "was stopped by the test";
-            return new(_disposal ??= Task.Run(StopAsync));
+            _disposal ??= Task.Run(StopAsync);
+            return new ValueTask(_disposal);
         }
     }
 
     Task IFrameworkProcess.WaitAsync() => _process?.WaitAsync() ?? Task.CompletedTask;
 
     bool IFrameworkProcess.TrySuspend(bool isSuspended) =>
-        _process?.TrySuspend(isSuspended) == true;
+        _process is not null && _process.TrySuspend(isSuspended);
 
     ValueTask IFrameworkProcess.KillAsync() => DisposeAsync();
 
-    private static string? FindExecutable(string name) => !OperatingSystem.IsWindows()
-        && ProgramFinder.Find(
-            name, "", $"{Environment.GetEnvironmentVariable("PATH")}".Split(':'), [""]) is { } path
-        && File.GetUnixFileMode(path).HasFlag(UnixFileMode.UserExecute)
-            ? path
-            : null;
+    private static string? FindExecutable(string name)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return null;
+        }
+
+        var searchPath = Environment.GetEnvironmentVariable("PATH") ?? "";
+        var path = ProgramFinder.Find(name, folder: "", searchPath.Split(':'), extensions: [""]);
+        if (path is null)
+        {
+            return null;
+        }
+
+        return File.GetUnixFileMode(path).HasFlag(UnixFileMode.UserExecute) ? path : null;
+    }
 
     private async Task StopAsync()
     {
         using (_stop)
         {
             await _stop.CancelAsync().ConfigureAwait(false);
-            var end = _process?.KillAsync().AsTask() ?? _run ?? Task.CompletedTask;
+            var end = _run ?? Task.CompletedTask;
+            if (_process is not null)
+            {
+                end = _process.KillAsync().AsTask();
+            }
+
             try
             {
                 await end.WaitAsync(StopTimeMax).ConfigureAwait(false);
@@ -187,23 +231,33 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         lock (_lock)
         {
             var stream = isError ? 1 : 0;
-            var rest = _rests[stream];
+            var line = _unfinishedLines[stream];
             foreach (var character in text)
             {
                 // A carriage return ends a line, too, and the next piece may have its line feed.
-                var isPair = character == '\n' && _lastCharacters[stream] == '\r';
+                var completesCrLf = character == '\n' && _lastCharacters[stream] == '\r';
                 _lastCharacters[stream] = character;
-                var isEnd = character is '\r' or '\n';
-                if (isEnd ? !isPair : rest.Append(character).Length == LineLengthMax)
+                if (completesCrLf)
                 {
-                    Add($"{rest}");
-                    rest.Clear();
+                    continue;
+                }
+
+                var isLineEnd = character is '\r' or '\n';
+                if (!isLineEnd)
+                {
+                    line.Append(character);
+                }
+
+                if (isLineEnd || line.Length == LineLengthMax)
+                {
+                    AddLine(line.ToString());
+                    line.Clear();
                 }
             }
         }
     }
 
-    private void Add(string line)
+    private void AddLine(string line)
     {
         lock (_lock)
         {

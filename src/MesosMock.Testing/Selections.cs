@@ -10,12 +10,15 @@ namespace MesosMock.Testing;
 public abstract class Selection<TSelf>
     where TSelf : Selection<TSelf>
 {
+    private protected const string NoPrefix = "";
+
     private readonly ControlClient _control;
 
     private protected Selection(ControlClient control, string kind, string[] matches)
     {
         _control = control;
-        Selector = $"{kind}({(matches.Length == 0 ? "*" : string.Join(',', matches))})";
+        var list = matches.Length == 0 ? "*" : string.Join(',', matches);
+        Selector = $"{kind}({list})";
     }
 
     /// <summary>The selector in the action language, such as <c>agent(S1)</c>.</summary>
@@ -52,7 +55,7 @@ public abstract class Selection<TSelf>
         CancellationToken cancellationToken) =>
         ActAsync(
             action,
-            new() { { "for", lasting }, { "max", max }, { "", parameters } },
+            new() { { "for", lasting }, { "max", max }, { NoPrefix, parameters } },
             cancellationToken);
 }
 
@@ -353,7 +356,13 @@ public sealed class TaskSelection : Selection<TaskSelection>
         CancellationToken cancellationToken = default) =>
         ActAsync(
             "tasks drop",
-            new() { { "next", next }, { "for", lasting }, { "max", max }, { "", parameters } },
+            new()
+            {
+                { "next", next },
+                { "for", lasting },
+                { "max", max },
+                { NoPrefix, parameters },
+            },
             cancellationToken);
 
     /// <summary>Loses KILL calls on the network.</summary>
@@ -426,11 +435,10 @@ public sealed class TaskSelection : Selection<TaskSelection>
                 $"Pick(\"{Mode}\") works for actions only; expect a state of {Selector}");
         }
 
+        // The state goes before the selector's closing parenthesis.
+        var withState = $"{Selector[..^1]},state={EnumNames<TaskState>.Name(state)})";
         return _expectations.HoldsAsync(
-            $"count({Selector[..^1]},state={EnumNames<TaskState>.Name(state)})) >= {count}",
-            within,
-            null,
-            cancellationToken);
+            $"count({withState}) >= {count}", within, after: null, cancellationToken);
     }
 }
 
@@ -530,7 +538,7 @@ public sealed class FrameworkSelection : Selection<FrameworkSelection>
                 { "task", task },
                 { "for", lasting },
                 { "max", max },
-                { "", parameters },
+                { NoPrefix, parameters },
             },
             cancellationToken);
 }

@@ -8,22 +8,16 @@ namespace MesosMock.Testing;
 /// <summary>Turns the options of a test into those of a server.</summary>
 internal static class ServerOptions
 {
-    private static readonly MockClusterOptions Usual = new();
+    // An option replaces the value of the configuration file only if it differs from its default.
+    private static readonly MockClusterOptions Defaults = new();
 
     /// <exception cref="ArgumentException">An option or the file is invalid.</exception>
     public static MasterServerOptions Of(MockClusterOptions options)
     {
-        var server = options.ConfigFile is { } path
-            ? Load(path)
-            : new()
-            {
-                Address = IPAddress.Loopback,
-                Port = 0,
-                Cluster = new() { Seed = Usual.Seed },
-            };
+        var server = options.ConfigFile is { } path ? Load(path) : CreateDefault();
         return server with
         {
-            Speed = options.Speed == Usual.Speed ? server.Speed : options.Speed,
+            Speed = options.Speed == Defaults.Speed ? server.Speed : options.Speed,
             Cluster = ClusterOf(options, server.Cluster),
             TaskEnvironment = [.. options.TaskEnvironment],
             Tls = server.Tls with
@@ -41,28 +35,46 @@ internal static class ServerOptions
     public static MasterServerOptions WithOpenControl(MasterServerOptions server) =>
         server with { IsControlEnabled = true, IsControlReadOnly = false, ControlToken = null };
 
+    private static MasterServerOptions CreateDefault() => new()
+    {
+        Address = IPAddress.Loopback,
+        Port = 0,
+        Cluster = new() { Seed = Defaults.Seed },
+    };
+
     private static MasterServerOptions Load(string path)
     {
-        var seed = new FlagValue("seed", nameof(Usual.Seed), $"{Usual.Seed}", IsNumber: true);
+        var seed = new FlagValue("seed", nameof(Defaults.Seed), $"{Defaults.Seed}", IsNumber: true);
         var loaded = ConfigurationLoader.Load(
             TestRun.PathOf(path), [seed with { IsFallback = true }]);
-        return loaded.Settings is { } settings
-            ? WithOpenControl(ScenarioReader.Confine(settings.Server))
-            : throw new ArgumentException(string.Join(Environment.NewLine, loaded.Problems));
+        if (loaded.Settings is not { } settings)
+        {
+            throw new ArgumentException(string.Join(Environment.NewLine, loaded.Problems));
+        }
+
+        return WithOpenControl(ScenarioReader.Confine(settings.Server));
     }
 
-    private static AuthenticationOptions AuthenticationOf(MockClusterOptions options) =>
-        options.Credentials.Any(pair => pair.Key is "" || $"{pair.Key}{pair.Value}".Contains(':'))
-            ? throw new ArgumentException(
-                "Credentials: a principal must not be empty, and a master takes no colon in a "
-                    + "principal or a secret")
-            : new()
+    private static AuthenticationOptions AuthenticationOf(MockClusterOptions options)
+    {
+        foreach (var (principal, secret) in options.Credentials)
+        {
+            if (principal is "" || $"{principal}{secret}".Contains(':'))
             {
-                AuthenticatesFrameworks = true,
-                AuthenticatesReadWrite = true,
-                AuthenticatesReadOnly = true,
-                Credentials = [.. options.Credentials],
-            };
+                throw new ArgumentException(
+                    "Credentials: a principal must not be empty, and a master takes no colon in a "
+                        + "principal or a secret");
+            }
+        }
+
+        return new AuthenticationOptions
+        {
+            AuthenticatesFrameworks = true,
+            AuthenticatesReadWrite = true,
+            AuthenticatesReadOnly = true,
+            Credentials = [.. options.Credentials],
+        };
+    }
 
     private static ClusterOptions ClusterOf(MockClusterOptions options, ClusterOptions cluster)
     {
@@ -72,18 +84,29 @@ internal static class ServerOptions
                 $"Masters must be 1 to {ClusterOptions.MastersMax}, not {options.Masters}");
         }
 
-        cluster = cluster with
+        cluster = cluster with { RunsTasks = options.RunTasks };
+        if (options.Seed != Defaults.Seed)
         {
-            RunsTasks = options.RunTasks,
-            Seed = options.Seed == Usual.Seed ? cluster.Seed : options.Seed,
-            FollowerPorts = options.Masters == Usual.Masters
-                ? cluster.FollowerPorts
-                : [.. Enumerable.Repeat(0, options.Masters - 1)],
-            Agents = options.Agents == Usual.Agents
-                ? cluster.Agents
-                : [cluster.Agents[0] with { Count = options.Agents }],
-        };
-        cluster = options.Realistic ? cluster.AsRealistic() : cluster;
+            cluster = cluster with { Seed = options.Seed };
+        }
+
+        if (options.Masters != Defaults.Masters)
+        {
+            var anyFreePorts = Enumerable.Repeat(0, options.Masters - 1);
+            cluster = cluster with { FollowerPorts = [.. anyFreePorts] };
+        }
+
+        if (options.Agents != Defaults.Agents)
+        {
+            var agents = cluster.Agents[0] with { Count = options.Agents };
+            cluster = cluster with { Agents = [agents] };
+        }
+
+        if (options.Realistic)
+        {
+            cluster = cluster.AsRealistic();
+        }
+
         cluster = options.Configure?.Invoke(cluster) ?? cluster;
         foreach (var group in cluster.Agents)
         {

@@ -30,10 +30,20 @@ internal static class TestRun
 
     /// <summary>The seed that a text of <see cref="SeedVariable"/> gives; null for none.</summary>
     /// <exception cref="ArgumentException">The text is no seed.</exception>
-    public static ulong? ReadSeed(string? text) =>
-        string.IsNullOrEmpty(text) ? null
-        : ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed) ? seed
-        : throw new ArgumentException($"{SeedVariable} must be a number from 0, not \"{text}\"");
+    public static ulong? ReadSeed(string? text)
+    {
+        if (string.IsNullOrEmpty(text))
+        {
+            return null;
+        }
+
+        if (!ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed))
+        {
+            throw new ArgumentException($"{SeedVariable} must be a number from 0, not \"{text}\"");
+        }
+
+        return seed;
+    }
 
     /// <summary>The full name of the test that calls; null if none is on the stack.</summary>
     public static string? FindName() =>
@@ -42,11 +52,26 @@ internal static class TestRun
     /// <summary>The command that runs a test again.</summary>
     /// <param name="test">The test's name; null for all tests.</param>
     /// <param name="seed">The seed; null if the test does not choose it.</param>
-    public static string CommandFor(string? test, ulong? seed) =>
-        "dotnet test"
-        + (ProjectFolder is null ? "" : $" {Quote(ProjectFolder)}")
-        + (test is null ? "" : $" --filter {Quote($"FullyQualifiedName~{test}")}")
-        + (seed is null ? "" : $" -e {SeedVariable}={seed}");
+    public static string CommandFor(string? test, ulong? seed)
+    {
+        var command = "dotnet test";
+        if (ProjectFolder is not null)
+        {
+            command += $" {Quote(ProjectFolder)}";
+        }
+
+        if (test is not null)
+        {
+            command += " --filter " + Quote($"FullyQualifiedName~{test}");
+        }
+
+        if (seed is not null)
+        {
+            command += $" -e {SeedVariable}={seed}";
+        }
+
+        return command;
+    }
 
     /// <summary>
     /// Double quotes suit bash, PowerShell and cmd. A text that a shell would expand in them gets
@@ -54,8 +79,8 @@ internal static class TestRun
     /// </summary>
     public static string Quote(string text)
     {
-        var (special, apostrophe) =
-            OperatingSystem.IsWindows() ? ("$`\"", "''") : ("$`\"\\!", @"'\''");
+        var special = OperatingSystem.IsWindows() ? "$`\"" : "$`\"\\!";
+        var apostrophe = OperatingSystem.IsWindows() ? "''" : @"'\''";
         return text.AsSpan().ContainsAny(special)
             ? $"'{text.Replace("'", apostrophe, StringComparison.Ordinal)}'"
             : $"\"{text}\"";
@@ -67,8 +92,13 @@ internal static class TestRun
         try
         {
             // The stubs that reflection makes have no class, and throw when asked for attributes.
-            if (AsWritten(frame.GetMethod()) is not { DeclaringType: { } type } method
-                || !method.CustomAttributes.Any(attribute => MarksTests(attribute.AttributeType)))
+            var method = FindSourceMethod(frame.GetMethod());
+            if (method?.DeclaringType is not { } type)
+            {
+                return null;
+            }
+
+            if (!method.CustomAttributes.Any(attribute => IsTestAttribute(attribute.AttributeType)))
             {
                 return null;
             }
@@ -87,16 +117,20 @@ internal static class TestRun
     }
 
     /// <summary>The stack shows an async method as a class that the compiler made.</summary>
-    private static MethodBase? AsWritten(MethodBase? method) =>
-        method?.DeclaringType is { DeclaringType: { } outer } inner
-        && inner.IsAssignableTo(typeof(IAsyncStateMachine))
-            ? outer.GetMethods().FirstOrDefault(candidate =>
-                candidate.GetCustomAttribute<AsyncStateMachineAttribute>()?.StateMachineType
-                    == inner)
-            : method;
+    private static MethodBase? FindSourceMethod(MethodBase? method)
+    {
+        var type = method?.DeclaringType;
+        if (type?.DeclaringType is null || !type.IsAssignableTo(typeof(IAsyncStateMachine)))
+        {
+            return method;
+        }
 
-    private static bool MarksTests(Type? attribute) => attribute is not null
-        && (TestAttributes.Contains(attribute.Name) || MarksTests(attribute.BaseType));
+        return type.DeclaringType.GetMethods().FirstOrDefault(candidate =>
+            candidate.GetCustomAttribute<AsyncStateMachineAttribute>()?.StateMachineType == type);
+    }
+
+    private static bool IsTestAttribute(Type? attribute) => attribute is not null
+        && (TestAttributes.Contains(attribute.Name) || IsTestAttribute(attribute.BaseType));
 
     private static string? FindProjectFolder()
     {
