@@ -59,7 +59,8 @@ internal static class CheckpointedResources
         if (key.IsDynamicallyReserved)
         {
             var first = key.Reservations[0];
-            key = key.With(first.Type == ResourceReservationInfoType.Static ? [first] : []);
+            var isStatic = first.Type == ResourceReservationInfoType.Static;
+            key = isStatic ? key.With([first]) : key.With([]);
         }
 
         return ResourceSet.Of(item with { Key = key.With(key.Details.WithoutVolume()) });

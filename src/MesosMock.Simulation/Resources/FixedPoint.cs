@@ -24,18 +24,28 @@ internal static class FixedPoint
     }
 
     /// <summary>The double nearest to the amount.</summary>
-    public static double ToDouble(long thousandths) =>
-        (thousandths / One) + (thousandths % One / 1000.0);
+    public static double ToDouble(long thousandths)
+    {
+        var (whole, fraction) = Math.DivRem(thousandths, One);
+        return whole + (fraction / 1000.0);
+    }
 
     /// <summary>The sum, limited to the 64-bit range.</summary>
     public static long Add(long left, long right)
     {
         var sum = unchecked(left + right);
-        var hasOverflown = ((left ^ sum) & (right ^ sum)) < 0;
-        return hasOverflown ? (left < 0 ? long.MinValue : long.MaxValue) : sum;
+
+        // After an overflow, the sign of the sum differs from the signs of both operands.
+        var hasOverflowed = ((left ^ sum) & (right ^ sum)) < 0;
+        if (hasOverflowed)
+        {
+            return left < 0 ? long.MinValue : long.MaxValue;
+        }
+
+        return sum;
     }
 
     /// <summary>The amount as Mesos prints it: 15 significant digits, no trailing zeros.</summary>
     public static string Print(long thousandths) =>
-        StreamNumber.Format(ToDouble(thousandths), 15);
+        StreamNumber.Format(ToDouble(thousandths), precision: 15);
 }

@@ -13,21 +13,35 @@ internal sealed class FlagRules
 
     /// <summary>Looks at the next resource of the flag.</summary>
     /// <returns>What is wrong, in Mesos's words; null if nothing is.</returns>
-    public string? Validate(Resource resource) => WireResources.Read(resource).Key switch
+    public string? Validate(Resource resource)
     {
-        { IsPersistentVolume: true } =>
-            "Persistent volumes cannot be specified at the command line",
-        { Details.IsRevocable: true } =>
-            "Revocable resources cannot be specified at the command line; do not include a"
-            + " 'revocable' key in the resources JSON",
-        { IsDynamicallyReserved: true } =>
-            "Dynamic reservations cannot be specified at the command line; do not include a"
-            + " reservation with DYNAMIC type in the resources JSON",
-        _ when !types.TryAdd(resource.Name, resource.Type)
-            && types[resource.Name] != resource.Type =>
-            $"Resources with the same name ('{resource.Name}') but different types are not allowed",
-        _ => resource.Disk?.Source is { } source ? Validate(source, resource) : null,
-    };
+        var key = WireResources.Read(resource).Key;
+        if (key.IsPersistentVolume)
+        {
+            return "Persistent volumes cannot be specified at the command line";
+        }
+
+        if (key.Details.IsRevocable)
+        {
+            return "Revocable resources cannot be specified at the command line; do not include a"
+                + " 'revocable' key in the resources JSON";
+        }
+
+        if (key.IsDynamicallyReserved)
+        {
+            return "Dynamic reservations cannot be specified at the command line; do not include a"
+                + " reservation with DYNAMIC type in the resources JSON";
+        }
+
+        types.TryAdd(resource.Name, resource.Type);
+        if (types[resource.Name] != resource.Type)
+        {
+            return $"Resources with the same name ('{resource.Name}') but different types are not"
+                + " allowed";
+        }
+
+        return resource.Disk?.Source is { } source ? Validate(source, resource) : null;
+    }
 
     /// <summary>What is wrong with the source of a disk; null if nothing is.</summary>
     public static string? Validate(ResourceDiskInfoSource source, Resource resource) =>

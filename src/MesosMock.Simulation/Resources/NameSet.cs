@@ -13,7 +13,7 @@ internal sealed class NameSet : IEquatable<NameSet>
 
     private static readonly NameSet Empty = new([]);
 
-    // Only for many names, and only when somebody asks.
+    // A set of many names builds this table at its first lookup.
     private HashSet<string>? table;
 
     private NameSet(Repeated<string> items) => Items = items;
@@ -43,19 +43,40 @@ internal sealed class NameSet : IEquatable<NameSet>
     public bool Contains(NameSet other) => other.Count <= Count && other.Items.All(Has);
 
     /// <summary>Whether both have the same names, in any order.</summary>
-    public bool Equals(NameSet? other) =>
-        ReferenceEquals(this, other)
-        || (other is not null && other.Count == Count && Contains(other));
+    public bool Equals(NameSet? other)
+    {
+        if (ReferenceEquals(this, other))
+        {
+            return true;
+        }
+
+        return other is not null && other.Count == Count && Contains(other);
+    }
 
     public override bool Equals(object? obj) => Equals(obj as NameSet);
 
     /// <summary>A hash that is the same in every run and for every order.</summary>
-    public override int GetHashCode() => Items.Aggregate(
-        Count, static (sum, name) => unchecked(sum + StableHash.Add(StableHash.Seed, name)));
+    public override int GetHashCode()
+    {
+        var sum = Count;
+        foreach (var name in Items)
+        {
+            sum = unchecked(sum + StableHash.Add(StableHash.Seed, name));
+        }
 
-    public override string ToString() => $"{{{string.Join(", ", Items)}}}";
+        return sum;
+    }
 
-    private bool Has(string name) => Count > FewNames
-        ? (table ??= new(Items, StringComparer.Ordinal)).Contains(name)
-        : Items.AsSpan().Contains(name);
+    public override string ToString() => "{" + string.Join(", ", Items) + "}";
+
+    private bool Has(string name)
+    {
+        if (Count <= FewNames)
+        {
+            return Items.AsSpan().Contains(name);
+        }
+
+        table ??= new HashSet<string>(Items, StringComparer.Ordinal);
+        return table.Contains(name);
+    }
 }

@@ -39,10 +39,10 @@ internal sealed class RangeSet : IEquatable<RangeSet>
         get
         {
             var count = 0UL;
-            var sorted = Joined.bounds;
-            for (var i = 0; i < sorted.Length; i += 2)
+            var sorted = Joined;
+            for (var i = 0; i < sorted.RangeCount; i++)
             {
-                count = unchecked(count + sorted[i + 1] - sorted[i] + 1);
+                count = unchecked(count + sorted.EndOf(i) - sorted.BeginOf(i) + 1);
             }
 
             return count;
@@ -61,10 +61,16 @@ internal sealed class RangeSet : IEquatable<RangeSet>
         var isJoined = true;
         for (var i = 0; i < ranges.Length; i++)
         {
-            (bounds[2 * i], bounds[(2 * i) + 1]) = (ranges[i].Begin, ranges[i].End);
-            isJoined &= ranges[i].Begin <= ranges[i].End
-                && (i == 0 || (ranges[i].Begin > ranges[i - 1].End
-                    && ranges[i].Begin - 1 != ranges[i - 1].End));
+            var range = ranges[i];
+            bounds[2 * i] = range.Begin;
+            bounds[(2 * i) + 1] = range.End;
+
+            var isInverted = range.Begin > range.End;
+            var touchesPrevious = i > 0 && Touches(ranges[i - 1].End, range.Begin);
+            if (isInverted || touchesPrevious)
+            {
+                isJoined = false;
+            }
         }
 
         return new(bounds, isJoined);
@@ -81,15 +87,33 @@ internal sealed class RangeSet : IEquatable<RangeSet>
             return IsEmpty ? other : this;
         }
 
-        var (mine, others) = (Joined, other.Joined);
+        var mine = Joined;
+        var others = other.Joined;
         var merged = new List<ulong>(mine.bounds.Length + others.bounds.Length);
-        var (left, right) = (0, 0);
-        while (left < mine.RangeCount || right < others.RangeCount)
+        var left = 0;
+        var right = 0;
+        while (left < mine.RangeCount && right < others.RangeCount)
         {
-            var takesLeft = right == others.RangeCount
-                || (left < mine.RangeCount && mine.BeginOf(left) <= others.BeginOf(right));
-            var (source, range) = takesLeft ? (mine, left++) : (others, right++);
-            Append(merged, source.BeginOf(range), source.EndOf(range));
+            if (mine.BeginOf(left) <= others.BeginOf(right))
+            {
+                Append(merged, mine.BeginOf(left), mine.EndOf(left));
+                left++;
+            }
+            else
+            {
+                Append(merged, others.BeginOf(right), others.EndOf(right));
+                right++;
+            }
+        }
+
+        for (var i = left; i < mine.RangeCount; i++)
+        {
+            Append(merged, mine.BeginOf(i), mine.EndOf(i));
+        }
+
+        for (var i = right; i < others.RangeCount; i++)
+        {
+            Append(merged, others.BeginOf(i), others.EndOf(i));
         }
 
         return Wrap(merged);
@@ -102,23 +126,35 @@ internal sealed class RangeSet : IEquatable<RangeSet>
             return this;
         }
 
-        var (mine, cuts) = (Joined, other.Joined);
-        var kept = new List<ulong>();
-        var (cut, first) = (0, cuts.IsEmpty ? mine.RangeCount : mine.FindFrom(cuts.BeginOf(0)));
-        var last = first;
-        for (; last < mine.RangeCount && mine.BeginOf(last) <= cuts.bounds[^1]; last++)
+        var mine = Joined;
+        var cuts = other.Joined;
+        if (cuts.IsEmpty)
         {
-            cut = CutOut(kept, mine.BeginOf(last), mine.EndOf(last), cuts, cut);
+            return mine;
         }
 
-        ulong[] all =
-            [.. mine.bounds.AsSpan(0, 2 * first), .. kept, .. mine.bounds.AsSpan(2 * last)];
+        // Only the ranges between the first cut and the last one can change.
+        var first = mine.FindFrom(cuts.BeginOf(0));
+        var endOfCuts = cuts.bounds[^1];
+        var kept = new List<ulong>();
+        var cut = 0;
+        var next = first;
+        while (next < mine.RangeCount && mine.BeginOf(next) <= endOfCuts)
+        {
+            cut = CutOut(kept, mine.BeginOf(next), mine.EndOf(next), cuts, cut);
+            next++;
+        }
+
+        var before = mine.bounds.AsSpan(0, 2 * first);
+        var after = mine.bounds.AsSpan(2 * next);
+        ulong[] all = [.. before, .. kept, .. after];
         return all.Length == 0 ? Empty : new(all, isJoined: true);
     }
 
     public bool Contains(RangeSet other)
     {
-        var (all, wanted) = (Joined, other.Joined);
+        var all = Joined;
+        var wanted = other.Joined;
         for (var i = 0; i < wanted.RangeCount; i++)
         {
             var mine = all.FindFrom(wanted.BeginOf(i));
@@ -161,7 +197,8 @@ internal sealed class RangeSet : IEquatable<RangeSet>
     private int FindFrom(ulong number)
     {
         var place = bounds.AsSpan().BinarySearch(number);
-        return (place < 0 ? ~place : place) / 2;
+        var firstBoundNotBelow = place < 0 ? ~place : place;
+        return firstBoundNotBelow / 2;
     }
 
     private static RangeSet Join(ulong[] bounds)
@@ -188,11 +225,15 @@ internal sealed class RangeSet : IEquatable<RangeSet>
     private static RangeSet Wrap(List<ulong> bounds) =>
         bounds.Count == 0 ? Empty : new([.. bounds], isJoined: true);
 
+    /// <summary>Whether there is no gap between a range and the one before it.</summary>
+    private static bool Touches(ulong previousEnd, ulong begin) =>
+        begin <= previousEnd || begin - 1 == previousEnd;
+
     // Needs ascending begins; neighbours and overlaps extend the last range instead.
     private static void Append(List<ulong> merged, ulong begin, ulong end)
     {
         var last = merged.Count - 1;
-        if (last >= 0 && (begin <= merged[last] || begin - 1 == merged[last]))
+        if (last >= 0 && Touches(merged[last], begin))
         {
             merged[last] = Math.Max(merged[last], end);
             return;

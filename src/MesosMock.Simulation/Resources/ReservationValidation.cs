@@ -17,11 +17,16 @@ internal static class ReservationValidation
                 ?? ValidateOldFormat(resource);
         }
 
-        return Errors.First(resource.Reservations, Validate)
-            ?? ValidateRefinement(resource.Reservations)
-            ?? (resource.Reservations.Count == 1
-                ? ValidateBothFormats(resource, resource.Reservations[0])
-                : ValidateAbsenceOfOldFormat(resource));
+        var error = Errors.First(resource.Reservations, Validate)
+            ?? ValidateRefinement(resource.Reservations);
+        if (error is not null)
+        {
+            return error;
+        }
+
+        return resource.Reservations.Count == 1
+            ? ValidateBothFormats(resource, resource.Reservations[0])
+            : ValidateAbsenceOfOldFormat(resource);
     }
 
     private static string? ValidateOldFormat(Resource resource) => resource switch
@@ -94,7 +99,9 @@ internal static class ReservationValidation
     private static string? ValidateBothDynamic(
         Resource resource, ResourceReservationInfo reservation)
     {
-        if (resource.Role is null != resource.Reservation is null)
+        var hasRole = resource.Role is not null;
+        var hasReservation = resource.Reservation is not null;
+        if (hasRole != hasReservation)
         {
             return "Invalid resource format: 'Resource.role' and 'Resource.reservation' must"
                 + " either be both set or both not set if the single reservation in"
@@ -113,11 +120,14 @@ internal static class ReservationValidation
                 + " in 'Resource.reservations'";
         }
 
-        return ResourceIdentity.SameLabels(old.Labels, reservation.Labels)
-            ? null
-            : "Invalid resource format: 'Resource.reservation.labels' field with"
+        if (!ResourceIdentity.SameLabels(old.Labels, reservation.Labels))
+        {
+            return "Invalid resource format: 'Resource.reservation.labels' field with"
                 + $" '{ResourcePrinter.Print(old.Labels)}' does not match the labels"
                 + $" '{ResourcePrinter.Print(reservation.Labels)}' in 'Resource.reservations'";
+        }
+
+        return null;
     }
 
     private static string? ValidateAbsenceOfOldFormat(Resource resource) => resource switch

@@ -39,11 +39,13 @@ internal static class ResourceConversions
         var result = resources;
         foreach (var conversion in Of(operation))
         {
-            (result, var error) = conversion.Apply(result, allocatedRole);
+            var (converted, error) = conversion.Apply(result, allocatedRole);
             if (error is not null)
             {
                 return (resources, error);
             }
+
+            result = converted;
         }
 
         return (result, null);
@@ -69,13 +71,18 @@ internal static class ResourceConversions
         [.. Each(volumes).Select(set => new ResourceConversion(set.WithoutVolumes(), set))];
 
     /// <summary>One by one: a volume becomes disk space.</summary>
-    public static IReadOnlyList<ResourceConversion> Destroy(Repeated<Resource> volumes) =>
-        [.. Each(volumes).Select(set => new ResourceConversion(set, set.WithoutVolumes(), true))];
+    public static IReadOnlyList<ResourceConversion> Destroy(Repeated<Resource> volumes)
+    {
+        var steps = Each(volumes).Select(
+            set => new ResourceConversion(set, set.WithoutVolumes(), DestroysVolume: true));
+        return [.. steps];
+    }
 
     /// <summary>A volume and disk space become a larger volume.</summary>
     public static ResourceConversion Grow(Resource volume, Resource addition)
     {
-        var (old, more) = (WireResources.Read(volume), WireResources.Read(addition));
+        var old = WireResources.Read(volume);
+        var more = WireResources.Read(addition);
         var grown = old with { Amount = FixedPoint.Add(old.Amount, more.Amount) };
         return new(ResourceSet.Of(old, more), ResourceSet.Of(grown));
     }
@@ -123,13 +130,21 @@ internal sealed record ResourceConversion(
         }
 
         var result = resources.Subtract(Consumed).Add(Converted);
-        return DestroysVolume && result.Contains(Consumed)
-            ? (resources, $"Persistent volume {PrintVolume(allocatedRole)} cannot be removed due"
-                + " to additional shared copies")
-            : (result, null);
+        if (DestroysVolume && result.Contains(Consumed))
+        {
+            var error = $"Persistent volume {PrintVolume(allocatedRole)} cannot be removed due"
+                + " to additional shared copies";
+            return (resources, error);
+        }
+
+        return (result, null);
     }
 
     // A volume to destroy is always one resource.
-    private string PrintVolume(string? allocatedRole) => ResourcePrinter.Print(
-        Consumed.Items[0], allocatedRole is null ? null : new() { Role = allocatedRole });
+    private string PrintVolume(string? allocatedRole)
+    {
+        var allocation =
+            allocatedRole is null ? null : new ResourceAllocationInfo { Role = allocatedRole };
+        return ResourcePrinter.Print(Consumed.Items[0], allocation);
+    }
 }

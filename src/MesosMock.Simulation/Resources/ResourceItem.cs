@@ -39,11 +39,13 @@ internal readonly record struct ResourceItem(
     };
 
     public static ResourceItem Of(ResourceKey key, long thousandths) =>
-        new(key, thousandths, null, null, 1);
+        new(key, thousandths, Ranges: null, Names: null, Copies: 1);
 
-    public static ResourceItem Of(ResourceKey key, RangeSet ranges) => new(key, 0, ranges, null, 1);
+    public static ResourceItem Of(ResourceKey key, RangeSet ranges) =>
+        new(key, Amount: 0, ranges, Names: null, Copies: 1);
 
-    public static ResourceItem Of(ResourceKey key, NameSet names) => new(key, 0, null, names, 1);
+    public static ResourceItem Of(ResourceKey key, NameSet names) =>
+        new(key, Amount: 0, Ranges: null, names, Copies: 1);
 
     /// <summary>
     /// Whether one can be taken from the other: both are the same kind, and exclusive ones have the
@@ -53,21 +55,28 @@ internal readonly record struct ResourceItem(
         Key.Equals(other.Key) && (!Key.IsExclusive || HasSameValue(other));
 
     /// <summary>The sum with a like item.</summary>
-    public ResourceItem Add(in ResourceItem other) => Key.Details.IsShared
-        ? this with { Copies = Copies + other.Copies }
-        : Key.Kind switch
+    public ResourceItem Add(in ResourceItem other)
+    {
+        if (Key.Details.IsShared)
+        {
+            return this with { Copies = Copies + other.Copies };
+        }
+
+        return Key.Kind switch
         {
             ValueKind.Scalar => this with { Amount = FixedPoint.Add(Amount, other.Amount) },
             ValueKind.Ranges => Of(Key, Ranges!.Add(other.Ranges!)),
             _ => Of(Key, Names!.Add(other.Names!)),
         };
+    }
 
     /// <summary>What is left without a like item; may be empty.</summary>
     public ResourceItem Subtract(in ResourceItem other)
     {
         if (Key.IsExclusive)
         {
-            return this with { Copies = Copies - (Key.Details.IsShared ? other.Copies : 1) };
+            var removedCopies = Key.Details.IsShared ? other.Copies : 1;
+            return this with { Copies = Copies - removedCopies };
         }
 
         return Key.Kind switch
@@ -79,14 +88,20 @@ internal readonly record struct ResourceItem(
     }
 
     /// <summary>True if there is enough for a like item.</summary>
-    public bool Contains(in ResourceItem other) => Key.IsExclusive
-        ? Copies >= other.Copies
-        : Key.Kind switch
+    public bool Contains(in ResourceItem other)
+    {
+        if (Key.IsExclusive)
+        {
+            return Copies >= other.Copies;
+        }
+
+        return Key.Kind switch
         {
             ValueKind.Scalar => Amount >= other.Amount,
             ValueKind.Ranges => Ranges!.Contains(other.Ranges!),
             _ => Names!.Contains(other.Names!),
         };
+    }
 
     public bool IsSameAs(in ResourceItem other) =>
         Copies == other.Copies && Key.Equals(other.Key) && HasSameValue(other);
@@ -94,9 +109,19 @@ internal readonly record struct ResourceItem(
     /// <summary>A hash that is the same in every run.</summary>
     public int StableHashCode()
     {
-        var chain = StableHash.Add(StableHash.Add(StableHash.Seed, Key.GetHashCode()), Amount);
-        chain = Ranges is null ? chain : StableHash.Add(chain, Ranges.GetHashCode());
-        return Names is null ? chain : StableHash.Add(chain, Names.GetHashCode());
+        var hash = StableHash.Add(StableHash.Seed, Key.GetHashCode());
+        hash = StableHash.Add(hash, Amount);
+        if (Ranges is not null)
+        {
+            hash = StableHash.Add(hash, Ranges.GetHashCode());
+        }
+
+        if (Names is not null)
+        {
+            hash = StableHash.Add(hash, Names.GetHashCode());
+        }
+
+        return hash;
     }
 
     private bool HasSameValue(in ResourceItem other) => Key.Kind switch
@@ -138,7 +163,7 @@ internal sealed class ResourceKey : IEquatable<ResourceKey>
         [CpusName, MemName, DiskName, PortsName, GpusName];
 
     private static readonly ResourceKey[] WellKnownKeys =
-        [.. WellKnownNames.Select((_, rank) => Plain(rank))];
+        [.. WellKnownNames.Select(Plain)];
 
     private readonly int hash;
 
@@ -154,8 +179,9 @@ internal sealed class ResourceKey : IEquatable<ResourceKey>
         Reservations = reservations;
         Details = details;
         identity = ResourceIdentity.Of(reservations, details);
-        hash = StableHash.Add(
-            StableHash.Add(StableHash.Add(StableHash.Seed, name), (int)kind), identity);
+        hash = StableHash.Add(StableHash.Seed, name);
+        hash = StableHash.Add(hash, (int)kind);
+        hash = StableHash.Add(hash, identity);
     }
 
     public string Name { get; }
@@ -216,18 +242,26 @@ internal sealed class ResourceKey : IEquatable<ResourceKey>
         || reserved == role
         || RoleNames.IsStrictSubroleOf(role, reserved);
 
-    public bool Equals(ResourceKey? other) =>
-        ReferenceEquals(this, other)
-        || (other is not null && hash == other.hash && Kind == other.Kind && Name == other.Name
-            && identity == other.identity);
+    public bool Equals(ResourceKey? other)
+    {
+        if (ReferenceEquals(this, other))
+        {
+            return true;
+        }
+
+        return other is not null
+            && hash == other.hash
+            && Kind == other.Kind
+            && Name == other.Name
+            && identity == other.identity;
+    }
 
     public override bool Equals(object? obj) => Equals(obj as ResourceKey);
 
     public override int GetHashCode() => hash;
 
-    private static ResourceKey Plain(int rank)
+    private static ResourceKey Plain(string name)
     {
-        var name = WellKnownNames[rank];
         var kind = name == PortsName ? ValueKind.Ranges : ValueKind.Scalar;
         return new ResourceKey(name, kind, [], ResourceDetails.None);
     }
@@ -248,7 +282,8 @@ internal sealed class ResourceKey : IEquatable<ResourceKey>
 internal sealed record ResourceDetails(
     ResourceDiskInfo? Disk, ResourceProviderId? ProviderId, bool IsRevocable, bool IsShared)
 {
-    public static readonly ResourceDetails None = new(null, null, false, false);
+    public static readonly ResourceDetails None =
+        new(Disk: null, ProviderId: null, IsRevocable: false, IsShared: false);
 
     public bool IsNone => Disk is null && ProviderId is null && !IsRevocable && !IsShared;
 
@@ -288,15 +323,26 @@ internal static class ResourceIdentity
         }
 
         Append(text, details.Disk);
-        text.Append(details.IsRevocable ? "V" : "").Append(details.IsShared ? "S" : "");
-        Append(text.Append('P'), details.ProviderId?.Value);
+        if (details.IsRevocable)
+        {
+            text.Append('V');
+        }
+
+        if (details.IsShared)
+        {
+            text.Append('S');
+        }
+
+        text.Append('P');
+        Append(text, details.ProviderId?.Value);
         return text.ToString();
     }
 
     /// <summary>True if labels are the same in any order; missing ones equal empty ones.</summary>
     public static bool SameLabels(Labels? left, Labels? right)
     {
-        var (leftText, rightText) = (new StringBuilder(), new StringBuilder());
+        var leftText = new StringBuilder();
+        var rightText = new StringBuilder();
         Append(leftText, left ?? new Labels());
         Append(rightText, right ?? new Labels());
         return leftText.Equals(rightText);
@@ -309,15 +355,20 @@ internal static class ResourceIdentity
             return;
         }
 
-        Append(text.Append('D'), disk.Persistence?.Id);
+        text.Append('D');
+        Append(text, disk.Persistence?.Id);
         if (disk.Source is not { } source)
         {
             return;
         }
 
         text.Append('T').Append((int)source.Type);
-        Append(text.Append(source.Path is null ? 'a' : 'b'), source.Path?.Root);
-        Append(text.Append(source.Mount is null ? 'a' : 'b'), source.Mount?.Root);
+
+        // The letter tells a missing path or mount from one without a root.
+        text.Append(source.Path is null ? 'a' : 'b');
+        Append(text, source.Path?.Root);
+        text.Append(source.Mount is null ? 'a' : 'b');
+        Append(text, source.Mount?.Root);
         Append(text, source.Vendor);
         Append(text, source.Id);
         Append(text, source.Profile);

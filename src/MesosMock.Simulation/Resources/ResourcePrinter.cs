@@ -21,11 +21,19 @@ internal static class ResourcePrinter
         var text = new StringBuilder();
         foreach (ref readonly var item in items)
         {
-            AppendKey(text.Append(text.Length == 0 ? "" : "; "), item.Key, allocatedRole);
+            if (text.Length > 0)
+            {
+                text.Append("; ");
+            }
+
+            AppendKey(text, item.Key, allocatedRole);
             AppendValue(text, item);
 
             // A set counts shared resources; a single resource does not.
-            _ = item.Key.Details.IsShared ? text.Append($"<{item.Copies}>") : text;
+            if (item.Key.Details.IsShared)
+            {
+                text.Append($"<{item.Copies}>");
+            }
         }
 
         return text.ToString();
@@ -45,19 +53,27 @@ internal static class ResourcePrinter
     public static string Print(in ResourceItem item, ResourceAllocationInfo? allocation)
     {
         var text = new StringBuilder();
-        AppendKey(text, item.Key, allocation is null ? null : allocation.Role ?? "");
+        var allocatedRole = allocation is null ? null : (allocation.Role ?? "");
+        AppendKey(text, item.Key, allocatedRole);
         AppendValue(text, item);
         return text.ToString();
     }
 
     /// <summary>Labels as <c>{key: value, key}</c>; missing ones print like empty ones.</summary>
-    public static string Print(Labels? labels) =>
-        $"{{{string.Join(", ", (labels?.Items ?? []).Select(Print))}}}";
+    public static string Print(Labels? labels)
+    {
+        var items = labels?.Items ?? [];
+        return "{" + string.Join(", ", items.Select(Print)) + "}";
+    }
 
     private static void AppendKey(StringBuilder text, ResourceKey key, string? allocatedRole)
     {
         text.Append(key.Name);
-        _ = allocatedRole is null ? text : text.Append($"(allocated: {allocatedRole})");
+        if (allocatedRole is not null)
+        {
+            text.Append($"(allocated: {allocatedRole})");
+        }
+
         if (!key.IsUnreserved)
         {
             text.Append("(reservations: [")
@@ -65,9 +81,20 @@ internal static class ResourcePrinter
                 .Append("])");
         }
 
-        _ = key.Disk is null ? text : text.Append($"[{Print(key.Disk)}]");
-        text.Append(key.Details.IsRevocable ? "{REV}" : "");
-        text.Append(key.Details.IsShared ? "<SHARED>" : "");
+        if (key.Disk is not null)
+        {
+            text.Append($"[{Print(key.Disk)}]");
+        }
+
+        if (key.Details.IsRevocable)
+        {
+            text.Append("{REV}");
+        }
+
+        if (key.Details.IsShared)
+        {
+            text.Append("<SHARED>");
+        }
     }
 
     private static void AppendValue(StringBuilder text, in ResourceItem item) =>
@@ -82,8 +109,16 @@ internal static class ResourcePrinter
     {
         var type = (reservation.Type ?? 0).ToString().ToUpperInvariant();
         var text = new StringBuilder($"({type},{reservation.Role}");
-        _ = reservation.Principal is null ? text : text.Append($",{reservation.Principal}");
-        _ = reservation.Labels is null ? text : text.Append($",{Print(reservation.Labels)}");
+        if (reservation.Principal is not null)
+        {
+            text.Append($",{reservation.Principal}");
+        }
+
+        if (reservation.Labels is not null)
+        {
+            text.Append($",{Print(reservation.Labels)}");
+        }
+
         return text.Append(')').ToString();
     }
 
@@ -129,7 +164,11 @@ internal static class ResourcePrinter
 /// True for <c>reservations</c> (RESERVATION_REFINEMENT frameworks); false for <c>role</c> and
 /// <c>reservation</c>, which cannot express refined reservations: these are withheld.
 /// </param>
-internal readonly record struct ResourceFormat(string? AllocationRole, bool HasRefinement);
+internal readonly record struct ResourceFormat(string? AllocationRole, bool HasRefinement)
+{
+    /// <summary>With <c>reservations</c>, and without <c>allocation_info</c>.</summary>
+    public static ResourceFormat Unallocated => new(AllocationRole: null, HasRefinement: true);
+}
 
 /// <summary>
 /// Doubles as a C++ output stream writes them without a fixed notation (printf's <c>%g</c>):
@@ -141,9 +180,14 @@ internal static class StreamNumber
 
     public static string Format(double value, int precision = DefaultPrecision)
     {
-        if (!double.IsFinite(value))
+        if (double.IsNaN(value))
         {
-            return double.IsNaN(value) ? "nan" : value > 0 ? "inf" : "-inf";
+            return "nan";
+        }
+
+        if (double.IsInfinity(value))
+        {
+            return value > 0 ? "inf" : "-inf";
         }
 
         return value.ToString($"g{precision}", CultureInfo.InvariantCulture);

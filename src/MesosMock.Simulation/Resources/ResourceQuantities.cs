@@ -65,9 +65,17 @@ internal sealed class ResourceQuantities : IEquatable<ResourceQuantities>
         other.IsEmpty ? this : Of(items.Concat(other.items));
 
     /// <summary>The differences by name; negative ones are dropped.</summary>
-    public ResourceQuantities Subtract(ResourceQuantities other) => other.IsEmpty ? this : Of(
-        from item in items
-        select item with { Thousandths = item.Thousandths - other[item.Name] });
+    public ResourceQuantities Subtract(ResourceQuantities other)
+    {
+        if (other.IsEmpty)
+        {
+            return this;
+        }
+
+        var differences = items.Select(
+            item => item with { Thousandths = item.Thousandths - other[item.Name] });
+        return Of(differences);
+    }
 
     public bool Contains(ResourceQuantities other) =>
         other.items.All(item => this[item.Name] >= item.Thousandths);
@@ -77,10 +85,17 @@ internal sealed class ResourceQuantities : IEquatable<ResourceQuantities>
 
     public override bool Equals(object? obj) => Equals(obj as ResourceQuantities);
 
-    public override int GetHashCode() => items.Aggregate(
-        StableHash.Seed,
-        static (hash, item) =>
-            StableHash.Add(StableHash.Add(hash, item.Name), item.Thousandths));
+    public override int GetHashCode()
+    {
+        var hash = StableHash.Seed;
+        foreach (var item in items)
+        {
+            hash = StableHash.Add(hash, item.Name);
+            hash = StableHash.Add(hash, item.Thousandths);
+        }
+
+        return hash;
+    }
 
     /// <summary>The amounts as <c>cpus:1; mem:64</c>, or <c>{}</c>.</summary>
     public override string ToString() => IsEmpty

@@ -78,14 +78,17 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     public static ResourceSet Sum(IEnumerable<ResourceSet> sets)
     {
         ResourceItem[] merged = [];
-        var (count, added) = (0, 0);
+        var count = 0;
+        var setsInPart = 0;
         List<ResourceSet>? parts = null;
         foreach (var set in sets)
         {
-            if (added++ == SummedAtOnceMax)
+            if (setsInPart == SummedAtOnceMax)
             {
-                (parts ??= []).Add(new(merged[..count]));
-                (count, added) = (0, 1);
+                parts ??= [];
+                parts.Add(new ResourceSet(merged[..count]));
+                count = 0;
+                setsInPart = 0;
             }
 
             if (count + set.items.Length > merged.Length)
@@ -94,6 +97,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             }
 
             count = Append(set.items, merged, count);
+            setsInPart++;
         }
 
         var last = new ResourceSet(Trim(merged, count)).OrEmpty();
@@ -162,7 +166,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
         var merged = new ResourceItem[items.Length + other.items.Length];
         items.CopyTo(merged, 0);
-        return new(Trim(merged, Append(other.items, merged, items.Length)));
+        var count = Append(other.items, merged, items.Length);
+        return new ResourceSet(Trim(merged, count));
     }
 
     /// <summary>
@@ -183,7 +188,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         }
 
         var kept = items.AsSpan().ToArray();
-        var (count, next) = (kept.Length, 0);
+        var count = kept.Length;
+        var next = 0;
         foreach (ref readonly var item in other.Items)
         {
             var place = Find(kept.AsSpan(0, count), item, next);
@@ -195,7 +201,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             kept[place] = kept[place].Subtract(item);
             if (kept[place].IsEmpty)
             {
-                kept[place] = kept[--count];
+                count--;
+                kept[place] = kept[count];
             }
 
             next = place;
@@ -204,10 +211,16 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         return new ResourceSet(Trim(kept, count)).OrEmpty();
     }
 
-    public bool Contains(ResourceSet other) =>
-        ReferenceEquals(this, other)
-        || (other.items.Length <= items.Length
-            && Covers(other, static (in mine, in wanted) => mine.Contains(wanted)));
+    public bool Contains(ResourceSet other)
+    {
+        if (ReferenceEquals(this, other))
+        {
+            return true;
+        }
+
+        return other.items.Length <= items.Length
+            && Covers(other, static (in mine, in wanted) => mine.Contains(wanted));
+    }
 
     /// <summary>Whether something is in both.</summary>
     public bool Overlaps(ResourceSet other) => !Subtract(other).Equals(this);
@@ -220,7 +233,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             return this;
         }
 
-        var (ordered, left) = (new List<ResourceItem>(items.Length), items.ToList());
+        var ordered = new List<ResourceItem>(items.Length);
+        var left = items.ToList();
         foreach (var wanted in example.items)
         {
             var place = left.FindIndex(item => item.IsLike(wanted));
@@ -245,7 +259,10 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             var remaining = wanted.Thousandths;
             foreach (ref readonly var item in Items)
             {
-                remaining -= item.Key.Name == wanted.Name ? item.Quantity : 0;
+                if (item.Key.Name == wanted.Name)
+                {
+                    remaining -= item.Quantity;
+                }
             }
 
             if (remaining > 0)
@@ -269,9 +286,15 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         Select(key => key.With(key.Details with { IsRevocable = true }));
 
     /// <summary>The disks that the volumes were made from; everything else stays.</summary>
-    public ResourceSet WithoutVolumes() => PersistentVolumes.IsEmpty
-        ? this
-        : Select(key => key.IsPersistentVolume ? key.With(key.Details.WithoutVolume()) : key);
+    public ResourceSet WithoutVolumes()
+    {
+        if (PersistentVolumes.IsEmpty)
+        {
+            return this;
+        }
+
+        return Select(key => key.IsPersistentVolume ? key.With(key.Details.WithoutVolume()) : key);
+    }
 
     /// <summary>
     /// Limits each scalar to an amount; names without a limit stay as they are. Drops what is too
@@ -290,8 +313,14 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             }
 
             var rest = left.GetValueOrDefault(item.Key.Name, limit);
-            var shrunk = item.Amount <= rest ? item : item with { Amount = rest };
-            if (!shrunk.IsEmpty && (item.Amount <= rest || !item.Key.IsExclusive))
+            var isTooLarge = item.Amount > rest;
+            if (isTooLarge && item.Key.IsExclusive)
+            {
+                continue;
+            }
+
+            var shrunk = isTooLarge ? item with { Amount = rest } : item;
+            if (!shrunk.IsEmpty)
             {
                 left[item.Key.Name] = rest - shrunk.Amount;
                 kept.Add(shrunk);
@@ -310,10 +339,17 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         ResourcePrinter.Print(items, allocatedRole);
 
     /// <summary>Whether both have the same resources, in any order.</summary>
-    public bool Equals(ResourceSet? other) =>
-        ReferenceEquals(this, other)
-        || (other is not null && items.Length == other.items.Length
-            && Covers(other, static (in mine, in wanted) => mine.IsSameAs(wanted)));
+    public bool Equals(ResourceSet? other)
+    {
+        if (ReferenceEquals(this, other))
+        {
+            return true;
+        }
+
+        return other is not null
+            && items.Length == other.items.Length
+            && Covers(other, static (in mine, in wanted) => mine.IsSameAs(wanted));
+    }
 
     public override bool Equals(object? obj) => Equals(obj as ResourceSet);
 
@@ -340,7 +376,9 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     {
         if (given.Length > 1)
         {
-            given = Trim(given, Append(given.AsSpan(1), given, 1));
+            // The items after the first are merged into the start of the same array.
+            var count = Append(given.AsSpan(1), given, count: 1);
+            given = Trim(given, count);
         }
 
         return new ResourceSet(given).OrEmpty();
@@ -359,7 +397,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         foreach (ref readonly var item in added)
         {
             var isAddable = !item.Key.IsExclusive || item.Key.Details.IsShared;
-            var isNew = keys?.Add(item.Key) == true;
+            var isNew = keys is not null && keys.Add(item.Key);
             var place = isAddable && !isNew ? Find(merged.AsSpan(0, count), item, next) : -1;
             if (place < 0)
             {
@@ -409,9 +447,13 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         foreach (ref readonly var wanted in other.Items)
         {
             var place = Find(items, wanted, next);
-            if (place >= 0 && wanted.Key.IsExclusive && !(taken ??= []).Add(place))
+            if (place >= 0 && wanted.Key.IsExclusive)
             {
-                place = FindOther(wanted, taken);
+                taken ??= [];
+                if (!taken.Add(place))
+                {
+                    place = FindOther(wanted, taken);
+                }
             }
 
             if (place < 0 || !isEnough(items[place], wanted))
@@ -448,10 +490,12 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
                 next++;
             }
 
-            if (next++ >= example.items.Length)
+            if (next >= example.items.Length)
             {
                 return false;
             }
+
+            next++;
         }
 
         return true;
@@ -468,12 +512,20 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         var count = 0;
         foreach (ref readonly var item in Items)
         {
-            count += isWanted(item.Key, argument) ? 1 : 0;
+            if (isWanted(item.Key, argument))
+            {
+                count++;
+            }
         }
 
-        if (count == items.Length || count == 0)
+        if (count == 0)
         {
-            return count == 0 ? Empty : this;
+            return Empty;
+        }
+
+        if (count == items.Length)
+        {
+            return this;
         }
 
         var wanted = new ResourceItem[count];

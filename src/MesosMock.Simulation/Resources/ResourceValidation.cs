@@ -32,9 +32,9 @@ internal static class ResourceValidation
         }
 
         return ValidateValue(resource)
-            ?? (resource.Disk is null ? null : ValidateDisk(resource.Name, resource.Disk))
+            ?? ValidateDisk(resource)
             ?? ReservationValidation.Validate(resource)
-            ?? (resource.Shared is null ? null : ValidateShared(resource));
+            ?? ValidateShared(resource);
     }
 
     private static string? ValidateValue(Resource resource) => resource.Type switch
@@ -71,10 +71,17 @@ internal static class ResourceValidation
         var later = new SortedSet<ulong>();
         for (var i = ranges.Count - 1; i >= 0; i--)
         {
-            var (begin, end) = (ranges[i].Begin, ranges[i].End);
-            error = begin > end ? "Invalid ranges resource: begin > end"
-                : HasAny(later, begin, end) ? "Invalid ranges resource: overlapping ranges"
-                : error;
+            var begin = ranges[i].Begin;
+            var end = ranges[i].End;
+            if (begin > end)
+            {
+                error = "Invalid ranges resource: begin > end";
+            }
+            else if (HasAny(later, begin, end))
+            {
+                error = "Invalid ranges resource: overlapping ranges";
+            }
+
             later.Add(begin);
         }
 
@@ -92,8 +99,9 @@ internal static class ResourceValidation
     {
         for (var i = 0; i < ranges.Count; i++)
         {
-            if (ranges[i].Begin > ranges[i].End
-                || (i > 0 && ranges[i].Begin <= ranges[i - 1].End))
+            var isInverted = ranges[i].Begin > ranges[i].End;
+            var beginsTooEarly = i > 0 && ranges[i].Begin <= ranges[i - 1].End;
+            if (isInverted || beginsTooEarly)
             {
                 return false;
             }
@@ -107,15 +115,36 @@ internal static class ResourceValidation
             ? null
             : "Invalid set resource: duplicated elements";
 
-    private static string? ValidateDisk(string name, ResourceDiskInfo disk) => disk.Source switch
+    private static string? ValidateDisk(Resource resource)
     {
-        _ when name != ResourceKey.DiskName => $"DiskInfo should not be set for {name} resource",
-        null or { Type: ResourceDiskInfoSourceType.Path or ResourceDiskInfoSourceType.Mount } =>
-            null,
-        { Type: not (ResourceDiskInfoSourceType.Block or ResourceDiskInfoSourceType.Raw) } =>
-            "Unsupported 'DiskInfo.Source.Type' in 'UNKNOWN'",
-        { Mount: not null } source => $"Mount should not be set for {TypeOf(source)} disk source",
-        { Path: not null } source => $"Path should not be set for {TypeOf(source)} disk source",
+        if (resource.Disk is null)
+        {
+            return null;
+        }
+
+        if (resource.Name != ResourceKey.DiskName)
+        {
+            return $"DiskInfo should not be set for {resource.Name} resource";
+        }
+
+        if (resource.Disk.Source is not { } source)
+        {
+            return null;
+        }
+
+        return source.Type switch
+        {
+            ResourceDiskInfoSourceType.Path or ResourceDiskInfoSourceType.Mount => null,
+            ResourceDiskInfoSourceType.Block or ResourceDiskInfoSourceType.Raw =>
+                ValidateDevice(source),
+            _ => "Unsupported 'DiskInfo.Source.Type' in 'UNKNOWN'",
+        };
+    }
+
+    private static string? ValidateDevice(ResourceDiskInfoSource source) => source switch
+    {
+        { Mount: not null } => $"Mount should not be set for {TypeOf(source)} disk source",
+        { Path: not null } => $"Path should not be set for {TypeOf(source)} disk source",
         _ => null,
     };
 
@@ -123,10 +152,18 @@ internal static class ResourceValidation
         EnumNames<ResourceDiskInfoSourceType>.Name(source.Type);
 
     // Only persistent volumes can be shared.
-    private static string? ValidateShared(Resource resource) =>
-        resource.Name != ResourceKey.DiskName
-            ? $"Resource {resource.Name} cannot be shared"
-            : resource.Disk?.Persistence is null
-                ? "Only persistent volumes can be shared"
-                : null;
+    private static string? ValidateShared(Resource resource)
+    {
+        if (resource.Shared is null)
+        {
+            return null;
+        }
+
+        if (resource.Name != ResourceKey.DiskName)
+        {
+            return $"Resource {resource.Name} cannot be shared";
+        }
+
+        return resource.Disk?.Persistence is null ? "Only persistent volumes can be shared" : null;
+    }
 }

@@ -14,6 +14,9 @@ internal static class RoleNames
         && descendant.StartsWith(ancestor, StringComparison.Ordinal);
 
     /// <summary>The parent role; empty for a top-level role.</summary>
-    public static string ParentOf(string role) =>
-        role.LastIndexOf('/') is var slash and > 0 ? role[..slash] : "";
+    public static string ParentOf(string role)
+    {
+        var slash = role.LastIndexOf('/');
+        return slash > 0 ? role[..slash] : "";
+    }
 }

@@ -23,17 +23,37 @@ internal static class ValueText
     public static (Value? Value, string? Error) Parse(string text)
     {
         var compact = text.Replace(" ", "", StringComparison.Ordinal);
-        return compact switch
+        if (compact.Length == 0)
         {
-            "" => (null, "it is empty"),
-            _ when Brackets.Any(pair => !IsMatching(compact, pair.Open, pair.Close)) =>
-                (null, "its brackets do not match"),
-            ['[', ..] => ParseRanges(compact),
-            _ when compact.Contains('[', StringComparison.Ordinal) => (null, "[ stands within it"),
-            ['{', ..] => (new() { Type = ValueKind.Set, Set = ParseSet(compact) }, null),
-            _ when compact.Contains('{', StringComparison.Ordinal) => (null, "{ stands within it"),
-            _ => ParseScalarOrText(compact),
-        };
+            return (null, "it is empty");
+        }
+
+        if (Brackets.Any(pair => !IsMatching(compact, pair.Open, pair.Close)))
+        {
+            return (null, "its brackets do not match");
+        }
+
+        if (compact.StartsWith('['))
+        {
+            return ParseRanges(compact);
+        }
+
+        if (compact.Contains('[', StringComparison.Ordinal))
+        {
+            return (null, "[ stands within it");
+        }
+
+        if (compact.StartsWith('{'))
+        {
+            return (new Value { Type = ValueKind.Set, Set = ParseSet(compact) }, null);
+        }
+
+        if (compact.Contains('{', StringComparison.Ordinal))
+        {
+            return (null, "{ stands within it");
+        }
+
+        return ParseScalarOrText(compact);
     }
 
     private static (Value? Value, string? Error) ParseRanges(string text)
@@ -54,14 +74,17 @@ internal static class ValueText
             }
 
             ranges[i / 2] = new ValueRange(begin, end);
-            isInverted |= begin > end;
+            if (begin > end)
+            {
+                isInverted = true;
+            }
         }
 
         // Overlaps are valid here; an inverted range is left for validation to refuse.
         var merged = isInverted
             ? new ValueRanges { Range = [.. ranges] }
             : WireResources.Write(RangeSet.Of(ranges).Joined);
-        return (new() { Type = ValueKind.Ranges, Ranges = merged }, null);
+        return (new Value { Type = ValueKind.Ranges, Ranges = merged }, null);
     }
 
     private static ValueSet ParseSet(string text) =>
@@ -77,9 +100,12 @@ internal static class ValueText
         }
 
         // Mesos treats infinite, undefined and negative numbers as texts.
-        return isNumber && double.IsFinite(number) && number >= 0
-            ? (new() { Type = ValueKind.Scalar, Scalar = new(number) }, null)
-            : (new() { Type = ValueKind.Text, Text = new(text) }, null);
+        if (isNumber && double.IsFinite(number) && number >= 0)
+        {
+            return (new Value { Type = ValueKind.Scalar, Scalar = new(number) }, null);
+        }
+
+        return (new Value { Type = ValueKind.Text, Text = new(text) }, null);
     }
 
     private static bool TryParse(string text, out ulong number) =>
@@ -90,7 +116,15 @@ internal static class ValueText
         var depth = 0;
         foreach (var character in text)
         {
-            depth += character == open ? 1 : character == close ? -1 : 0;
+            if (character == open)
+            {
+                depth++;
+            }
+            else if (character == close)
+            {
+                depth--;
+            }
+
             if (depth < 0)
             {
                 return false;
@@ -119,11 +153,12 @@ internal static class ResourceSetText
         string text, string defaultRole = RoleNames.Star)
     {
         var (resources, error) = Read(text);
-        return (
-            ResourceSet.FromWire([.. resources.Select(resource => resource.Reservations.IsEmpty
-                ? resource with { Role = resource.Role ?? defaultRole }
-                : resource)]),
-            error);
+        var set = ResourceSet.FromWire([.. resources.Select(WithDefaultRole)]);
+        return (set, error);
+
+        Resource WithDefaultRole(Resource resource) => resource.Reservations.IsEmpty
+            ? resource with { Role = resource.Role ?? defaultRole }
+            : resource;
     }
 
     /// <summary>
@@ -145,10 +180,7 @@ internal static class ResourceSetText
 
         var parsed = new List<Resource>();
         var rules = new FlagRules();
-        var all = IsJson(text)
-            ? ReadJson(text)
-            : text.Split(';', StringSplitOptions.RemoveEmptyEntries)
-                .Where(token => !string.IsNullOrWhiteSpace(token)).Select(ParseOne);
+        var all = IsJson(text) ? ReadJson(text) : ReadPairs(text);
         foreach (var (resource, problem) in all)
         {
             var error = resource is null
@@ -166,6 +198,11 @@ internal static class ResourceSetText
     }
 
     public static bool IsJson(string text) => text.AsSpan().TrimStart().StartsWith("[");
+
+    private static IEnumerable<(Resource? Resource, string? Error)> ReadPairs(string text) => text
+        .Split(';', StringSplitOptions.RemoveEmptyEntries)
+        .Where(token => !string.IsNullOrWhiteSpace(token))
+        .Select(ParseOne);
 
     private static IEnumerable<(Resource? Resource, string? Error)> ReadJson(string text)
     {
@@ -187,13 +224,22 @@ internal static class ResourceSetText
             return [(null, "has half a surrogate pair, which is no text")];
         }
 
-        return elements.Select(raw => raw.GetRawText()).Select(json => WireCodec.TryRead<Resource>(
-            Encoding.UTF8.GetBytes(json), WireFormat.Json, out var resource, out var why)
-                ? (resource, (string?)null)
-                : (null, $"{Short(json)} is no resource: {why.Detail}"));
+        return elements.Select(ReadElement);
     }
 
-    private static string Short(string text) =>
+    private static (Resource? Resource, string? Error) ReadElement(JsonElement element)
+    {
+        var json = element.GetRawText();
+        var bytes = Encoding.UTF8.GetBytes(json);
+        if (WireCodec.TryRead<Resource>(bytes, WireFormat.Json, out var resource, out var error))
+        {
+            return (resource, null);
+        }
+
+        return (null, $"{Shorten(json)} is no resource: {error.Detail}");
+    }
+
+    private static string Shorten(string text) =>
         text.Length > ShownMax ? $"{text.AsSpan(0, ShownMax)}…" : text;
 
     private static (Resource? Resource, string? Error) ParseOne(string token)
@@ -216,7 +262,7 @@ internal static class ResourceSetText
             return (null, $"\"{pair[1].Trim()}\" of {name}: {what}");
         }
 
-        return (new()
+        var resource = new Resource
         {
             Name = name,
             Type = value.Type,
@@ -224,12 +270,14 @@ internal static class ResourceSetText
             Ranges = value.Ranges,
             Set = value.Set,
             Role = role,
-        }, null);
+        };
+        return (resource, null);
     }
 
     private static bool TrySplitRole(string text, out string name, out string? role)
     {
-        (name, role) = (text.Trim(), null);
+        name = text.Trim();
+        role = null;
         var open = text.IndexOf('(', StringComparison.Ordinal);
         if (open < 0)
         {

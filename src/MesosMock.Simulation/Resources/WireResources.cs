@@ -9,8 +9,8 @@ namespace MesosMock.Simulation.Resources;
 /// </summary>
 internal static class WireResources
 {
-    private static readonly ResourceRevocableInfo Revocable = new();
-    private static readonly ResourceSharedInfo Shared = new();
+    private static readonly ResourceRevocableInfo RevocableInfo = new();
+    private static readonly ResourceSharedInfo SharedInfo = new();
 
     /// <summary>
     /// Reads one resource as it is, including empty and invalid values. A missing value that its
@@ -63,7 +63,7 @@ internal static class WireResources
         var allocation = role is null ? null : new ResourceAllocationInfo { Role = role };
         foreach (var item in resources.Items.ToArray())
         {
-            var written = Write(item, new(null, HasRefinement: true));
+            var written = Write(item, ResourceFormat.Unallocated);
             var withRole = item.Key.Reservations.Count > 1 ? written : WriteRole(written, item.Key);
             yield return withRole with { AllocationInfo = allocation };
         }
@@ -100,7 +100,7 @@ internal static class WireResources
         Reserve = sent.Reserve is { } reserve
             ? reserve with
             {
-                Source = Upgrade(reserve.Source, null),
+                Source = Upgrade(reserve.Source, role: null),
                 Resources = Upgrade(reserve.Resources, role),
             }
             : null,
@@ -172,8 +172,8 @@ internal static class WireResources
             Type = key.Kind,
             ProviderId = key.Details.ProviderId,
             Disk = key.Disk,
-            Revocable = key.Details.IsRevocable ? Revocable : null,
-            Shared = key.Details.IsShared ? Shared : null,
+            Revocable = key.Details.IsRevocable ? RevocableInfo : null,
+            Shared = key.Details.IsShared ? SharedInfo : null,
         };
         resource = key.Kind switch
         {
