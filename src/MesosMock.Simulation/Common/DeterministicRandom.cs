@@ -13,13 +13,18 @@ internal sealed class DeterministicRandom(ulong seed)
     private const ulong FnvPrime = 1099511628211;
 
     /// <summary>A uniform number in [0, 1).</summary>
-    public double Uniform(string rule, ulong subject, long occurrence) =>
-        (Bits(rule, subject, occurrence) >> 11) * (1.0 / (1UL << 53));
+    public double Uniform(string rule, ulong subject, long occurrence)
+    {
+        // A double has 53 significant bits.
+        const int Precision = 53;
+        var highBits = Bits(rule, subject, occurrence) >> (64 - Precision);
+        return highBits * (1.0 / (1UL << Precision));
+    }
 
     /// <summary>64 uniformly distributed bits.</summary>
     public ulong Bits(string rule, ulong subject, long occurrence)
     {
-        var hash = Mix(seed ^ Text(rule));
+        var hash = Mix(seed ^ HashOf(rule));
         hash = Mix(hash ^ subject);
         return Mix(hash ^ (ulong)occurrence);
     }
@@ -31,6 +36,8 @@ internal sealed class DeterministicRandom(ulong seed)
         var first = 2 * occurrence;
         BinaryPrimitives.WriteUInt64BigEndian(bytes, Bits(rule, subject, first));
         BinaryPrimitives.WriteUInt64BigEndian(bytes.AsSpan(8), Bits(rule, subject, first + 1));
+
+        // Bytes 6 and 8 hold the version and the variant of a UUID.
         bytes[6] = (byte)((bytes[6] & 0x0F) | 0x40);
         bytes[8] = (byte)((bytes[8] & 0x3F) | 0x80);
         return new Bytes(bytes);
@@ -39,16 +46,16 @@ internal sealed class DeterministicRandom(ulong seed)
     public string UuidText(string rule, ulong subject, long occurrence) =>
         new Guid(Uuid(rule, subject, occurrence).Span, bigEndian: true).ToString();
 
-    public static ulong Subject(string name) => Text(name);
+    public static ulong Subject(string name) => HashOf(name);
 
     /// <summary>
     /// The key of a subject that belongs to another one, as a task belongs to a framework.
     /// </summary>
-    public static ulong Subject(string whole, string part) => Mix(Text(whole)) ^ Text(part);
+    public static ulong Subject(string whole, string part) => Mix(HashOf(whole)) ^ HashOf(part);
 
     // FNV-1a over UTF-16 units, then Murmur3's 64-bit finaliser: uniform enough for random draws
     // and, unlike string.GetHashCode, stable between runs and machines.
-    private static ulong Text(string text)
+    private static ulong HashOf(string text)
     {
         var hash = FnvOffset;
         foreach (var unit in text)

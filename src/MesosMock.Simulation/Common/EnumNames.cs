@@ -64,21 +64,22 @@ public static class EnumNames<T>
         var near = NearestName.FindAll(word, All);
         if (near.Count == 0)
         {
-            string[] parts = word.ToUpperInvariant().Split('_', '-', ' ');
-            near =
-            [
-                .. All.Select(name => (Name: name, Common: name.Split('_').Count(parts.Contains)))
-                    .Where(candidate => candidate.Common > 0)
-                    .OrderByDescending(candidate => candidate.Common)
-                    .Take(NearestMax)
-                    .Select(candidate => candidate.Name),
-            ];
+            near = NamesSharingWordsWith(word);
         }
 
         return hasPrefix ? [.. near.Select(name => Prefix + name)] : near;
     }
 
-    // By name, because the testing library has its own TaskState.
+    private static IReadOnlyList<string> NamesSharingWordsWith(string text)
+    {
+        string[] words = text.ToUpperInvariant().Split('_', '-', ' ');
+        var candidates = All.Where(name => CountSharedWords(name) > 0);
+        return [.. candidates.OrderByDescending(CountSharedWords).Take(NearestMax)];
+
+        int CountSharedWords(string name) => name.Split('_').Count(words.Contains);
+    }
+
+    // Types are compared by name, because the testing library has its own TaskState.
     private static string PrefixOf() => typeof(T).Name switch
     {
         nameof(TaskState) => "TASK_",

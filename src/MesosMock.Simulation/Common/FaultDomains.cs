@@ -6,17 +6,22 @@ namespace MesosMock.Simulation.Common;
 internal static class FaultDomains
 {
     /// <summary>The domain; null unless both parts are given.</summary>
-    public static DomainInfo? Of(string? region, string? zone) =>
-        region is null || zone is null
-            ? null
-            : new()
+    public static DomainInfo? Of(string? region, string? zone)
+    {
+        if (region is null || zone is null)
+        {
+            return null;
+        }
+
+        return new DomainInfo
+        {
+            FaultDomain = new()
             {
-                FaultDomain = new()
-                {
-                    Region = new() { Name = region },
-                    Zone = new() { Name = zone },
-                },
-            };
+                Region = new() { Name = region },
+                Zone = new() { Name = zone },
+            },
+        };
+    }
 
     /// <summary>The name of the region; null without a domain.</summary>
     public static string? RegionOf(DomainInfo? domain) => domain?.FaultDomain?.Region.Name;

@@ -18,11 +18,13 @@ public sealed record Glob(string Text)
             return false;
         }
 
-        return IsOpen
-            ? Matches(Text, text, ignoreCase)
-            : string.Equals(
-                Text, text, ignoreCase ? StringComparison.OrdinalIgnoreCase
-                : StringComparison.Ordinal);
+        if (IsOpen)
+        {
+            return Matches(Text, text, ignoreCase);
+        }
+
+        var comparison = ignoreCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+        return string.Equals(Text, text, comparison);
     }
 
     /// <inheritdoc/>
@@ -34,24 +36,29 @@ public sealed record Glob(string Text)
     private static bool Matches(
         ReadOnlySpan<char> pattern, ReadOnlySpan<char> text, bool ignoreCase)
     {
-        var (at, star, resume) = (0, -1, 0);
-        var i = 0;
-        while (i < text.Length)
+        var patternIndex = 0;
+        var textIndex = 0;
+        var lastStar = -1;
+        var textAfterStar = 0;
+        while (textIndex < text.Length)
         {
-            if (at < pattern.Length && pattern[at] == '*')
+            var hasPatternLeft = patternIndex < pattern.Length;
+            if (hasPatternLeft && pattern[patternIndex] == '*')
             {
-                (star, resume) = (at++, i);
+                lastStar = patternIndex;
+                textAfterStar = textIndex;
+                patternIndex++;
             }
-            else if (at < pattern.Length
-                && (pattern[at] == '?' || Same(pattern[at], text[i], ignoreCase)))
+            else if (hasPatternLeft && Accepts(pattern[patternIndex], text[textIndex], ignoreCase))
             {
-                at++;
-                i++;
+                patternIndex++;
+                textIndex++;
             }
-            else if (star >= 0)
+            else if (lastStar >= 0)
             {
-                at = star + 1;
-                i = ++resume;
+                textAfterStar++;
+                textIndex = textAfterStar;
+                patternIndex = lastStar + 1;
             }
             else
             {
@@ -59,10 +66,17 @@ public sealed record Glob(string Text)
             }
         }
 
-        return pattern[at..].IndexOfAnyExcept('*') < 0;
+        // Only stars may be left over.
+        return !pattern[patternIndex..].ContainsAnyExcept('*');
     }
 
-    private static bool Same(char left, char right, bool ignoreCase) =>
-        left == right
-        || (ignoreCase && char.ToLowerInvariant(left) == char.ToLowerInvariant(right));
+    private static bool Accepts(char wanted, char actual, bool ignoreCase)
+    {
+        if (wanted == '?' || wanted == actual)
+        {
+            return true;
+        }
+
+        return ignoreCase && char.ToLowerInvariant(wanted) == char.ToLowerInvariant(actual);
+    }
 }

@@ -16,7 +16,7 @@ internal sealed class IdGenerator
     private long _nextOffer;
 
     public IdGenerator(string masterId)
-        : this(masterId, new(masterId + "-S"))
+        : this(masterId, new AgentCounter(masterId + "-S"))
     {
     }
 
@@ -35,9 +35,17 @@ internal sealed class IdGenerator
     /// </summary>
     public IdGenerator OfNext(string masterId) => new(masterId, _agents);
 
-    public FrameworkId NewFrameworkId() => new($"{MasterId}-{_nextFramework++:0000}");
+    public FrameworkId NewFrameworkId()
+    {
+        var number = _nextFramework++;
+        return new FrameworkId($"{MasterId}-{number:0000}");
+    }
 
-    public AgentId NewAgentId() => new($"{_agents.Prefix}{_agents.Next++}");
+    public AgentId NewAgentId()
+    {
+        var number = _agents.Next++;
+        return new AgentId($"{_agents.Prefix}{number}");
+    }
 
     public long NewOfferNumber() => _nextOffer++;
 
@@ -61,8 +69,9 @@ internal sealed class IdGenerator
         }
 
         var digits = text.AsSpan(prefix.Length);
+        var hasLeadingZero = digits.Length > 1 && digits[0] == '0';
         return long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out number)
-            && (digits.Length == 1 || digits[0] != '0');
+            && !hasLeadingZero;
     }
 
     private sealed class AgentCounter(string prefix)

@@ -10,10 +10,10 @@ public readonly record struct Instant(long Ticks) : IComparable<Instant>
 
     /// <summary>Seconds since the epoch with a fraction, as in `TaskStatus.timestamp`.</summary>
     /// <value>In whole microseconds, the resolution of Mesos's own clock.</value>
-    public double UnixSeconds => (Ticks / 10) / 1e6;
+    public double UnixSeconds => (Ticks / TimeSpan.TicksPerMicrosecond) / 1e6;
 
     /// <summary>Nanoseconds since the epoch, as in `TimeInfo.nanoseconds`.</summary>
-    public long UnixNanoseconds => Ticks * 100;
+    public long UnixNanoseconds => Ticks * TimeSpan.NanosecondsPerTick;
 
     /// <summary>Adds a time span; a negative one leads into the past.</summary>
     public static Instant operator +(Instant instant, TimeSpan span) => instant.Add(span);
@@ -34,8 +34,11 @@ public readonly record struct Instant(long Ticks) : IComparable<Instant>
     public static bool operator >=(Instant left, Instant right) => left.Ticks >= right.Ticks;
 
     /// <summary>Adds a time span; stops at the latest possible moment.</summary>
-    public Instant Add(TimeSpan span) =>
-        span.Ticks > long.MaxValue - Ticks ? new(long.MaxValue) : new(Ticks + span.Ticks);
+    public Instant Add(TimeSpan span)
+    {
+        var wouldOverflow = span.Ticks > long.MaxValue - Ticks;
+        return new Instant(wouldOverflow ? long.MaxValue : Ticks + span.Ticks);
+    }
 
     /// <summary>The time since an earlier moment.</summary>
     public TimeSpan Subtract(Instant earlier) => new(Ticks - earlier.Ticks);

@@ -18,7 +18,8 @@ public static class NearestName
             var distance = Distance(given, name, least);
             if (distance < least)
             {
-                (nearest, least) = (name, distance);
+                nearest = name;
+                least = distance;
             }
         }
 
@@ -51,11 +52,20 @@ public static class NearestName
     /// <param name="known">The valid names.</param>
     /// <returns><c>; did you mean "X"?</c>, or empty if no name is similar.</returns>
     public static string Suggest(string given, IEnumerable<string> known) =>
-        FindAll(given, known, 1) is [var name] ? $"; did you mean \"{name}\"?" : "";
+        FindAll(given, known, countMax: 1) is [var name] ? $"; did you mean \"{name}\"?" : "";
 
-    // Any single character is one edit away from any other: that is no similarity.
-    private static int TooFar(string given) =>
-        given.TrimStart('-').Length < 2 ? 1 : Math.Max(1, given.Length / 3) + 1;
+    /// <summary>The least edit distance at which a name is no longer similar.</summary>
+    private static int TooFar(string given)
+    {
+        // Any single character is one edit away from any other: that is no similarity.
+        if (given.TrimStart('-').Length < 2)
+        {
+            return 1;
+        }
+
+        var editsMax = Math.Max(1, given.Length / 3);
+        return editsMax + 1;
+    }
 
     private static int DistanceOrPrefix(string given, string name, int tooFar) =>
         given.Length > 0 && name.StartsWith(given, StringComparison.OrdinalIgnoreCase)
@@ -73,26 +83,36 @@ public static class NearestName
             return tooFar;
         }
 
-        var (first, second) = (given.ToLowerInvariant(), name.ToLowerInvariant());
-        var rows = new int[first.Length + 1, second.Length + 1];
+        var first = given.ToLowerInvariant();
+        var second = name.ToLowerInvariant();
+
+        // Cell [i, j] is the distance between first[..i] and second[..j].
+        var distances = new int[first.Length + 1, second.Length + 1];
         for (var i = 0; i <= first.Length; i++)
         {
             for (var j = 0; j <= second.Length; j++)
             {
-                rows[i, j] = i == 0 || j == 0 ? i + j : Next(rows, first, second, i, j);
+                distances[i, j] = ComputeCell(distances, first, second, i, j);
             }
         }
 
-        return rows[first.Length, second.Length];
+        return distances[first.Length, second.Length];
     }
 
-    private static int Next(int[,] rows, string first, string second, int i, int j)
+    private static int ComputeCell(int[,] distances, string first, string second, int i, int j)
     {
-        var cost = first[i - 1] == second[j - 1] ? 0 : 1;
-        var removed = 1 + Math.Min(rows[i - 1, j], rows[i, j - 1]);
-        var least = Math.Min(rows[i - 1, j - 1] + cost, removed);
+        if (i == 0 || j == 0)
+        {
+            return Math.Max(i, j);
+        }
+
+        var replaceCost = first[i - 1] == second[j - 1] ? 0 : 1;
+        var byReplacing = distances[i - 1, j - 1] + replaceCost;
+        var byRemoving = distances[i - 1, j] + 1;
+        var byInserting = distances[i, j - 1] + 1;
+        var least = Math.Min(byReplacing, Math.Min(byRemoving, byInserting));
         var isSwap = i > 1 && j > 1
             && first[i - 1] == second[j - 2] && first[i - 2] == second[j - 1];
-        return isSwap ? Math.Min(least, rows[i - 2, j - 2] + 1) : least;
+        return isSwap ? Math.Min(least, distances[i - 2, j - 2] + 1) : least;
     }
 }

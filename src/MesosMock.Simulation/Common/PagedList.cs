@@ -75,11 +75,13 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     {
         if (_last is null || _last.IsFull)
         {
-            Append(new(this));
+            Append(new Page(this));
         }
 
         Count++;
-        return new(_last!, _last!.Add(item)); // not null: appended above at the latest
+        var page = _last!; // not null: appended above at the latest
+        var place = page.Add(item);
+        return new PageSlot(page, place);
     }
 
     /// <summary>Removes an item.</summary>
@@ -99,7 +101,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     {
         var last = _last;
         var end = last?.End ?? 0;
-        for (var page = _first; page is not null; page = page == last ? null : page.Next)
+        for (var page = _first; page is not null; page = page.Next)
         {
             var pageEnd = page == last ? end : page.End;
             for (var place = 0; place < pageEnd; place++)
@@ -108,6 +110,11 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
                 {
                     yield return item;
                 }
+            }
+
+            if (page == last)
+            {
+                yield break;
             }
         }
     }

@@ -31,22 +31,30 @@ internal static class SafeText
 
     public static void Append(ReadOnlySpan<char> text, StringBuilder safe)
     {
-        var follows = false;
+        var isJoiner = false;
         foreach (var rune in text.EnumerateRunes())
         {
             // Many terminals cannot draw joined emoji, so only the first part is kept.
-            var isJoined = follows;
-            follows = rune.Value == Joiner;
-            if (follows || isJoined || IsVariation(rune.Value))
+            var followsJoiner = isJoiner;
+            isJoiner = rune.Value == Joiner;
+            if (isJoiner || followsJoiner || IsVariation(rune.Value))
             {
                 continue;
             }
 
-            _ = Rune.IsControl(rune) || IsDirectionMark(rune.Value) ? safe.Append(Removed)
-                : rune.Value is >= FirstFlag and <= LastFlag
-                    ? safe.Append((char)('A' + rune.Value - FirstFlag))
-                : Rune.GetUnicodeCategory(rune) == UnicodeCategory.Format ? safe
-                : safe.Append(rune.ToString());
+            if (Rune.IsControl(rune) || IsDirectionMark(rune.Value))
+            {
+                safe.Append(Removed);
+            }
+            else if (rune.Value is >= FirstFlag and <= LastFlag)
+            {
+                // A flag consists of two symbols that stand for the letters of its country.
+                safe.Append((char)('A' + rune.Value - FirstFlag));
+            }
+            else if (Rune.GetUnicodeCategory(rune) != UnicodeCategory.Format)
+            {
+                safe.Append(rune.ToString());
+            }
         }
     }
 

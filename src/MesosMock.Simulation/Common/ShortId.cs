@@ -15,16 +15,15 @@ public static partial class ShortId
     public static ReadOnlySpan<char> Of(string id)
     {
         ArgumentNullException.ThrowIfNull(id);
-        return id.LastIndexOf('-') == UuidLength
-            && Guid.TryParseExact(id.AsSpan(0, UuidLength), "D", out _)
-            ? id.AsSpan(UuidLength + 1)
-            : id;
+        var hasMasterPrefix = id.LastIndexOf('-') == UuidLength
+            && Guid.TryParseExact(id.AsSpan(0, UuidLength), "D", out _);
+        return hasMasterPrefix ? id.AsSpan(UuidLength + 1) : id;
     }
 
     /// <summary>
     /// Shortens the ids of agents, offers and frameworks in a line. It still means the same.
     /// </summary>
-    public static string Shorten(string line) => Master().Replace(line, "");
+    public static string Shorten(string line) => MasterPrefix().Replace(line, "");
 
     /// <summary>
     /// Shortens long ids in the middle, so that the words of a sentence have room.
@@ -35,6 +34,7 @@ public static partial class ShortId
     [GeneratedRegex("[^\\s(),;:]{32,}")]
     private static partial Regex LongWord();
 
+    /// <summary>A UUID and a dash, before the number of an agent, offer or framework.</summary>
     [GeneratedRegex("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}-(?=((S|O)[0-9]+|[0-9]{4})\\b)")]
-    private static partial Regex Master();
+    private static partial Regex MasterPrefix();
 }

@@ -5,12 +5,31 @@ namespace MesosMock.Simulation.Common;
 internal static class SpanText
 {
     /// <summary>No more exact than useful, as <c>12 s</c> or <c>5 min</c>; rounded down.</summary>
-    public static string Rough(TimeSpan span) =>
-        span < TimeSpan.FromSeconds(1) ? Number(Math.Floor(span.TotalSeconds * 10) / 10, "s")
-        : span < TimeSpan.FromMinutes(2) ? Number(Math.Floor(span.TotalSeconds), "s")
-        : span < TimeSpan.FromHours(2) ? Number(Math.Floor(span.TotalMinutes), "min")
-        : span < TimeSpan.FromDays(2) ? Number(Math.Floor(span.TotalHours), "h")
-        : Number(Math.Floor(span.TotalDays), "days");
+    public static string Rough(TimeSpan span)
+    {
+        if (span < TimeSpan.FromSeconds(1))
+        {
+            var tenths = Math.Floor(span.TotalSeconds * 10);
+            return Number(tenths / 10, "s");
+        }
+
+        if (span < TimeSpan.FromMinutes(2))
+        {
+            return Number(Math.Floor(span.TotalSeconds), "s");
+        }
+
+        if (span < TimeSpan.FromHours(2))
+        {
+            return Number(Math.Floor(span.TotalMinutes), "min");
+        }
+
+        if (span < TimeSpan.FromDays(2))
+        {
+            return Number(Math.Floor(span.TotalHours), "h");
+        }
+
+        return Number(Math.Floor(span.TotalDays), "days");
+    }
 
     /// <summary>Exactly, as <c>90 s</c> or <c>2 min</c>.</summary>
     public static string Exact(TimeSpan span) =>

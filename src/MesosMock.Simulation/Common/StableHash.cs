@@ -12,8 +12,12 @@ internal static class StableHash
 
     public static int Add(int hash, int value) => unchecked((hash ^ value) * Prime);
 
-    public static int Add(int hash, long value) =>
-        Add(Add(hash, unchecked((int)value)), unchecked((int)(value >> 32)));
+    public static int Add(int hash, long value)
+    {
+        var low = unchecked((int)value);
+        var high = unchecked((int)(value >> 32));
+        return Add(Add(hash, low), high);
+    }
 
     /// <summary>Adds a text to a hash; null and empty differ.</summary>
     public static int Add(int hash, string? text)

@@ -54,7 +54,11 @@ internal sealed class TimerQueue
         Timer? next = null;
         foreach (var timer in _heap)
         {
-            next = timer.IsRegular || (next is not null && next.Due <= timer.Due) ? next : timer;
+            var isEarlier = next is null || timer.Due < next.Due;
+            if (isEarlier && !timer.IsRegular)
+            {
+                next = timer;
+            }
         }
 
         return next?.Due;

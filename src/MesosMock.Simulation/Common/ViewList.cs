@@ -57,7 +57,8 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
             ArgumentOutOfRangeException.ThrowIfNegative(index);
             ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(index, Count);
 
-            // A list that is not empty has both.
+            // A list that is not empty has pages and starts. For an index inside a page, the search
+            // returns the complement of the next page's number.
             var found = Array.BinarySearch(_starts!, index);
             var page = found >= 0 ? found : ~found - 1;
             return _pages![page][index - _starts![page]];
@@ -119,15 +120,17 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
         /// <returns>Whether there is one.</returns>
         public bool MoveNext()
         {
-            while (++_index >= _page.Length)
+            _index++;
+            while (_index >= _page.Length)
             {
                 if (_nextPage == _pages.Length)
                 {
                     return false;
                 }
 
-                _page = _pages[_nextPage++];
-                _index = -1;
+                _page = _pages[_nextPage];
+                _nextPage++;
+                _index = 0;
             }
 
             return true;

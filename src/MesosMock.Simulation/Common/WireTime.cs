@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Common;
 /// <summary>Times as Mesos's messages have them: whole nanoseconds.</summary>
 internal static class WireTime
 {
-    private const long PerTick = 1_000_000 / TimeSpan.TicksPerMillisecond;
+    private const long PerTick = TimeSpan.NanosecondsPerTick;
 
     public static TimeSpan ToTimeSpan(this DurationInfo duration) =>
         TimeSpan.FromTicks(duration.Nanoseconds / PerTick);

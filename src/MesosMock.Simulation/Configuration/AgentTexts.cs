@@ -13,6 +13,7 @@ internal static class AgentTexts
     /// the only name that differs for each agent and resolves on every computer.</summary>
     public const string Loopback = "{loopback}";
 
+    /// <summary>Splits a text at white space.</summary>
     public static string[] Split(string text) =>
         text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
@@ -26,8 +27,20 @@ internal static class AgentTexts
     /// <param name="patterns">Those of its group.</param>
     /// <param name="index">Its place in the group, from 0.</param>
     /// <param name="number">Its number among all agents.</param>
-    public static string HostnameOf(string[] patterns, int index, int number) =>
-        Of(patterns, index) is not Loopback and var pattern
-            ? pattern.Replace(Number, $"{number}", StringComparison.Ordinal)
-            : $"127.{1 + (number / 62_500)}.{number / 250 % 250}.{1 + (number % 250)}";
+    public static string HostnameOf(string[] patterns, int index, int number)
+    {
+        var pattern = Of(patterns, index);
+        return pattern == Loopback
+            ? LoopbackAddressOf(number)
+            : pattern.Replace(Number, $"{number}", StringComparison.Ordinal);
+    }
+
+    /// <summary>Counts from 127.1.0.1, and uses 250 values of each octet.</summary>
+    private static string LoopbackAddressOf(int number)
+    {
+        const int ValuesPerOctet = 250;
+        var (subnet, host) = Math.DivRem(number, ValuesPerOctet);
+        var (high, middle) = Math.DivRem(subnet, ValuesPerOctet);
+        return $"127.{high + 1}.{middle}.{host + 1}";
+    }
 }

@@ -27,15 +27,20 @@ public static class AttributeText
         return problem is null;
     }
 
-    private static TextValue ItemOf(AgentAttribute one) => new(one.Name, one.Type switch
+    private static TextValue ItemOf(AgentAttribute attribute)
     {
-        ValueKind.Scalar => TextValueKind.Scalar,
-        ValueKind.Ranges => TextValueKind.Ranges,
-        _ => TextValueKind.Text,
-    })
-    {
-        Scalar = one.Scalar?.Value ?? 0,
-        Ranges = [.. (one.Ranges?.Range ?? []).Select(range => (range.Begin, range.End))],
-        Text = one.Text?.Value ?? "",
-    };
+        var kind = attribute.Type switch
+        {
+            ValueKind.Scalar => TextValueKind.Scalar,
+            ValueKind.Ranges => TextValueKind.Ranges,
+            _ => TextValueKind.Text,
+        };
+        var ranges = attribute.Ranges?.Range ?? [];
+        return new TextValue(attribute.Name, kind)
+        {
+            Scalar = attribute.Scalar?.Value ?? 0,
+            Ranges = [.. ranges.Select(range => (range.Begin, range.End))],
+            Text = attribute.Text?.Value ?? "",
+        };
+    }
 }

@@ -9,6 +9,7 @@ public sealed record DurationDistribution
     /// <summary>Normal quantile of 0.99, which ties the 99th percentile to sigma.</summary>
     private static readonly double NormalQuantile99 = NormalDistribution.Quantile(0.99);
 
+    // The two bounds, or the median and the 99th percentile. Other kinds have their value in both.
     private readonly TimeSpan first;
     private readonly TimeSpan second;
 
@@ -91,14 +92,14 @@ public sealed record DurationDistribution
     /// <returns>For example <c>5s</c> or <c>uniform(1s,9s)</c>.</returns>
     public override string ToString()
     {
-        var one = DurationText.Format(first);
-        var two = DurationText.Format(second);
+        var firstText = DurationText.Format(first);
+        var secondText = DurationText.Format(second);
         return Kind switch
         {
-            DurationDistributionKind.Constant => one,
-            DurationDistributionKind.Uniform => $"uniform({one},{two})",
-            DurationDistributionKind.Exponential => $"exp(mean={one})",
-            _ => $"lognormal(p50={one},p99={two})",
+            DurationDistributionKind.Constant => firstText,
+            DurationDistributionKind.Uniform => $"uniform({firstText},{secondText})",
+            DurationDistributionKind.Exponential => $"exp(mean={firstText})",
+            _ => $"lognormal(p50={firstText},p99={secondText})",
         };
     }
 

@@ -69,13 +69,13 @@ public static partial class DurationText
             var sum = 0.0;
             foreach (Capture part in parts.Groups[1].Captures)
             {
-                if (!TryParse(part.Value, out TimeSpan one, out error))
+                if (!TryParse(part.Value, out TimeSpan duration, out error))
                 {
                     value = TimeSpan.Zero;
                     return false;
                 }
 
-                sum += one.TotalSeconds;
+                sum += duration.TotalSeconds;
             }
 
             return TryFromSeconds(sum, out value, out error);
@@ -93,14 +93,21 @@ public static partial class DurationText
     /// <returns>Whether it lies from 0 s to <see cref="Max"/>.</returns>
     public static bool TryFromSeconds(double seconds, out TimeSpan value, out string error)
     {
-        (value, error) = seconds switch
+        error = seconds switch
         {
-            double.NaN => (TimeSpan.Zero, "is not a number"),
-            < 0 => (TimeSpan.Zero, "is negative"),
-            _ when seconds > Max.TotalSeconds => (TimeSpan.Zero, $"is longer than {Format(Max)}"),
-            _ => (TimeSpan.FromTicks((long)Math.Round(seconds * TimeSpan.TicksPerSecond)), ""),
+            double.NaN => "is not a number",
+            < 0 => "is negative",
+            _ when seconds > Max.TotalSeconds => $"is longer than {Format(Max)}",
+            _ => "",
         };
-        return error.Length == 0;
+        if (error.Length > 0)
+        {
+            value = TimeSpan.Zero;
+            return false;
+        }
+
+        value = TimeSpan.FromTicks((long)Math.Round(seconds * TimeSpan.TicksPerSecond));
+        return true;
     }
 
     /// <summary>Reads a duration or a distribution.</summary>
@@ -139,10 +146,16 @@ public static partial class DurationText
     /// <returns>For example <c>90s</c>.</returns>
     public static string Format(TimeSpan value)
     {
+        if (value == TimeSpan.Zero)
+        {
+            return "0s";
+        }
+
+        // The first unit, milliseconds, takes what fits no other.
         for (var i = Units.Length - 1; i > 0; i--)
         {
             var ticks = (long)(Units[i].Seconds * TimeSpan.TicksPerSecond);
-            if (value.Ticks % ticks == 0 && (value.Ticks != 0 || Units[i].Seconds == 1))
+            if (value.Ticks % ticks == 0)
             {
                 return $"{value.Ticks / ticks}{Units[i].Suffix}";
             }
@@ -196,7 +209,8 @@ public static partial class DurationText
         }
 
         // The arguments of uniform have no names.
-        string[] names = text[..open].Trim() switch
+        var function = text[..open].Trim();
+        string[] names = function switch
         {
             "uniform" => ["", ""],
             "exp" => ["mean"],
@@ -212,26 +226,38 @@ public static partial class DurationText
         var values = new TimeSpan[names.Length];
         for (var i = 0; i < names.Length; i++)
         {
-            if (!TryNamed(arguments[i], names[i], out values[i], ref error))
+            if (!TryParseArgument(arguments[i], names[i], out values[i], ref error))
             {
                 return false;
             }
         }
 
-        (value, error) = (names[0], values) switch
+        error = CheckArguments(function, values);
+        if (error.Length > 0)
         {
-            (_, [var first, var second]) when second < first =>
-                (null, "the second bound is below the first"),
-            ("", _) => (DurationDistribution.Uniform(values[0], values[1]), ""),
-            ("mean", [{ Ticks: 0 }]) => (null, "the mean is 0"),
-            ("mean", _) => (DurationDistribution.Exponential(values[0]), ""),
-            (_, [{ Ticks: 0 }, _]) => (null, "the median is 0"),
-            _ => ((DurationDistribution?)DurationDistribution.LogNormal(values[0], values[1]), ""),
+            return false;
+        }
+
+        value = function switch
+        {
+            "uniform" => DurationDistribution.Uniform(values[0], values[1]),
+            "exp" => DurationDistribution.Exponential(values[0]),
+            _ => DurationDistribution.LogNormal(values[0], values[1]),
         };
-        return value is not null;
+        return true;
     }
 
-    private static bool TryNamed(
+    /// <returns>What is wrong, or empty.</returns>
+    private static string CheckArguments(string function, TimeSpan[] values) => function switch
+    {
+        "uniform" or "lognormal" when values[1] < values[0] =>
+            "the second bound is below the first",
+        "exp" when values[0] == TimeSpan.Zero => "the mean is 0",
+        "lognormal" when values[0] == TimeSpan.Zero => "the median is 0",
+        _ => "",
+    };
+
+    private static bool TryParseArgument(
         string argument, string name, out TimeSpan value, ref string error)
     {
         value = TimeSpan.Zero;

@@ -16,10 +16,13 @@ public static class RatioText
     /// <summary>Reads any finite number; <c>150%</c> is 1.5.</summary>
     internal static bool TryParseNumber(string text, out double value)
     {
-        var digits = text.EndsWith('%') ? text[..^1] : text;
+        // A much larger number would not fit into a decimal.
+        const double PercentMax = 1e9;
+        var isPercent = text.EndsWith('%');
+        var digits = isPercent ? text[..^1] : text;
         var isNumber = double.TryParse(
             digits, NumberStyles.Float, CultureInfo.InvariantCulture, out value);
-        if (digits.Length < text.Length && Math.Abs(value) < 1e9)
+        if (isPercent && Math.Abs(value) < PercentMax)
         {
             // Divided as a decimal, so that 30% equals 0.3 exactly.
             value = (double)((decimal)value / 100);

@@ -28,9 +28,17 @@ public static class ResourceText
         string text, out IReadOnlyList<TextValue> items, out string error)
     {
         var (resources, problem) = ResourceSetText.Read(text);
-        error = problem ?? resources.Select(Check).FirstOrDefault(wrong => wrong.Length > 0) ?? "";
-        items = error.Length > 0 ? [] : [.. resources.Select(ItemOf)];
-        return error.Length == 0;
+        problem ??= Errors.First(resources, Check);
+        if (problem is not null)
+        {
+            error = problem;
+            items = [];
+            return false;
+        }
+
+        error = "";
+        items = [.. resources.Select(ItemOf)];
+        return true;
     }
 
     /// <summary>Adds resources that an agent detects if its flag does not name them.</summary>
@@ -38,10 +46,10 @@ public static class ResourceText
     /// <returns>The text with the defaults of cpus, mem, disk and ports that it lacks.</returns>
     public static string Complete(string text)
     {
-        var named = ResourceSetText.Read(text).Resources.Select(resource => resource.Name)
-            .ToHashSet();
-        var missing = ResourceSetText.Read(new AgentGroupOptions().Resources).Resources
-            .Where(resource => !named.Contains(resource.Name)).ToArray();
+        var given = ResourceSetText.Read(text).Resources;
+        var defaults = ResourceSetText.Read(new AgentGroupOptions().Resources).Resources;
+        var names = given.Select(resource => resource.Name).ToHashSet();
+        var missing = defaults.Where(resource => !names.Contains(resource.Name)).ToArray();
         if (missing.Length == 0)
         {
             return text;
@@ -55,9 +63,10 @@ public static class ResourceText
             ]);
         }
 
-        var added = missing.Select(JsonOf);
-        var list = text.Trim()[..^1].TrimEnd();
-        return $"{list}{(list.Length > 1 ? "," : "")}{string.Join(',', added)}]";
+        var added = string.Join(',', missing.Select(JsonOf));
+        var unclosedArray = text.Trim()[..^1].TrimEnd();
+        var separator = unclosedArray.Length > "[".Length ? "," : "";
+        return $"{unclosedArray}{separator}{added}]";
     }
 
     /// <summary>Writes resources; only JSON can describe disks with a source.</summary>
@@ -72,12 +81,18 @@ public static class ResourceText
         var role = resource.Reservations is [.., var last] ? last.Role : resource.Role;
         var value = resource.Type switch
         {
-            ValueKind.Ranges => $"[{string.Join(',', (resource.Ranges?.Range ?? [])
-                .Select(range => $"{range.Begin}-{range.End}"))}]",
-            ValueKind.Set => $"{{{string.Join(',', resource.Set?.Item ?? [])}}}",
+            ValueKind.Ranges => WriteRanges(resource.Ranges?.Range ?? []),
+            ValueKind.Set => "{" + string.Join(',', resource.Set?.Item ?? []) + "}",
             _ => (resource.Scalar?.Value ?? 0).ToString("R", CultureInfo.InvariantCulture),
         };
-        return $"{resource.Name}{(role is null or "*" ? "" : $"({role})")}:{value}";
+        var reservation = role is null or "*" ? "" : $"({role})";
+        return $"{resource.Name}{reservation}:{value}";
+    }
+
+    private static string WriteRanges(Repeated<ValueRange> ranges)
+    {
+        var texts = ranges.Select(range => $"{range.Begin}-{range.End}");
+        return $"[{string.Join(',', texts)}]";
     }
 
     private static string JsonOf(Resource resource)
@@ -87,27 +102,32 @@ public static class ResourceText
         return Encoding.UTF8.GetString(json.WrittenSpan);
     }
 
-    private static TextValue ItemOf(Resource resource) => new(resource.Name, resource.Type switch
+    private static TextValue ItemOf(Resource resource)
     {
-        ValueKind.Scalar => TextValueKind.Scalar,
-        ValueKind.Ranges => TextValueKind.Ranges,
-        _ => TextValueKind.Set,
-    })
-    {
-        Role = resource.Role ?? "*",
-        Scalar = resource.Scalar?.Value ?? 0,
-        Ranges = [.. (resource.Ranges?.Range ?? []).Select(range => (range.Begin, range.End))],
-        Set = [.. resource.Set?.Item ?? []],
-    };
+        var kind = resource.Type switch
+        {
+            ValueKind.Scalar => TextValueKind.Scalar,
+            ValueKind.Ranges => TextValueKind.Ranges,
+            _ => TextValueKind.Set,
+        };
+        var ranges = resource.Ranges?.Range ?? [];
+        return new TextValue(resource.Name, kind)
+        {
+            Role = resource.Role ?? "*",
+            Scalar = resource.Scalar?.Value ?? 0,
+            Ranges = [.. ranges.Select(range => (range.Begin, range.End))],
+            Set = [.. resource.Set?.Item ?? []],
+        };
+    }
 
     /// <summary>Finds values that Mesos accepts but a mock cannot offer.</summary>
-    private static string Check(Resource resource) => resource.Name switch
+    private static string? Check(Resource resource) => resource.Name switch
     {
         "cpus" or "mem" or "disk" or "gpus" when resource.Type != ValueKind.Scalar =>
             $"{resource.Name} is not a number",
         "gpus" when resource.Scalar?.Value is { } count && count != Math.Floor(count) =>
             "gpus is not a whole number",
         "ports" when resource.Type != ValueKind.Ranges => "ports is not [ranges]",
-        _ => "",
+        _ => null,
     };
 }

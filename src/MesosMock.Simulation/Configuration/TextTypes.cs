@@ -19,13 +19,7 @@ internal static class TextTypes
     public static TextType<TimeSpan> Duration { get; } = DurationFrom(TimeSpan.Zero);
 
     public static TextType<DurationDistribution> Distribution { get; } = new(
-        DurationText.DistributionAllowed,
-        (string text, out DurationDistribution value) =>
-        {
-            _ = DurationText.TryParse(text, out DurationDistribution? read, out var error);
-            value = read ?? DurationDistribution.Constant(TimeSpan.Zero);
-            return read is null ? error : null;
-        })
+        DurationText.DistributionAllowed, ReadDistribution)
     {
         Brief = "a duration or a distribution",
     };
@@ -42,51 +36,84 @@ internal static class TextTypes
         Name<TaskStatusReason>(
             "a reason", "a reason such as \"REASON_CONTAINER_LIMITATION_MEMORY\"");
 
-    public static TextType<TimeSpan> DurationFrom(TimeSpan least) => new(
-        DurationText.DurationAllowed
-            + (least == TimeSpan.Zero ? "" : $", at least {DurationText.Format(least)}"),
-        (string text, out TimeSpan value) =>
-            !DurationText.TryParse(text, out value, out var error) ? error
-            : value < least ? $"is shorter than {DurationText.Format(least)}"
-            : null);
+    public static TextType<TimeSpan> DurationFrom(TimeSpan least)
+    {
+        var allowed = DurationText.DurationAllowed;
+        if (least != TimeSpan.Zero)
+        {
+            allowed += $", at least {DurationText.Format(least)}";
+        }
 
-    public static TextType<long> Long(long least, long most) => new(
-        $"an integer from {least} to {most}",
-        (string text, out long value) => long.TryParse(
-            text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out value)
-                ? CheckRange(value, least, most)
-                : $"\"{text}\" is not a number");
+        return new TextType<TimeSpan>(allowed, Read);
+
+        string? Read(string text, out TimeSpan value)
+        {
+            if (!DurationText.TryParse(text, out value, out var error))
+            {
+                return error;
+            }
+
+            return value < least ? $"is shorter than {DurationText.Format(least)}" : null;
+        }
+    }
+
+    public static TextType<long> Long(long least, long most)
+    {
+        return new TextType<long>($"an integer from {least} to {most}", Read);
+
+        string? Read(string text, out long value)
+        {
+            var isNumber = long.TryParse(
+                text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out value);
+            return isNumber ? CheckRange(value, least, most) : $"\"{text}\" is not a number";
+        }
+    }
 
     public static TextType<int> Integer(int least, int most) =>
         Long(least, most).To(value => (int)value);
 
-    public static TextType<double> Number(double least, double most) => new(
-        $"a number from {least} to {most}",
-        (string text, out double value) =>
-            RatioText.TryParseNumber(text, out value) || !double.IsFinite(value)
-                ? CheckRange(value, least, most)
-                : $"\"{text}\" is not a number");
+    public static TextType<double> Number(double least, double most)
+    {
+        return new TextType<double>($"a number from {least} to {most}", Read);
+
+        string? Read(string text, out double value)
+        {
+            // Infinity and NaN are reported as out of range.
+            var isNumber = RatioText.TryParseNumber(text, out value) || !double.IsFinite(value);
+            return isNumber ? CheckRange(value, least, most) : $"\"{text}\" is not a number";
+        }
+    }
 
     /// <summary>Text with a check, which returns an error or null.</summary>
-    public static TextType<string> Text(string allowed, Func<string, string?> check) => new(
-        allowed,
-        (string text, out string value) => check(value = text));
+    public static TextType<string> Text(string allowed, Func<string, string?> check)
+    {
+        return new TextType<string>(allowed, Read);
+
+        string? Read(string text, out string value)
+        {
+            value = text;
+            return check(text);
+        }
+    }
 
     /// <summary>One of a few words.</summary>
     public static TextType<T> Choice<T>(params (string Word, T Meaning)[] choices)
     {
         var words = Array.ConvertAll(choices, choice => choice.Word);
-        return new(
-            string.Join(", ", words),
-            (string text, out T value) =>
-            {
-                var index = Array.IndexOf(words, text);
-                value = choices[Math.Max(index, 0)].Meaning;
-                return index < 0 ? $"\"{text}\" is unknown" : null;
-            })
+        return new TextType<T>(string.Join(", ", words), Read) { Words = words };
+
+        string? Read(string text, out T value)
         {
-            Words = words,
-        };
+            var index = Array.IndexOf(words, text);
+            if (index < 0)
+            {
+                value = choices[0].Meaning;
+                return $"\"{text}\" is unknown";
+            }
+
+            value = choices[index].Meaning;
+            return null;
+        }
     }
 
     /// <summary>One of the words of an enum, in letters of any case.</summary>
@@ -144,24 +171,32 @@ internal static class TextTypes
     private static string? ReadBoolean(string text, out bool value)
     {
         value = Is("on") || Is("true");
-        return value || Is("off") || Is("false")
-            ? null
-            : $"\"{text}\" is neither true nor false";
+        var isFalse = Is("off") || Is("false");
+        return value || isFalse ? null : $"\"{text}\" is neither true nor false";
 
         bool Is(string word) => word.Equals(text, StringComparison.OrdinalIgnoreCase);
+    }
+
+    private static string? ReadDistribution(string text, out DurationDistribution value)
+    {
+        var isValid = DurationText.TryParse(text, out DurationDistribution? read, out var error);
+        value = read ?? DurationDistribution.Constant(TimeSpan.Zero);
+        return isValid ? null : error;
     }
 
     private static string? ReadWord<T>(string text, out T value)
         where T : struct, Enum
     {
         // Some enums are task states, which may be written with their prefix.
-        const string OfTask = "task_";
+        const string TaskPrefix = "task_";
         var name = text.Replace('-', '_');
-        return EnumNames<T>.TryParse(name, out value)
-            || (name.StartsWith(OfTask, StringComparison.OrdinalIgnoreCase)
-                && EnumNames<T>.TryParse(name[OfTask.Length..], out value))
-                    ? null
-                    : $"\"{text}\" is unknown";
+        var isKnown = EnumNames<T>.TryParse(name, out value);
+        if (!isKnown && name.StartsWith(TaskPrefix, StringComparison.OrdinalIgnoreCase))
+        {
+            isKnown = EnumNames<T>.TryParse(name[TaskPrefix.Length..], out value);
+        }
+
+        return isKnown ? null : $"\"{text}\" is unknown";
     }
 
     private static string? ReadRatio(string text, out double value)
@@ -180,13 +215,18 @@ internal static class TextTypes
         return value is > 1 and <= 100 ? $"{error}; did you mean \"{text}%\"?" : error;
     }
 
-    /// <summary>Not a number is below all numbers.</summary>
+    /// <summary>The error of a value that is out of range. NaN counts as too low.</summary>
     private static string? CheckRange<T>(T value, T least, T most)
-        where T : IComparable<T> =>
-        value.CompareTo(least) < 0
-            ? $"{value} is {(least.Equals(default(T)) ? "negative" : $"below {least}")}"
-            : value.CompareTo(most) > 0 ? $"{value} is above {most}"
-            : null;
+        where T : IComparable<T>
+    {
+        if (value.CompareTo(least) < 0)
+        {
+            var isLeastZero = least.Equals(default(T));
+            return isLeastZero ? $"{value} is negative" : $"{value} is below {least}";
+        }
+
+        return value.CompareTo(most) > 0 ? $"{value} is above {most}" : null;
+    }
 }
 
 /// <summary>A type of values that are written as text.</summary>
@@ -209,9 +249,12 @@ internal abstract record TextType(string Allowed)
     public abstract string? Check(string text);
 
     /// <summary>Adds to an error what is allowed and what may have been meant.</summary>
-    public string Explain(string error, string text) =>
-        $"{error}; allowed: {Allowed}"
-        + (Nearest(text) is [var name, ..] ? $"; did you mean \"{name}\"?" : "");
+    public string Explain(string error, string text)
+    {
+        var nearest = Nearest(text);
+        var suggestion = nearest.Count > 0 ? $"; did you mean \"{nearest[0]}\"?" : "";
+        return $"{error}; allowed: {Allowed}{suggestion}";
+    }
 }
 
 /// <summary>A type of values that are written as text.</summary>
