@@ -12,12 +12,12 @@ internal sealed class AgentAddresses(ClusterOptions options)
     private readonly HashSet<(string Ip, int Port)> _taken =
         options.AgentPort is null ? [] : [(options.AgentIp, options.Port)];
 
-    private readonly Dictionary<(string Ip, int First), int> _next = [];
-    private int _given;
+    private readonly Dictionary<(string Ip, int First), int> _nextPorts = [];
+    private int _assignedCount;
 
     /// <summary>Why there cannot be more agents; null if there can.</summary>
     public string? RefuseMore(int count) =>
-        options.AgentPort is not null && _given + count > ClusterOptions.ListeningAgentsMax
+        options.AgentPort is not null && _assignedCount + count > ClusterOptions.ListeningAgentsMax
             ? $"agent_port is for at most {ClusterOptions.ListeningAgentsMax} agents"
             : null;
 
@@ -25,27 +25,48 @@ internal sealed class AgentAddresses(ClusterOptions options)
     /// <param name="group">Its group.</param>
     /// <param name="index">Its index among all agents.</param>
     /// <param name="hostname">Its host name.</param>
-    public AgentAddress Take(AgentGroupOptions group, int index, string hostname)
+    public AgentAddress Assign(AgentGroupOptions group, int index, string hostname)
     {
-        _given++;
-        var listens = options.AgentPort is not null;
+        _assignedCount++;
+        var agentsListen = options.AgentPort is not null;
+        var ip = group.Ip ?? DefaultIpOf(group, hostname);
+        var firstPort = group.Port ?? options.AgentPort ?? AgentGroupOptions.PortDefault;
+        var endPoint = ip is null
+            ? new AgentEndPoint(OwnIpOf(index), firstPort)
+            : new AgentEndPoint(ip, NextPort(ip, firstPort));
 
-        // Frameworks find the agent of a real task under its host name, at the port of all agents.
-        var hasOwnIp = options.RunsTasks && group.Hostname == AgentTexts.Loopback;
-        var ip = group.Ip ?? (hasOwnIp ? hostname : listens ? options.AgentIp : null);
-        var port = group.Port ?? options.AgentPort ?? AgentGroupOptions.PortDefault;
-        var listener = ip is null
-            ? new AgentEndPoint(OwnIpOf(index), port)
-            : new(ip, NextPort(ip, port));
-        var shownIp = group.AdvertiseIp
-            ?? (listens && group.Ip is null ? options.AgentAdvertiseIp : null);
-        var first = group.AdvertisePort ?? port;
-        var shownPort = ip is null
-            ? shownIp is null ? first : NextPort(shownIp, first)
+        var advertisedIp = group.AdvertiseIp;
+        if (agentsListen && group.Ip is null)
+        {
+            advertisedIp ??= options.AgentAdvertiseIp;
+        }
 
+        var advertisedPort = group.AdvertisePort ?? firstPort;
+        if (ip is not null)
+        {
             // All agents have the same offset between advertised and listening port.
-            : Math.Min(listener.Port - port + first, PortMax);
-        return new(shownIp ?? listener.Ip, shownPort, listens ? listener : null);
+            var offset = advertisedPort - firstPort;
+            advertisedPort = Math.Min(endPoint.Port + offset, PortMax);
+        }
+        else if (advertisedIp is not null)
+        {
+            advertisedPort = NextPort(advertisedIp, advertisedPort);
+        }
+
+        var listener = agentsListen ? endPoint : null;
+        return new AgentAddress(advertisedIp ?? endPoint.Ip, advertisedPort, listener);
+    }
+
+    /// <summary>The address of an agent whose group has none; null if it does not listen.</summary>
+    private string? DefaultIpOf(AgentGroupOptions group, string hostname)
+    {
+        // Frameworks find the agent of a real task under its host name, at the port of all agents.
+        if (options.RunsTasks && group.Hostname == AgentTexts.Loopback)
+        {
+            return hostname;
+        }
+
+        return options.AgentPort is null ? null : options.AgentIp;
     }
 
     /// <summary>Each agent has an address of its own in 10.0.0.0/8.</summary>
@@ -58,13 +79,13 @@ internal sealed class AgentAddresses(ClusterOptions options)
     /// <summary>The next free port of an address; the last one is given several times.</summary>
     private int NextPort(string ip, int first)
     {
-        var port = _next.GetValueOrDefault((ip, first), first);
+        var port = _nextPorts.GetValueOrDefault((ip, first), first);
         while (!_taken.Add((ip, port)) && port < PortMax)
         {
             port++;
         }
 
-        _next[(ip, first)] = Math.Min(port + 1, PortMax);
+        _nextPorts[(ip, first)] = Math.Min(port + 1, PortMax);
         return port;
     }
 }

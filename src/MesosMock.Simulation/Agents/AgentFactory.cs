@@ -38,13 +38,18 @@ internal sealed class AgentFactory
     {
         // The next number is used in any case, since it is the index of the agent.
         var id = _simulator.Ids.NewAgentId();
-        id = number - _first < _ids.Length ? new(_ids[number - _first]) : id;
+        var indexInGroup = number - _first;
+        if (indexInGroup < _ids.Length)
+        {
+            id = new AgentId(_ids[indexInGroup]);
+        }
+
         var index = _simulator.AgentTable.Count;
         var group = _advertised.Length > 1
-            ? _group with { AdvertiseIp = AgentTexts.Of(_advertised, number - _first) }
+            ? _group with { AdvertiseIp = AgentTexts.Of(_advertised, indexInGroup) }
             : _group;
-        var hostname = AgentTexts.HostnameOf(_hostnames, number - _first, number);
-        var address = _simulator.AgentAddresses.Take(group, index, hostname);
+        var hostname = AgentTexts.HostnameOf(_hostnames, indexInGroup, number);
+        var address = _simulator.AgentAddresses.Assign(group, index, hostname);
         var resources =
             _simulator.Options.RunsTasks ? ResourcesOf(WithOwnPorts(index)) : _resources;
         var info = new AgentInfo
@@ -94,9 +99,8 @@ internal sealed class AgentFactory
     private (Repeated<Resource> Wire, ResourceSet Total) ResourcesOf(string text)
     {
         var resources = ResourceSetText.Parse(text, _group.DefaultRole).Resources;
-        return (
-            resources.ToWire(new(null, HasRefinement: true)),
-            resources.Add(ResourceSetText.Parse(_group.Revocable).Resources.ToRevocable()));
+        var revocable = ResourceSetText.Parse(_group.Revocable).Resources.ToRevocable();
+        return (resources.ToWire(ResourceFormat.Unallocated), resources.Add(revocable));
     }
 
     /// <summary>The real tasks of all agents bind ports of one computer, so each agent gets a part
@@ -109,7 +113,8 @@ internal sealed class AgentFactory
         var agents = _simulator.Options.Agents.Sum(group => group.Count);
         var parts = Math.Clamp(agents, PartsMin, Count);
         var size = Count / parts;
-        var first = First + (index % parts * size);
+        var part = index % parts;
+        var first = First + (part * size);
         return _group.Resources.Replace(
             $"ports:[{First}-{First + Count}]",
             $"ports:[{first}-{first + size - 1}]",

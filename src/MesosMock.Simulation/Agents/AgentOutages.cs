@@ -14,7 +14,7 @@ internal sealed class AgentOutages(Simulator simulator)
     public void Kill(Agent agent, TimeSpan detection)
     {
         Forget(agent);
-        agent.Trouble = new(AgentOutageKind.Killed)
+        agent.Trouble = new AgentOutage(AgentOutageKind.Killed)
         {
             Detection = LoseAfter(agent, detection, TaskStatusFactory.MissedPings),
         };
@@ -31,7 +31,7 @@ internal sealed class AgentOutages(Simulator simulator)
     {
         Forget(agent);
         agent.IsPartitioned = true;
-        agent.Trouble = new(AgentOutageKind.Partitioned)
+        agent.Trouble = new AgentOutage(AgentOutageKind.Partitioned)
         {
             Detection = LoseAfter(agent, detection, TaskStatusFactory.MissedPings),
             Return = returnAfter is { } span ? Set(new ReturnTimer(agent), span) : null,
@@ -63,14 +63,14 @@ internal sealed class AgentOutages(Simulator simulator)
         agent.Trouble = null;
     }
 
-    private void GoDown(Agent agent, AgentOutageKind kind, Timer back, TimeSpan down)
+    private void GoDown(Agent agent, AgentOutageKind kind, Timer returnTimer, TimeSpan down)
     {
         Forget(agent);
-        agent.Trouble = new(kind)
+        agent.Trouble = new AgentOutage(kind)
         {
             Detection = LoseAfter(
                 agent, simulator.Options.AgentReregisterTimeout, NeverReregistered),
-            Return = Set(back, down),
+            Return = Set(returnTimer, down),
         };
         EndProcess(agent);
     }
@@ -90,7 +90,8 @@ internal sealed class AgentOutages(Simulator simulator)
         if (recovery.Refusal is { } refusal)
         {
             simulator.Note(agent, $"refuses to start: {refusal}");
-            agent.Trouble = new(AgentOutageKind.Killed) { Detection = agent.Trouble?.Detection };
+            var detection = agent.Trouble?.Detection;
+            agent.Trouble = new AgentOutage(AgentOutageKind.Killed) { Detection = detection };
         }
         else if (recovery.KeepsId)
         {

@@ -35,17 +35,17 @@ internal sealed class AgentProcesses(Simulator simulator)
     {
         for (var i = 0; i < agents.Count; i++)
         {
-            if (_listening[i] != isOpen
-                && agents[i].IsRunning == isOpen
-                && agents[i].Listener is { } listener)
+            var agent = agents[i];
+            var hasChanged = _listening[i] != agent.IsRunning;
+            if (hasChanged && agent.IsRunning == isOpen && agent.Listener is { } listener)
             {
                 _listening[i] = isOpen;
                 if (isOpen)
                 {
-                    agents[i].Counters = new(simulator.Now);
+                    agent.Counters = new AgentCounters(simulator.Now);
                 }
 
-                simulator.Emit(new Effect.Listen(agents[i].Id.Value, listener, isOpen));
+                simulator.Emit(new Effect.Listen(agent.Id.Value, listener, isOpen));
             }
         }
     }
@@ -83,8 +83,18 @@ internal sealed class AgentCounters(Instant startedAt)
     /// Counts the containers that a task needs to start: its executor's unless that has one, and in
     /// a group its own (src/slave/containerizer/fetcher.cpp, FetcherProcess::__fetch).
     /// </summary>
-    public void CountContainers(ClusterTask task) => Fetches +=
-        (task.Executor?.Container is null ? 1 : 0) + (task.Executor?.IsDefault == true ? 1 : 0);
+    public void CountContainers(ClusterTask task)
+    {
+        if (task.Executor?.Container is null)
+        {
+            Fetches++;
+        }
+
+        if (task.Executor is { IsDefault: true })
+        {
+            Fetches++;
+        }
+    }
 
     /// <summary>Counts a task's update.</summary>
     /// <param name="status">The update.</param>

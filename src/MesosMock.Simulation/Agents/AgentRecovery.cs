@@ -37,13 +37,13 @@ internal sealed record AgentStart
         if (Resources is { } given)
         {
             var names = given.Select(resource => resource.Name).ToHashSet();
-            var order = info.Resources.Concat(given).Select(resource => resource.Name).Distinct()
+            var order = info.Resources.Concat(given)
+                .Select(resource => resource.Name)
+                .Distinct()
                 .ToList();
-            resources =
-            [
-                .. info.Resources.Where(resource => !names.Contains(resource.Name)).Concat(given)
-                    .OrderBy(resource => order.IndexOf(resource.Name)),
-            ];
+            var unchanged = info.Resources.Where(resource => !names.Contains(resource.Name));
+            var all = unchanged.Concat(given);
+            resources = [.. all.OrderBy(resource => order.IndexOf(resource.Name))];
         }
 
         return info with
@@ -94,16 +94,19 @@ internal sealed record AgentRecovery(AgentInfo Info, ResourceSet Total)
             ? AgentCompatibility.CheckAdditive(agent.Info, info)
             : AgentCompatibility.CheckEqual(agent.Info, info);
 
+        if (difference is null)
+        {
+            return recovery with { KeepsId = true };
+        }
+
         // After a reboot an agent that may not keep its id registers as a new one instead.
-        return difference is null ? recovery with { KeepsId = true }
-            : start.IsRebooted ? recovery
-            : recovery with { Refusal = difference };
+        return start.IsRebooted ? recovery : recovery with { Refusal = difference };
     }
 }
 
 /// <summary>
 /// What may change of an agent that keeps its id (src/slave/compatibility.cpp). The methods return
-/// what may not; null if nothing.
+/// the change that is not allowed; null if there is none.
 /// </summary>
 internal static class AgentCompatibility
 {
@@ -115,13 +118,23 @@ internal static class AgentCompatibility
     /// </summary>
     public static string? CheckEqual(AgentInfo previous, AgentInfo current)
     {
-        string[] changed =
-        [
-            .. Named("hostname", previous.Hostname == current.Hostname),
-            .. Named("resources", SetOf(previous).Equals(SetOf(current))),
-            .. Named("attributes", HaveSameAttributes(previous, current)),
-        ];
-        return changed.Length == 0
+        var changed = new List<string>();
+        if (previous.Hostname != current.Hostname)
+        {
+            changed.Add("hostname");
+        }
+
+        if (!SetOf(previous).Equals(SetOf(current)))
+        {
+            changed.Add("resources");
+        }
+
+        if (!HaveSameAttributes(previous, current))
+        {
+            changed.Add("attributes");
+        }
+
+        return changed.Count == 0
             ? null
             : $"Incompatible agent info detected: other {string.Join(" and ", changed)}";
     }
@@ -155,22 +168,32 @@ internal static class AgentCompatibility
 
     private static string? CheckAttribute(AgentAttribute old, Repeated<AgentAttribute> all)
     {
-        if (all.FirstOrDefault(candidate => candidate.Name == old.Name) is not { } match)
+        var match = all.FirstOrDefault(candidate => candidate.Name == old.Name);
+        if (match is null)
         {
             return $"{NotPermitted}Couldn't find attribute {old.Name}";
         }
 
-        var isSame = match.Type == old.Type && (old.Type == ValueKind.Ranges
+        var keepsValue = old.Type == ValueKind.Ranges
             ? Covers(match.Ranges, old.Ranges)
-            : match == old);
+            : match == old;
+        var isSame = match.Type == old.Type && keepsValue;
         return isSame ? null : $"{NotPermitted}Value of attribute '{old.Name}' changed";
     }
 
-    private static bool Covers(ValueRanges? wide, ValueRanges? narrow) =>
-        (narrow?.Range ?? []).All(inner =>
-            (wide?.Range ?? []).Any(range => range.Begin <= inner.Begin && range.End >= inner.End));
+    private static bool Covers(ValueRanges? wide, ValueRanges? narrow)
+    {
+        var outerRanges = wide?.Range ?? [];
+        foreach (var inner in narrow?.Range ?? [])
+        {
+            if (!outerRanges.Any(outer => outer.Begin <= inner.Begin && outer.End >= inner.End))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 
     private static ResourceSet SetOf(AgentInfo info) => ResourceSet.FromWire(info.Resources);
-
-    private static string[] Named(string what, bool isSame) => isSame ? [] : [what];
 }

@@ -38,10 +38,7 @@ internal static class CommandExecutor
             Container = info.Container,
             Labels = info.Labels,
             Discovery = info.Discovery,
-            ShutdownGracePeriod = info.KillPolicy?.GracePeriod is { } grace
-                ? new DurationInfo(
-                    long.CreateSaturating((Int128)grace.Nanoseconds + ShutdownBufferNanoseconds))
-                : null,
+            ShutdownGracePeriod = ShutdownGraceOf(info),
             Command = new()
             {
                 Uris = info.Command?.Uris ?? default,
@@ -56,6 +53,17 @@ internal static class CommandExecutor
         };
     }
 
+    private static DurationInfo? ShutdownGraceOf(TaskInfo task)
+    {
+        if (task.KillPolicy?.GracePeriod is not { } grace)
+        {
+            return null;
+        }
+
+        var nanoseconds = (Int128)grace.Nanoseconds + ShutdownBufferNanoseconds;
+        return new DurationInfo(long.CreateSaturating(nanoseconds));
+    }
+
     private static string Describe(CommandInfo? command)
     {
         if (command is null or { Shell: true })
@@ -63,9 +71,13 @@ internal static class CommandExecutor
             return command?.Value is { } line ? $"sh -c '{Cut(line)}'" : "NO COMMAND";
         }
 
-        return command.Value is { } file
-            ? $"[{Cut($"{file}, {string.Join(", ", command.Arguments)}")}]"
-            : "NO EXECUTABLE";
+        if (command.Value is not { } file)
+        {
+            return "NO EXECUTABLE";
+        }
+
+        var words = $"{file}, {string.Join(", ", command.Arguments)}";
+        return $"[{Cut(words)}]";
     }
 
     private static string Cut(string text) =>

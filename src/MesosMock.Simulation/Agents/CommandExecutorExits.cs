@@ -24,9 +24,9 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     {
         if (IsDown(task.Agent))
         {
-            simulator.Timers.Set(
-                new ExitWithResult(task, task.Agent.ReregisteredAt),
-                simulator.Now + (SpeaksHttp(task) ? WaitOverHttp : ExitDelay));
+            var delay = SpeaksHttp(task) ? WaitOverHttp : ExitDelay;
+            var exit = new ExitWithResult(task, task.Agent.ReregisteredAt);
+            simulator.Timers.Set(exit, simulator.Now + delay);
         }
 
         RemoveExited();
@@ -68,8 +68,8 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     {
         public override void Fire(Simulator simulator)
         {
-            if (IsDown(task.Agent) && task.Agent.ReregisteredAt == registeredAt
-                && task is { Updates: { } updates, LastReport: { } end })
+            var hasStayedDown = IsDown(task.Agent) && task.Agent.ReregisteredAt == registeredAt;
+            if (hasStayedDown && task is { Updates: { } updates, LastReport: { } end })
             {
                 simulator.Note(task.Agent, $"is down, and loses the end of task {task.Id.Value}");
                 task.LastReport = simulator.Statuses.ExecutorTerminated(task);

@@ -37,19 +37,19 @@ internal static class ContainerLimits
     /// </summary>
     private static (string Message, Repeated<Resource> Resources) Memory(ClusterTask task)
     {
-        var bytes = MemoryOf(task) * Megabyte / FixedPoint.One / PageSize * PageSize;
+        var limitBytes = MemoryOf(task) * Megabyte / FixedPoint.One;
+        var wholePages = limitBytes / PageSize;
+        var bytes = wholePages * PageSize;
         var size = Print(bytes);
-        return (
-            $"Memory limit exceeded: Requested: {size} Maximum Used: {size}\n\n"
-                + $"MEMORY STATISTICS: \n{Statistics(bytes)}\n",
-            [
-                new()
-                {
-                    Name = "mem",
-                    Type = ValueKind.Scalar,
-                    Scalar = new((double)bytes / Megabyte),
-                },
-            ]);
+        var message = $"Memory limit exceeded: Requested: {size} Maximum Used: {size}\n\n"
+            + $"MEMORY STATISTICS: \n{Statistics(bytes)}\n";
+        var memory = new Resource
+        {
+            Name = "mem",
+            Type = ValueKind.Scalar,
+            Scalar = new((double)bytes / Megabyte),
+        };
+        return (message, [memory]);
     }
 
     /// <summary>src/slave/containerizer/mesos/isolators/posix/disk.cpp, _collect.</summary>
@@ -64,7 +64,7 @@ internal static class ContainerLimits
         var bytes = (quota.Scalar("disk") ?? 0) * Megabyte / FixedPoint.One;
         return (
             $"Disk usage ({Print(bytes + Megabyte)}) exceeds quota ({Print(bytes)})",
-            quota.ToWire(new(task.Role, HasRefinement: true)));
+            quota.ToWire(new ResourceFormat(task.Role, HasRefinement: true)));
     }
 
     /// <summary>
@@ -74,8 +74,7 @@ internal static class ContainerLimits
     private static (string Message, Repeated<Resource> Resources) Ports(ClusterTask task)
     {
         var port = 8080ul;
-        while (ResourcesOf(task).Any(resources =>
-            resources.Contains(ResourceSet.FromWire([PortResource(port)]))))
+        while (HasPort(task, port))
         {
             port++;
         }
@@ -85,6 +84,12 @@ internal static class ContainerLimits
         return (
             $"Container {name} is listening on unallocated port(s): [{port}-{port}]",
             [PortResource(port)]);
+    }
+
+    private static bool HasPort(ClusterTask task, ulong port)
+    {
+        var wanted = ResourceSet.FromWire([PortResource(port)]);
+        return ResourcesOf(task).Any(resources => resources.Contains(wanted));
     }
 
     private static Resource PortResource(ulong port) => new()
@@ -100,13 +105,21 @@ internal static class ContainerLimits
             ? TasksIn(executor, task).Select(member => member.Resources).Prepend(executor.Resources)
             : [task.Resources];
 
-    private static long MemoryOf(ClusterTask task) => task.Executor switch
+    private static long MemoryOf(ClusterTask task)
     {
-        null => LimitOf(task) + CommandExecutor.Mem,
-        _ when HasOwnLimits(task) => LimitOf(task),
-        { } executor =>
-            (executor.Resources.Scalar("mem") ?? 0) + TasksIn(executor, task).Sum(LimitOf),
-    };
+        if (task.Executor is not { } executor)
+        {
+            return LimitOf(task) + CommandExecutor.Mem;
+        }
+
+        if (HasOwnLimits(task))
+        {
+            return LimitOf(task);
+        }
+
+        var executorMemory = executor.Resources.Scalar("mem") ?? 0;
+        return executorMemory + TasksIn(executor, task).Sum(LimitOf);
+    }
 
     private static List<ClusterTask> TasksIn(Executor executor, ClusterTask task) =>
         executor.LiveTasks.Contains(task) ? executor.LiveTasks : [task, .. executor.LiveTasks];

@@ -15,6 +15,9 @@ internal sealed class Containers(Simulator simulator)
     /// <summary>Addresses of 172.17.0.0/16, without the first two and the last.</summary>
     private const int BridgedAddressesMax = (1 << 16) - 3;
 
+    /// <summary>The two addresses before it are those of the network and its gateway.</summary>
+    private const int FirstHost = 2;
+
     // The rules of random ids.
     private const string ExecutorIdRule = "executor_container";
     private const string TaskIdRule = "container";
@@ -22,13 +25,17 @@ internal sealed class Containers(Simulator simulator)
     private int _namedAddresses;
 
     /// <summary>The id that the container of a new executor gets with its first task.</summary>
-    public string NextExecutorId(ClusterTask first) => simulator.Random.UuidText(
-        first.Executor is null ? TaskIdRule : ExecutorIdRule, first.Subject, first.IdUse);
+    public string NextExecutorId(ClusterTask first)
+    {
+        var rule = first.Executor is null ? TaskIdRule : ExecutorIdRule;
+        return simulator.Random.UuidText(rule, first.Subject, first.IdUse);
+    }
 
     /// <summary>The container of a task, as an update about one of its states shows it.</summary>
     public ContainerStatus Of(ClusterTask task, TaskState state)
     {
-        var container = task.Container ??= Describe(task);
+        task.Container ??= Describe(task);
+        var container = task.Container;
         if (task.Executor is { IsDefault: true })
         {
             // The executor reports TASK_STARTING before it launches the container, and the end when
@@ -61,8 +68,12 @@ internal sealed class Containers(Simulator simulator)
     {
         if (task.Executor is not { } executor
             || !TaskReasons.IsOfContainer(report)
-            || !executor.LiveTasks.Contains(task)
-            || (TaskReasons.IsOfLaunch(report) && executor.LiveTasks.Exists(HasStarted)))
+            || !executor.LiveTasks.Contains(task))
+        {
+            return false;
+        }
+
+        if (TaskReasons.IsOfLaunch(report) && executor.LiveTasks.Exists(HasStarted))
         {
             return false;
         }
@@ -75,9 +86,11 @@ internal sealed class Containers(Simulator simulator)
     private static bool HasStarted(ClusterTask task) => task.Stage >= TaskStage.Starting;
 
     /// <summary>Whether Docker made the container of a task's executor.</summary>
-    public static bool IsInDocker(ClusterTask task) =>
-        (task.Executor is { } executor ? executor.Info.Container : task.Info.Container)
-            is { Type: ContainerInfoType.Docker };
+    public static bool IsInDocker(ClusterTask task)
+    {
+        var container = task.Executor is null ? task.Info.Container : task.Executor.Info.Container;
+        return container is { Type: ContainerInfoType.Docker };
+    }
 
     private ContainerStatus Describe(ClusterTask task)
     {
@@ -92,11 +105,15 @@ internal sealed class Containers(Simulator simulator)
             };
         }
 
-        executor.Container ??= Make(
-            task, executor.Info.Container, ExecutorIdRule, "executor_process") with
+        if (executor.Container is null)
         {
-            NetworkInfos = NamedNetworks(executor.Info.Container) ?? task.Agent.HostNetwork,
-        };
+            var info = executor.Info.Container;
+            executor.Container = Make(task, info, ExecutorIdRule, "executor_process") with
+            {
+                NetworkInfos = NamedNetworks(info) ?? task.Agent.HostNetwork,
+            };
+        }
+
         if (!executor.IsDefault)
         {
             return executor.Container;
@@ -127,6 +144,7 @@ internal sealed class Containers(Simulator simulator)
                 : ProcessOf(simulator.Random.Bits(processRule, task.Subject, task.IdUse)),
         };
 
+    /// <summary>Turns random bits into a process id from 1000 to 31999.</summary>
     public static uint ProcessOf(ulong bits) => 1000 + (uint)(bits % 31_000);
 
     /// <summary>
@@ -134,16 +152,23 @@ internal sealed class Containers(Simulator simulator)
     /// null if there are none. One without a name means the host's network
     /// (src/slave/containerizer/mesos/isolators/network/cni/cni.cpp, status).
     /// </summary>
-    private Repeated<NetworkInfo>? NamedNetworks(ContainerInfo? info) =>
-        info is { Type: ContainerInfoType.Mesos } && info.NetworkInfos.Any(HasName)
-            ? [.. info.NetworkInfos.Where(HasName).Select(network => network with
-            {
-                IpAddresses =
-                [
-                    new() { Protocol = NetworkInfoProtocol.IPv4, IpAddress = NextNamedAddress() },
-                ],
-            })]
-            : null;
+    private Repeated<NetworkInfo>? NamedNetworks(ContainerInfo? info)
+    {
+        if (info is not { Type: ContainerInfoType.Mesos } || !info.NetworkInfos.Any(HasName))
+        {
+            return null;
+        }
+
+        return [.. info.NetworkInfos.Where(HasName).Select(WithNextAddress)];
+    }
+
+    private NetworkInfo WithNextAddress(NetworkInfo network) => network with
+    {
+        IpAddresses =
+        [
+            new() { Protocol = NetworkInfoProtocol.IPv4, IpAddress = NextNamedAddress() },
+        ],
+    };
 
     private static bool HasName(NetworkInfo network) => network.Name is not null;
 
@@ -155,28 +180,31 @@ internal sealed class Containers(Simulator simulator)
     {
         var info = task.Info.Container!; // a Docker task has one
         var mode = DockerNetworks.ModeOf(info);
-        var address = !DockerNetworks.HasAddress(mode) ? null
-            : mode == DockerNetworks.Bridge ? NextBridgedAddress(task.Agent)
+        if (!DockerNetworks.HasAddress(mode))
+        {
+            return task.Agent.HostNetwork;
+        }
+
+        var address = mode == DockerNetworks.Bridge
+            ? NextBridgedAddress(task.Agent)
             : NextNamedAddress();
-        return address is null
-            ? task.Agent.HostNetwork
-            : [(info.NetworkInfos.IsEmpty ? new() : info.NetworkInfos[0]) with
-            {
-                IpAddresses = [new() { IpAddress = address }],
-            }];
+        var network = info.NetworkInfos.IsEmpty ? new NetworkInfo() : info.NetworkInfos[0];
+        return [network with { IpAddresses = [new() { IpAddress = address }] }];
     }
 
     /// <summary>Named networks span agents: no two containers there share an address.</summary>
     private string NextNamedAddress()
     {
-        var host = 2 + (_namedAddresses++ % NamedAddressesMax);
+        var host = FirstHost + (_namedAddresses % NamedAddressesMax);
+        _namedAddresses++;
         return $"172.{18 + (host >> 16)}.{(host >> 8) & 255}.{host & 255}";
     }
 
     /// <summary>Docker's bridge is the agent's own: all agents have the same addresses.</summary>
     private static string NextBridgedAddress(Agent agent)
     {
-        var host = 2 + (agent.BridgedContainers++ % BridgedAddressesMax);
+        var host = FirstHost + (agent.BridgedContainers % BridgedAddressesMax);
+        agent.BridgedContainers++;
         return $"172.17.{host >> 8}.{host & 255}";
     }
 }

@@ -1,3 +1,4 @@
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Agents;
@@ -43,16 +44,37 @@ internal static class DockerExecutor
         var docker = container.Docker;
         var isUser = docker?.Network == ContainerInfoDockerInfoNetwork.User;
         var isHost = docker?.Network is null or ContainerInfoDockerInfoNetwork.Host;
-        return isUser && container.NetworkInfos.IsEmpty ? "No network info found in container info"
-            : isUser && container.NetworkInfos.Count > 1
-                ? "Only a single network can be defined in Docker run"
-            : isUser && container.NetworkInfos[0].Name is null
-                ? "No network name found in network info"
-            : isHost && container.Hostname is not null
-                ? "Unable to set hostname with host network mode"
-            : docker is { PortMappings.IsEmpty: false }
-                ? RefusePorts(task, docker, isHost)
-            : null;
+        if (isUser && RefuseUserNetwork(container.NetworkInfos) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (isHost && container.Hostname is not null)
+        {
+            return "Unable to set hostname with host network mode";
+        }
+
+        if (docker is null || docker.PortMappings.IsEmpty)
+        {
+            return null;
+        }
+
+        return RefusePorts(task, docker, isHost);
+    }
+
+    private static string? RefuseUserNetwork(Repeated<NetworkInfo> networks)
+    {
+        if (networks.IsEmpty)
+        {
+            return "No network info found in container info";
+        }
+
+        if (networks.Count > 1)
+        {
+            return "Only a single network can be defined in Docker run";
+        }
+
+        return networks[0].Name is null ? "No network name found in network info" : null;
     }
 
     private static string? RefusePorts(

@@ -23,13 +23,16 @@ internal static class DockerInspect
     };
 
     /// <summary>The data of an executor's update; null but for a Docker task's first run.</summary>
-    public static Bytes? DataOf(ClusterTask task, TaskState state, Simulator simulator) =>
-        task.Info.Container is { } container
-        && state == TaskState.Running
-        && task.AgentState != TaskState.Running
-        && Containers.IsDockerTask(task)
-            ? Print(task, container, simulator)
-            : null;
+    public static Bytes? DataOf(ClusterTask task, TaskState state, Simulator simulator)
+    {
+        var startsRunning = state == TaskState.Running && task.AgentState != TaskState.Running;
+        if (startsRunning && task.Info.Container is { } container && Containers.IsDockerTask(task))
+        {
+            return Print(task, container, simulator);
+        }
+
+        return null;
+    }
 
     private static Bytes Print(ClusterTask task, ContainerInfo container, Simulator simulator)
     {
@@ -106,44 +109,52 @@ internal static class DockerInspect
             json.WriteStartObject("HostConfig");
             WriteTexts("Binds", Binds(), json);
             json.WriteString("NetworkMode", _network);
-            WritePorts("PortBindings", "", json);
+            WritePorts("PortBindings", hostIp: "", json);
             json.WriteBoolean("AutoRemove", false);
             json.WriteBoolean("Privileged", container.Docker?.Privileged ?? false);
-            json.WriteNumber("CpuShares", Share("cpus", CommandExecutor.Cpus, 1024));
-            json.WriteNumber("Memory", Share("mem", CommandExecutor.Mem, 1 << 20));
+            json.WriteNumber("CpuShares", Share("cpus", CommandExecutor.Cpus, unit: 1024));
+            json.WriteNumber("Memory", Share("mem", CommandExecutor.Mem, unit: 1 << 20));
             json.WriteEndObject();
         }
 
         /// <summary>What the task and its executor have of a resource, in Docker's unit.</summary>
-        private long Share(string resource, long ofExecutor, long unit) =>
-            ((task.Resources.Scalar(resource) ?? 0) + ofExecutor) * unit / FixedPoint.One;
+        private long Share(string resource, long ofExecutor, long unit)
+        {
+            var thousandths = (task.Resources.Scalar(resource) ?? 0) + ofExecutor;
+            return thousandths * unit / FixedPoint.One;
+        }
 
-        private IEnumerable<string> Binds() =>
-        [
-            .. container.Volumes.Where(volume => volume.HostPath is not null).Select(volume =>
-                $"{volume.HostPath}:{volume.ContainerPath}:"
-                    + (volume.Mode == VolumeMode.Ro ? "ro" : "rw")),
-            SandboxPaths.RunsOf(task.Agent.Id, task.Framework.Id, task.AgentExecutorId)
-                + $"/{ContainerId}:{SandboxPaths.InContainer}",
-        ];
+        private IEnumerable<string> Binds()
+        {
+            foreach (var volume in container.Volumes.Where(volume => volume.HostPath is not null))
+            {
+                var mode = volume.Mode == VolumeMode.Ro ? "ro" : "rw";
+                yield return $"{volume.HostPath}:{volume.ContainerPath}:{mode}";
+            }
+
+            var runs = SandboxPaths.RunsOf(task.Agent.Id, task.Framework.Id, task.AgentExecutorId);
+            yield return $"{runs}/{ContainerId}:{SandboxPaths.InContainer}";
+        }
 
         private void WriteConfig(Utf8JsonWriter json)
         {
-            json.WriteStartObject("Config");
-            json.WriteString("Hostname", _network == DockerNetworks.Host
+            const int ShortIdLength = 12;
+            var hostname = _network == DockerNetworks.Host
                 ? task.Agent.Hostname
-                : container.Hostname ?? Digest("docker_id")[..12]);
+                : container.Hostname ?? Digest("docker_id")[..ShortIdLength];
+            var variables = task.Info.Command?.Environment?.Variables ?? [];
+            string[] environment =
+            [
+                .. variables.Select(variable => $"{variable.Name}={variable.Value}"),
+                $"MESOS_SANDBOX={SandboxPaths.InContainer}",
+                $"MESOS_CONTAINER_NAME={ContainerName}",
+                $"MESOS_ALLOCATION_ROLE={task.Role}",
+            ];
+
+            json.WriteStartObject("Config");
+            json.WriteString("Hostname", hostname);
             json.WriteString("User", "");
-            WriteTexts(
-                "Env",
-                [
-                    .. (task.Info.Command?.Environment?.Variables ?? [])
-                        .Select(variable => $"{variable.Name}={variable.Value}"),
-                    $"MESOS_SANDBOX={SandboxPaths.InContainer}",
-                    $"MESOS_CONTAINER_NAME={ContainerName}",
-                    $"MESOS_ALLOCATION_ROLE={task.Role}",
-                ],
-                json);
+            WriteTexts("Env", environment, json);
             WriteTexts("Cmd", _command, json);
             json.WriteString("Image", container.Docker?.Image ?? "");
             json.WriteStartObject("Labels");
@@ -169,10 +180,18 @@ internal static class DockerInspect
 
         private static void WriteAddress(string address, Utf8JsonWriter json)
         {
-            var network = address.Length == 0 ? "" : string.Join('.', address.Split('.')[..2]);
-            json.WriteString("Gateway", network.Length == 0 ? "" : $"{network}.0.1");
+            var gateway = "";
+            var prefixLength = 0;
+            if (address.Length > 0)
+            {
+                var octets = address.Split('.');
+                gateway = $"{octets[0]}.{octets[1]}.0.1";
+                prefixLength = 16;
+            }
+
+            json.WriteString("Gateway", gateway);
             json.WriteString("IPAddress", address);
-            json.WriteNumber("IPPrefixLen", address.Length == 0 ? 0 : 16);
+            json.WriteNumber("IPPrefixLen", prefixLength);
         }
 
         private void WritePorts(string name, string hostIp, Utf8JsonWriter json)
@@ -219,8 +238,19 @@ internal static class DockerInspect
         }
 
         /// <summary>Sixty-four hexadecimal digits, the same for the same task.</summary>
-        private string Digest(string rule) => string.Concat(Enumerable.Range(0, 4).Select(
-            part => $"{simulator.Random.Bits(rule, task.Subject, (4 * task.IdUse) + part):x16}"));
+        private string Digest(string rule)
+        {
+            const int PartCount = 4;
+            var firstDraw = PartCount * task.IdUse;
+            var parts = new string[PartCount];
+            for (var i = 0; i < PartCount; i++)
+            {
+                var bits = simulator.Random.Bits(rule, task.Subject, firstDraw + i);
+                parts[i] = $"{bits:x16}";
+            }
+
+            return string.Concat(parts);
+        }
 
         private static string[] CommandOf(CommandInfo? command) => command switch
         {

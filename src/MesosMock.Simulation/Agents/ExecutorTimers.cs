@@ -35,8 +35,8 @@ internal sealed class IdleExit(Executor executor) : Timer
         if (!HasExited)
         {
             HasExited = true;
-            simulator.Timers.Set(
-                this, simulator.Now + (executor.IsDefault ? NoticeTimeOfDefault : NoticeTime));
+            var delay = executor.IsDefault ? NoticeTimeOfDefault : NoticeTime;
+            simulator.Timers.Set(this, simulator.Now + delay);
         }
     }
 

@@ -57,17 +57,18 @@ internal sealed class Executors(Simulator simulator)
         executor.LiveTasks.Clear();
         foreach (var task in tasks)
         {
-            simulator.TaskLifecycle.Finish(task, simulator.Statuses.FromAgent(
-                task,
-                task.Framework.StateFor(TaskState.Dropped),
-                TaskStatusReason.ExecutorTerminated,
-                executor.End is null
-                    ? "Master wants to launch executor, but one already exists"
-                    : "No executor is expected to launch and there is none running"));
+            var message = executor.End is null
+                ? "Master wants to launch executor, but one already exists"
+                : "No executor is expected to launch and there is none running";
+            var state = task.Framework.StateFor(TaskState.Dropped);
+            var status = simulator.Statuses.FromAgent(
+                task, state, TaskStatusReason.ExecutorTerminated, message);
+            simulator.TaskLifecycle.Finish(task, status);
         }
 
         // The master learns this only after the call, which may have more tasks for it.
-        simulator.Timers.Set(executor.End ??= new(executor, NoStatus), simulator.Now);
+        executor.End ??= new PlannedExit(executor, NoStatus);
+        simulator.Timers.Set(executor.End, simulator.Now);
         return true;
     }
 
@@ -75,12 +76,16 @@ internal sealed class Executors(Simulator simulator)
     /// </summary>
     public static void OnTaskForgotten(ClusterTask task)
     {
-        if (task.Executor is { } executor && executor.TasksOfAgent.Remove(task)
-            && executor.TasksOfAgent.Count == 0
-            && task.Agent.ExitedExecutors.GetValueOrDefault((task.Framework, executor.Id))
-                == executor)
+        if (task.Executor is not { } executor || !executor.TasksOfAgent.Remove(task))
         {
-            task.Agent.ExitedExecutors.Remove((task.Framework, executor.Id));
+            return;
+        }
+
+        var exited = task.Agent.ExitedExecutors;
+        var key = (task.Framework, executor.Id);
+        if (executor.TasksOfAgent.Count == 0 && exited.GetValueOrDefault(key) == executor)
+        {
+            exited.Remove(key);
         }
     }
 
@@ -206,9 +211,8 @@ internal sealed class Executors(Simulator simulator)
     /// </summary>
     public void Receive(Agent agent, FrameworkId frameworkId, MessageCall call)
     {
-        if (!agent.IsReachable
-            || agent.Executors.Find((frameworkId, call.ExecutorId)) is not
-            { IsClosed: false } executor)
+        var executor = agent.Executors.Find((frameworkId, call.ExecutorId));
+        if (!agent.IsReachable || executor is null || executor.IsClosed)
         {
             return;
         }
@@ -219,22 +223,37 @@ internal sealed class Executors(Simulator simulator)
         }
         else if (executor.Plan is { Echo: true } && executor.RegistersAt <= simulator.Now)
         {
-            Deliver(new(frameworkId, agent.Id, executor.Id, call.Data));
+            Deliver(new Command.ExecutorMessage(frameworkId, agent.Id, executor.Id, call.Data));
         }
     }
 
     /// <summary>
     /// Why a task's executor cannot send its framework a message now; null if it can.
     /// </summary>
-    public static string? WhyNoMessage(ClusterTask task) =>
-        task.Executor is not { IsDefault: false } executor
-            ? $"task {task.Id.Value} has an executor of Mesos, which sends no messages"
-            : !executor.HadTask || executor.IsClosed
-                ? $"executor {executor.Id.Value} does not run"
-            : !task.Agent.IsReachable ? $"the agent of task {task.Id.Value} is away"
-            : !task.Framework.IsConnected
-                ? $"framework {task.Framework.Info.Name} is not connected, so it would be lost"
-            : null;
+    public static string? WhyNoMessage(ClusterTask task)
+    {
+        if (task.Executor is not { IsDefault: false } executor)
+        {
+            return $"task {task.Id.Value} has an executor of Mesos, which sends no messages";
+        }
+
+        if (!executor.HadTask || executor.IsClosed)
+        {
+            return $"executor {executor.Id.Value} does not run";
+        }
+
+        if (!task.Agent.IsReachable)
+        {
+            return $"the agent of task {task.Id.Value} is away";
+        }
+
+        if (!task.Framework.IsConnected)
+        {
+            return $"framework {task.Framework.Info.Name} is not connected, so it would be lost";
+        }
+
+        return null;
+    }
 
     /// <summary>Best effort: a message to a disconnected framework is lost.</summary>
     public void Deliver(Command.ExecutorMessage message)
@@ -246,7 +265,7 @@ internal sealed class Executors(Simulator simulator)
             && agent.IsReachable)
         {
             simulator.Metrics.Count(MasterCounter.ValidExecutorToFrameworkMessages);
-            simulator.Send(framework, new()
+            simulator.Send(framework, new Event
             {
                 Type = EventType.Message,
                 Message = new()
@@ -318,10 +337,12 @@ internal sealed class Executors(Simulator simulator)
 
     private void Begin(Executor executor, ClusterTask first, ExecutorPlan plan)
     {
-        // A real executor decides by itself when it registers, and when it has had enough.
-        plan = executor.Process is null
-            ? plan
-            : plan with { IdleTimeout = null, RegisterAfter = null };
+        // A real executor decides by itself when it registers and when it exits.
+        if (executor.Process is not null)
+        {
+            plan = plan with { IdleTimeout = null, RegisterAfter = null };
+        }
+
         executor.Plan = plan;
         executor.RegistersAt = simulator.Now;
         if (plan is { RegisterAfter: null, RunFor: null, CrashAfter: null })
@@ -332,16 +353,19 @@ internal sealed class Executors(Simulator simulator)
         var register = Sample("executor_register", plan.RegisterAfter) ?? TimeSpan.Zero;
         executor.RegistersAt += register;
         var timeout = executor.Agent.ExecutorRegistrationTimeout;
+        TimeSpan? killAfter = register > timeout ? timeout : null;
+
+        // The earliest of these ends happens.
         (TimeSpan? After, int? Status)[] ends =
         [
-            (register > timeout ? timeout : null, null),
-            (Sample("executor_run_for", plan.RunFor), 0),
-            (Sample("executor_crash", plan.CrashAfter), CrashedStatus),
+            (After: killAfter, Status: null),
+            (After: Sample("executor_run_for", plan.RunFor), Status: 0),
+            (After: Sample("executor_crash", plan.CrashAfter), Status: CrashedStatus),
         ];
         var (after, status) = ends.MinBy(end => end.After ?? TimeSpan.MaxValue);
         if (after is { } span)
         {
-            executor.End = new(executor, status);
+            executor.End = new PlannedExit(executor, status);
             simulator.Timers.Set(executor.End, simulator.Now + span);
         }
 
@@ -364,7 +388,8 @@ internal sealed class Executors(Simulator simulator)
         }
         else if (executor.Plan.IdleTimeout is { } timeout)
         {
-            var exit = executor.Idle ??= new(executor);
+            executor.Idle ??= new IdleExit(executor);
+            var exit = executor.Idle;
             if (timeout == TimeSpan.Zero)
             {
                 exit.Exit(simulator);
@@ -384,7 +409,7 @@ internal sealed class Executors(Simulator simulator)
         }
 
         var grace = ShutdownGraceOf(executor);
-        executor.Shutdown = new(executor);
+        executor.Shutdown = new ShutdownTimer(executor);
         if (executor.Process?.Connection is { } connection)
         {
             simulator.RealTasks?.Host.SetRealTimer(executor.Shutdown, grace);
@@ -411,7 +436,8 @@ internal sealed class Executors(Simulator simulator)
         if (executor.Plan?.IdleTimeout is not null
             && executor.LiveTasks.TrueForAll(task => task.Stage < TaskStage.Starting))
         {
-            (executor.Idle ??= new(executor)).Exit(simulator);
+            executor.Idle ??= new IdleExit(executor);
+            executor.Idle.Exit(simulator);
         }
     }
 
@@ -429,11 +455,11 @@ internal sealed class Executors(Simulator simulator)
 
     /// <summary>A command task's executor has the id of the task.</summary>
     private static ClusterTask? FindCommandTask(
-        Agent agent, FrameworkId frameworkId, ExecutorId executorId) =>
-        agent.Tasks.Find((frameworkId, new(executorId.Value))) is
-        { Executor: null, Stage: not TaskStage.Ended } task
-            ? task
-            : null;
+        Agent agent, FrameworkId frameworkId, ExecutorId executorId)
+    {
+        var task = agent.Tasks.Find((frameworkId, new TaskId(executorId.Value)));
+        return task is { Executor: null, Stage: not TaskStage.Ended } ? task : null;
+    }
 
     /// <summary>The agent reports the exit once, and only if it is connected.</summary>
     private void Exit(Executor executor, int status)
@@ -451,7 +477,7 @@ internal sealed class Executors(Simulator simulator)
         }
 
         simulator.Metrics.Count(MasterCounter.MessagesExitedExecutor);
-        simulator.Send(executor.Framework, new()
+        simulator.Send(executor.Framework, new Event
         {
             Type = EventType.Failure,
             Failure = new()

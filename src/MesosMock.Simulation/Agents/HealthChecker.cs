@@ -25,8 +25,8 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
     {
         if (!IsWaiting && task.Process is null)
         {
-            var passed = Math.Floor((simulator.Now - Due) / Interval);
-            simulator.Timers.Set(this, Due + (Interval * (passed + 1)));
+            var skippedChecks = Math.Floor((simulator.Now - Due) / Interval);
+            simulator.Timers.Set(this, Due + (Interval * (skippedChecks + 1)));
         }
     }
 
@@ -43,7 +43,7 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
                 task,
                 this,
                 target,
-                result => Take(CheckTargets.IsHealthy(target, result), simulator));
+                result => OnResult(CheckTargets.IsHealthy(target, result), simulator));
         }
         else
         {
@@ -51,8 +51,8 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
         }
     }
 
-    /// <summary>Takes the result of a real check.</summary>
-    private void Take(bool isHealthy, Simulator simulator)
+    /// <summary>Handles the result of a real check.</summary>
+    private void OnResult(bool isHealthy, Simulator simulator)
     {
         if (isHealthy)
         {
@@ -67,9 +67,10 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
 
     private void Succeed(Simulator simulator)
     {
-        var isNews = !_hasSucceeded || _failures > 0;
-        (_hasSucceeded, _failures) = (true, 0);
-        if (isNews)
+        var hasChanged = !_hasSucceeded || _failures > 0;
+        _hasSucceeded = true;
+        _failures = 0;
+        if (hasChanged)
         {
             simulator.TaskChecks.ReportHealth(task, isHealthy: true);
         }
@@ -79,9 +80,9 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
     {
         simulator.TaskLifecycle.SetTimer(task, this, Interval);
         var speed = task.Process is null ? 1 : simulator.Clock.Speed;
-        if (!_hasSucceeded
-            && check.GracePeriodSeconds > 0
-            && simulator.Now - startedAt <= TaskChecks.Span(check.GracePeriodSeconds * speed))
+        var grace = TaskChecks.Span(check.GracePeriodSeconds * speed);
+        var isInGracePeriod = check.GracePeriodSeconds > 0 && simulator.Now - startedAt <= grace;
+        if (!_hasSucceeded && isInGracePeriod)
         {
             return;
         }

@@ -36,7 +36,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         }
         else
         {
-            task.Updates = new(status);
+            task.Updates = new StatusUpdateStream(status);
             ResumeSending(task);
         }
     }
@@ -55,12 +55,12 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         }
 
         Hold(task);
-        if (updates.Next())
+        if (updates.MoveNext())
         {
             // The acknowledgement only lets the update pass; something else made the agent send it.
             var cause = simulator.Timers.Cause;
             simulator.Timers.Cause = updates.Cause;
-            (updates.Resend ??= new(task, updates)).SendFirst(simulator);
+            SendInFlight(task, updates);
             simulator.Timers.Cause = cause;
             return;
         }
@@ -77,22 +77,16 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     /// </summary>
     public void OnLost(Framework framework, Event message)
     {
-        if (message.Update is { Status: var lost }
-            && framework.Tasks.TryGet(lost.TaskId, out var task)
-            && task.Updates is { Resend.TimesSentAgain: 0 } updates
-            && updates.InFlight.Uuid == lost.Uuid)
+        if (FindResendTimer(framework, message) is { TimesSentAgain: 0 } resend)
         {
-            simulator.PendingStatuses.Remove(updates.Resend);
+            simulator.PendingStatuses.Remove(resend);
         }
     }
 
     /// <summary>A held update is released: from now on its framework can acknowledge it.</summary>
-    public void OnFound(Framework framework, Event message)
+    public void OnReleased(Framework framework, Event message)
     {
-        if (message.Update is { Status: var found }
-            && framework.Tasks.TryGet(found.TaskId, out var task)
-            && task.Updates is { Resend: { PageSlot.IsTaken: false } resend } updates
-            && updates.InFlight.Uuid == found.Uuid)
+        if (FindResendTimer(framework, message) is { } resend && !resend.PageSlot.IsTaken)
         {
             simulator.PendingStatuses.OnSent(resend, simulator.Now);
         }
@@ -118,11 +112,14 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     public void Repeat(Agent agent, int frameworks)
     {
         ClusterTask[] waiting = [.. agent.Tasks.Where(task => task.Updates is not null)];
-        foreach (var task in Enumerable.Repeat(waiting, frameworks).SelectMany(all => all))
+        for (var i = 0; i < frameworks; i++)
         {
-            if (task.Updates is { InFlight: var status } && agent.IsReachable)
+            foreach (var task in waiting)
             {
-                simulator.Tasks.OnAgentUpdate(task, status, task.AgentState);
+                if (task.Updates is { } updates && agent.IsReachable)
+                {
+                    simulator.Tasks.OnAgentUpdate(task, updates.InFlight, task.AgentState);
+                }
             }
         }
     }
@@ -154,7 +151,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         }
         else if (task.Updates is { } updates)
         {
-            (updates.Resend ??= new(task, updates)).SendFirst(simulator);
+            SendInFlight(task, updates);
         }
     }
 
@@ -169,14 +166,35 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     /// <summary>Keeps waiting updates; sends none until <see cref="ResendAll(Agent)"/>.</summary>
     public void Hold(ClusterTask task) => task.Updates?.Resend?.Hold(simulator);
 
+    /// <summary>The timer that resends an event; null unless it is an update in flight.</summary>
+    private static ResendTimer? FindResendTimer(Framework framework, Event message)
+    {
+        if (message.Update?.Status is not { } status
+            || !framework.Tasks.TryGet(status.TaskId, out var task)
+            || task.Updates is not { } updates)
+        {
+            return null;
+        }
+
+        return updates.InFlight.Uuid == status.Uuid ? updates.Resend : null;
+    }
+
+    private void SendInFlight(ClusterTask task, StatusUpdateStream updates)
+    {
+        updates.Resend ??= new ResendTimer(task, updates);
+        updates.Resend.SendFirst(simulator);
+    }
+
     /// <summary>
     /// Differs from Mesos if configured so: sends waiting updates without acknowledgements.
     /// </summary>
     private void SendAll(ClusterTask task)
     {
-        while (task.Agent.IsReachable && task.Updates is { InFlight: var status } updates)
+        while (task.Agent.IsReachable && task.Updates is { } updates)
         {
-            task.Updates = updates.Next() ? updates : null;
+            var status = updates.InFlight;
+            var hasMore = updates.MoveNext();
+            task.Updates = hasMore ? updates : null;
             simulator.Tasks.OnAgentUpdate(task, status, task.AgentState);
             if (status.State.IsTerminal())
             {
@@ -224,28 +242,47 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
 
     public int WaitingCount => _waiting?.Count ?? 0;
 
-    public void Add(TaskStatusInfo status, long cause) =>
-        (_waiting ??= new()).Enqueue((status, cause));
+    public void Add(TaskStatusInfo status, long cause)
+    {
+        _waiting ??= new();
+        _waiting.Enqueue((status, cause));
+    }
 
     /// <summary>Puts another update in the place of one that was not sent yet.</summary>
     public void Replace(TaskStatusInfo old, TaskStatusInfo status)
     {
-        InFlight = InFlight.Uuid == old.Uuid ? status : InFlight;
-        _waiting = _waiting is null
-            ? null
-            : new(_waiting.Select(
-                queued => queued.Status.Uuid == old.Uuid ? (status, queued.Cause) : queued));
+        if (InFlight.Uuid == old.Uuid)
+        {
+            InFlight = status;
+        }
+
+        if (_waiting is null)
+        {
+            return;
+        }
+
+        var replaced = new Queue<(TaskStatusInfo Status, long Cause)>();
+        foreach (var (queued, cause) in _waiting)
+        {
+            var update = queued.Uuid == old.Uuid ? status : queued;
+            replaced.Enqueue((update, cause));
+        }
+
+        _waiting = replaced;
     }
 
     /// <summary>Goes on to the next update; false if there is none, so that it is over.</summary>
-    public bool Next()
+    public bool MoveNext()
     {
         if (_waiting is not { Count: > 0 })
         {
             return false;
         }
 
-        ((InFlight, Cause), SentAt) = (_waiting.Dequeue(), null);
+        var next = _waiting.Dequeue();
+        InFlight = next.Status;
+        Cause = next.Cause;
+        SentAt = null;
         return true;
     }
 }

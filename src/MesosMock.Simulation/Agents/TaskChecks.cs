@@ -23,10 +23,8 @@ internal sealed class TaskChecks(Simulator simulator)
 
         if (task.Info.Check is { } check)
         {
-            Set(
-                task,
-                task.Process is null ? new CheckTimer(task) : new RealCheck(task, check),
-                check.DelaySeconds);
+            Timer timer = task.Process is null ? new CheckTimer(task) : new RealCheck(task, check);
+            Set(task, timer, check.DelaySeconds);
         }
 
         if (task.Info.HealthCheck is { } healthCheck)
@@ -47,7 +45,7 @@ internal sealed class TaskChecks(Simulator simulator)
 
     public void BeginFlap(ClusterTask task)
     {
-        if (task.Plan?.HealthFlaps is [.., var period]
+        if (task.Plan?.HealthFlapPeriod is { } period
             && !task.CheckTimers.Any(timer => timer is HealthFlap { IsWaiting: true }))
         {
             var flap = new HealthFlap(task);
@@ -85,7 +83,8 @@ internal sealed class TaskChecks(Simulator simulator)
     {
         foreach (var timer in task.CheckTimers)
         {
-            simulator.Timers.Set(timer, timer.Due > simulator.Now ? timer.Due : simulator.Now);
+            var due = timer.Due > simulator.Now ? timer.Due : simulator.Now;
+            simulator.Timers.Set(timer, due);
         }
     }
 
@@ -115,13 +114,25 @@ internal sealed class TaskChecks(Simulator simulator)
             _ => null,
         };
 
-    /// <summary>A time of a check. Half of the longest one is enough and cannot overflow. A
-    /// master lets NaN pass.</summary>
-    public static TimeSpan Span(double seconds) => TimeSpan.FromSeconds(
-        double.IsNaN(seconds) ? 0 : Math.Clamp(seconds, 0, TimeSpan.MaxValue.TotalSeconds / 2));
+    /// <summary>Converts a time of a check from seconds.</summary>
+    public static TimeSpan Span(double seconds)
+    {
+        // A master's validation lets NaN pass.
+        if (double.IsNaN(seconds))
+        {
+            return TimeSpan.Zero;
+        }
 
-    public static TimeSpan IntervalOf(double seconds) =>
-        Span(seconds) is var span && span > IntervalMin ? span : IntervalMin;
+        // Half of the longest span is enough, and cannot overflow.
+        var secondsMax = TimeSpan.MaxValue.TotalSeconds / 2;
+        return TimeSpan.FromSeconds(Math.Clamp(seconds, 0, secondsMax));
+    }
+
+    public static TimeSpan IntervalOf(double seconds)
+    {
+        var interval = Span(seconds);
+        return interval > IntervalMin ? interval : IntervalMin;
+    }
 
     /// <summary>
     /// Whether a task is unhealthy: what its next health check finds, or what was reported last if
@@ -183,8 +194,12 @@ internal sealed class TaskChecks(Simulator simulator)
 
     private sealed class CheckTimer(ClusterTask task) : Timer
     {
-        public override void Fire(Simulator simulator) => simulator.TaskChecks.ReportCheck(
-            task, StatusOf(task, task.Info.Check?.Type == CheckInfoType.Http ? 200 : 0));
+        public override void Fire(Simulator simulator)
+        {
+            const int HttpOk = 200;
+            var success = task.Info.Check?.Type == CheckInfoType.Http ? HttpOk : 0;
+            simulator.TaskChecks.ReportCheck(task, StatusOf(task, success));
+        }
     }
 
     private sealed class CompletionTimer(ClusterTask task) : Timer

@@ -55,17 +55,33 @@ internal static class KillGrace
     /// </summary>
     public static TimeSpan Of(ClusterTask task, KillPolicy? policy)
     {
-        var isHeard = task.Executor is not null || task.Agent.HasHttpCommandExecutor
-            || Containers.IsDockerTask(task);
-        var given = (isHeard ? policy?.GracePeriod : null) ?? task.Info.KillPolicy?.GracePeriod;
-        var grace = given is { } own ? AtLeastZero(own)
-            : Containers.IsDockerTask(task) ? DefaultOfDocker
-            : Default;
-        return isHeard && task.Agent.DrainKnownToAgent?.MaxGracePeriod is { } cap && cap < grace
-            ? cap
-            : grace;
+        var usesDriver = task.Executor is null
+            && !task.Agent.HasHttpCommandExecutor
+            && !Containers.IsDockerTask(task);
+        if (usesDriver)
+        {
+            return OfTask(task);
+        }
+
+        var grace = policy?.GracePeriod is { } requested ? AtLeastZero(requested) : OfTask(task);
+        if (task.Agent.DrainKnownToAgent?.MaxGracePeriod is { } cap && cap < grace)
+        {
+            return cap;
+        }
+
+        return grace;
+    }
+
+    private static TimeSpan OfTask(ClusterTask task)
+    {
+        if (task.Info.KillPolicy?.GracePeriod is { } own)
+        {
+            return AtLeastZero(own);
+        }
+
+        return Containers.IsDockerTask(task) ? DefaultOfDocker : Default;
     }
 
     private static TimeSpan AtLeastZero(DurationInfo grace) =>
-        grace.ToTimeSpan() is var span && span > TimeSpan.Zero ? span : TimeSpan.Zero;
+        grace.Nanoseconds > 0 ? grace.ToTimeSpan() : TimeSpan.Zero;
 }

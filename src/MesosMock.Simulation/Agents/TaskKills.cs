@@ -11,7 +11,7 @@ internal sealed class TaskKills(Simulator simulator)
     public void AdvanceKilling(ClusterTask task)
     {
         Lifecycle.AdvanceFrom(task, TaskStage.Running);
-        BeginKill(task, KillGrace.Of(task, null), isTold: true);
+        BeginKill(task, KillGrace.Of(task, policy: null), isKillingReported: true);
     }
 
     /// <summary>A KILL reaches the agent (src/slave/slave.cpp, Slave::kill).</summary>
@@ -61,20 +61,27 @@ internal sealed class TaskKills(Simulator simulator)
             return;
         }
 
-        EndKilled(task, kill, simulator.Statuses.Terminated(
-            task, TaskState.Killed, kill.IsEscalated ? "Killed" : "Terminated"));
+        var signal = kill.IsEscalated ? TaskStatusFactory.Killed : "Terminated";
+        EndKilled(task, kill, simulator.Statuses.Terminated(task, TaskState.Killed, signal));
     }
 
     /// <summary>Reports the exit of a killed process, whatever state the exit alone would mean.
     /// </summary>
-    public void EndKilled(ClusterTask task, TaskKill kill, TaskStatusInfo exit) =>
-        Lifecycle.Finish(task, kill.Trigger == KillTrigger.TimeLimit
-            ? exit with
+    public void EndKilled(ClusterTask task, TaskKill kill, TaskStatusInfo exit)
+    {
+        if (kill.Trigger == KillTrigger.TimeLimit)
+        {
+            Lifecycle.Finish(task, exit with
             {
                 State = TaskState.Failed,
                 Reason = TaskStatusReason.MaxCompletionTimeReached,
-            }
-            : exit with { State = task.Plan?.KilledAs ?? TaskState.Killed });
+            });
+        }
+        else
+        {
+            Lifecycle.Finish(task, exit with { State = task.Plan?.KilledAs ?? TaskState.Killed });
+        }
+    }
 
     /// <summary>
     /// The task ran for its `max_completion_time`: killed without a grace period and without
@@ -99,7 +106,7 @@ internal sealed class TaskKills(Simulator simulator)
             executor.IsUnhealthy = true;
         }
 
-        BeginKill(task, KillGrace.Of(task, null), KillTrigger.Health);
+        BeginKill(task, KillGrace.Of(task, policy: null), KillTrigger.Health);
     }
 
     /// <summary>
@@ -144,13 +151,25 @@ internal sealed class TaskKills(Simulator simulator)
         }
     }
 
-    private static bool IsQueued(ClusterTask task) => task.Stage < TaskStage.Starting
-        || (task.Stage != TaskStage.Ended && task.Process?.Connection?.HasSent(task) == false);
-
-    private static KillPolicy PolicyOf(TimeSpan grace) => new()
+    private static bool IsQueued(ClusterTask task)
     {
-        GracePeriod = new(long.CreateSaturating((Int128)grace.Ticks * TimeSpan.NanosecondsPerTick)),
-    };
+        if (task.Stage < TaskStage.Starting)
+        {
+            return true;
+        }
+
+        return task.Stage != TaskStage.Ended
+            && task.Process?.Connection is { } connection
+            && !connection.HasSent(task);
+    }
+
+    private static bool IgnoresGrace(ClusterTask task) => task.Plan is { IgnoresGrace: true };
+
+    private static KillPolicy PolicyOf(TimeSpan grace)
+    {
+        var nanoseconds = long.CreateSaturating((Int128)grace.Ticks * TimeSpan.NanosecondsPerTick);
+        return new KillPolicy { GracePeriod = new DurationInfo(nanoseconds) };
+    }
 
     private void KillBeforeDelivery(ClusterTask task)
     {
@@ -175,31 +194,33 @@ internal sealed class TaskKills(Simulator simulator)
         ClusterTask task,
         TimeSpan grace,
         KillTrigger trigger = KillTrigger.Request,
-        bool isTold = false)
+        bool isKillingReported = false)
     {
         if (task.Process?.Connection is { } connection)
         {
-            connection.Kill(task.Id, null);
+            connection.Kill(task.Id, policy: null);
             return;
         }
 
-        if (task.Kill is { } under)
+        if (task.Kill is { } current)
         {
-            var earlier = under.StartedAt + Lifecycle.SpanFor(task, grace);
-            if (earlier < under.Due && task.Executor is not { IsDefault: true }
-                && task.Plan?.IgnoresGrace is not true)
+            var graceEnd = current.StartedAt + Lifecycle.SpanFor(task, grace);
+            var canShorten = task.Executor is not { IsDefault: true } && !IgnoresGrace(task);
+            if (canShorten && graceEnd < current.Due)
             {
-                under.IsEscalated = true;
-                simulator.Timers.Set(under, earlier < simulator.Now ? simulator.Now : earlier);
+                current.IsEscalated = true;
+                var due = graceEnd < simulator.Now ? simulator.Now : graceEnd;
+                simulator.Timers.Set(current, due);
             }
 
             return;
         }
 
-        var kill = task.Kill = new TaskKill(task, simulator.Now, trigger);
+        var kill = new TaskKill(task, simulator.Now, trigger);
+        task.Kill = kill;
         simulator.Timers.Cancel(task.StageTimer);
         simulator.TaskChecks.Stop(task);
-        if (trigger != KillTrigger.TimeLimit && !isTold
+        if (trigger != KillTrigger.TimeLimit && !isKillingReported
             && task.Framework.Has(Capabilities.TaskKillingState))
         {
             simulator.StatusUpdateManager.Report(
@@ -207,14 +228,15 @@ internal sealed class TaskKills(Simulator simulator)
         }
 
         // A real process that has to exit slowly gets no SIGTERM, and SIGKILL when it is time.
-        if (task is { Process: { IsRunning: true } process, ExitAfterKill.Ticks: 0 })
+        if (task.Process is { IsRunning: true } process && task.ExitAfterKill == TimeSpan.Zero)
         {
             simulator.RealTasks?.Terminate(process);
             Lifecycle.SetTimer(task, kill, grace);
             return;
         }
 
-        kill.IsEscalated = task.ExitAfterKill > grace && task.Plan?.IgnoresGrace is not true;
-        simulator.Timers.Set(kill, simulator.Now + (kill.IsEscalated ? grace : task.ExitAfterKill));
+        kill.IsEscalated = task.ExitAfterKill > grace && !IgnoresGrace(task);
+        var exitAfter = kill.IsEscalated ? grace : task.ExitAfterKill;
+        simulator.Timers.Set(kill, simulator.Now + exitAfter);
     }
 }

@@ -22,8 +22,12 @@ internal sealed class TaskLifecycle(Simulator simulator)
     /// </summary>
     public void Begin(ClusterTask task)
     {
-        if (!task.Agent.IsReachable || task.Stage == TaskStage.Ended
-            || (task.Executor is { } wanted && simulator.Executors.DropIfIdInUse(wanted)))
+        if (!task.Agent.IsReachable || task.Stage == TaskStage.Ended)
+        {
+            return;
+        }
+
+        if (task.Executor is not null && simulator.Executors.DropIfIdInUse(task.Executor))
         {
             return;
         }
@@ -150,7 +154,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
     public void ReportStarting(ClusterTask task)
     {
         task.Stage = TaskStage.Starting;
-        if (task.Executor is not { IsDefault: false, Plan.SendsStarting: false })
+        var skipsStarting = task.Executor is { IsDefault: false, Plan.SendsStarting: false };
+        if (!skipsStarting)
         {
             simulator.StatusUpdateManager.Report(
                 task, simulator.Statuses.FromExecutor(task, TaskState.Starting));
@@ -163,10 +168,9 @@ internal sealed class TaskLifecycle(Simulator simulator)
     /// </summary>
     public void OnExit(ClusterTask task, int waitStatus)
     {
-        var status = simulator.Statuses.FromExecutor(
-            task,
-            waitStatus == 0 ? TaskState.Finished : TaskState.Failed,
-            $"Command {WaitStatus.Describe(waitStatus)}");
+        var state = waitStatus == 0 ? TaskState.Finished : TaskState.Failed;
+        var message = $"Command {WaitStatus.Describe(waitStatus)}";
+        var status = simulator.Statuses.FromExecutor(task, state, message);
         if (task.Kill is { } kill)
         {
             simulator.TaskKills.EndKilled(task, kill, status);
@@ -234,16 +238,20 @@ internal sealed class TaskLifecycle(Simulator simulator)
             _exits.OnTaskEnded(task);
         }
 
-        var isUnhealthy = isByExecutor
-            && (task.Kill?.Trigger == KillTrigger.Health
-                || task.Executor is { IsUnhealthy: true });
+        var isUnhealthy = task.Kill?.Trigger == KillTrigger.Health
+            || task.Executor is { IsUnhealthy: true };
+        if (isByExecutor && isUnhealthy)
+        {
+            status = status with { Healthy = false };
+        }
+
         Stop(task);
-        simulator.StatusUpdateManager.Report(
-            task, isUnhealthy ? status with { Healthy = false } : status);
+        simulator.StatusUpdateManager.Report(task, status);
         simulator.Executors.OnTaskEnded(task);
-        if (isByExecutor
-            && status.State != TaskState.Finished
-            && task.Executor is not ({ IsTerminating: true } or { Process: not null }))
+
+        // A terminating executor kills all its tasks anyway, and a real one decides by itself.
+        var isLeftToExecutor = task.Executor is { IsTerminating: true } or { Process: not null };
+        if (isByExecutor && status.State != TaskState.Finished && !isLeftToExecutor)
         {
             simulator.TaskKills.KillRestOfGroup(task);
         }
@@ -285,13 +293,17 @@ internal sealed class TaskLifecycle(Simulator simulator)
         WaitInStaging(task);
     }
 
-    private void WaitInStaging(ClusterTask task) => Wait(
-        task,
-        "delay_starting",
-        task.Plan?.Staging ?? (task.Process is null ? Ratios.DelayTaskStarting : NoDelay));
+    private void WaitInStaging(ClusterTask task)
+    {
+        var usualDelay = task.Process is null ? Ratios.DelayTaskStarting : NoDelay;
+        Wait(task, "delay_starting", task.Plan?.Staging ?? usualDelay);
+    }
 
-    private void WaitInStarting(ClusterTask task) =>
-        Wait(task, "delay_running", task.Process is null ? Ratios.DelayTaskNextState : NoDelay);
+    private void WaitInStarting(ClusterTask task)
+    {
+        var delay = task.Process is null ? Ratios.DelayTaskNextState : NoDelay;
+        Wait(task, "delay_running", delay);
+    }
 
     private void Start(ClusterTask task)
     {
@@ -304,7 +316,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         {
             simulator.Tasks.Ends.CountDraw(TaskState.Dropped);
             simulator.Journal.Draw("task_dropped", task, draw, TaskState.Dropped);
-            var state = LiteralOrLost(task, TaskState.Dropped);
+            var state = StateToReport(task, TaskState.Dropped);
             End(task, simulator.Reasons.StatusOfEnd(task, TaskState.Dropped, state));
             return;
         }
@@ -343,8 +355,9 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
         // The executor aborts without a command, unless an image supplies one
         // (src/launcher/executor.cpp, CommandExecutor::launch).
-        if (task is { Executor: null, Info.Command.Value: null }
-            && task.Info.Container is not ({ Docker: not null } or { Mesos.Image: not null }))
+        var lacksCommand = task.Executor is null && task.Info.Command is { Value: null };
+        var hasImage = task.Info.Container is { Docker: not null } or { Mesos.Image: not null };
+        if (lacksCommand && !hasImage)
         {
             Finish(task, simulator.Statuses.ExecutorTerminated(task));
             return;
@@ -359,7 +372,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
     /// <summary>Whether a task's plan fails the launch of its executor's container.</summary>
     private bool FailsToLaunch(ClusterTask task)
     {
-        if (task is not { Plan: { Reasons.IsEmpty: false } plan, Executor: not { HadTask: true } })
+        var plan = task.Plan;
+        if (plan is null || plan.Reasons.IsEmpty || task.Executor is { HadTask: true })
         {
             return false;
         }
@@ -381,15 +395,17 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
         simulator.Tasks.Ends.CountDraw(end);
         simulator.Journal.Draw("task_end", task, draw, end);
-        End(task, simulator.Reasons.StatusOfEnd(task, end, LiteralOrLost(task, end)));
+        End(task, simulator.Reasons.StatusOfEnd(task, end, StateToReport(task, end)));
     }
 
-    private TaskState LiteralOrLost(ClusterTask task, TaskState drawn) =>
-        Ratios.FollowCapabilities
-        && drawn is TaskState.Dropped or TaskState.Gone or TaskState.GoneByOperator
-            or TaskState.Unreachable
+    private TaskState StateToReport(ClusterTask task, TaskState drawn)
+    {
+        var needsPartitionAware = drawn is TaskState.Dropped or TaskState.Gone
+            or TaskState.GoneByOperator or TaskState.Unreachable;
+        return Ratios.FollowCapabilities && needsPartitionAware
             ? task.Framework.StateFor(drawn)
             : drawn;
+    }
 
     /// <summary>
     /// A plan with its own outcomes uses one random draw for all of them. A group is dropped as a
@@ -397,12 +413,15 @@ internal sealed class TaskLifecycle(Simulator simulator)
     /// </summary>
     private bool IsDropped(ClusterTask task, out double draw)
     {
-        draw = task.Plan?.Ends is null
-            ? Draw(task.Group is [var first, ..] ? first : task, "dropped")
-            : Draw(task, "end");
-        return task.Plan?.Choose(draw) is { } planned
-            ? planned == TaskState.Dropped
-            : draw < Ratios.RatioTaskDropped;
+        if (task.Plan is { Ends: not null } plan)
+        {
+            draw = Draw(task, "end");
+            return plan.Choose(draw) == TaskState.Dropped;
+        }
+
+        var firstOfGroup = task.Group is [var first, ..] ? first : task;
+        draw = Draw(firstOfGroup, "dropped");
+        return draw < Ratios.RatioTaskDropped;
     }
 
     private double Draw(ClusterTask task, string rule) =>

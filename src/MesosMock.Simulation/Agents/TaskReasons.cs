@@ -30,40 +30,75 @@ internal sealed class TaskReasons(Simulator simulator)
     /// <summary>How a task ends in a state that was drawn.</summary>
     /// <param name="task">The task.</param>
     /// <param name="drawn">The state.</param>
-    /// <param name="told">
+    /// <param name="reported">
     /// What its framework is told instead; TASK_LOST if it does not know the state.
     /// </param>
-    public TaskStatusInfo StatusOfEnd(ClusterTask task, TaskState drawn, TaskState told) =>
-        task.Plan?.ReasonOf(told) is { } reason ? StatusOf(task, told, reason)
-        : drawn == told ? Statuses.Usual(task, told)
-        : drawn == TaskState.GoneByOperator
-            ? Statuses.MarkedGone(task, told, TaskStatusReason.AgentRemoved)
-        : Statuses.Usual(task, drawn) with { State = told };
+    public TaskStatusInfo StatusOfEnd(ClusterTask task, TaskState drawn, TaskState reported)
+    {
+        if (task.Plan?.ReasonOf(reported) is { } reason)
+        {
+            return StatusOf(task, reported, reason);
+        }
+
+        if (drawn == reported)
+        {
+            return Statuses.Usual(task, reported);
+        }
+
+        if (drawn == TaskState.GoneByOperator)
+        {
+            return Statuses.MarkedGone(task, reported, TaskStatusReason.AgentRemoved);
+        }
+
+        return Statuses.Usual(task, drawn) with { State = reported };
+    }
 
     /// <summary>A state for a reason, as whoever gives this reason reports it.</summary>
-    public TaskStatusInfo StatusOf(ClusterTask task, TaskState state, TaskStatusReason reason) =>
-        ComesFromMaster(state, reason) ? OfMaster(task, state, reason)
-        : IsLimit(reason) ? OfLimit(task, state, reason)
-        : MessageOfAgent(task, state, reason) is { } words
-            ? Statuses.FromAgent(task, state, reason, words)
-        : OfExecutor(task, state, reason);
+    public TaskStatusInfo StatusOf(ClusterTask task, TaskState state, TaskStatusReason reason)
+    {
+        if (ComesFromMaster(state, reason))
+        {
+            return OfMaster(task, state, reason);
+        }
+
+        if (IsLimit(reason))
+        {
+            return OfLimit(task, state, reason);
+        }
+
+        if (MessageOfAgent(task, state, reason) is { } message)
+        {
+            return Statuses.FromAgent(task, state, reason, message);
+        }
+
+        return OfExecutor(task, state, reason);
+    }
 
     /// <summary>
     /// Whether an agent's report means that it destroyed the container, with all tasks in it
     /// (src/slave/slave.cpp, Slave::sendExecutorTerminatedStatusUpdate).
     /// </summary>
-    public static bool IsOfContainer(TaskStatusInfo status) =>
-        status is { Source: TaskStatusSource.Agent, Reason: { } reason }
-        && (IsLimit(reason)
+    public static bool IsOfContainer(TaskStatusInfo status)
+    {
+        if (status.Source != TaskStatusSource.Agent || status.Reason is not { } reason)
+        {
+            return false;
+        }
+
+        if (reason == TaskStatusReason.ExecutorTerminated)
+        {
+            return status.State is not (TaskState.Dropped or TaskState.Lost);
+        }
+
+        return IsLimit(reason)
             || reason is TaskStatusReason.ContainerLaunchFailed
                 or TaskStatusReason.ContainerPreempted or TaskStatusReason.ContainerUpdateFailed
                 or TaskStatusReason.ExecutorRegistrationTimeout
                 or TaskStatusReason.ExecutorReregistrationTimeout
-                or TaskStatusReason.IoSwitchboardExited or TaskStatusReason.CommandExecutorFailed
-            || (reason == TaskStatusReason.ExecutorTerminated
-                && status.State is not (TaskState.Dropped or TaskState.Lost)));
+                or TaskStatusReason.IoSwitchboardExited or TaskStatusReason.CommandExecutorFailed;
+    }
 
-    /// <summary>Whether an executor never came to be: one that runs tasks did.</summary>
+    /// <summary>Whether a report means that the executor never started.</summary>
     public static bool IsOfLaunch(TaskStatusInfo status) => status.Reason
         is TaskStatusReason.ContainerLaunchFailed or TaskStatusReason.ExecutorRegistrationTimeout;
 
@@ -88,7 +123,7 @@ internal sealed class TaskReasons(Simulator simulator)
 
         var launch = $"launch task {task.Id.Value} of framework {task.Framework.Id.Value}"
             + $" under user '{task.User ?? task.Framework.Info.User}'";
-        return Statuses.FromMaster(task, state, reason, reason switch
+        var message = reason switch
         {
             TaskStatusReason.AgentDisconnected => state == TaskState.Dropped
                 ? "Agent disconnected"
@@ -108,7 +143,8 @@ internal sealed class TaskReasons(Simulator simulator)
             TaskStatusReason.TaskInvalid or TaskStatusReason.TaskGroupInvalid =>
                 TaskStatusFactory.EmulatedError,
             _ => "", // No Mesos gives these reasons any more.
-        });
+        };
+        return Statuses.FromMaster(task, state, reason, message);
     }
 
     /// <summary>
@@ -174,12 +210,18 @@ internal sealed class TaskReasons(Simulator simulator)
         };
 
     /// <summary>Docker does not find the image, or the agent cannot fetch a URI.</summary>
-    private string LaunchFailed(ClusterTask task) => "Failed to launch container: "
-        + (Containers.IsDockerTask(task)
-            ? "Failed to run 'docker -H unix:///var/run/docker.sock pull "
-                + $"{task.Info.Container?.Docker?.Image}': exited with status 1; stderr='emulated'"
-            : "Failed to fetch all URIs for container "
-                + $"'{simulator.Containers.NextExecutorId(task)}': exited with status 1");
+    private string LaunchFailed(ClusterTask task)
+    {
+        const string Prefix = "Failed to launch container: ";
+        if (Containers.IsDockerTask(task))
+        {
+            return $"{Prefix}Failed to run 'docker -H unix:///var/run/docker.sock pull "
+                + $"{task.Info.Container?.Docker?.Image}': exited with status 1; stderr='emulated'";
+        }
+
+        return $"{Prefix}Failed to fetch all URIs for container "
+            + $"'{simulator.Containers.NextExecutorId(task)}': exited with status 1";
+    }
 
     private static string Destroyed(ClusterTask task, string why) =>
         Containers.IsInDocker(task) ? $"{why}; Container killed" : why;

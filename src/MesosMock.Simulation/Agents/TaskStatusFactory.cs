@@ -32,9 +32,13 @@ internal sealed class TaskStatusFactory(Simulator simulator)
             CheckStatus = TaskChecks.StatusOf(task),
             ContainerStatus = simulator.Containers.Of(task, state),
         };
-        return task.Executor is { IsDefault: false, Plan: var plan }
-            ? (plan?.Script ?? ExecutorScript.Silent).Reword(status)
-            : status;
+        if (task.Executor is { IsDefault: false } customExecutor)
+        {
+            var script = customExecutor.Plan?.Script ?? ExecutorScript.Silent;
+            return script.Reword(status);
+        }
+
+        return status;
     }
 
     /// <summary>A status that an agent creates itself (src/slave/slave.cpp).</summary>
@@ -95,8 +99,8 @@ internal sealed class TaskStatusFactory(Simulator simulator)
     /// <summary>A state as its usual source reports it.</summary>
     public TaskStatusInfo Usual(ClusterTask task, TaskState state) => state switch
     {
-        TaskState.Finished => Exited(task, 0),
-        TaskState.Failed => Exited(task, 1),
+        TaskState.Finished => Exited(task, code: 0),
+        TaskState.Failed => Exited(task, code: 1),
         TaskState.Killed => Terminated(task, state, "Terminated"),
         TaskState.Dropped =>
             simulator.Reasons.StatusOf(task, state, TaskStatusReason.AgentRestarted),
@@ -120,37 +124,45 @@ internal sealed class TaskStatusFactory(Simulator simulator)
         or TaskState.Error or TaskState.Unknown or TaskState.Lost or TaskState.Unreachable
         or TaskState.GoneByOperator;
 
-    public TaskStatusInfo Exited(ClusterTask task, int code) => FromExecutor(
-        task,
-        code == 0 ? TaskState.Finished : TaskState.Failed,
-        Containers.IsDockerTask(task)
-            ? $"Container exited with status {code}"
-            : $"Command exited with status {code}");
+    public TaskStatusInfo Exited(ClusterTask task, int code)
+    {
+        var state = code == 0 ? TaskState.Finished : TaskState.Failed;
+        var subject = Containers.IsDockerTask(task) ? "Container" : "Command";
+        return FromExecutor(task, state, $"{subject} exited with status {code}");
+    }
 
     /// <summary>
     /// Docker hides the signal behind an exit status of 128 and its number
     /// (src/docker/executor.cpp, _reaped).
     /// </summary>
-    public TaskStatusInfo Terminated(ClusterTask task, TaskState state, string signal) =>
-        FromExecutor(
-            task,
-            state,
-            Containers.IsDockerTask(task)
-                ? $"Container exited with status {(signal == Killed ? 137 : 143)}"
-                : $"Command terminated with signal {signal}");
+    public TaskStatusInfo Terminated(ClusterTask task, TaskState state, string signal)
+    {
+        const int StatusOfSigkill = 128 + 9;
+        const int StatusOfSigterm = 128 + 15;
+        if (Containers.IsDockerTask(task))
+        {
+            var exitStatus = signal == Killed ? StatusOfSigkill : StatusOfSigterm;
+            return FromExecutor(task, state, $"Container exited with status {exitStatus}");
+        }
+
+        return FromExecutor(task, state, $"Command terminated with signal {signal}");
+    }
 
     /// <summary>
     /// The executor of a task ended, and its agent may know why
     /// (src/slave/slave.cpp, Slave::sendExecutorTerminatedStatusUpdate).
     /// </summary>
-    public TaskStatusInfo ExecutorTerminated(ClusterTask task) =>
-        task.Executor?.Termination is { Reason: { } reason } end
-            ? FromAgent(task, end.State, reason, end.Message ?? "") with
-            {
-                Limitation = end.Limitation,
-            }
-            : simulator.Reasons.StatusOf(
-                task, TaskState.Failed, TaskStatusReason.ExecutorTerminated);
+    public TaskStatusInfo ExecutorTerminated(ClusterTask task)
+    {
+        if (task.Executor?.Termination is { Reason: { } reason } end)
+        {
+            var status = FromAgent(task, end.State, reason, end.Message ?? "");
+            return status with { Limitation = end.Limitation };
+        }
+
+        return simulator.Reasons.StatusOf(
+            task, TaskState.Failed, TaskStatusReason.ExecutorTerminated);
+    }
 
     public TaskStatusInfo MarkedGone(ClusterTask task, TaskState state, TaskStatusReason reason) =>
         FromMaster(task, state, reason, AgentMarkedGone);
@@ -180,5 +192,12 @@ internal sealed class TaskStatusFactory(Simulator simulator)
         Timestamp = simulator.Now.UnixSeconds,
     };
 
-    private static long NextNumber(ClusterTask task) => (task.IdUse << 20) | task.UpdatesMade++;
+    private static long NextNumber(ClusterTask task)
+    {
+        // The high bits count the launches of the task's id, the low bits this launch's updates.
+        const int UpdateBits = 20;
+        var number = (task.IdUse << UpdateBits) | task.UpdatesMade;
+        task.UpdatesMade++;
+        return number;
+    }
 }

@@ -42,37 +42,40 @@ internal sealed class AgentEmulation : Timer
         var rest = simulator.Random.Uniform("agent_failure", subject, _round);
         if (IsDrawn(ref rest, ratios.RatioAgentKilled))
         {
-            simulator.AgentOutages.Kill(agent, Span("agent_detected", ratios.DelayAgentDetected));
+            var detection = DrawDelay("agent_detected", ratios.DelayAgentDetected);
+            simulator.AgentOutages.Kill(agent, detection);
         }
         else if (IsDrawn(ref rest, ratios.RatioAgentPartitioned))
         {
             simulator.AgentOutages.Partition(
                 agent,
-                Span("agent_detected", ratios.DelayAgentDetected),
-                Span("agent_return", ratios.DelayAgentReturn));
+                DrawDelay("agent_detected", ratios.DelayAgentDetected),
+                DrawDelay("agent_return", ratios.DelayAgentReturn));
         }
         else if (IsDrawn(ref rest, ratios.RatioAgentRestarted))
         {
-            simulator.AgentOutages.Restart(agent, Span("agent_return", ratios.DelayAgentReturn));
+            var down = DrawDelay("agent_return", ratios.DelayAgentReturn);
+            simulator.AgentOutages.Restart(agent, down);
         }
         else if (IsDrawn(ref rest, ratios.RatioAgentNewId))
         {
-            simulator.AgentOutages.LoseId(agent, Span("agent_return", ratios.DelayAgentReturn));
+            var down = DrawDelay("agent_return", ratios.DelayAgentReturn);
+            simulator.AgentOutages.LoseId(agent, down);
         }
         else if (IsDrawn(ref rest, ratios.RatioAgentGone))
         {
             simulator.Agents.Losses.MarkGone(agent);
         }
 
-        TimeSpan Span(string rule, DurationDistribution delay) =>
+        TimeSpan DrawDelay(string rule, DurationDistribution delay) =>
             delay.Sample(simulator.Random.Uniform(rule, subject, _round));
     }
 
     /// <summary>One random draw decides among ratios that exclude each other.</summary>
     private static bool IsDrawn(ref double rest, double ratio)
     {
-        var takes = rest < ratio;
+        var isDrawn = rest < ratio;
         rest -= ratio;
-        return takes;
+        return isDrawn;
     }
 }

@@ -36,7 +36,7 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
     public void Subscribe()
     {
         simulator.InternalStreams.Open(StreamId, this);
-        simulator.Frameworks.SubscribeWithoutFaults(StreamId, new()
+        simulator.Frameworks.SubscribeWithoutFaults(StreamId, new Call
         {
             Type = CallType.Subscribe,
             Subscribe = new() { FrameworkInfo = new() { User = "phantom", Name = name } },
@@ -80,14 +80,14 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
 
             if (message.Update is { Status: var status })
             {
-                Note(framework, status);
+                OnUpdate(framework, status);
             }
 
             if (message.Failure is { ExecutorId: null, AgentId: { } lost })
             {
                 // A new master that marks an agent unreachable does not know its tasks.
-                foreach (var (task, _) in _running.Where(entry => entry.Value.Agent == lost)
-                    .ToArray())
+                var lostTasks = _running.Where(entry => entry.Value.Agent == lost).ToArray();
+                foreach (var (task, _) in lostTasks)
                 {
                     Drop(task);
                 }
@@ -102,7 +102,7 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
         var moreMemory = Wanted(memory, _memoryUsed, resources.Scalar("mem") ?? 0);
         if (moreCpus == 0 || moreMemory == 0)
         {
-            Call(framework, new()
+            Send(framework, new Call
             {
                 Type = CallType.Decline,
                 Decline = new()
@@ -114,25 +114,35 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
             return;
         }
 
-        var id = new TaskId($"{name}-{_launched++}");
+        var id = new TaskId($"{name}-{_launched}");
+        _launched++;
         _running[id] = (offer.AgentId, moreCpus, moreMemory);
         _cpusUsed += moreCpus;
         _memoryUsed += moreMemory;
-        Call(framework, Launch(offer, id, moreCpus, moreMemory));
+        Send(framework, Launch(offer, id, moreCpus, moreMemory));
     }
 
-    private static long Wanted(long want, long used, long offered) =>
-        want == 0 ? offered : Math.Max(0, Math.Min(want - used, offered));
+    private static long Wanted(long want, long used, long offered)
+    {
+        if (want == 0)
+        {
+            return offered;
+        }
+
+        var missing = want - used;
+        return Math.Max(0, Math.Min(missing, offered));
+    }
 
     private static Call Launch(WireOffer offer, TaskId id, long cpus, long memory)
     {
         var amount = $"cpus:{FixedPoint.Print(cpus)};mem:{FixedPoint.Print(memory)}";
+        var format = new ResourceFormat(AllocationRole: null, HasRefinement: false);
         var task = new TaskInfo
         {
             Name = id.Value,
             TaskId = id,
             AgentId = offer.AgentId,
-            Resources = ResourceSetText.Parse(amount).Resources.ToWire(new(null, false)),
+            Resources = ResourceSetText.Parse(amount).Resources.ToWire(format),
             Command = new() { Value = "compete" },
         };
         return new()
@@ -153,7 +163,7 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
         };
     }
 
-    private void Note(Framework framework, TaskStatusInfo status)
+    private void OnUpdate(Framework framework, TaskStatusInfo status)
     {
         if (status.State.IsTerminal() || status.State == TaskState.Unreachable)
         {
@@ -162,7 +172,7 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
 
         if (status is { Uuid: { } uuid, AgentId: { } agentId })
         {
-            Call(framework, new()
+            Send(framework, new Call
             {
                 Type = CallType.Acknowledge,
                 Acknowledge = new() { AgentId = agentId, TaskId = status.TaskId, Uuid = uuid },
@@ -188,11 +198,11 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
     {
         if (simulator.FrameworkTable.FindByStream(StreamId) is { } framework)
         {
-            Call(framework, new() { Type = CallType.Revive });
+            Send(framework, new Call { Type = CallType.Revive });
         }
     }
 
-    private void Call(Framework framework, Call call) => SchedulerCalls.Dispatch(
+    private void Send(Framework framework, Call call) => SchedulerCalls.Dispatch(
         call.Type!.Value, // every call here has one
         call with { FrameworkId = framework.Id },
         framework,

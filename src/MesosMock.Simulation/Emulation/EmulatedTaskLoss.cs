@@ -35,10 +35,8 @@ internal sealed class EmulatedTaskLoss(Simulator simulator)
 
         task.IsLostByDraw = true;
         simulator.StatusUpdateManager.Hold(task);
-        simulator.Tasks.Lose(
-            task,
-            status,
-            willReturn ? TaskPlace.Unreachable : PlaceOf(task, status.State));
+        var place = willReturn ? TaskPlace.Unreachable : PlaceOf(task, status.State);
+        simulator.Tasks.Lose(task, status, place);
         if (willReturn)
         {
             simulator.TaskLifecycle.Wait(

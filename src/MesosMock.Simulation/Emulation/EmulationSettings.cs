@@ -23,8 +23,9 @@ internal sealed record EmulationSetting(
     public string ConfigurationName =>
         Kind == EmulationSettingKind.Share ? RatioPrefix + Name : Name;
 
-    public string FullKey =>
-        $"emulation.{(IsOfAgents ? "agent" : "task_state")}.{ConfigurationName}";
+    public string FullKey => IsOfAgents
+        ? $"emulation.agent.{ConfigurationName}"
+        : $"emulation.task_state.{ConfigurationName}";
 
     /// <summary>Whether the setting belongs to <c>[emulation.agent]</c>, not to tasks.</summary>
     public bool IsOfAgents => Name.StartsWith("agent_", StringComparison.Ordinal);
@@ -44,10 +45,10 @@ internal sealed record EmulationSetting(
     /// </summary>
     public bool IsCalled(string written) => Kind switch
     {
-        EmulationSettingKind.Share => written == ConfigurationName || IsShort(written, Name),
+        EmulationSettingKind.Share => written == ConfigurationName || IsFormOf(written, Name),
         EmulationSettingKind.Delay => written == Name
-            || IsShort(written, Name[DelayPrefix.Length..])
-            || IsShort(written, Name[DelayPrefix.Length..], DelayPrefix),
+            || IsFormOf(written, Name[DelayPrefix.Length..])
+            || IsFormOf(written, Name[DelayPrefix.Length..], DelayPrefix),
         _ => written == Name,
     };
 
@@ -90,7 +91,7 @@ internal sealed record EmulationSetting(
         Func<TaskStateOptions, DurationDistribution, TaskStateOptions> write) => new(
             DelayPrefix + name,
             EmulationSettingKind.Delay,
-            false,
+            IsShare: false,
             ratios => new RatioValue.Delay(read(ratios.Tasks)),
             (ratios, value) => ratios with
             {
@@ -104,7 +105,7 @@ internal sealed record EmulationSetting(
         Func<TaskStateOptions, bool, TaskStateOptions> write) => new(
             name,
             EmulationSettingKind.Switch,
-            false,
+            IsShare: false,
             ratios => new RatioValue.Switch(read(ratios.Tasks)),
             (ratios, value) => ratios with
             {
@@ -118,7 +119,7 @@ internal sealed record EmulationSetting(
         Func<AgentEmulationOptions, double, AgentEmulationOptions> write) => new(
             name,
             EmulationSettingKind.Share,
-            true,
+            IsShare: true,
             ratios => new RatioValue.Share(read(ratios.Agents)),
             (ratios, value) => ratios with
             {
@@ -126,10 +127,16 @@ internal sealed record EmulationSetting(
             });
 
     /// <summary>Whether a word is a name with or without <c>task_</c>.</summary>
-    private static bool IsShort(string written, string name, string prefix = "") =>
-        written == prefix + name
-        || (name.StartsWith(TaskPrefix, StringComparison.Ordinal)
-            && written == prefix + name[TaskPrefix.Length..]);
+    private static bool IsFormOf(string written, string name, string prefix = "")
+    {
+        if (written == prefix + name)
+        {
+            return true;
+        }
+
+        return name.StartsWith(TaskPrefix, StringComparison.Ordinal)
+            && written == prefix + name[TaskPrefix.Length..];
+    }
 }
 
 /// <summary>All values that may change at runtime.</summary>
@@ -146,77 +153,105 @@ internal static class EmulationSettings
     public static IReadOnlyList<EmulationSetting> All { get; } =
     [
         EmulationSetting.OfTasks(
-            "task_failed", true, r => r.RatioTaskFailed, (r, v) => r with { RatioTaskFailed = v }),
+            "task_failed",
+            isShare: true,
+            options => options.RatioTaskFailed,
+            (options, value) => options with { RatioTaskFailed = value }),
         EmulationSetting.OfTasks(
             "task_dropped",
-            true,
-            r => r.RatioTaskDropped,
-            (r, v) => r with { RatioTaskDropped = v }),
+            isShare: true,
+            options => options.RatioTaskDropped,
+            (options, value) => options with { RatioTaskDropped = value }),
         EmulationSetting.OfTasks(
-            "task_lost", true, r => r.RatioTaskLost, (r, v) => r with { RatioTaskLost = v }),
+            "task_lost",
+            isShare: true,
+            options => options.RatioTaskLost,
+            (options, value) => options with { RatioTaskLost = value }),
         EmulationSetting.OfTasks(
-            "task_gone", true, r => r.RatioTaskGone, (r, v) => r with { RatioTaskGone = v }),
+            "task_gone",
+            isShare: true,
+            options => options.RatioTaskGone,
+            (options, value) => options with { RatioTaskGone = value }),
         EmulationSetting.OfTasks(
             "task_gone_by_operator",
-            true,
-            r => r.RatioTaskGoneByOperator,
-            (r, v) => r with { RatioTaskGoneByOperator = v }),
+            isShare: true,
+            options => options.RatioTaskGoneByOperator,
+            (options, value) => options with { RatioTaskGoneByOperator = value }),
         EmulationSetting.OfTasks(
             "task_unreachable",
-            true,
-            r => r.RatioTaskUnreachable,
-            (r, v) => r with { RatioTaskUnreachable = v }),
+            isShare: true,
+            options => options.RatioTaskUnreachable,
+            (options, value) => options with { RatioTaskUnreachable = value }),
         EmulationSetting.OfTasks(
-            "task_error", false, r => r.RatioTaskError, (r, v) => r with { RatioTaskError = v }),
+            "task_error",
+            isShare: false,
+            options => options.RatioTaskError,
+            (options, value) => options with { RatioTaskError = value }),
         EmulationSetting.OfTasks(
             "task_lost_recovered",
-            false,
-            r => r.RatioTaskLostRecovered,
-            (r, v) => r with { RatioTaskLostRecovered = v }),
+            isShare: false,
+            options => options.RatioTaskLostRecovered,
+            (options, value) => options with { RatioTaskLostRecovered = value }),
         EmulationSetting.OfDelay(
-            "task_staging", r => r.DelayTaskStaging, (r, v) => r with { DelayTaskStaging = v }),
+            "task_staging",
+            options => options.DelayTaskStaging,
+            (options, value) => options with { DelayTaskStaging = value }),
         EmulationSetting.OfDelay(
-            "task_starting", r => r.DelayTaskStarting, (r, v) => r with { DelayTaskStarting = v }),
+            "task_starting",
+            options => options.DelayTaskStarting,
+            (options, value) => options with { DelayTaskStarting = value }),
         EmulationSetting.OfDelay(
             "task_next_state",
-            r => r.DelayTaskNextState,
-            (r, v) => r with { DelayTaskNextState = v }),
+            options => options.DelayTaskNextState,
+            (options, value) => options with { DelayTaskNextState = value }),
         EmulationSetting.OfDelay(
             "task_lost_recovered",
-            r => r.DelayTaskLostRecovered,
-            (r, v) => r with { DelayTaskLostRecovered = v }),
+            options => options.DelayTaskLostRecovered,
+            (options, value) => options with { DelayTaskLostRecovered = value }),
         EmulationSetting.OfSwitch(
-            "send_task_staging", r => r.SendTaskStaging, (r, v) => r with { SendTaskStaging = v }),
+            "send_task_staging",
+            options => options.SendTaskStaging,
+            (options, value) => options with { SendTaskStaging = value }),
         EmulationSetting.OfSwitch(
             "follow_capabilities",
-            r => r.FollowCapabilities,
-            (r, v) => r with { FollowCapabilities = v }),
+            options => options.FollowCapabilities,
+            (options, value) => options with { FollowCapabilities = value }),
         EmulationSetting.OfAgents(
-            "agent_killed", r => r.RatioAgentKilled, (r, v) => r with { RatioAgentKilled = v }),
+            "agent_killed",
+            options => options.RatioAgentKilled,
+            (options, value) => options with { RatioAgentKilled = value }),
         EmulationSetting.OfAgents(
             "agent_partitioned",
-            r => r.RatioAgentPartitioned,
-            (r, v) => r with { RatioAgentPartitioned = v }),
+            options => options.RatioAgentPartitioned,
+            (options, value) => options with { RatioAgentPartitioned = value }),
         EmulationSetting.OfAgents(
             "agent_restarted",
-            r => r.RatioAgentRestarted,
-            (r, v) => r with { RatioAgentRestarted = v }),
+            options => options.RatioAgentRestarted,
+            (options, value) => options with { RatioAgentRestarted = value }),
         EmulationSetting.OfAgents(
-            "agent_new_id", r => r.RatioAgentNewId, (r, v) => r with { RatioAgentNewId = v }),
+            "agent_new_id",
+            options => options.RatioAgentNewId,
+            (options, value) => options with { RatioAgentNewId = value }),
         EmulationSetting.OfAgents(
-            "agent_gone", r => r.RatioAgentGone, (r, v) => r with { RatioAgentGone = v }),
+            "agent_gone",
+            options => options.RatioAgentGone,
+            (options, value) => options with { RatioAgentGone = value }),
     ];
 
     /// <summary>All settings in the order of the configuration's tables.</summary>
     public static IReadOnlyList<EmulationSetting> InFiles { get; } =
-        [.. All.OrderBy(key => Array.IndexOf(FirstInFiles, key.Name) is >= 0 and var place
-            ? place
-            : int.MaxValue)];
+        [.. All.OrderBy(PositionInFiles)];
 
     public static IReadOnlyList<string> Names { get; } = [.. All.Select(key => key.Name)];
 
     public static EmulationSetting? Find(string written) =>
         All.FirstOrDefault(key => key.IsCalled(written.Replace('-', '_')));
+
+    private static int PositionInFiles(EmulationSetting setting)
+    {
+        var position = Array.IndexOf(FirstInFiles, setting.Name);
+        return position >= 0 ? position : int.MaxValue;
+    }
 }
 
 internal enum EmulationSettingKind

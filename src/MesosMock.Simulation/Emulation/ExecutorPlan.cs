@@ -35,11 +35,7 @@ internal sealed record ExecutorPlan
 /// </summary>
 internal sealed class ExecutorRules(ClusterOptions options)
 {
-    private readonly List<(Selector Match, ExecutorRuleOptions Rule, ExecutorScript Says)> _rules =
-    [
-        .. options.ExecutorRules.Select(
-            rule => (Selector.Of(rule.Match), rule, ExecutorScript.Of(rule))),
-    ];
+    private readonly List<Rule> _rules = [.. options.ExecutorRules.Select(Parse)];
 
     /// <summary>The plan of an executor.</summary>
     /// <param name="executor">A custom or default executor.</param>
@@ -47,9 +43,10 @@ internal sealed class ExecutorRules(ClusterOptions options)
     /// <param name="simulator">Is told of labels that are invalid.</param>
     public ExecutorPlan PlanOf(Executor executor, ClusterTask first, Simulator simulator)
     {
-        var plan = _rules.Find(rule => rule.Match.Matches(first)) is (_, { } rule, var script)
-            ? PlanOf(rule, executor, first) with { Script = script }
-            : new() { IdleTimeout = UsualIdleTimeout(executor, first) };
+        var match = _rules.Find(rule => rule.Selector.Matches(first));
+        var plan = match is null
+            ? new ExecutorPlan { IdleTimeout = UsualIdleTimeout(executor, first) }
+            : PlanOf(match.Options, executor, first) with { Script = match.Script };
         if (options.AllowTaskDirectives)
         {
             plan = ExecutorDirectives.Read(executor, first, plan, simulator);
@@ -60,18 +57,30 @@ internal sealed class ExecutorRules(ClusterOptions options)
         return executor.IsDefault ? plan with { IdleTimeout = TimeSpan.Zero, Echo = false } : plan;
     }
 
+    private static Rule Parse(ExecutorRuleOptions rule) =>
+        new(Selector.Of(rule.Match), rule, ExecutorScript.FromRule(rule));
+
     private static ExecutorPlan PlanOf(
         ExecutorRuleOptions rule, Executor executor, ClusterTask first) => new()
         {
-            IdleTimeout = rule.IdleTimeout is { } idle
-                ? idle == ExecutorRuleOptions.Never ? null : idle
-                : UsualIdleTimeout(executor, first),
+            IdleTimeout = IdleTimeoutOf(rule, executor, first),
             RegisterAfter = rule.RegisterAfter,
             RunFor = rule.RunFor,
             CrashAfter = rule.CrashAfter,
             Echo = rule.Echo,
             SendsStarting = rule.SendStarting,
         };
+
+    private static TimeSpan? IdleTimeoutOf(
+        ExecutorRuleOptions rule, Executor executor, ClusterTask first)
+    {
+        if (rule.IdleTimeout == ExecutorRuleOptions.Never)
+        {
+            return null;
+        }
+
+        return rule.IdleTimeout ?? UsualIdleTimeout(executor, first);
+    }
 
     /// <summary>
     /// An executor that is named after its first task, such as Aurora's <c>thermos-web-1</c>,
@@ -90,8 +99,9 @@ internal sealed class ExecutorRules(ClusterOptions options)
         while (start >= 0)
         {
             var end = start + word.Length;
-            if ((start == 0 || !char.IsLetterOrDigit(text[start - 1]))
-                && (end == text.Length || !char.IsLetterOrDigit(text[end])))
+            var startsWord = start == 0 || !char.IsLetterOrDigit(text[start - 1]);
+            var endsWord = end == text.Length || !char.IsLetterOrDigit(text[end]);
+            if (startsWord && endsWord)
             {
                 return word.Length > 0;
             }
@@ -101,6 +111,9 @@ internal sealed class ExecutorRules(ClusterOptions options)
 
         return false;
     }
+
+    private sealed record Rule(
+        Selector Selector, ExecutorRuleOptions Options, ExecutorScript Script);
 }
 
 /// <summary>
@@ -115,7 +128,8 @@ internal static class ExecutorDirectives
     public static ExecutorPlan Read(
         Executor executor, ClusterTask first, ExecutorPlan plan, Simulator simulator)
     {
-        foreach (var labels in (Labels?[])[executor.Info.Labels, first.Info.Labels])
+        Labels?[] sources = [executor.Info.Labels, first.Info.Labels];
+        foreach (var labels in sources)
         {
             foreach (var label in labels?.Items ?? [])
             {
@@ -150,13 +164,19 @@ internal static class ExecutorDirectives
         "register_after" when Duration(value) is { } time => plan with { RegisterAfter = time },
         "run_for" when Duration(value) is { } time => plan with { RunFor = time },
         "crash_after" when Duration(value) is { } time => plan with { CrashAfter = time },
-        "echo" when TextTypes.Boolean.Read(value, out var isOn) is null =>
+        "echo" when ParseBoolean(value) is { } isOn =>
             plan with { Echo = isOn },
-        "send_starting" when TextTypes.Boolean.Read(value, out var isOn) is null =>
+        "send_starting" when ParseBoolean(value) is { } isOn =>
             plan with { SendsStarting = isOn },
         _ => plan.Script.With(name, value) is { } script ? plan with { Script = script } : null,
     };
 
     private static DurationDistribution? Duration(string text) =>
         DurationText.TryParse(text, out DurationDistribution? duration, out _) ? duration : null;
+
+    private static bool? ParseBoolean(string text)
+    {
+        var error = TextTypes.Boolean.Read(text, out var value);
+        return error is null ? value : null;
+    }
 }

@@ -26,38 +26,31 @@ internal sealed record ExecutorScript
 
     /// <exception cref="ArgumentException">The rule has an unknown state, or invalid data.
     /// </exception>
-    public static ExecutorScript Of(ExecutorRuleOptions rule) => new[]
-        {
-            rule.Message.Select(entry => ($"message.{entry.Key}", entry.Value)),
-            rule.Data.Select(entry => ($"data.{entry.Key}", entry.Value)),
-            rule.Labels.Select(entry => ($"labels.{entry.Key}", entry.Value)),
-        }
-        .SelectMany(entries => entries)
-        .Aggregate(Silent, (script, entry) => script.With(entry.Item1, entry.Value)
-            ?? throw new ArgumentException(
-                $"executor_rule: {entry.Item1} has an unknown state, or no Base64"));
+    public static ExecutorScript FromRule(ExecutorRuleOptions rule) => Silent
+        .WithTable("message", rule.Message)
+        .WithTable("data", rule.Data)
+        .WithTable("labels", rule.Labels);
+
+    /// <summary>What is wrong with a text for an update's data; null if it is valid.</summary>
+    public static string? CheckData(string text) => Base64.IsValid(text) ? null : "is not Base64";
 
     /// <summary>Sets a key such as <c>message.FINISHED</c> or <c>labels.wallTime</c>.</summary>
     /// <returns>Null if the key or its value is invalid.</returns>
-    public ExecutorScript? With(string key, string value) => key.Split('.', 2) switch
+    public ExecutorScript? With(string key, string value)
     {
-        ["message", var name] when StateOf(name) is { } state =>
-            this with { Messages = Messages.SetItem(state, value) },
-        ["data", var name] when StateOf(name) is { } state && Base64.IsValid(value) =>
-            this with { Data = Data.SetItem(state, new Bytes(Convert.FromBase64String(value))) },
-        ["labels", var name] => this with
+        if (key.Split('.', 2) is not [var table, var name])
         {
-            Labels = new()
-            {
-                Items =
-                [
-                    .. (Labels?.Items ?? []).Where(label => label.Key != name),
-                    new() { Key = name, Value = value },
-                ],
-            },
-        },
-        _ => null,
-    };
+            return null;
+        }
+
+        return table switch
+        {
+            "message" => WithMessage(name, value),
+            "data" => WithData(name, value),
+            "labels" => WithLabel(name, value),
+            _ => null,
+        };
+    }
 
     /// <summary>An update in this executor's words instead of the command executor's.</summary>
     public TaskStatusInfo Reword(TaskStatusInfo status) => status with
@@ -66,6 +59,53 @@ internal sealed record ExecutorScript
         Data = Data.GetValueOrDefault(status.State),
         Labels = Labels,
     };
+
+    private ExecutorScript WithTable(
+        string table, IEnumerable<KeyValuePair<string, string>> entries)
+    {
+        var script = this;
+        foreach (var (name, value) in entries)
+        {
+            var key = $"{table}.{name}";
+            script = script.With(key, value);
+            if (script is null)
+            {
+                throw new ArgumentException(
+                    $"executor_rule: {key} has an unknown state, or no Base64");
+            }
+        }
+
+        return script;
+    }
+
+    private ExecutorScript? WithMessage(string stateName, string message)
+    {
+        if (StateOf(stateName) is not { } state)
+        {
+            return null;
+        }
+
+        return this with { Messages = Messages.SetItem(state, message) };
+    }
+
+    private ExecutorScript? WithData(string stateName, string base64)
+    {
+        if (StateOf(stateName) is not { } state || CheckData(base64) is not null)
+        {
+            return null;
+        }
+
+        var bytes = new Bytes(Convert.FromBase64String(base64));
+        return this with { Data = Data.SetItem(state, bytes) };
+    }
+
+    private ExecutorScript WithLabel(string key, string value)
+    {
+        var current = Labels?.Items ?? [];
+        var others = current.Where(label => label.Key != key);
+        var added = new Label { Key = key, Value = value };
+        return this with { Labels = new Labels { Items = [.. others, added] } };
+    }
 
     private static TaskState? StateOf(string name) =>
         EnumNames<TaskState>.TryParse(name, out var state) && States.Contains(state) ? state : null;

@@ -20,10 +20,14 @@ internal sealed class ForcedStates(Simulator simulator)
             return null;
         }
 
-        return !task.Agent.IsRegistered ? "its agent is unreachable"
-            : task.HoldsResources || simulator.Allocator.IsObtainable(task.Agent, task.Resources)
-                ? null
-            : "others use its resources by now";
+        if (!task.Agent.IsRegistered)
+        {
+            return "its agent is unreachable";
+        }
+
+        var hasResources =
+            task.HoldsResources || simulator.Allocator.IsObtainable(task.Agent, task.Resources);
+        return hasResources ? null : "others use its resources by now";
     }
 
     /// <summary>Forces a state; has no effect if it is refused by now.</summary>

@@ -13,23 +13,33 @@ internal sealed class HealthFlap(ClusterTask task) : Timer
 
     public void Start(DurationDistribution period, Simulator simulator)
     {
-        var span = period.Sample(simulator.Random.Uniform("health_flap", task.Subject, _turns++));
-        simulator.Timers.Set(this, simulator.Now + (span < PeriodMin ? PeriodMin : span));
+        var span = period.Sample(simulator.Random.Uniform("health_flap", task.Subject, _turns));
+        _turns++;
+        if (span < PeriodMin)
+        {
+            span = PeriodMin;
+        }
+
+        simulator.Timers.Set(this, simulator.Now + span);
     }
 
     public override void Fire(Simulator simulator)
     {
-        var period = task.Plan?.HealthFlaps is [.., var last] ? last : null;
-        if (task.Stage != TaskStage.Running
-            || task.Kill is not null
-            || (period is null && !TaskChecks.FailsHealthChecks(task)))
+        if (task.Stage != TaskStage.Running || task.Kill is not null)
+        {
+            return;
+        }
+
+        var period = task.Plan?.HealthFlapPeriod;
+        var wasUnhealthy = TaskChecks.FailsHealthChecks(task);
+        if (period is null && !wasUnhealthy)
         {
             return;
         }
 
         // Without a health check, no update has reported the task as healthy yet.
-        var isFirstNews = task.Info.HealthCheck is null && task.Healthy is null;
-        simulator.TaskChecks.SetHealth(task, isFirstNews || TaskChecks.FailsHealthChecks(task));
+        var isFirstReport = task.Info.HealthCheck is null && task.Healthy is null;
+        simulator.TaskChecks.SetHealth(task, isHealthy: isFirstReport || wasUnhealthy);
         if (period is not null)
         {
             Start(period, simulator);

@@ -9,19 +9,19 @@ internal sealed class InternalStreams
 
     /// <summary>Opens a stream.</summary>
     /// <param name="streamId">Its id.</param>
-    /// <param name="phantom">Its reader; null for none.</param>
-    public void Open(string streamId, BackgroundFramework? phantom) =>
-        _streams.Add(streamId, phantom);
+    /// <param name="reader">Its reader; null for none.</param>
+    public void Open(string streamId, BackgroundFramework? reader) =>
+        _streams.Add(streamId, reader);
 
     /// <summary>Delivers an event if it is for one of these streams.</summary>
     public bool TryReceive(string streamId, Event message)
     {
-        if (_streams.Count == 0 || !_streams.TryGetValue(streamId, out var phantom))
+        if (_streams.Count == 0 || !_streams.TryGetValue(streamId, out var reader))
         {
             return false;
         }
 
-        phantom?.Receive(message);
+        reader?.Receive(message);
         return true;
     }
 

@@ -25,7 +25,7 @@ internal static class Reconfiguration
             ExecutorRules = options.ExecutorRules ?? [],
             RealTasks = options.RealTasks ?? before.RealTasks,
         };
-        simulator.SettingOverrides.Configure(new(options.TaskState, options.Agent));
+        simulator.SettingOverrides.Configure(new EmulationValues(options.TaskState, options.Agent));
         simulator.TaskRules = new(simulator.Options);
         simulator.ExecutorRules = new(simulator.Options);
         simulator.RealTasks?.Reconfigure();

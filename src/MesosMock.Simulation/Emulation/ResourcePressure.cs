@@ -24,11 +24,12 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
 
         for (var number = 1; number <= Options.Competitors; number++)
         {
-            new BackgroundFramework(
+            var competitor = new BackgroundFramework(
                 $"competitor-{number}",
                 FixedPoint.FromDouble(Options.CompetitorCpus),
                 FixedPoint.FromDouble(Options.CompetitorMem),
-                simulator).Subscribe();
+                simulator);
+            competitor.Subscribe();
         }
 
         Continue();
@@ -69,7 +70,7 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
             used = used.Subtract(offer.Resources);
         }
 
-        var lost = Share(agent.Total.Subtract(used).Unreserved.NonShared);
+        var lost = LostShareOf(agent.Total.Subtract(used).Unreserved.NonShared);
         if (lost.IsEmpty)
         {
             return;
@@ -92,7 +93,7 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
         simulator.Timers.Set(new Comeback(agent, lost), simulator.Now + delay);
     }
 
-    private ResourceSet Share(ResourceSet free)
+    private ResourceSet LostShareOf(ResourceSet free)
     {
         var lost = new List<ResourceItem>();
         foreach (ref readonly var item in free.Items)

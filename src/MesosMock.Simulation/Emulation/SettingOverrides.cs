@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Emulation;
 
 /// <summary>
-/// The settings in force: permanent ones, overridden by temporary ones. Past random draws are kept;
+/// The active settings: permanent ones, overridden by temporary ones. Past random draws are kept;
 /// each new one is compared with the settings of its time.
 /// </summary>
 internal sealed class SettingOverrides(Simulator simulator)
@@ -31,10 +31,10 @@ internal sealed class SettingOverrides(Simulator simulator)
     {
         foreach (var (key, value) in changes)
         {
-            EndOf(key);
+            EndTemporary(key);
             if (span is { } time)
             {
-                var temporary = new Temporary(new(key, value));
+                var temporary = new Temporary(new SettingValue(key, value));
                 _temporary.Add(key.Name, temporary);
                 simulator.Timers.Set(temporary, simulator.Now + time);
             }
@@ -63,12 +63,13 @@ internal sealed class SettingOverrides(Simulator simulator)
             }
             else if (value != key.Read(Lasting))
             {
-                // Not for a value that was saved from here: its temporary change continues.
-                EndOf(key);
+                // A value that was only saved from this cluster keeps its temporary change.
+                EndTemporary(key);
             }
         }
 
-        (_configured, Lasting) = (configured, lasting.IsValid ? lasting : configured);
+        _configured = configured;
+        Lasting = lasting.IsValid ? lasting : configured;
         Apply();
     }
 
@@ -92,7 +93,7 @@ internal sealed class SettingOverrides(Simulator simulator)
         return count;
     }
 
-    private void EndOf(EmulationSetting key)
+    private void EndTemporary(EmulationSetting key)
     {
         if (_temporary.Remove(key.Name, out var temporary))
         {
@@ -123,7 +124,7 @@ internal sealed class SettingOverrides(Simulator simulator)
 
         public override void Fire(Simulator simulator)
         {
-            simulator.SettingOverrides.EndOf(change.Key);
+            simulator.SettingOverrides.EndTemporary(change.Key);
             simulator.SettingOverrides.Apply();
         }
     }

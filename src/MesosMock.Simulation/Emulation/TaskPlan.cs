@@ -9,6 +9,9 @@ namespace MesosMock.Simulation.Emulation;
 /// </summary>
 internal sealed record TaskPlan
 {
+    /// <summary>Half of the longest time span: longer than any run, and cannot overflow.</summary>
+    public static readonly TimeSpan Never = TimeSpan.MaxValue / 2;
+
     /// <summary>Time from TASK_STAGING to TASK_STARTING.</summary>
     public DurationDistribution? Staging { get; init; }
 
@@ -37,9 +40,12 @@ internal sealed record TaskPlan
     /// </summary>
     public ImmutableArray<DurationDistribution> HealthFlaps { get; init; } = [];
 
+    /// <summary>The period that applies now; null if the task's health does not toggle.</summary>
+    public DurationDistribution? HealthFlapPeriod => HealthFlaps.LastOrDefault();
+
     /// <summary>A plan for a task that ends in one state after a delay.</summary>
     public static TaskPlan EndingAs(TaskState state, DurationDistribution runFor) =>
-        new() { RunFor = runFor, Ends = [(state, 1)] };
+        new() { RunFor = runFor, Ends = [(state, Share: 1)] };
 
     /// <summary>Turns a uniform random draw into an outcome; null if the ratios decide.</summary>
     public TaskState? Choose(double draw) =>
@@ -83,17 +89,20 @@ internal sealed class TaskRules(ClusterOptions options)
         }
     }
 
-    private static TaskPlan PlanOf(TaskRuleOptions rule) => new()
+    private static TaskPlan PlanOf(TaskRuleOptions rule)
     {
-        RunFor = rule.RunFor,
-        Ends = rule.End.Count == 0
-            ? null
-            : [.. rule.End.Select(end => (Word<TaskState>(end.Key), end.Value))],
-        Reasons = [.. rule.Reason.Select(reason =>
-            (Word<TaskState>(reason.Key), Word<TaskStatusReason>(reason.Value)))],
-    };
+        var ends = rule.End.Select(end => (Parse<TaskState>(end.Key), end.Value));
+        var reasons = rule.Reason.Select(
+            reason => (Parse<TaskState>(reason.Key), Parse<TaskStatusReason>(reason.Value)));
+        return new TaskPlan
+        {
+            RunFor = rule.RunFor,
+            Ends = rule.End.Count == 0 ? null : [.. ends],
+            Reasons = [.. reasons],
+        };
+    }
 
-    private static T Word<T>(string text)
+    private static T Parse<T>(string text)
         where T : struct, Enum
     {
         Invariant.Holds(EnumNames<T>.TryParse(text, out var value));
@@ -110,9 +119,6 @@ internal static class TaskDirectives
 {
     private const string Prefix = "mesosmock.";
 
-    /// <summary>Half of the longest time span: longer than any run, and cannot overflow.</summary>
-    private static readonly TimeSpan Never = TimeSpan.MaxValue / 2;
-
     public static TaskPlan? Read(ClusterTask task, TaskPlan? plan, Simulator simulator)
     {
         TaskState? end = null;
@@ -125,7 +131,7 @@ internal static class TaskDirectives
             }
 
             var name = label.Key[Prefix.Length..];
-            var changed = Apply(plan ?? new(), name, label.Value ?? "", ref end);
+            var changed = Apply(plan ?? new TaskPlan(), name, label.Value ?? "", ref end);
             if (changed is null)
             {
                 simulator.Warn($"Ignoring label {label.Key}={label.Value} of task {task.Id.Value}: "
@@ -148,7 +154,7 @@ internal static class TaskDirectives
             case "staging" when Duration(value) is { } staging:
                 return plan with { Staging = staging };
             case "exit_after_kill" when DurationText.IsNone(value):
-                return plan with { ExitAfterKill = Never };
+                return plan with { ExitAfterKill = TaskPlan.Never };
             case "exit_after_kill" when Duration(value) is { IsConstant: true } exit:
                 return plan with { ExitAfterKill = exit.Sample(0) };
             case "health" when value.StartsWith("flap:", StringComparison.Ordinal)
@@ -161,8 +167,8 @@ internal static class TaskDirectives
                 end = state;
                 return plan with
                 {
-                    Ends = [(state, 1)],
-                    Reasons = [.. plan.Reasons.Select(each => (state, each.Reason))],
+                    Ends = [(state, Share: 1)],
+                    Reasons = [.. plan.Reasons.Select(entry => (state, entry.Reason))],
                 };
             case "reason" when EnumNames<TaskStatusReason>.TryParse(value, out var reason):
                 // The state may come with a later label, which then takes over the reason.

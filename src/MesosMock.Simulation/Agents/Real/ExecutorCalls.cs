@@ -48,16 +48,23 @@ internal sealed class ExecutorCalls(Simulator simulator)
     {
         if (simulator.RealTasks?.Calls.Find(agentId, call) is { } connection)
         {
-            return call.Type == CallType.Subscribe ? null
-                : !connection.IsRegistered ? CallReply.Forbidden("Executor is not subscribed")
-                : call.Type == CallType.Unknown ? CallReply.NotImplemented()
-                : null;
+            if (call.Type == CallType.Subscribe)
+            {
+                return null;
+            }
+
+            if (!connection.IsRegistered)
+            {
+                return CallReply.Forbidden("Executor is not subscribed");
+            }
+
+            return call.Type == CallType.Unknown ? CallReply.NotImplemented() : null;
         }
 
-        return CallReply.BadRequest(simulator.AgentTable.TryFind(agentId, out var agent)
-            && agent.Frameworks.Any(framework => framework.Id == call.FrameworkId)
-                ? "Executor cannot be found"
-                : "Framework cannot be found");
+        var knowsFramework = simulator.AgentTable.TryFind(agentId, out var agent)
+            && agent.Frameworks.Any(framework => framework.Id == call.FrameworkId);
+        return CallReply.BadRequest(
+            knowsFramework ? "Executor cannot be found" : "Framework cannot be found");
     }
 
     public void Add(ExecutorConnection connection) => _known[KeyOf(connection)] = connection;
@@ -98,11 +105,12 @@ internal sealed class ExecutorCalls(Simulator simulator)
         }
         else if (call is { Type: CallType.Update, Update.Status: var status })
         {
-            connection.Take(status);
+            connection.OnUpdate(status);
         }
         else if (call is { Type: CallType.Message, Message.Data: var data })
         {
-            simulator.Executors.Deliver(new(call.FrameworkId, agentId, call.ExecutorId, data));
+            simulator.Executors.Deliver(
+                new Command.ExecutorMessage(call.FrameworkId, agentId, call.ExecutorId, data));
         }
 
         return CallReply.Accepted;

@@ -12,8 +12,8 @@ internal sealed class ExecutorConnection(
     RealProcess process, Executor executor, RealTasks real, Simulator simulator)
 {
     /// <summary>
-    /// The updates by which a repeated one is known. An executor repeats only those that were not
-    /// acknowledged, so the oldest are forgotten.
+    /// The most uuids that are kept to recognize repeated updates. An executor repeats only updates
+    /// that were not acknowledged, so the oldest are forgotten.
     /// </summary>
     private const int UuidsMax = 10_000;
 
@@ -24,8 +24,8 @@ internal sealed class ExecutorConnection(
     private readonly HashSet<Bytes> _uuids = [];
     private readonly Queue<Bytes> _uuidOrder = new();
 
-    // Tasks that an action or a fault has ended, and of which the executor has not told an end. To
-    // the executor they are live, so they are no more than its own tasks.
+    // Tasks that an action or a fault has ended, and whose end the executor has not reported. The
+    // executor still runs them, so the number of its tasks bounds this set.
     private readonly HashSet<TaskId> _endedByMock = [];
 
     // What the master sends while the agent waits for the executor after a restart. A real agent
@@ -59,7 +59,7 @@ internal sealed class ExecutorConnection(
             Remove(former);
         }
 
-        _tasks.Add(task.Id, new(task));
+        _tasks.Add(task.Id, new GivenTask(task));
         task.Process = process;
     }
 
@@ -83,7 +83,9 @@ internal sealed class ExecutorConnection(
         if (!Agent.IsRunning)
         {
             // Its sockets close with it.
-            (StreamId, IsRegistered, _isRecovering) = (null, false, true);
+            StreamId = null;
+            IsRegistered = false;
+            _isRecovering = true;
             simulator.Timers.Cancel(_timeout);
             return;
         }
@@ -98,7 +100,8 @@ internal sealed class ExecutorConnection(
         {
             if (!Update(given))
             {
-                (ended ??= []).Add(given);
+                ended ??= [];
+                ended.Add(given);
             }
         }
 
@@ -111,14 +114,15 @@ internal sealed class ExecutorConnection(
         StreamId = streamId;
         if (_isShutDown)
         {
-            Send(new() { Type = EventType.Shutdown });
+            Send(new Event { Type = EventType.Shutdown });
             Disconnect();
             return;
         }
 
-        (IsRegistered, _isRecovering) = (true, false);
+        IsRegistered = true;
+        _isRecovering = false;
         simulator.Timers.Cancel(_timeout);
-        Send(new()
+        Send(new Event
         {
             Type = EventType.Subscribed,
             Subscribed = new()
@@ -129,14 +133,14 @@ internal sealed class ExecutorConnection(
                 ContainerId = executor.Container?.ContainerId,
             },
         });
-        TakeUnacknowledged(call);
+        RecoverUnacknowledged(call);
         _duringRecovery.ForEach(Send);
         _duringRecovery.Clear();
     }
 
-    /// <summary>Takes an UPDATE. The agent acknowledges it without waiting for the scheduler.
+    /// <summary>Handles an UPDATE. The agent acknowledges it without waiting for the scheduler.
     /// </summary>
-    public void Take(TaskStatusInfo status)
+    public void OnUpdate(TaskStatusInfo status)
     {
         var uuid = status.Uuid!.Value; // validated
         if (_isReleased)
@@ -151,7 +155,7 @@ internal sealed class ExecutorConnection(
             return;
         }
 
-        if (!_uuids.Contains(uuid) && !TryTakeNew(status))
+        if (!_uuids.Contains(uuid) && !TryAcceptNew(status))
         {
             // The agent passes on the update of a task that it does not know.
             if (Agent.IsReachable)
@@ -163,29 +167,29 @@ internal sealed class ExecutorConnection(
         }
 
         Remember(uuid);
-        Send(new()
+        Send(new Event
         {
             Type = EventType.Acknowledged,
             Acknowledged = new() { TaskId = status.TaskId, Uuid = uuid },
         });
     }
 
-    public void Kill(TaskId task, KillPolicy? policy) => Send(new()
+    public void Kill(TaskId task, KillPolicy? policy) => Send(new Event
     {
         Type = EventType.Kill,
         Kill = new() { TaskId = task, KillPolicy = policy },
     });
 
     public void SendMessage(Bytes data) =>
-        Send(new() { Type = EventType.Message, Message = new() { Data = data } });
+        Send(new Event { Type = EventType.Message, Message = new() { Data = data } });
 
     public void SendError(string message) =>
-        Send(new() { Type = EventType.Error, Error = new() { Message = message } });
+        Send(new Event { Type = EventType.Error, Error = new() { Message = message } });
 
     public void ShutDown()
     {
         _isShutDown = true;
-        Send(new() { Type = EventType.Shutdown });
+        Send(new Event { Type = EventType.Shutdown });
     }
 
     /// <summary>The executor's framework is removed. The agent ignores its updates from now on.
@@ -227,10 +231,13 @@ internal sealed class ExecutorConnection(
         _uuidOrder.TrimExcess();
     }
 
-    private void AwaitRegistration(TimeSpan span) =>
-        real.Host.SetRealTimer(_timeout ??= new(this), span);
+    private void AwaitRegistration(TimeSpan span)
+    {
+        _timeout ??= new RegistrationTimeout(this);
+        real.Host.SetRealTimer(_timeout, span);
+    }
 
-    private void TakeUnacknowledged(Call call)
+    private void RecoverUnacknowledged(Call call)
     {
         var subscribe = call.Subscribe!; // validated
         foreach (var update in subscribe.UnacknowledgedUpdates)
@@ -242,7 +249,7 @@ internal sealed class ExecutorConnection(
             }
             else
             {
-                Take(status);
+                OnUpdate(status);
             }
         }
 
@@ -269,7 +276,7 @@ internal sealed class ExecutorConnection(
     }
 
     /// <returns>Whether the agent takes the update as one of its tasks.</returns>
-    private bool TryTakeNew(TaskStatusInfo status)
+    private bool TryAcceptNew(TaskStatusInfo status)
     {
         if (IsOfTaskEndedByMock(status))
         {
@@ -286,13 +293,14 @@ internal sealed class ExecutorConnection(
         if (_tasks.Find(status.TaskId) is { IsSent: true } given)
         {
             given.HasReported = true;
-            given.Updates.Enqueue(Complete(status) with
+            var container = executor.Container;
+            var reportedNetworks = status.ContainerStatus?.NetworkInfos ?? [];
+            if (container is not null && !reportedNetworks.IsEmpty)
             {
-                ContainerStatus = status.ContainerStatus is { NetworkInfos.IsEmpty: false } own
-                    && executor.Container is { } container
-                        ? container with { NetworkInfos = own.NetworkInfos }
-                        : executor.Container,
-            });
+                container = container with { NetworkInfos = reportedNetworks };
+            }
+
+            given.Updates.Enqueue(Complete(status) with { ContainerStatus = container });
             return true;
         }
 
@@ -303,9 +311,14 @@ internal sealed class ExecutorConnection(
     /// </summary>
     private bool IsOfTaskEndedByMock(TaskStatusInfo status)
     {
-        var isOld = _endedByMock.Contains(status.TaskId)
-            && (status.State is TaskState.Killing or TaskState.Killed
-                || _tasks.Find(status.TaskId) is not { IsSent: true });
+        if (!_endedByMock.Contains(status.TaskId))
+        {
+            return false;
+        }
+
+        var answersKill = status.State is TaskState.Killing or TaskState.Killed;
+        var isIdReused = _tasks.Find(status.TaskId) is { IsSent: true };
+        var isOld = answersKill || !isIdReused;
         if (!isOld || status.State.IsTerminal())
         {
             _endedByMock.Remove(status.TaskId);
@@ -368,7 +381,7 @@ internal sealed class ExecutorConnection(
         }
         else if (group.Any(member => member.Stage == TaskStage.Ended))
         {
-            simulator.TaskKills.Kill(task, null);
+            simulator.TaskKills.Kill(task, policy: null);
         }
     }
 
@@ -380,13 +393,18 @@ internal sealed class ExecutorConnection(
             real.Volumes.Link(member);
         }
 
-        Send(task.Group is { } group
-            ? new()
+        if (task.Group is { } group)
+        {
+            Send(new Event
             {
                 Type = EventType.LaunchGroup,
                 LaunchGroup = new() { TaskGroup = new() { Tasks = [.. group.Select(InfoOf)] } },
-            }
-            : new() { Type = EventType.Launch, Launch = new() { Task = InfoOf(task) } });
+            });
+        }
+        else
+        {
+            Send(new Event { Type = EventType.Launch, Launch = new() { Task = InfoOf(task) } });
+        }
     }
 
     private TaskInfo InfoOf(ClusterTask task) => task.Info with
@@ -409,7 +427,7 @@ internal sealed class ExecutorConnection(
             && !given.Updates.Any(status => status.State.IsTerminal()))
         {
             _endedByMock.Add(given.Task.Id);
-            Kill(given.Task.Id, null);
+            Kill(given.Task.Id, policy: null);
         }
     }
 
@@ -436,15 +454,17 @@ internal sealed class ExecutorConnection(
 
     /// <summary>src/slave/slave.cpp, registerExecutorTimeout and reregisterExecutorTimeout.
     /// </summary>
-    private void GiveUp()
+    private void OnRegistrationTimeout()
     {
-        executor.Termination = _isRecovering
-            ? simulator.Reasons.StatusOf(
-                process.First,
-                executor.Framework.StateFor(TaskState.Gone),
-                TaskStatusReason.ExecutorReregistrationTimeout)
-            : simulator.Reasons.StatusOf(
-                process.First, TaskState.Failed, TaskStatusReason.ExecutorRegistrationTimeout);
+        var state = TaskState.Failed;
+        var reason = TaskStatusReason.ExecutorRegistrationTimeout;
+        if (_isRecovering)
+        {
+            state = executor.Framework.StateFor(TaskState.Gone);
+            reason = TaskStatusReason.ExecutorReregistrationTimeout;
+        }
+
+        executor.Termination = simulator.Reasons.StatusOf(process.First, state, reason);
         simulator.Executors.Destroy(executor);
     }
 
@@ -473,7 +493,7 @@ internal sealed class ExecutorConnection(
 
     private sealed class RegistrationTimeout(ExecutorConnection connection) : Timer
     {
-        public override void Fire(Simulator simulator) => connection.GiveUp();
+        public override void Fire(Simulator simulator) => connection.OnRegistrationTimeout();
     }
 
     private sealed class LastGrace(ExecutorConnection connection, RealProcess process) : Timer

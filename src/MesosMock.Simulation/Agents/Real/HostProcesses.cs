@@ -7,7 +7,11 @@ internal sealed class HostProcesses(Simulator simulator)
     private readonly LinkedDictionary<long, RunningCheck> _checks = new();
     private long _lastNumber;
 
-    public RealProcess Create(ClusterTask first) => new(++_lastNumber, first);
+    public RealProcess Create(ClusterTask first)
+    {
+        _lastNumber++;
+        return new RealProcess(_lastNumber, first);
+    }
 
     /// <summary>Starts a process, or notes in it why that fails.</summary>
     public void Start(RealProcess process)
@@ -40,13 +44,14 @@ internal sealed class HostProcesses(Simulator simulator)
             return;
         }
 
-        simulator.Journal.OfProcess(process, $"{process.Name} gets " + signal switch
+        var signalName = signal switch
         {
             ProcessSignal.Kill => "SIGKILL",
             ProcessSignal.Pause => "SIGSTOP",
             ProcessSignal.Resume => "SIGCONT",
             _ => "SIGTERM",
-        });
+        };
+        simulator.Journal.OfProcess(process, $"{process.Name} gets {signalName}");
         process.Cause = signal == ProcessSignal.Resume ? 0 : simulator.Timers.Cause;
         simulator.Emit(new Effect.SignalProcess(process.Number, signal));
     }
@@ -59,7 +64,7 @@ internal sealed class HostProcesses(Simulator simulator)
     /// <param name="span">Time until it is resumed; null for never.</param>
     public void Pause(RealProcess process, TimeSpan? span)
     {
-        SetPaused(process, true);
+        SetPaused(process, isPaused: true);
         if (span is { } time)
         {
             process.PauseEnd = new SignalTimer(() => Resume(process));
@@ -67,7 +72,7 @@ internal sealed class HostProcesses(Simulator simulator)
         }
     }
 
-    public void Resume(RealProcess process) => SetPaused(process, false);
+    public void Resume(RealProcess process) => SetPaused(process, isPaused: false);
 
     /// <returns>How many processes were paused.</returns>
     public int ResumeAll()
@@ -82,12 +87,12 @@ internal sealed class HostProcesses(Simulator simulator)
     /// <param name="task">Its task.</param>
     /// <param name="checker">The timer that repeats it, among the task's check timers.</param>
     /// <param name="target">What it looks at.</param>
-    /// <param name="take">Gets the result, as in <see cref="Command.CheckDone"/>, if the task still
-    /// runs then.</param>
-    public void Check(ClusterTask task, Timer checker, CheckTarget target, Action<int?> take)
+    /// <param name="onResult">Gets the result, as in <see cref="Command.CheckDone"/>, if the task
+    /// still runs then.</param>
+    public void Check(ClusterTask task, Timer checker, CheckTarget target, Action<int?> onResult)
     {
         var number = ++_lastNumber;
-        _checks.Add(number, new(number, task, checker, take));
+        _checks.Add(number, new RunningCheck(number, task, checker, onResult));
         simulator.Emit(new Effect.RunCheck(number, target));
     }
 
@@ -112,7 +117,7 @@ internal sealed class HostProcesses(Simulator simulator)
     public static TimeSpan AsSimulated(TimeSpan real, Simulator simulator) =>
         TaskChecks.Span(real.TotalSeconds * simulator.Clock.Speed);
 
-    /// <summary>Sets a timer that a process has to beat.</summary>
+    /// <summary>Sets a timeout for a process; the span is in real time.</summary>
     public void SetRealTimer(Timer timer, TimeSpan span) =>
         simulator.Timers.Set(timer, simulator.Now + AsSimulated(span, simulator));
 
@@ -132,7 +137,7 @@ internal sealed class HostProcesses(Simulator simulator)
                 _checks.Remove(done.Number);
                 if (check.Task.Stage == TaskStage.Running)
                 {
-                    check.Take(done.Result);
+                    check.OnResult(done.Result);
                 }
 
                 break;
@@ -193,7 +198,7 @@ internal sealed class HostProcesses(Simulator simulator)
     }
 
     private sealed record RunningCheck(
-        long Number, ClusterTask Task, Timer Checker, Action<int?> Take);
+        long Number, ClusterTask Task, Timer Checker, Action<int?> OnResult);
 
     private sealed class SignalTimer(Action send) : Timer
     {

@@ -15,7 +15,8 @@ internal sealed class ProcessLaunch
 
     public ProcessLaunch(RealProcess process, Simulator simulator)
     {
-        (_simulator, _task) = (simulator, process.First);
+        _simulator = simulator;
+        _task = process.First;
         _command = CommandOf(_task)!; // a task without one is simulated
         var sandbox = SandboxOf(_task, simulator);
         Program = ProgramOf(_command, sandbox, VariablesOf(sandbox));
@@ -26,16 +27,20 @@ internal sealed class ProcessLaunch
     public IReadOnlyList<FileFetch> Fetches =>
     [
         .. _command.Uris.Select(
-            uri => new FileFetch(uri.Value, uri.OutputFile, uri.Executable == true, uri.Extract)),
+            uri => new FileFetch(uri.Value, uri.OutputFile, uri.Executable ?? false, uri.Extract)),
     ];
 
     /// <summary>Why an agent would not start it (src/secret/resolver.cpp); null if it would.
     /// </summary>
-    public string? Problem =>
-        _command.Environment?.Variables.Any(variable => variable.Secret?.Reference is not null)
-            == true
-            ? "Default secret resolver cannot resolve references"
-            : null;
+    public string? Problem
+    {
+        get
+        {
+            var variables = _command.Environment?.Variables ?? [];
+            var hasReference = variables.Any(variable => variable.Secret?.Reference is not null);
+            return hasReference ? "Default secret resolver cannot resolve references" : null;
+        }
+    }
 
     /// <summary>What has to be started for a task: its custom executor, or its own command.
     /// </summary>
@@ -46,21 +51,23 @@ internal sealed class ProcessLaunch
     public static ProgramLaunch ProgramOf(
         CommandInfo command, string sandbox, IEnumerable<KeyValuePair<string, string>> inherited)
     {
+        var environment = inherited.ToList();
+        foreach (var variable in command.Environment?.Variables ?? [])
+        {
+            var text = variable.Secret?.Value is { } secret
+                ? Encoding.UTF8.GetString(secret.Data.Span)
+                : variable.Value;
+            environment.Add(KeyValuePair.Create(variable.Name, text ?? ""));
+        }
+
         var value = command.Value ?? "";
-        return new(
-            command.Shell ? "/bin/sh" : value,
-            command.Shell ? ["sh", "-c", value]
-                : command.Arguments.IsEmpty ? [value]
-                : [.. command.Arguments],
-            sandbox,
-            [
-                .. inherited,
-                .. (command.Environment?.Variables ?? []).Select(variable => KeyValuePair.Create(
-                    variable.Name,
-                    variable.Secret?.Value is { } secret
-                        ? Encoding.UTF8.GetString(secret.Data.Span)
-                        : variable.Value ?? "")),
-            ]);
+        if (command.Shell)
+        {
+            return new ProgramLaunch("/bin/sh", ["sh", "-c", value], sandbox, environment);
+        }
+
+        string[] arguments = command.Arguments.IsEmpty ? [value] : [.. command.Arguments];
+        return new ProgramLaunch(value, arguments, sandbox, environment);
     }
 
     /// <summary>The sandbox of a task's executor. It gives the task its container.</summary>
@@ -74,16 +81,19 @@ internal sealed class ProcessLaunch
 
     /// <summary>A task of a group has a sandbox in that of the default executor
     /// (src/slave/containerizer/mesos/paths.cpp, getSandboxPath).</summary>
-    public static string SandboxOf(ClusterTask task, Simulator simulator) =>
-        ExecutorSandboxOf(task, simulator) + (task.Executor is { IsDefault: true }
-            ? $"/containers/{task.Container?.ContainerId?.Value}"
-            : "");
+    public static string SandboxOf(ClusterTask task, Simulator simulator)
+    {
+        var executorSandbox = ExecutorSandboxOf(task, simulator);
+        return task.Executor is { IsDefault: true }
+            ? $"{executorSandbox}/containers/{task.Container?.ContainerId?.Value}"
+            : executorSandbox;
+    }
 
     private IEnumerable<KeyValuePair<string, string>> VariablesOf(string sandbox)
     {
         yield return new("MESOS_SANDBOX", sandbox);
         yield return new("PWD", sandbox);
-        if (_task.Executor is not { IsDefault: false })
+        if (_task.Executor is null or { IsDefault: true })
         {
             yield return new("MESOS_ALLOCATION_ROLE", _task.Role);
         }
@@ -106,7 +116,8 @@ internal sealed class ProcessLaunch
         var agent = _task.Agent;
         var listener = agent.Listener!; // the agents of real tasks listen
         var ip = listener.Ip is "0.0.0.0" or "::" ? "127.0.0.1" : listener.Ip;
-        var endPoint = $"{(ip.Contains(':') ? $"[{ip}]" : ip)}:{listener.Port}";
+        var host = ip.Contains(':') ? $"[{ip}]" : ip;
+        var endPoint = $"{host}:{listener.Port}";
         var checkpoints = _task.Framework.Info.Checkpoint;
         yield return ("LIBPROCESS_IP", ip);
         yield return ("LIBPROCESS_PORT", "0");

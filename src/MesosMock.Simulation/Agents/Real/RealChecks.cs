@@ -26,20 +26,31 @@ internal static class CheckTargets
                 ? ProgramOf(check.Command?.Command, task)
                 : null,
             Url = check is { Type: CheckInfoType.Http, Http: { } http }
-                ? UrlOf(null, isIPv6: false, http.Port, http.Path)
+                ? UrlOf(scheme: null, isIPv6: false, http.Port, http.Path)
                 : null,
             Port = check.Tcp?.Port ?? 0,
         };
 
     /// <summary>src/checks/health_checker.cpp, interpretCheckStatusInfo.</summary>
-    public static bool IsHealthy(CheckTarget target, int? result) =>
-        target.Url is null ? result == 0 : result is >= 200 and < 400;
+    public static bool IsHealthy(CheckTarget target, int? result)
+    {
+        // The result of an HTTP check is its status code. For other checks, 0 is success.
+        if (target.Url is not null)
+        {
+            return result is >= 200 and < 400;
+        }
+
+        return result == 0;
+    }
 
     private static ProgramLaunch? ProgramOf(CommandInfo? command, ProgramLaunch task) =>
         command is null ? null : ProcessLaunch.ProgramOf(command, task.Directory, task.Environment);
 
-    private static string UrlOf(string? scheme, bool isIPv6, uint port, string? path) =>
-        $"{scheme ?? "http"}://{(isIPv6 ? "[::1]" : "127.0.0.1")}:{port}{path}";
+    private static string UrlOf(string? scheme, bool isIPv6, uint port, string? path)
+    {
+        var host = isIPv6 ? "[::1]" : "127.0.0.1";
+        return $"{scheme ?? "http"}://{host}:{port}{path}";
+    }
 }
 
 /// <summary>
@@ -59,7 +70,8 @@ internal sealed class RealCheck(ClusterTask task, CheckInfo check) : Timer
         {
             host.SetRealTimer(this, TaskChecks.IntervalOf(check.IntervalSeconds));
             var status = TaskChecks.StatusOf(task, result);
-            if (status != (task.CheckStatus ?? TaskChecks.StatusOf(task)))
+            var previous = task.CheckStatus ?? TaskChecks.StatusOf(task);
+            if (status != previous)
             {
                 simulator.TaskChecks.ReportCheck(task, status);
             }

@@ -58,9 +58,11 @@ internal sealed class RealProcess(long number, ClusterTask first)
     /// <summary>Renews the snapshots of its tasks.</summary>
     public void Changed()
     {
-        View = new(Program?.Directory, IsRunning ? Id : null, IsPaused && IsRunning);
+        var runningId = IsRunning ? Id : null;
+        View = new ProcessView(Program?.Directory, runningId, IsPaused && IsRunning);
         foreach (var task in Connection?.Tasks ?? [first])
         {
+            // The setter marks the task's snapshot as out of date.
             task.Process = this;
         }
     }

@@ -16,7 +16,7 @@ internal sealed class RealTasks(Simulator simulator)
 
     private readonly List<RealProcess> _processes = [];
     private readonly Queue<ClusterTask> _recent = new();
-    private readonly HashSet<string> _toldFrameworks = [];
+    private readonly HashSet<string> _warnedFrameworks = [];
     private Selector _match = Selector.Of(simulator.Options.RealTasks.Match);
 
     public HostProcesses Host { get; } = new(simulator);
@@ -43,21 +43,22 @@ internal sealed class RealTasks(Simulator simulator)
             return null;
         }
 
-        if (task.Framework.IsPhantom
-            || (ProcessLaunch.CommandOf(task)?.Value is null && !NeedsContainer(task)))
+        var hasProgram = ProcessLaunch.CommandOf(task)?.Value is not null || NeedsContainer(task);
+        if (task.Framework.IsPhantom || !hasProgram)
         {
             return null;
         }
 
         if (!_match.Matches(task))
         {
-            TellOnce(task, "do not match", "simulated; see [run_tasks] match");
+            WarnOnce(task, "do not match", "simulated; see [run_tasks] match");
             return null;
         }
 
-        if ((task.Group ?? [task]).Any(NeedsContainer))
+        var group = task.Group ?? [task];
+        if (group.Any(NeedsContainer))
         {
-            return TellOfContainer(task);
+            return RefuseOrSimulateContainer(task);
         }
 
         var process = Host.Create(task);
@@ -67,7 +68,7 @@ internal sealed class RealTasks(Simulator simulator)
         if (task.Executor is { IsDefault: false } executor)
         {
             executor.Process = process;
-            process.Connection = new(process, executor, this, simulator);
+            process.Connection = new ExecutorConnection(process, executor, this, simulator);
             process.Connection.Add(task);
             Calls.Add(process.Connection);
             Start(process);
@@ -108,17 +109,19 @@ internal sealed class RealTasks(Simulator simulator)
             ? Host.Find(number)
             : null;
         Host.Apply(command);
-        if (started is not { First: var task })
+        if (started is null)
         {
             return;
         }
 
         simulator.Timers.Cancel(started.StartTimeout);
+        var task = started.First;
+        var isExecutorClosed = task.Executor is { IsClosed: true };
         if (started.Connection is { Executor: var executor })
         {
             executor.Container = started.WithId(executor.Container);
         }
-        else if (task is { Stage: TaskStage.Staging, Kill: null, Executor: not { IsClosed: true } })
+        else if (task.Stage == TaskStage.Staging && task.Kill is null && !isExecutorClosed)
         {
             task.Container = started.WithId(task.Container);
             simulator.TaskLifecycle.ReportStarting(task);
@@ -143,12 +146,21 @@ internal sealed class RealTasks(Simulator simulator)
     /// <summary>The sandbox of the newest real task with an id; null if there is none.</summary>
     /// <param name="framework">The id or the name of its framework; null for any.</param>
     /// <param name="id">The id of the task.</param>
-    public string? FindSandbox(string? framework, string id) => _processes
-        .SelectMany(process => process.Connection?.Tasks ?? [process.First]).Concat(_recent)
-        .Where(task => task.Id.Value == id && task.Process?.Program is not null
-            && (framework is null
-                || task.Framework.Id.Value == framework || task.Framework.Info.Name == framework))
-        .MaxBy(task => task.LaunchedAt.Ticks)?.Process?.Program?.Directory;
+    public string? FindSandbox(string? framework, string id)
+    {
+        var current = _processes.SelectMany(
+            process => process.Connection?.Tasks ?? [process.First]);
+        var tasks = current.Concat(_recent)
+            .Where(task => task.Id.Value == id && task.Process?.Program is not null);
+        if (framework is not null)
+        {
+            tasks = tasks.Where(task =>
+                task.Framework.Id.Value == framework || task.Framework.Info.Name == framework);
+        }
+
+        var newest = tasks.MaxBy(task => task.LaunchedAt.Ticks);
+        return newest?.Process?.Program?.Directory;
+    }
 
     private void Remember(ClusterTask task)
     {
@@ -159,29 +171,45 @@ internal sealed class RealTasks(Simulator simulator)
         }
     }
 
-    private static bool NeedsContainer(ClusterTask task) =>
-        IsIsolated(task.Executor?.Info.Container)
-        || (task.Executor is not { IsDefault: false } && IsIsolated(task.Info.Container));
+    private static bool NeedsContainer(ClusterTask task)
+    {
+        if (IsIsolated(task.Executor?.Info.Container))
+        {
+            return true;
+        }
 
-    private static bool IsIsolated(ContainerInfo? container) => container is not null
-        && (container is { Type: ContainerInfoType.Docker } or { Mesos.Image: not null }
+        var hasCustomExecutor = task.Executor is { IsDefault: false };
+        return !hasCustomExecutor && IsIsolated(task.Info.Container);
+    }
+
+    private static bool IsIsolated(ContainerInfo? container)
+    {
+        if (container is null)
+        {
+            return false;
+        }
+
+        return container.Type == ContainerInfoType.Docker
+            || container.Mesos?.Image is not null
             || container.NetworkInfos.Any(network => network.Name is not null)
-            || !container.Volumes.All(SandboxVolumes.IsLinkable));
+            || !container.Volumes.All(SandboxVolumes.IsLinkable);
+    }
 
-    private TaskStatusInfo? TellOfContainer(ClusterTask task)
+    private TaskStatusInfo? RefuseOrSimulateContainer(ClusterTask task)
     {
         var isRefused = simulator.Options.RealTasks.RefusesContainers;
-        TellOnce(
+        var outcome = isRefused ? "refused" : "simulated";
+        WarnOnce(
             task,
             "need a container",
-            $"{(isRefused ? "refused" : "simulated")}: {NoContainers}; see [run_tasks] containers");
+            $"{outcome}: {NoContainers}; see [run_tasks] containers");
         return isRefused ? LaunchFailed(task, NoContainers) : null;
     }
 
-    private void TellOnce(ClusterTask task, string which, string outcome)
+    private void WarnOnce(ClusterTask task, string which, string outcome)
     {
         var name = task.Framework.Info.Name;
-        if (_toldFrameworks.Add($"{outcome} {name}"))
+        if (_warnedFrameworks.Add($"{outcome} {name}"))
         {
             simulator.Warn(
                 $"Tasks of {name} that {which}, such as {task.Id.Value}, are {outcome}");
@@ -198,7 +226,8 @@ internal sealed class RealTasks(Simulator simulator)
     /// <returns>Whether the process still has a task or an executor.</returns>
     private bool Update(RealProcess process)
     {
-        var (task, agent) = (process.First, process.Agent);
+        var task = process.First;
+        var agent = process.Agent;
         if (!IsWanted(process))
         {
             Release(process);
@@ -219,12 +248,22 @@ internal sealed class RealTasks(Simulator simulator)
             : UpdateCommand(process, task);
     }
 
-    private static bool IsWanted(RealProcess process) =>
-        process.Agent is { IsPresent: true, IsReplaced: false } agent
-        && (process.Connection is { Executor: var executor }
-            ? agent.Executors.Find((executor.Framework.Id, executor.Id)) == executor
-            : process.First.Stage != TaskStage.Ended
-                || agent.TasksLostByMaster.Contains(process.First));
+    private static bool IsWanted(RealProcess process)
+    {
+        var agent = process.Agent;
+        if (!agent.IsPresent || agent.IsReplaced)
+        {
+            return false;
+        }
+
+        if (process.Connection?.Executor is { } executor)
+        {
+            return agent.Executors.Find((executor.Framework.Id, executor.Id)) == executor;
+        }
+
+        var task = process.First;
+        return task.Stage != TaskStage.Ended || agent.TasksLostByMaster.Contains(task);
+    }
 
     /// <summary>
     /// An agent gives the executors of a removed framework time to shut down (src/slave/slave.cpp,
@@ -233,8 +272,10 @@ internal sealed class RealTasks(Simulator simulator)
     private void Release(RealProcess process)
     {
         var task = process.First;
-        if (task.Framework.UnregisteredAt is null || !process.Agent.IsRunning
-            || process is not { IsRunning: true, Id: not null })
+        var isFrameworkRemoved = task.Framework.UnregisteredAt is not null;
+        var isStarted = process.IsRunning && process.Id is not null;
+        var getsGracePeriod = isFrameworkRemoved && process.Agent.IsRunning && isStarted;
+        if (!getsGracePeriod)
         {
             Host.Signal(process, ProcessSignal.Kill);
             process.Connection?.Close();
@@ -288,9 +329,12 @@ internal sealed class RealTasks(Simulator simulator)
         {
             // The default executor launches the containers of its tasks, and so reports for them.
             var status = LaunchFailed(task, failure);
-            simulator.TaskLifecycle.Finish(task, task.Executor is null
-                ? status
-                : status with { Source = TaskStatusSource.Executor });
+            if (task.Executor is not null)
+            {
+                status = status with { Source = TaskStatusSource.Executor };
+            }
+
+            simulator.TaskLifecycle.Finish(task, status);
             return false;
         }
 

@@ -13,36 +13,42 @@ internal sealed class SandboxVolumes(Simulator simulator)
     private readonly List<PersistentVolume> _persistent = [];
 
     /// <summary>Whether a link can stand for a volume of a container.</summary>
-    public static bool IsLinkable(Volume volume) => !volume.ContainerPath.StartsWith('/')
-        && (volume.Source is { SandboxPath: not null } or { HostPath: not null }
-            || volume.HostPath is not null);
+    public static bool IsLinkable(Volume volume)
+    {
+        var hasSourcePath = volume.Source?.SandboxPath is not null
+            || volume.Source?.HostPath is not null
+            || volume.HostPath is not null;
+        return hasSourcePath && !volume.ContainerPath.StartsWith('/');
+    }
 
     /// <summary>Links what a task and its executor ask for, before the task is started.</summary>
     public void Link(ClusterTask task)
     {
-        var outer = ProcessLaunch.ExecutorSandboxOf(task, simulator);
-        var own = ProcessLaunch.SandboxOf(task, simulator);
+        var parent = ProcessLaunch.ExecutorSandboxOf(task, simulator);
+        var sandbox = ProcessLaunch.SandboxOf(task, simulator);
         if (task.Executor is { } executor)
         {
-            Link(task.Agent, executor.Info.Resources, outer);
-            Link(executor.Info.Container, outer, outer);
+            Link(task.Agent, executor.Info.Resources, parent);
+            Link(executor.Info.Container, parent, parent);
         }
 
-        Link(task.Agent, task.Info.Resources, own);
-        if (task.Executor is not { IsDefault: false })
+        Link(task.Agent, task.Info.Resources, sandbox);
+        if (task.Executor is null or { IsDefault: true })
         {
-            Link(task.Info.Container, own, outer);
+            Link(task.Info.Container, sandbox, parent);
         }
 
-        if (own != outer)
+        if (sandbox != parent)
         {
             // src/launcher/default_executor.cpp, __launchGroup.
-            simulator.Emit(new Effect.LinkDirectory($"{outer}/tasks/{task.Id.Value}", own));
+            simulator.Emit(new Effect.LinkDirectory($"{parent}/tasks/{task.Id.Value}", sandbox));
         }
     }
 
     /// <summary>Deletes the data of persistent volumes that were destroyed.</summary>
-    public void DeleteDestroyed() => _persistent.RemoveAll(volume =>
+    public void DeleteDestroyed() => _persistent.RemoveAll(DeleteIfDestroyed);
+
+    private bool DeleteIfDestroyed(PersistentVolume volume)
     {
         // A host keeps its disk when its agent gets a new id.
         if (volume.Agent.IsReplaced)
@@ -57,15 +63,15 @@ internal sealed class SandboxVolumes(Simulator simulator)
         }
 
         volume.SeenIn = volume.Agent.Total;
-        if (volume.Agent.Total.ToWire(new(null, HasRefinement: true))
-            .Any(resource => DirectoryOf(volume.Agent, resource) == volume.Directory))
+        var resources = volume.Agent.Total.ToWire(ResourceFormat.Unallocated);
+        if (resources.Any(resource => DirectoryOf(volume.Agent, resource) == volume.Directory))
         {
             return false;
         }
 
         simulator.Emit(new Effect.DeleteDirectory(volume.Directory));
         return true;
-    });
+    }
 
     private void Link(Agent agent, Repeated<Resource> resources, string sandbox)
     {
@@ -75,7 +81,7 @@ internal sealed class SandboxVolumes(Simulator simulator)
             {
                 if (!_persistent.Exists(known => known.Directory == data))
                 {
-                    _persistent.Add(new(data) { Agent = agent });
+                    _persistent.Add(new PersistentVolume(data) { Agent = agent });
                 }
 
                 simulator.Emit(new Effect.LinkDirectory($"{sandbox}/{volume.ContainerPath}", data));
@@ -99,11 +105,17 @@ internal sealed class SandboxVolumes(Simulator simulator)
     }
 
     /// <summary>Where the data of a persistent volume is; null for another resource.</summary>
-    private string? DirectoryOf(Agent agent, Resource resource) =>
-        resource is { Disk.Persistence.Id: { } id, Reservations: [.., var reservation] }
-            ? $"{simulator.Options.WorkDirectory}/volumes/{agent.Listener?.Ip}-"
-                + $"{agent.Listener?.Port}/roles/{reservation.Role?.Replace('/', ' ')}/{id}"
-            : null;
+    private string? DirectoryOf(Agent agent, Resource resource)
+    {
+        if (resource.Disk?.Persistence?.Id is not { } id || resource.Reservations.IsEmpty)
+        {
+            return null;
+        }
+
+        var host = $"{agent.Listener?.Ip}-{agent.Listener?.Port}";
+        var role = resource.Reservations[^1].Role?.Replace('/', ' ');
+        return $"{simulator.Options.WorkDirectory}/volumes/{host}/roles/{role}/{id}";
+    }
 
     private sealed record PersistentVolume(string Directory)
     {

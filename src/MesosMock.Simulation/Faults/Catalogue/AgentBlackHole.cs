@@ -61,13 +61,11 @@ internal sealed class AgentBlackHole : Fault, IActiveFault, ILaunchFault
         }
 
         Rule.NoteHit(task.Framework);
+        var state = Value(State) == StateKind.Failed ? TaskState.Failed : TaskState.Gone;
         Simulator.TaskLifecycle.EndEarly(
             task,
             Draw(AfterTime, FaultSubject.Of(task)),
-            () => Simulator.Reasons.StatusOf(
-                task,
-                Value(State) == StateKind.Failed ? TaskState.Failed : TaskState.Gone,
-                TaskStatusReason.ContainerLaunchFailed));
+            () => Simulator.Reasons.StatusOf(task, state, TaskStatusReason.ContainerLaunchFailed));
         return true;
     }
 }

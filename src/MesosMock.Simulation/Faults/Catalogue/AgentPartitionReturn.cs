@@ -13,13 +13,13 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
 
     private static readonly TypedParameter<bool> KillNonAware = Parameter.Flag(
         "kill_non_pa",
-        false,
+        byDefault: false,
         "Whether returning tasks are killed without PARTITION_AWARE, as before Mesos 1.5.");
 
     private static readonly TypedParameter<bool> FailureEvent = Parameter.Flag(
-        "failure_event", true, "Whether the FAILURE event is sent.");
+        "failure_event", byDefault: true, "Whether the FAILURE event is sent.");
 
-    private readonly HashSet<AgentId> _away = [];
+    private readonly HashSet<AgentId> _partitioned = [];
 
     public override FaultDefinition Definition => new()
     {
@@ -41,15 +41,16 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
     {
         if (message.Failure is { AgentId: { } lost, ExecutorId: null })
         {
-            return !Value(FailureEvent) && _away.Contains(lost)
+            return !Value(FailureEvent) && _partitioned.Contains(lost)
                 ? EventVerdict.Drop
                 : EventVerdict.Pass(message);
         }
 
-        if (message.Update is { Status: { Reason: TaskStatusReason.AgentReregistered } status }
-            && status.AgentId is { } back && _away.Contains(back))
+        if (message.Update?.Status is { Reason: TaskStatusReason.AgentReregistered } status
+            && status.AgentId is { } agentId
+            && _partitioned.Contains(agentId))
         {
-            After(TimeSpan.Zero, () => OnReturned(framework, status.TaskId, back));
+            After(TimeSpan.Zero, () => OnReturned(framework, status.TaskId, agentId));
         }
 
         return EventVerdict.Pass(message);
@@ -57,7 +58,7 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
 
     protected override void Disrupt(Agent agent, in FaultSubject subject)
     {
-        _away.Add(agent.Id);
+        _partitioned.Add(agent.Id);
         Simulator.AgentOutages.Partition(
             agent,
             Draw(Detect, subject),
@@ -66,11 +67,11 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
 
     private void OnReturned(Framework framework, TaskId taskId, AgentId agentId)
     {
-        _away.Remove(agentId);
+        _partitioned.Remove(agentId);
         if (Value(KillNonAware) && !framework.Has(Capabilities.PartitionAware)
             && framework.Tasks.Find(taskId) is { } task)
         {
-            Simulator.TaskKills.Kill(task, null);
+            Simulator.TaskKills.Kill(task, policy: null);
         }
     }
 }

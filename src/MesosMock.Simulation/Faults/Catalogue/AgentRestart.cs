@@ -6,7 +6,7 @@ internal sealed class AgentRestart : AgentFault
         "down", "5s", "Time until the agent is back.");
 
     private static readonly TypedParameter<bool> ExecutorsSurvive = Parameter.Flag(
-        "executors_survive", true, "Whether the executors and their tasks survive.");
+        "executors_survive", byDefault: true, "Whether the executors and their tasks survive.");
 
     public override FaultDefinition Definition => new()
     {

@@ -11,7 +11,7 @@ internal sealed class AgentsMassLoss : AgentFault
     private static readonly TypedParameter<DurationDistribution?> Return =
         Parameter.DurationOrNever("return", "60s", "How long each agent stays unreachable.");
 
-    private Instant _next;
+    private Instant _lastLossAt;
 
     public override FaultDefinition Definition => new()
     {
@@ -33,11 +33,11 @@ internal sealed class AgentsMassLoss : AgentFault
     protected override void Disrupt(Agent agent, in FaultSubject subject)
     {
         var now = Simulator.Now;
-        _next = (_next > now ? _next : now) + Draw(Rate, subject);
-        var detection = _next - now;
-        Simulator.AgentOutages.Partition(
-            agent,
-            detection,
-            detection + DrawOrNever(Return, subject));
+        var previousLoss = _lastLossAt > now ? _lastLossAt : now;
+        _lastLossAt = previousLoss + Draw(Rate, subject);
+        var detection = _lastLossAt - now;
+        var unreachableFor = DrawOrNever(Return, subject);
+        var returnAfter = unreachableFor?.Add(detection);
+        Simulator.AgentOutages.Partition(agent, detection, returnAfter);
     }
 }

@@ -32,8 +32,8 @@ internal sealed class AuthExpire : MasterFault
 
     protected override Action Begin(in FaultSubject target)
     {
-        var expired = new ExpiredCredential(
-            Value(Principal), Value(Secret) is { Length: > 0 } secret ? secret : null);
+        var newSecret = Value(Secret).Length > 0 ? Value(Secret) : null;
+        var expired = new ExpiredCredential(Value(Principal), newSecret);
         HttpFaults = HttpFaults with { Credentials = HttpFaults.Credentials.Add(expired) };
         return () =>
             HttpFaults = HttpFaults with { Credentials = HttpFaults.Credentials.Remove(expired) };

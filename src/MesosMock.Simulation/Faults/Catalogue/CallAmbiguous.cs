@@ -3,7 +3,7 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class CallAmbiguous : CallFault
 {
     private static readonly TypedParameter<bool> Applied = Parameter.Flag(
-        "applied", true, "Whether the call is carried out.");
+        "applied", byDefault: true, "Whether the call is carried out.");
 
     private static readonly TypedParameter<ReplyKind> Reply = Parameter.Choice(
         "reply", ReplyKind.Rst, "A connection reset, a 500, or no answer.");
@@ -33,8 +33,8 @@ internal sealed class CallAmbiguous : CallFault
 
     protected override CallReply Answer(in FaultSubject subject) => Value(Reply) switch
     {
-        ReplyKind.Rst => new(500, "", new ReplyContent.Spoilt(ReplySpoil.Reset)),
-        ReplyKind.Status500 => new(500, "500 Internal Server Error."),
-        _ => new(500, "", new ReplyContent.Spoilt(ReplySpoil.Hang, TimeSpan.FromHours(1))),
+        ReplyKind.Rst => FaultReplies.Reset,
+        ReplyKind.Status500 => new CallReply(500, "500 Internal Server Error."),
+        _ => FaultReplies.NoAnswer,
     };
 }

@@ -6,7 +6,7 @@ internal sealed class CallHang : CallFault, ISubscribeFault
         "for", "120s", "Real time until the connection is reset.");
 
     private static readonly TypedParameter<bool> Applied = Parameter.Flag(
-        "applied", false, "Whether the call is still carried out; SUBSCRIBE never is.");
+        "applied", byDefault: false, "Whether the call is still carried out; SUBSCRIBE never is.");
 
     public override FaultDefinition Definition => new()
     {
@@ -23,6 +23,6 @@ internal sealed class CallHang : CallFault, ISubscribeFault
 
     protected override bool IsApplied => Value(Applied);
 
-    protected override CallReply Answer(in FaultSubject subject) => new(
-        500, "", new ReplyContent.Spoilt(ReplySpoil.Hang, Draw(For, subject)));
+    protected override CallReply Answer(in FaultSubject subject) =>
+        FaultReplies.Hang(Draw(For, subject));
 }

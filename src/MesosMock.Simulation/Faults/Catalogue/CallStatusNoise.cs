@@ -36,13 +36,13 @@ internal sealed class CallStatusNoise : CallFault, ISubscribeFault
 
     protected override CallReply Answer(in FaultSubject subject)
     {
-        var status = Value(Status)[(int)(Rule.Draw("status", subject.Key) * Value(Status).Count)];
+        var status = DrawItem("status", Value(Status), subject);
         TimeSpan? pause = DrawOrNever(RetryAfter, subject);
         var isHtml = Value(Body) == BodyKind.Html;
         var text = isHtml
             ? $"<html><head><title>{status}</title></head><body><h1>{status}</h1></body></html>"
             : $"{status}";
-        return new(
+        return new CallReply(
             status,
             text,
             new ReplyContent.Spoilt(ReplySpoil.None, RetryAfter: pause, IsHtml: isHtml));

@@ -6,7 +6,7 @@ internal sealed class ConnOneWay : Fault, IActiveFault
         "for", "60s", "Time until the stream is closed.");
 
     private static readonly TypedParameter<bool> StartTimer = Parameter.Flag(
-        "start_failover_timer", true, "Whether the failover timeout starts.");
+        "start_failover_timer", byDefault: true, "Whether the failover timeout starts.");
 
     private readonly List<string> _silent = [];
 

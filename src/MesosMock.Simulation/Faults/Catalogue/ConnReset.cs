@@ -6,7 +6,11 @@ internal sealed class ConnReset : Fault, IActiveFault
         "how", StreamCut.Rst, "How the stream ends; mid-record is a reset inside a record.");
 
     private static readonly TypedParameter<int> Flap = Parameter.Integer(
-        "flap", 1, 1, 10_000, "Number of breaks, if the framework subscribes again.");
+        "flap",
+        byDefault: 1,
+        min: 1,
+        max: 10_000,
+        "Number of breaks, if the framework subscribes again.");
 
     private static readonly TypedParameter<DurationDistribution> FlapEvery = Parameter.Duration(
         "flap_every", "5s", "Time from one break to the next.");

@@ -81,11 +81,12 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
         After(DrawOrNever(For, target), () => EndSilence(stream));
     }
 
-    public CallVerdict OnCall(Framework framework, Call call) =>
-        Value(Direction) != DirectionKind.Events && _silent.Contains(framework.StreamId!)
-            ? CallVerdict.Answer(new(
-                500, "", new ReplyContent.Spoilt(ReplySpoil.Hang, TimeSpan.FromHours(1))))
-            : CallVerdict.Pass;
+    public CallVerdict OnCall(Framework framework, Call call)
+    {
+        var stream = framework.StreamId!; // only a subscribed framework's calls get here
+        var hangs = Value(Direction) != DirectionKind.Events && _silent.Contains(stream);
+        return hangs ? CallVerdict.Answer(FaultReplies.NoAnswer) : CallVerdict.Pass;
+    }
 
     private void EndSilence(string stream)
     {

@@ -9,10 +9,14 @@ internal sealed class ConnSlow : Fault, IStreamFault
         "jitter", "0.5s", "Largest random deviation from that delay.");
 
     private static readonly TypedParameter<int> Rate = Parameter.Integer(
-        "rate", 0, 0, int.MaxValue, "Bytes per second; 0 for no limit.");
+        "rate", byDefault: 0, min: 0, max: int.MaxValue, "Bytes per second; 0 for no limit.");
 
     private static readonly TypedParameter<int> Dribble = Parameter.Integer(
-        "dribble", 0, 0, 1_000_000, "Bytes per piece of a record; 0 for whole records.");
+        "dribble",
+        byDefault: 0,
+        min: 0,
+        max: 1_000_000,
+        "Bytes per piece of a record; 0 for whole records.");
 
     private static readonly TypedParameter<DurationDistribution> DribbleGap = Parameter.Duration(
         "dribble_gap", "100ms", "Real time between two pieces.");
@@ -48,15 +52,28 @@ internal sealed class ConnSlow : Fault, IStreamFault
         var jitter = Draw(Jitter, subject);
         var gap = Draw(DribbleGap, subject);
         var late = Draw(HeartbeatLate, subject);
-        Simulator.Faults.Shapes.Set(framework.StreamId!, Rule, shape => shape with // it has one
+        var stream = framework.StreamId!; // the framework is connected
+        Simulator.Faults.Shapes.Set(stream, Rule, SlowDown);
+
+        StreamShape SlowDown(StreamShape shape)
         {
-            Latency = latency,
-            Jitter = jitter,
-            HeartbeatDelay = late,
-            BytesPerSecond = Value(Rate) == 0 ? shape.BytesPerSecond : Value(Rate),
-            Split = Value(Dribble) == 0 ? shape.Split : StreamSplit.Bytes,
-            PieceBytes = Value(Dribble) == 0 ? shape.PieceBytes : Value(Dribble),
-            PieceGap = Value(Dribble) == 0 ? shape.PieceGap : gap,
-        });
+            shape = shape with { Latency = latency, Jitter = jitter, HeartbeatDelay = late };
+            if (Value(Rate) > 0)
+            {
+                shape = shape with { BytesPerSecond = Value(Rate) };
+            }
+
+            if (Value(Dribble) > 0)
+            {
+                shape = shape with
+                {
+                    Split = StreamSplit.Bytes,
+                    PieceBytes = Value(Dribble),
+                    PieceGap = gap,
+                };
+            }
+
+            return shape;
+        }
     }
 }

@@ -13,65 +13,65 @@ public static class FaultCatalogue
     {
         FaultDefinition[] all =
         [
-            Of<AgentPartitionReturn>(),
-            Of<MasterFailover>(),
-            Of<ConnSilent>(),
-            Of<UpdateDuplicate>(),
-            Of<FrameworkRemoved>(),
-            Of<OfferRescindRace>(),
-            Of<KillLost>(),
-            Of<KillUnknown>(),
-            Of<AgentReturnNewId>(),
-            Of<FrameworkAmnesiaProbe>(),
-            Of<LaunchLost>(),
-            Of<TaskStuckStaging>(),
-            Of<ReconUnknownTask>(),
-            Of<FrameworkDuel>(),
-            Of<OfferHoardPressure>(),
-            Of<UpdateRareStates>(),
-            Of<ConnReset>(),
-            Of<ConnOneWay>(),
-            Of<UpdateSparse>(),
-            Of<WireFragment>(),
-            Of<UpdateStorm>(),
-            Of<OfferReviveLost>(),
-            Of<LaunchDuplicateId>(),
-            Of<OfferDoubleSpend>(),
-            Of<AgentGoneByOperator>(),
-            Of<KillSlow>(),
-            Of<UpdateAfterTerminal>(),
-            Of<UpdateReorder>(),
-            Of<TaskCrashLoop>(),
-            Of<TaskResultLost>(),
-            Of<AgentBlackHole>(),
-            Of<OfferTimeout>(),
-            Of<ReconInterrupted>(),
-            Of<AgentRestart>(),
-            Of<AgentsMassLoss>(),
-            Of<WireHugeOffers>(),
-            Of<WireUnknown>(),
-            Of<WireCorrupt>(),
-            Of<ConnSlow>(),
-            Of<CallHang>(),
-            Of<CallAmbiguous>(),
-            Of<CallStatusNoise>(),
-            Of<SubscribeMute>(),
-            Of<TaskHealthFlap>(),
-            Of<OfferDrought>(),
-            Of<TimeSkew>(),
-            Of<UpdateLost>(),
-            Of<MessageHeld>(),
-            Of<MasterNoLeader>(),
-            Of<MasterBadRedirect>(),
-            Of<MasterSplitBrain>(),
-            Of<MasterFollowerLost>(),
-            Of<AuthExpire>(),
-            Of<TlsExpire>(),
-            Of<ZookeeperAway>(),
-            Of<ReadSlow>(),
-            Of<ReadCut>(),
-            Of<ReadStale>(),
-            Of<ReadRefused>(),
+            Define<AgentPartitionReturn>(),
+            Define<MasterFailover>(),
+            Define<ConnSilent>(),
+            Define<UpdateDuplicate>(),
+            Define<FrameworkRemoved>(),
+            Define<OfferRescindRace>(),
+            Define<KillLost>(),
+            Define<KillUnknown>(),
+            Define<AgentReturnNewId>(),
+            Define<FrameworkAmnesiaProbe>(),
+            Define<LaunchLost>(),
+            Define<TaskStuckStaging>(),
+            Define<ReconUnknownTask>(),
+            Define<FrameworkDuel>(),
+            Define<OfferHoardPressure>(),
+            Define<UpdateRareStates>(),
+            Define<ConnReset>(),
+            Define<ConnOneWay>(),
+            Define<UpdateSparse>(),
+            Define<WireFragment>(),
+            Define<UpdateStorm>(),
+            Define<OfferReviveLost>(),
+            Define<LaunchDuplicateId>(),
+            Define<OfferDoubleSpend>(),
+            Define<AgentGoneByOperator>(),
+            Define<KillSlow>(),
+            Define<UpdateAfterTerminal>(),
+            Define<UpdateReorder>(),
+            Define<TaskCrashLoop>(),
+            Define<TaskResultLost>(),
+            Define<AgentBlackHole>(),
+            Define<OfferTimeout>(),
+            Define<ReconInterrupted>(),
+            Define<AgentRestart>(),
+            Define<AgentsMassLoss>(),
+            Define<WireHugeOffers>(),
+            Define<WireUnknown>(),
+            Define<WireCorrupt>(),
+            Define<ConnSlow>(),
+            Define<CallHang>(),
+            Define<CallAmbiguous>(),
+            Define<CallStatusNoise>(),
+            Define<SubscribeMute>(),
+            Define<TaskHealthFlap>(),
+            Define<OfferDrought>(),
+            Define<TimeSkew>(),
+            Define<UpdateLost>(),
+            Define<MessageHeld>(),
+            Define<MasterNoLeader>(),
+            Define<MasterBadRedirect>(),
+            Define<MasterSplitBrain>(),
+            Define<MasterFollowerLost>(),
+            Define<AuthExpire>(),
+            Define<TlsExpire>(),
+            Define<ZookeeperAway>(),
+            Define<ReadSlow>(),
+            Define<ReadCut>(),
+            Define<ReadStale>(),
+            Define<ReadRefused>(),
         ];
         All = [.. all.OrderBy(fault => fault.Rank)];
         ById = All.ToDictionary(fault => fault.Id, StringComparer.Ordinal);
@@ -91,14 +91,8 @@ public static class FaultCatalogue
     {
         if (Find(options.Fault) is not { } definition)
         {
-            return
-            [
-                new(
-                    "fault",
-                    DescribeUnknown(options.Fault),
-                    options.Fault,
-                    [.. ById.Keys]),
-            ];
+            var message = DescribeUnknown(options.Fault);
+            return [new FaultProblem("fault", message, options.Fault, [.. ById.Keys])];
         }
 
         var problems = new List<FaultProblem>();
@@ -106,12 +100,12 @@ public static class FaultCatalogue
         {
             if (!Selector.TryParse(target, out var selector, out var error))
             {
-                problems.Add(new("target", error));
+                problems.Add(new FaultProblem("target", error));
             }
             else if (!CanConcern(definition.Target, selector!.Kind))
             {
                 var kind = definition.Target.ToString().ToLowerInvariant();
-                problems.Add(new(
+                problems.Add(new FaultProblem(
                     "target",
                     $"\"{target}\" names no {kind}, and {definition.Id} is about {kind}s"));
             }
@@ -119,17 +113,23 @@ public static class FaultCatalogue
 
         if (!TargetMode.TryParse(options.Mode, out _))
         {
-            problems.Add(
-                new("mode", $"\"{options.Mode}\" is no mode; allowed: {TargetMode.Allowed}"));
+            var message = $"\"{options.Mode}\" is no mode; allowed: {TargetMode.Allowed}";
+            problems.Add(new FaultProblem("mode", message));
         }
 
         if (options.Probability is not (>= 0 and <= 1))
         {
-            problems.Add(new("probability", "is not from 0 to 1"));
+            problems.Add(new FaultProblem("probability", "is not from 0 to 1"));
         }
 
-        problems.AddRange(options.Parameters.Select(given => Check(definition, given))
-            .OfType<FaultProblem>());
+        foreach (var parameter in options.Parameters)
+        {
+            if (Check(definition, parameter) is { } problem)
+            {
+                problems.Add(problem);
+            }
+        }
+
         return problems;
     }
 
@@ -162,7 +162,8 @@ public static class FaultCatalogue
         {
             if (parameter.Name == given.Key)
             {
-                return parameter.Check(given.Value) is { } wrong ? new(key, wrong) : null;
+                var error = parameter.Check(given.Value);
+                return error is null ? null : new FaultProblem(key, error);
             }
         }
 
@@ -172,7 +173,7 @@ public static class FaultCatalogue
             key, $"is no parameter of {definition.Id}; allowed: {allowed}", given.Key, known);
     }
 
-    private static FaultDefinition Of<T>()
+    private static FaultDefinition Define<T>()
         where T : Fault, new()
     {
         var fault = new T();

@@ -8,7 +8,11 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
         "cut", CutKind.AfterSubscribed, "When the stream closes.");
 
     private static readonly TypedParameter<int> Bytes = Parameter.Integer(
-        "bytes", 10, 1, 1_000_000, "With after-bytes: the bytes of SUBSCRIBED that are sent.");
+        "bytes",
+        byDefault: 10,
+        min: 1,
+        max: 1_000_000,
+        "With after-bytes: the bytes of SUBSCRIBED that are sent.");
 
     private string? _closing;
 
@@ -47,13 +51,15 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
             return EventVerdict.Pass(message);
         }
 
-        var stream = _closing = framework.StreamId;
+        var stream = framework.StreamId;
+        _closing = stream;
         After(TimeSpan.Zero, () => BreakOff(framework, stream));
         return Value(Cut) switch
         {
             CutKind.BeforeSubscribed => EventVerdict.Drop,
-            CutKind.AfterBytes => new(
-                message, new(RecordDamageKind.Truncated, 0) { Bytes = Value(Bytes) }),
+            CutKind.AfterBytes => new EventVerdict(
+                message,
+                new RecordDamage(RecordDamageKind.Truncated, Place: 0) { Bytes = Value(Bytes) }),
             _ => EventVerdict.Pass(message),
         };
     }

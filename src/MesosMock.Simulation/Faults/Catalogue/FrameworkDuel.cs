@@ -9,7 +9,7 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
         Parameter.DurationOrNever("flip_every", "never", "Time until it takes the id again.");
 
     private readonly List<string> _rivals = [];
-    private int _made;
+    private int _rivalCount;
 
     public override FaultDefinition Definition => new()
     {
@@ -41,9 +41,10 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
     public void Act(in FaultSubject target)
     {
         var framework = target.Framework!; // set for this target kind
-        var rival = $"twin-{Rule.Number}-{_made++}";
+        var rival = $"twin-{Rule.Number}-{_rivalCount}";
+        _rivalCount++;
         _rivals.Add(rival);
-        Simulator.InternalStreams.Open(rival, null);
+        Simulator.InternalStreams.Open(rival, reader: null);
         Simulator.Frameworks.SubscribeWithoutFaults(rival, new()
         {
             Type = Protocol.V1.Scheduler.CallType.Subscribe,

@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class KillLost : UpdateFault, IKillFault
 {
     private static readonly TypedParameter<int> DropFirst = Parameter.Integer(
-        "drop_first", 1, 1, 1_000_000, "How many KILLs of a task are lost.");
+        "drop_first", byDefault: 1, min: 1, max: 1_000_000, "How many KILLs of a task are lost.");
 
     private static readonly TypedParameter<ThenKind> Then = Parameter.Choice(
         "then", ThenKind.Succeed, "Whether later KILLs of that task work.");
@@ -32,9 +32,16 @@ internal sealed class KillLost : UpdateFault, IKillFault
         Parameters = [DropFirst, Then, Answer],
     };
 
-    public override Blocks BlocksNow(Framework framework) =>
-        Value(Then) == ThenKind.Never && framework.Tasks.Any(
-            task => _lostKills.TryGetValue(task, out _)) ? Blocks.Kills : Blocks.Nothing;
+    public override Blocks BlocksNow(Framework framework)
+    {
+        if (Value(Then) != ThenKind.Never)
+        {
+            return Blocks.Nothing;
+        }
+
+        var hasLostKill = framework.Tasks.Any(task => _lostKills.TryGetValue(task, out _));
+        return hasLostKill ? Blocks.Kills : Blocks.Nothing;
+    }
 
     private enum ThenKind
     {
@@ -59,7 +66,8 @@ internal sealed class KillLost : UpdateFault, IKillFault
                 return false;
             }
 
-            _lostKills.Add(task, count = new());
+            count = new StrongBox<int>();
+            _lostKills.Add(task, count);
         }
 
         if (Value(Answer) == AnswerKind.TerminalUpdateLost)
@@ -67,7 +75,13 @@ internal sealed class KillLost : UpdateFault, IKillFault
             return false;
         }
 
-        return Value(Then) == ThenKind.Never || count.Value++ < Value(DropFirst);
+        if (Value(Then) == ThenKind.Never)
+        {
+            return true;
+        }
+
+        count.Value++;
+        return count.Value <= Value(DropFirst);
     }
 
     protected override EventVerdict OnUpdate(

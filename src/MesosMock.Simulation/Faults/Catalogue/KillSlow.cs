@@ -9,7 +9,7 @@ internal sealed class KillSlow : Fault, IKillFault
         Parameter.DurationOrNever("killing_for", "60s", "Time that the process needs to exit.");
 
     private static readonly TypedParameter<bool> IgnoreGrace = Parameter.Flag(
-        "ignore_grace", false, "Whether the task survives the grace period's SIGKILL.");
+        "ignore_grace", byDefault: false, "Whether the task survives the grace period's SIGKILL.");
 
     private static readonly TypedParameter<EndKind> End = Parameter.Choice(
         "end", EndKind.Killed, "The terminal state.");
@@ -45,8 +45,9 @@ internal sealed class KillSlow : Fault, IKillFault
         var subject = FaultSubject.Of(task);
         if (task.Kill is null && Fires(subject))
         {
-            task.ExitAfterKill = DrawOrNever(KillingFor, subject) ?? TimeSpan.MaxValue / 2;
-            task.Plan = (task.Plan ?? new()) with
+            task.ExitAfterKill = DrawOrNever(KillingFor, subject) ?? TaskPlan.Never;
+            var plan = task.Plan ?? new TaskPlan();
+            task.Plan = plan with
             {
                 IgnoresGrace = Value(IgnoreGrace),
                 KilledAs = Value(End) switch

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class KillUnknown : Fault, IKillFault
 {
     private static readonly TypedParameter<bool> ForgetTask = Parameter.Flag(
-        "forget_task", true, "If false, the task stays and only the answer is sent.");
+        "forget_task", byDefault: true, "If false, the task stays and only the answer is sent.");
 
     private static readonly TypedParameter<AgentKind> AgentState = Parameter.Choice(
         "agent_state",

@@ -36,14 +36,14 @@ internal sealed class LaunchDuplicateId : Fault, ILaunchFault
 
     public string? Refuse(Framework framework, TaskInfo task)
     {
-        var isRefused = Value(OnDuplicate) == DuplicateKind.Error
-            && WasUsed(framework, task.TaskId)
-            && Fires(FaultSubject.Of(framework, task.TaskId, null));
-        if (Value(OnDuplicate) == DuplicateKind.Error)
+        if (Value(OnDuplicate) != DuplicateKind.Error)
         {
-            Remember(framework, task.TaskId);
+            return null;
         }
 
+        var isRefused = WasUsed(framework, task.TaskId)
+            && Fires(FaultSubject.Of(framework, task.TaskId, task: null));
+        Remember(framework, task.TaskId);
         return isRefused ? $"Task has duplicate ID: {task.TaskId.Value}" : null;
     }
 

@@ -8,12 +8,13 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
 {
     private static readonly TypedParameter<bool> KnownToMaster = Parameter.Flag(
         "known_to_master",
-        false,
+        byDefault: false,
         "Whether the master lists it as staging; a RECONCILE then gets TASK_DROPPED (TASK_LOST).");
 
     private static readonly TypedParameter<RevealKind> Reveal = Parameter.Choice(
         "reveal", RevealKind.Reconcile, "Whether a RECONCILE reveals a listed task's loss.");
 
+    // A set that does not keep its tasks alive. The values are not used.
     private readonly ConditionalWeakTable<ClusterTask, object> _lost = [];
 
     public override FaultDefinition Definition => new()

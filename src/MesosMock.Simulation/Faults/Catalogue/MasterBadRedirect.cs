@@ -6,7 +6,11 @@ internal sealed class MasterBadRedirect : MasterFault
         "location", BadLocation.Loop, "The flaw of the Location header.");
 
     private static readonly TypedParameter<int> Status = Parameter.Integer(
-        "status", 307, 301, 308, "HTTP status; after 302, many clients send a GET.");
+        "status",
+        byDefault: 307,
+        min: 301,
+        max: 308,
+        "HTTP status; after 302, many clients send a GET.");
 
     public override FaultDefinition Definition => new()
     {

@@ -23,7 +23,11 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         "down", "10s", "With several masters: time until the old leader returns as a follower.");
 
     private static readonly TypedParameter<int> To = Parameter.Integer(
-        "to", 0, 0, ClusterOptions.MastersMax, "The next leader; 0 for the oldest follower.");
+        "to",
+        byDefault: 0,
+        min: 0,
+        max: ClusterOptions.MastersMax,
+        "The next leader; 0 for the oldest follower.");
 
     private readonly List<Action> _restarts = [];
     private int _term;
@@ -88,18 +92,19 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
     {
         var old = Simulator.Masters.Group.Leader;
         Simulator.Masters.FailOver(Value(How), Value(To), Value(Followers) == Answer.OldLeader);
-        var term = _term = Simulator.Masters.Term;
+        var term = Simulator.Masters.Term;
+        _term = term;
         var gap = Draw(Gap, target);
         if (old.IsDown)
         {
             Replace(old, gap, target);
         }
 
-        Later(gap, Simulator.Masters.FinishRecovery);
+        AfterInThisTerm(gap, Simulator.Masters.FinishRecovery);
         foreach (var agent in Simulator.Masters.Awaited())
         {
             var back = Draw(AgentsBack, FaultSubject.Of(agent));
-            Later(gap + back, () =>
+            AfterInThisTerm(gap + back, () =>
             {
                 if (LeaderElection.IsAwaited(agent))
                 {
@@ -108,7 +113,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
             });
         }
 
-        void Later(TimeSpan delay, Action act) => After(delay, () =>
+        void AfterInThisTerm(TimeSpan delay, Action act) => After(delay, () =>
         {
             // The next master may have failed, too.
             if (Simulator.Masters.Term == term)
@@ -124,9 +129,23 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
     /// <summary>Among several masters one is elected, and the old leader comes back.</summary>
     private void Replace(MasterProcess old, TimeSpan gap, in FaultSubject target)
     {
-        var (masters, term, restarts) = (Simulator.Masters, _term, old.Restarts);
-        var election = TimeSpan.FromTicks(Math.Min(gap.Ticks, Draw(Election, target).Ticks));
-        var down = TimeSpan.FromTicks(Math.Max(election.Ticks, Draw(Down, target).Ticks));
+        var masters = Simulator.Masters;
+        var term = _term;
+        var restarts = old.Restarts;
+
+        // The election ends within the gap, and the old leader is down at least until then.
+        var election = Draw(Election, target);
+        if (election > gap)
+        {
+            election = gap;
+        }
+
+        var down = Draw(Down, target);
+        if (down < election)
+        {
+            down = election;
+        }
+
         After(election, () =>
         {
             if (masters.Term == term)

@@ -3,7 +3,11 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class MasterFollowerLost : MasterFault
 {
     private static readonly TypedParameter<int> Number = Parameter.Integer(
-        "master", 0, 0, ClusterOptions.MastersMax, "The follower's number; 0 for the lowest.");
+        "master",
+        byDefault: 0,
+        min: 0,
+        max: ClusterOptions.MastersMax,
+        "The follower's number; 0 for the lowest.");
 
     private static readonly TypedParameter<Knowledge> Knows = Parameter.Choice(
         "knows", Knowledge.Nobody, "The leader that this follower believes in.");
@@ -31,14 +35,13 @@ internal sealed class MasterFollowerLost : MasterFault
 
     protected override bool CanBegin => Follower is not null;
 
-    private MasterProcess? Follower => Group.All.FirstOrDefault(master =>
-        master != Group.Leader
-        && !master.IsLost
-        && (Value(Number) == 0 || Value(Number) == master.Number));
+    private MasterProcess? Follower => Group.All
+        .Where(master => master != Group.Leader && !master.IsLost)
+        .FirstOrDefault(master => Value(Number) == 0 || Value(Number) == master.Number);
 
     protected override Action Begin(in FaultSubject target)
     {
-        var follower = Follower!; // it can begin
+        var follower = Follower!; // CanBegin checked it
         follower.IsLost = true;
         follower.OldLeader = Value(Knows) == Knowledge.OldLeader ? Group.Leader : null;
         return () => follower.IsLost = false;

@@ -27,7 +27,8 @@ internal sealed class MasterSplitBrain : MasterFault
     protected override Action Begin(in FaultSubject target)
     {
         var old = Group.Leader;
-        var deposed = old.Deposed = new(Simulator);
+        var deposed = new DeposedMaster(Simulator);
+        old.Deposed = deposed;
         Simulator.Masters.FailOver(StreamCut.Fin);
         Simulator.Masters.FinishRecovery();
         foreach (var agent in Simulator.Masters.Awaited())

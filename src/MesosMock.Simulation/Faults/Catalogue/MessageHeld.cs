@@ -82,39 +82,57 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
             return EventVerdict.Drop;
         }
 
-        return Events.TryGetValue(message.Type ?? EventType.Unknown, out var type)
-            && TryHold(type, sent, framework, FaultSubject.Of(framework, message))
-                ? EventVerdict.Drop
-                : EventVerdict.Pass(message);
+        if (!Events.TryGetValue(message.Type ?? EventType.Unknown, out var type))
+        {
+            return EventVerdict.Pass(message);
+        }
+
+        var isHeld = TryHold(type, sent, framework, FaultSubject.Of(framework, message));
+        return isHeld ? EventVerdict.Drop : EventVerdict.Pass(message);
     }
 
-    public CallVerdict OnCall(Framework framework, Call call) =>
-        Calls.TryGetValue(call.Type ?? CallType.Unknown, out var type)
-            && TryHold(
-                type,
-                new TrafficMessage.OfScheduler(call),
-                framework,
-                FaultSubject.Of(framework, call.Type!.Value)) // a known type, so set
-            ? CallVerdict.Answer(
-                type == MessageType.UpdateFramework ? CallReply.Done : CallReply.Accepted)
-            : CallVerdict.Pass;
+    public CallVerdict OnCall(Framework framework, Call call)
+    {
+        var callType = call.Type ?? CallType.Unknown;
+        if (!Calls.TryGetValue(callType, out var type))
+        {
+            return CallVerdict.Pass;
+        }
+
+        var message = new TrafficMessage.OfScheduler(call);
+        if (!TryHold(type, message, framework, FaultSubject.Of(framework, callType)))
+        {
+            return CallVerdict.Pass;
+        }
+
+        var reply = type == MessageType.UpdateFramework ? CallReply.Done : CallReply.Accepted;
+        return CallVerdict.Answer(reply);
+    }
 
     private bool TryHold(
         MessageType type, TrafficMessage message, Framework framework, in FaultSubject subject)
     {
-        var isMeant = !framework.IsPhantom
-            && Includes(Types, type)
-            && (Value(Task) is not { } glob || message.TaskIds.Any(id => glob.Matches(id)))
-            && Simulator.Messages.HasRoom()
-            && Fires(subject with { Text = $"{Simulator.Messages.NextNumber}: {subject.Text}" });
-        if (isMeant)
+        if (framework.IsPhantom || !Includes(Types, type))
         {
-            Simulator.Messages.Hold(message, framework, this);
+            return false;
         }
 
-        return isMeant;
+        if (Value(Task) is { } glob && !message.TaskIds.Any(id => glob.Matches(id)))
+        {
+            return false;
+        }
+
+        var numbered = subject with { Text = $"{Simulator.Messages.NextNumber}: {subject.Text}" };
+        if (!Simulator.Messages.HasRoom() || !Fires(numbered))
+        {
+            return false;
+        }
+
+        Simulator.Messages.Hold(message, framework, this);
+        return true;
     }
 
+    /// <summary>Maps event or call types to the message types of the same names.</summary>
     private static Dictionary<T, MessageType> TypesOf<T>()
         where T : struct, Enum => Enum.GetValues<T>()
             .Where(type => Enum.TryParse<MessageType>($"{type}", out _))

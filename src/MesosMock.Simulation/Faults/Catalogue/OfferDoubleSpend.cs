@@ -25,12 +25,12 @@ internal sealed class OfferDoubleSpend : Fault, ICallFault
     public CallVerdict OnCall(Framework framework, Call call)
     {
         var subject = FaultSubject.Of(framework, CallType.Accept);
-        return call.Type == CallType.Accept && Fires(subject)
-            ? CallVerdict.ApplyAndAnswer(CallReply.Accepted with
-            {
-                Content = new ReplyContent.Spoilt(
-                    ReplySpoil.None, Draw(HoldReply, subject)),
-            })
-            : CallVerdict.Pass;
+        if (call.Type != CallType.Accept || !Fires(subject))
+        {
+            return CallVerdict.Pass;
+        }
+
+        var delay = Draw(HoldReply, subject);
+        return CallVerdict.ApplyAndAnswer(FaultReplies.Delayed(delay));
     }
 }

@@ -6,7 +6,7 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
     private static readonly TimeSpan Turn = TimeSpan.FromSeconds(10);
 
     private static readonly TypedParameter<bool> Competes = Parameter.Flag(
-        "competitor", true, "Whether the simulated framework takes its fair share.");
+        "competitor", byDefault: true, "Whether the simulated framework takes its fair share.");
 
     private static readonly TypedParameter<double> Scarcity = Parameter.Ratio(
         "scarcity", 0.5, "Share of the agents that is not offered at any time.");
@@ -44,7 +44,8 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
 
         if (Value(Competes) && Simulator.Options.Capacity == CapacityMode.Finite)
         {
-            _competitor = new($"hoard-pressure-{Rule.Number}", 0, 0, Simulator);
+            var name = $"hoard-pressure-{Rule.Number}";
+            _competitor = new BackgroundFramework(name, cpus: 0, memory: 0, Simulator);
             _competitor.Subscribe();
         }
 
@@ -58,17 +59,30 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
         Simulator.Faults.ReconsiderOffers();
     }
 
-    public bool Withholds(RoleSubscription subscription, Agent agent) =>
-        _isOn
-        && Rule.Concerns(FaultSubject.Of(subscription.Framework) with { Agent = agent })
-        && Simulator.Random.Uniform(
-            Rule.Key, (ulong)agent.Index, (
-                Simulator.Now - Simulator.Started).Ticks / Turn.Ticks) < Value(Scarcity);
+    public bool Withholds(RoleSubscription subscription, Agent agent)
+    {
+        if (!_isOn)
+        {
+            return false;
+        }
+
+        var subject = FaultSubject.Of(subscription.Framework) with { Agent = agent };
+        if (!Rule.Concerns(subject))
+        {
+            return false;
+        }
+
+        var elapsed = Simulator.Now - Simulator.Started;
+        var turn = elapsed.Ticks / Turn.Ticks;
+        var draw = Simulator.Random.Uniform(Rule.Key, (ulong)agent.Index, turn);
+        return draw < Value(Scarcity);
+    }
 
     public void OnOffered(Offer offer)
     {
         var subject = FaultSubject.Of(offer);
-        if ((_isOn || Rule.Options.DryRun) && Value(OfferTimeout) is not null && Fires(subject))
+        var mayFire = _isOn || Rule.Options.DryRun;
+        if (mayFire && Value(OfferTimeout) is not null && Fires(subject))
         {
             After(
                 DrawOrNever(OfferTimeout, subject), () => Simulator.Faults.RescindIfOpen(offer));

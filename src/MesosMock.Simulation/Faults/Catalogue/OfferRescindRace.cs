@@ -40,7 +40,7 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
         var subject = FaultSubject.Of(offer);
         if (Value(Race) != RaceKind.OnAccept && Fires(subject))
         {
-            After(Draw(RescindAfter, subject), () => TakeBack(offer));
+            After(Draw(RescindAfter, subject), () => Rescind(offer));
         }
     }
 
@@ -60,7 +60,7 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
         return CallVerdict.Pass;
     }
 
-    private void TakeBack(Offer offer)
+    private void Rescind(Offer offer)
     {
         if (Value(Race) != RaceKind.Silent)
         {

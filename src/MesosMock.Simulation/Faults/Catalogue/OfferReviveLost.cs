@@ -31,13 +31,13 @@ internal sealed class OfferReviveLost : Fault, ICallFault
 
     public CallVerdict OnCall(Framework framework, Call call)
     {
-        var isMeant = call.Type switch
+        var isAffected = call.Type switch
         {
             CallType.Revive => Value(Drop) != DropKind.Suppress,
             CallType.Suppress => Value(Drop) != DropKind.Revive,
             _ => false,
         };
-        return isMeant && Fires(FaultSubject.Of(framework, call.Type!.Value)) // has a type
+        return isAffected && Fires(FaultSubject.Of(framework, call.Type!.Value)) // has a type
             ? CallVerdict.Drop
             : CallVerdict.Pass;
     }

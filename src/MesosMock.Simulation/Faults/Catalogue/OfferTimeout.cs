@@ -37,7 +37,9 @@ internal sealed class OfferTimeout : Fault, IOfferFault
         var jitter = Draw(Jitter, subject);
         if (jitter > TimeSpan.Zero)
         {
-            age += jitter * ((2 * Rule.Draw("shift", subject.Key)) - 1);
+            // The draw is from 0 to 1, so the factor is from -1 to 1.
+            var factor = (2 * Rule.Draw("shift", subject.Key)) - 1;
+            age += jitter * factor;
         }
 
         return age > TimeSpan.Zero ? age : TimeSpan.Zero;

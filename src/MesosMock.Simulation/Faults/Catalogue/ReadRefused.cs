@@ -30,10 +30,13 @@ internal sealed class ReadRefused : ReadFault
 
     protected override CallReply Answer(in FaultSubject subject)
     {
-        var status = Value(Status)[(int)(Rule.Draw("status", subject.Key) * Value(Status).Count)];
-        return new(
-            status,
-            status != Unavailable ? $"{status}" : subject.Agent is null ? NoLeader : Recovering,
-            new ReplyContent.Spoilt(ReplySpoil.None));
+        var status = DrawItem("status", Value(Status), subject);
+        var text = $"{status}";
+        if (status == Unavailable)
+        {
+            text = subject.Agent is null ? NoLeader : Recovering;
+        }
+
+        return new CallReply(status, text, new ReplyContent.Spoilt(ReplySpoil.None));
     }
 }

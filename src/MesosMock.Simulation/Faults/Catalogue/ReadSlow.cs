@@ -22,6 +22,6 @@ internal sealed class ReadSlow : ReadFault
 
     protected override CallReply Answer(in FaultSubject subject) =>
         DrawOrNever(Delay, subject) is { } delay
-            ? CallReply.Accepted with { Content = new ReplyContent.Spoilt(ReplySpoil.None, delay) }
-            : new(500, "", new ReplyContent.Spoilt(ReplySpoil.Hang, TimeSpan.FromHours(1)));
+            ? FaultReplies.Delayed(delay)
+            : FaultReplies.NoAnswer;
 }

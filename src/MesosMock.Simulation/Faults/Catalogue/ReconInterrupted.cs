@@ -9,9 +9,13 @@ internal sealed class ReconInterrupted : Fault, ICallFault
         "after_fraction", 0.5, "Share of the answers that is sent.");
 
     private static readonly TypedParameter<int> Times = Parameter.Integer(
-        "times", 2, 1, 1_000_000, "Number of interrupted reconciliations per framework.");
+        "times",
+        byDefault: 2,
+        min: 1,
+        max: 1_000_000,
+        "Number of interrupted reconciliations per framework.");
 
-    private readonly Dictionary<FrameworkId, int> _cut = [];
+    private readonly Dictionary<FrameworkId, int> _interruptions = [];
 
     public override FaultDefinition Definition => new()
     {
@@ -29,20 +33,21 @@ internal sealed class ReconInterrupted : Fault, ICallFault
 
     public CallVerdict OnCall(Framework framework, Call call)
     {
-        var cut = _cut.GetValueOrDefault(framework.Id);
-        if (call.Reconcile is not { } reconcile || cut >= Value(Times)
+        var count = _interruptions.GetValueOrDefault(framework.Id);
+        if (call.Reconcile is not { } reconcile || count >= Value(Times)
             || !Fires(FaultSubject.Of(framework)))
         {
             return CallVerdict.Pass;
         }
 
-        _cut[framework.Id] = cut + 1;
+        _interruptions[framework.Id] = count + 1;
 
         var asked = reconcile.Tasks.IsEmpty
             ? [.. framework.Tasks.Select(
                 task => new ReconcileCallTask { TaskId = task.Id, AgentId = task.Agent.Id })]
             : reconcile.Tasks.AsSpan().ToArray();
-        foreach (var task in asked.Take((int)(asked.Length * Value(AfterFraction))))
+        var answeredCount = (int)(asked.Length * Value(AfterFraction));
+        foreach (var task in asked.Take(answeredCount))
         {
             Simulator.Reconciliation.Answer(framework, task.TaskId, task.AgentId);
         }

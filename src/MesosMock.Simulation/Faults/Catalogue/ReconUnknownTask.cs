@@ -6,13 +6,15 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class ReconUnknownTask : Fault, ICallFault
 {
     private static readonly TypedParameter<int> Ghosts = Parameter.Integer(
-        "ghosts", 5, 1, 100_000, "Number of invented tasks.");
+        "ghosts", byDefault: 5, min: 1, max: 100_000, "Number of invented tasks.");
 
     private static readonly TypedParameter<TaskState> State = Parameter.Choice(
         "state", TaskState.Running, "Their task state.");
 
     private static readonly TypedParameter<bool> ForeignIds = Parameter.Flag(
-        "foreign_ids", true, "If false, their ids resemble the framework's own task ids.");
+        "foreign_ids",
+        byDefault: true,
+        "If false, their ids resemble the framework's own task ids.");
 
     private int _firings;
 
@@ -38,14 +40,14 @@ internal sealed class ReconUnknownTask : Fault, ICallFault
         if (call.Reconcile is { Tasks.IsEmpty: true } && Fires(FaultSubject.Of(framework)))
         {
             var agents = Simulator.AgentTable.All.Where(agent => agent.IsRegistered).ToArray();
-            var root = Value(ForeignIds) || framework.Tasks.Count == 0
+            var idPrefix = Value(ForeignIds) || framework.Tasks.Count == 0
                 ? "ghost"
                 : framework.Tasks.First!.Id.Value; // there is one
             for (var ghost = 0; ghost < Value(Ghosts); ghost++)
             {
-                var agent = agents.Length == 0 ? (AgentId?)null : agents[ghost % agents.Length].Id;
+                AgentId? agent = agents.Length == 0 ? null : agents[ghost % agents.Length].Id;
                 Simulator.SendUpdate(framework, Simulator.Statuses.Reconciled(
-                    new TaskId($"{root}-{_firings}-{ghost}"), agent, Value(State)));
+                    new TaskId($"{idPrefix}-{_firings}-{ghost}"), agent, Value(State)));
             }
 
             _firings++;

@@ -53,7 +53,7 @@ internal sealed class SubscribeMute : Fault, IStreamFault
         _muted.Add(streamId, call);
         if (Value(FirstEvent) == FirstKind.Heartbeat)
         {
-            Simulator.SendTo(streamId, new() { Type = EventType.Heartbeat });
+            Simulator.SendTo(streamId, new Event { Type = EventType.Heartbeat });
         }
 
         After(DrawOrNever(SubscribedAfter, subject), () => Complete(streamId));

@@ -30,9 +30,13 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
 
     private Instant? _end;
 
-    private bool IsOn => _end is not { } end || Simulator.Now < end;
+    private bool IsOn => _end is null || Simulator.Now < _end.Value;
 
-    public override void OnArmed() => _end = Simulator.Now + DrawOrNever(Until, default);
+    public override void OnArmed()
+    {
+        var duration = DrawOrNever(Until, subject: default);
+        _end = duration is null ? null : Simulator.Now + duration.Value;
+    }
 
     public bool OnLeavingStage(ClusterTask task)
     {

@@ -27,7 +27,7 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
     {
         foreach (var task in Rule.Held)
         {
-            var plan = task.Plan!; // set by TryTake
+            var plan = task.Plan!; // set by PlanFlapIfFires
             task.Plan = plan with { HealthFlaps = plan.HealthFlaps.Remove(Value(Period)) };
         }
     }
@@ -36,7 +36,7 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
     {
         if (task.Stage == TaskStage.Starting)
         {
-            _ = TryTake(task);
+            PlanFlapIfFires(task);
         }
 
         return false;
@@ -44,21 +44,23 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
 
     public void OnRunning(ClusterTask task)
     {
-        if (TryTake(task))
+        if (PlanFlapIfFires(task))
         {
-            Simulator.TaskChecks.SetHealth(task, isHealthy: TaskChecks.FailsHealthChecks(task));
+            // The first change of its health comes at once.
+            var wasUnhealthy = TaskChecks.FailsHealthChecks(task);
+            Simulator.TaskChecks.SetHealth(task, isHealthy: wasUnhealthy);
             Simulator.TaskChecks.BeginFlap(task);
         }
     }
 
-    private bool TryTake(ClusterTask task)
+    private bool PlanFlapIfFires(ClusterTask task)
     {
         if (!Fires(FaultSubject.Of(task)))
         {
             return false;
         }
 
-        var plan = task.Plan ?? new();
+        var plan = task.Plan ?? new TaskPlan();
         task.Plan = plan with { HealthFlaps = plan.HealthFlaps.Add(Value(Period)) };
         return true;
     }

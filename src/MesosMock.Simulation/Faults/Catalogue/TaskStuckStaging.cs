@@ -69,7 +69,13 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
 
         if (_stuck.Remove(task))
         {
-            return Value(Then) == ThenKind.Failed && Fail(task);
+            var fails = Value(Then) == ThenKind.Failed;
+            if (fails)
+            {
+                Fail(task);
+            }
+
+            return fails;
         }
 
         var subject = FaultSubject.Of(task);
@@ -87,10 +93,10 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
         return true;
     }
 
-    private bool Fail(ClusterTask task)
+    private void Fail(ClusterTask task)
     {
-        Simulator.TaskLifecycle.End(task, Simulator.Reasons.StatusOf(
-            task, TaskState.Failed, TaskStatusReason.ExecutorRegistrationTimeout));
-        return true;
+        var status = Simulator.Reasons.StatusOf(
+            task, TaskState.Failed, TaskStatusReason.ExecutorRegistrationTimeout);
+        Simulator.TaskLifecycle.End(task, status);
     }
 }

@@ -41,14 +41,12 @@ internal sealed class TimeSkew : UpdateFault
         }
 
         var seconds = Draw(Offset, subject).TotalSeconds;
-        return EventVerdict.Pass(With(status with
+        var timestamp = Value(Direction) switch
         {
-            Timestamp = Value(Direction) switch
-            {
-                DirectionKind.Past => status.Timestamp - seconds,
-                DirectionKind.Future => status.Timestamp + seconds,
-                _ => null,
-            },
-        }));
+            DirectionKind.Past => status.Timestamp - seconds,
+            DirectionKind.Future => status.Timestamp + seconds,
+            _ => null,
+        };
+        return EventVerdict.Pass(ToEvent(status with { Timestamp = timestamp }));
     }
 }

@@ -13,7 +13,7 @@ internal sealed class UpdateAfterTerminal : UpdateFault
         "after", "5s", "Time from the terminal update to the late one.");
 
     private static readonly TypedParameter<bool> NewUuid = Parameter.Flag(
-        "new_uuid", true, "If false, the late update has the uuid of the terminal one.");
+        "new_uuid", byDefault: true, "If false, the late update has the uuid of the terminal one.");
 
     public override FaultDefinition Definition => new()
     {
@@ -48,7 +48,7 @@ internal sealed class UpdateAfterTerminal : UpdateFault
     }
 
     private void SendAgain(Framework framework, TaskStatusInfo status, Bytes? uuid) =>
-        Simulator.SendWithoutFaults(framework, With(status with
+        Simulator.SendWithoutFaults(framework, ToEvent(status with
         {
             State = Value(State),
             Message = null,

@@ -6,29 +6,29 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class UpdateDuplicate : UpdateFault, ICallFault
 {
-    private const int TakenMax = 100_000;
+    private const int RepeatedMax = 100_000;
 
     private static readonly TypedParameter<int> Copies = Parameter.Integer(
-        "copies", 2, 2, 1000, "Number of deliveries, including the first.");
+        "copies", byDefault: 2, min: 2, max: 1000, "Number of deliveries, including the first.");
 
     private static readonly TypedParameter<DurationDistribution> Spacing = Parameter.Duration(
         "spacing", "10s", "Time from one copy to the next.");
 
     private static readonly TypedParameter<bool> AfterAck = Parameter.Flag(
         "after_ack",
-        true,
+        byDefault: true,
         "Whether copies follow an ACKNOWLEDGE; the task's later updates wait meanwhile.");
 
     private static readonly TypedParameter<bool> TerminalOnly = Parameter.Flag(
-        "terminal_only", false, "Whether only terminal updates are repeated.");
+        "terminal_only", byDefault: false, "Whether only terminal updates are repeated.");
 
     private static readonly TypedParameter<bool> Stale = Parameter.Flag(
         "stale",
-        false,
+        byDefault: false,
         "Whether copies may follow later updates, unlike in Mesos; no ACKNOWLEDGE is lost then.");
 
     // Updates whose next acknowledgements are lost: how many, and the last lost one.
-    private readonly Dictionary<Bytes, (int Left, Framework Framework, Call? Lost)> _taken = [];
+    private readonly Dictionary<Bytes, (int Left, Framework Framework, Call? Lost)> _repeated = [];
 
     public override FaultDefinition Definition => new()
     {
@@ -50,32 +50,32 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
 
     public override void Heal()
     {
-        foreach (var (_, framework, lost) in _taken.Values.ToArray())
+        foreach (var (_, framework, lost) in _repeated.Values.ToArray())
         {
             if (lost is not null && framework.IsConnected)
             {
-                _ = SchedulerCalls.Dispatch(CallType.Acknowledge, lost, framework, Simulator);
+                SchedulerCalls.Dispatch(CallType.Acknowledge, lost, framework, Simulator);
             }
         }
 
-        _taken.Clear();
+        _repeated.Clear();
     }
 
     public CallVerdict OnCall(Framework framework, Call call)
     {
         if (call.Acknowledge is not { } acknowledge
-            || !_taken.TryGetValue(acknowledge.Uuid, out var taken))
+            || !_repeated.TryGetValue(acknowledge.Uuid, out var repeated))
         {
             return CallVerdict.Pass;
         }
 
-        if (taken.Left == 0)
+        if (repeated.Left == 0)
         {
-            _taken.Remove(acknowledge.Uuid);
+            _repeated.Remove(acknowledge.Uuid);
             return CallVerdict.Pass;
         }
 
-        _taken[acknowledge.Uuid] = (taken.Left - 1, framework, call);
+        _repeated[acknowledge.Uuid] = (repeated.Left - 1, framework, call);
         if (framework.Tasks.TryGet(acknowledge.TaskId, out var task))
         {
             var pause = Draw(Spacing, FaultSubject.Of(task));
@@ -90,24 +90,24 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         Framework framework, Event message, TaskStatusInfo status)
     {
         // The master sends its own updates, which have no uuid, once. Copies cause no copies.
-        var isOnce = status.Uuid is not { } uuid
-            ? Simulator.Options.RequireAcknowledgement
-            : _taken.ContainsKey(uuid);
+        var isSentOnce = status.Uuid is null && Simulator.Options.RequireAcknowledgement;
+        var isCopy = status.Uuid is { } uuid && _repeated.ContainsKey(uuid);
+        var isExcluded = Value(TerminalOnly) && !status.State.IsTerminal();
         var subject = SubjectOf(framework, status);
-        if (isOnce || (Value(TerminalOnly) && !status.State.IsTerminal()) || !Fires(subject))
+        if (isSentOnce || isCopy || isExcluded || !Fires(subject))
         {
             return EventVerdict.Pass(message);
         }
 
         if (LosesAcknowledgements && status.Uuid is { } own)
         {
-            if (_taken.Count >= TakenMax)
+            if (_repeated.Count >= RepeatedMax)
             {
                 // The framework does not acknowledge them.
-                _taken.Clear();
+                _repeated.Clear();
             }
 
-            _taken[own] = (Value(Copies) - 1, framework, null);
+            _repeated[own] = (Value(Copies) - 1, framework, Lost: null);
         }
         else
         {
@@ -136,7 +136,8 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
             delay += Draw(Spacing, subject);
             After(delay, () =>
             {
-                if (Value(AfterAck) || task?.Updates?.InFlight.Uuid == status.Uuid)
+                var isUnacknowledged = task?.Updates?.InFlight.Uuid == status.Uuid;
+                if (Value(AfterAck) || isUnacknowledged)
                 {
                     Simulator.SendWithoutFaults(framework, message);
                 }

@@ -26,9 +26,9 @@ internal sealed class UpdateLost : UpdateFault
     public override Blocks BlocksWhenFiring => Blocks.Events;
 
     protected override EventVerdict OnUpdate(
-        Framework framework, Event message, TaskStatusInfo status) =>
-        Includes(States, status.State)
-            && Fires(SubjectOf(framework, status))
-            ? EventVerdict.Drop
-            : EventVerdict.Pass(message);
+        Framework framework, Event message, TaskStatusInfo status)
+    {
+        var isLost = Includes(States, status.State) && Fires(SubjectOf(framework, status));
+        return isLost ? EventVerdict.Drop : EventVerdict.Pass(message);
+    }
 }

@@ -18,7 +18,7 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
         new(TaskState.GoneByOperator, TaskStatusReason.AgentRemovedByOperator),
         new(TaskState.Unknown, TaskStatusReason.Reconciliation),
         new(TaskState.Unreachable, TaskStatusReason.AgentRemoved),
-        new(TaskState.Killing, null),
+        new(TaskState.Killing, Reason: null),
         new(TaskState.Lost, TaskStatusReason.ExecutorTerminated),
         new(TaskState.Killed, TaskStatusReason.TaskKilledDuringLaunch),
         new(TaskState.Failed, TaskStatusReason.ContainerLaunchFailed),
@@ -65,10 +65,7 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
             return false;
         }
 
-        var chosen = Value(Order) == OrderKind.Cycle
-            ? _next++ % Ends.Length
-            : (int)(Rule.Draw("state", subject.Key) * Ends.Length);
-        var end = Ends[chosen];
+        var end = NextEnd(subject);
         var status = end.Reason is { } reason
             ? Simulator.Reasons.StatusOf(task, end.State, reason)
             : Simulator.Statuses.Usual(task, end.State);
@@ -90,6 +87,18 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
         return false;
     }
 
+    private RareEnd NextEnd(in FaultSubject subject)
+    {
+        if (Value(Order) == OrderKind.Random)
+        {
+            return DrawItem("state", Ends, subject);
+        }
+
+        var end = Ends[_next % Ends.Length];
+        _next++;
+        return end;
+    }
+
     private static RareEnd[] Selected(IReadOnlyList<TaskState> states)
     {
         if (states.Count == 0)
@@ -98,7 +107,8 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
         }
 
         var known = AllEnds.Where(end => states.Contains(end.State)).ToArray();
-        var plain = states.Where(state => known.All(end => end.State != state))
+        var knownStates = known.Select(end => end.State).ToHashSet();
+        var plain = states.Where(state => !knownStates.Contains(state))
             .Select(state => new RareEnd(state, TaskStatusReason.Reconciliation));
         return [.. known, .. plain];
     }

@@ -6,10 +6,12 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class UpdateReorder : UpdateFault
 {
     private static readonly TypedParameter<int> Hold = Parameter.Integer(
-        "hold", 3, 1, 10_000, "Number of updates that overtake it.");
+        "hold", byDefault: 3, min: 1, max: 10_000, "Number of updates that overtake it.");
 
     private static readonly TypedParameter<bool> SameTask = Parameter.Flag(
-        "same_task", false, "Whether updates of the same task may overtake it, unlike in Mesos.");
+        "same_task",
+        byDefault: false,
+        "Whether updates of the same task may overtake it, unlike in Mesos.");
 
     private static readonly TypedParameter<DurationDistribution> AtMost = Parameter.Duration(
         "at_most", "30s", "Longest time for which it is held.");
@@ -59,15 +61,21 @@ internal sealed class UpdateReorder : UpdateFault
             return EventVerdict.Drop;
         }
 
-        Pass(framework);
+        CountOvertaking(framework);
         return EventVerdict.Pass(message);
     }
 
-    private void Pass(Framework framework)
+    private void CountOvertaking(Framework framework)
     {
         foreach (var held in _held.ToArray())
         {
-            if (held.Framework == framework && --held.Left <= 0)
+            if (held.Framework != framework)
+            {
+                continue;
+            }
+
+            held.OvertakesLeft--;
+            if (held.OvertakesLeft <= 0)
             {
                 After(TimeSpan.Zero, () => Release(held));
             }
@@ -90,6 +98,6 @@ internal sealed class UpdateReorder : UpdateFault
 
         public TaskStatusInfo Status => status;
 
-        public int Left { get; set; } = left;
+        public int OvertakesLeft { get; set; } = left;
     }
 }

@@ -9,7 +9,7 @@ internal sealed class UpdateSparse : UpdateFault
         Parameter.Choices<FieldKind>("omit", "", "The fields to leave out.");
 
     private static readonly TypedParameter<bool> EmptyStrings = Parameter.Flag(
-        "empty_strings", false, "Whether message is empty instead of missing.");
+        "empty_strings", byDefault: false, "Whether message is empty instead of missing.");
 
     public override FaultDefinition Definition => new()
     {
@@ -47,17 +47,25 @@ internal sealed class UpdateSparse : UpdateFault
 
         if (status is { Uuid: { } uuid, AgentId: { } agentId } && Includes(Omit, FieldKind.Uuid))
         {
-            After(TimeSpan.Zero, () => Acknowledge(framework, new()
+            var acknowledge = new AcknowledgeCall
             {
                 AgentId = agentId,
                 TaskId = status.TaskId,
                 Uuid = uuid,
-            }));
+            };
+            After(TimeSpan.Zero, () => Acknowledge(framework, acknowledge));
         }
 
-        return EventVerdict.Pass(With(Enum.GetValues<FieldKind>()
-            .Where(field => Includes(Omit, field))
-            .Aggregate(status, Without)));
+        var sparse = status;
+        foreach (var field in Enum.GetValues<FieldKind>())
+        {
+            if (Includes(Omit, field))
+            {
+                sparse = Without(sparse, field);
+            }
+        }
+
+        return EventVerdict.Pass(ToEvent(sparse));
     }
 
     private TaskStatusInfo Without(TaskStatusInfo status, FieldKind field) => field switch
@@ -78,7 +86,7 @@ internal sealed class UpdateSparse : UpdateFault
         {
             SchedulerCalls.Dispatch(
                 CallType.Acknowledge,
-                new()
+                new Call
                 {
                     FrameworkId = framework.Id,
                     Type = CallType.Acknowledge,

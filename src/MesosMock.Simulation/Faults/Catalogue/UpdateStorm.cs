@@ -4,11 +4,11 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class UpdateStorm : Fault, IActiveFault
 {
-    // Small enough to spread the burst, large enough to cost few timers.
+    // The updates are sent in parts: enough to spread them, and few enough to cost few timers.
     private const int PartsMax = 100;
 
     private static readonly TypedParameter<int> Count = Parameter.Integer(
-        "n", 10_000, 1, 10_000_000, "Number of updates.");
+        "n", byDefault: 10_000, min: 1, max: 10_000_000, "Number of updates.");
 
     private static readonly TypedParameter<DurationDistribution> Within = Parameter.Duration(
         "within", "1s", "Duration of the burst.");
@@ -37,19 +37,21 @@ internal sealed class UpdateStorm : Fault, IActiveFault
     {
         var framework = target.Framework!; // set for this target kind
         var span = Draw(Within, target);
+        long count = Value(Count);
         var parts = Math.Min(PartsMax, Value(Count));
         for (var part = 0; part < parts; part++)
         {
-            var from = (int)((long)Value(Count) * part / parts);
-            var to = (int)((long)Value(Count) * (part + 1) / parts);
-            After(span * part / parts, () => Send(framework, from, to));
+            var from = (int)(count * part / parts);
+            var to = (int)(count * (part + 1) / parts);
+            var delay = span * part / parts;
+            After(delay, () => Send(framework, from, to));
         }
     }
 
     private void Send(Framework framework, int from, int to)
     {
         ClusterTask[] tasks = [.. framework.Tasks];
-        var mix = Value(Mix) is { Count: > 0 } some ? some : Enum.GetValues<TaskState>();
+        var mix = Value(Mix).Count > 0 ? Value(Mix) : Enum.GetValues<TaskState>();
         for (var number = from; number < to; number++)
         {
             if (tasks.Length > 0)
@@ -60,7 +62,7 @@ internal sealed class UpdateStorm : Fault, IActiveFault
             {
                 Simulator.SendUpdate(framework, Simulator.Statuses.Reconciled(
                     new TaskId($"storm-{Rule.Number}-{number}"),
-                    null,
+                    agentId: null,
                     mix[number % mix.Count]));
             }
         }

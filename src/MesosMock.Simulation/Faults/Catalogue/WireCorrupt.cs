@@ -59,8 +59,8 @@ internal sealed class WireCorrupt : Fault, IEventFault
             After(TimeSpan.Zero, () => Simulator.Frameworks.Cut(framework, StreamCut.Fin));
         }
 
-        return new(
-            message, new(DamageOf(Value(Kind)), Rule.Draw("place", subject.Key ^ subject.Part)));
+        var place = Rule.Draw("place", subject.MessageKey);
+        return new EventVerdict(message, new RecordDamage(DamageOf(Value(Kind)), place));
     }
 
     private static RecordDamageKind DamageOf(CorruptionKind kind) => kind switch

@@ -6,10 +6,10 @@ internal sealed class WireFragment : Fault, IStreamFault
         "split", StreamSplit.Bytes, "Where records are split.");
 
     private static readonly TypedParameter<int> Size = Parameter.Integer(
-        "size", 1, 1, 1_000_000, "With split = bytes: bytes per chunk.");
+        "size", byDefault: 1, min: 1, max: 1_000_000, "With split = bytes: bytes per chunk.");
 
     private static readonly TypedParameter<int> Coalesce = Parameter.Integer(
-        "coalesce", 1, 1, 10_000, "Records per chunk.");
+        "coalesce", byDefault: 1, min: 1, max: 10_000, "Records per chunk.");
 
     private static readonly TypedParameter<DurationDistribution> Gap = Parameter.Duration(
         "gap", "0s", "Real time between two chunks of a record.");
@@ -36,7 +36,8 @@ internal sealed class WireFragment : Fault, IStreamFault
         if (Fires(subject))
         {
             var gap = Draw(Gap, subject);
-            Simulator.Faults.Shapes.Set(framework.StreamId!, Rule, shape => shape with // it has one
+            var stream = framework.StreamId!; // the framework is connected
+            Simulator.Faults.Shapes.Set(stream, Rule, shape => shape with
             {
                 Split = Value(Split),
                 PieceBytes = Value(Size),

@@ -8,13 +8,13 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class WireHugeOffers : Fault, IActiveFault
 {
     private static readonly TypedParameter<int> Agents = Parameter.Integer(
-        "agents", 1000, 1, 10_000, "Number of offers.");
+        "agents", byDefault: 1000, min: 1, max: 10_000, "Number of offers.");
 
     private static readonly TypedParameter<int> PortRanges = Parameter.Integer(
-        "ranges", 200, 1, 20_000, "Port ranges per offer.");
+        "ranges", byDefault: 200, min: 1, max: 20_000, "Port ranges per offer.");
 
     private static readonly TypedParameter<int> Attributes = Parameter.Integer(
-        "attributes", 50, 0, 1000, "Attributes per offer.");
+        "attributes", byDefault: 50, min: 0, max: 1000, "Attributes per offer.");
 
     private int _firings;
 
@@ -38,7 +38,7 @@ internal sealed class WireHugeOffers : Fault, IActiveFault
     {
         var framework = target.Framework!; // set for this target kind
         var resources = ResourceSetText.Parse($"cpus:64;mem:262144;disk:1000000;ports:{Ports()}")
-            .Resources.ToWire(new(null, HasRefinement: false));
+            .Resources.ToWire(new ResourceFormat(AllocationRole: null, HasRefinement: false));
         Repeated<AgentAttribute> attributes =
         [
             .. Enumerable.Range(0, Value(Attributes)).Select(number => new AgentAttribute
@@ -49,29 +49,34 @@ internal sealed class WireHugeOffers : Fault, IActiveFault
             }),
         ];
         var turn = _firings++;
-        Simulator.Send(framework, new()
+        var offers = Enumerable.Range(0, Value(Agents)).Select(number => new WireOffer
+        {
+            Id = new($"huge-{Rule.Number}-{turn}-O{number}"),
+            FrameworkId = framework.Id,
+            AgentId = new($"huge-{Rule.Number}-S{number}"),
+            Hostname = $"huge-{number}",
+            Resources = resources,
+            Attributes = attributes,
+        });
+        Simulator.Send(framework, new Event
         {
             Type = EventType.Offers,
-            Offers = new()
-            {
-                Offers =
-                [
-                    .. Enumerable.Range(0, Value(Agents)).Select(number => new WireOffer
-                    {
-                        Id = new($"huge-{Rule.Number}-{turn}-O{number}"),
-                        FrameworkId = framework.Id,
-                        AgentId = new($"huge-{Rule.Number}-S{number}"),
-                        Hostname = $"huge-{number}",
-                        Resources = resources,
-                        Attributes = attributes,
-                    }),
-                ],
-            },
+            Offers = new() { Offers = [.. offers] },
         });
     }
 
     /// <summary>Ranges with a gap after each, so that no two of them join.</summary>
-    private string Ports() => "[" + string.Join(',', Enumerable.Range(0, Value(PortRanges)).Select(
-        number => string.Create(
-            CultureInfo.InvariantCulture, $"{1024 + (number * 3)}-{1025 + (number * 3)}"))) + "]";
+    private string Ports()
+    {
+        const int FirstPort = 1024;
+        const int Step = 3;
+        var ranges = new string[Value(PortRanges)];
+        for (var i = 0; i < ranges.Length; i++)
+        {
+            var begin = FirstPort + (i * Step);
+            ranges[i] = string.Create(CultureInfo.InvariantCulture, $"{begin}-{begin + 1}");
+        }
+
+        return $"[{string.Join(',', ranges)}]";
+    }
 }

@@ -41,17 +41,16 @@ internal sealed class WireUnknown : Fault, IEventFault
 
         if (Value(Kind) != UnknownKind.EventType)
         {
-            return new(message, new(
-                Value(Kind) == UnknownKind.Null
-                    ? RecordDamageKind.NullField
-                    : RecordDamageKind.UnknownField,
-                0));
+            var damage = Value(Kind) == UnknownKind.Null
+                ? RecordDamageKind.NullField
+                : RecordDamageKind.UnknownField;
+            return new EventVerdict(message, new RecordDamage(damage, Place: 0));
         }
 
         Simulator.SendWithoutFaults(
             framework,
-            new() { Type = EventType.Heartbeat },
-            new(RecordDamageKind.UnknownType, 0));
+            new Event { Type = EventType.Heartbeat },
+            new RecordDamage(RecordDamageKind.UnknownType, Place: 0));
         return EventVerdict.Pass(message);
     }
 }

@@ -27,7 +27,7 @@ internal abstract class AgentFault : Fault, IActiveFault
     public void Act(in FaultSubject target)
     {
         var agent = target.Agent!; // CanAct checked it
-        _affected.RemoveAll(each => each.Trouble is null);
+        _affected.RemoveAll(affected => affected.Trouble is null);
         _affected.Add(agent);
         Disrupt(agent, target);
     }

@@ -34,7 +34,7 @@ internal abstract class CallFault : Fault, ICallFault
         var type = call.Type ?? CallType.Unknown;
         var subject = FaultSubject.Of(framework, type);
         return Includes(Calls, type) && Fires(subject)
-            ? new(IsApplied, Answer(subject))
+            ? new CallVerdict(IsApplied, Answer(subject))
             : CallVerdict.Pass;
     }
 
@@ -49,12 +49,11 @@ internal abstract class CallFault : Fault, ICallFault
     public static FaultSubject SubjectOf(Call subscribe, Simulator simulator)
     {
         var info = subscribe.Subscribe!.FrameworkInfo; // validated before
-        var known = info.Id is { Value.Length: > 0 } id ? simulator.FrameworkTable.Known.Find(id)
-            : null;
-        return new(
-            DeterministicRandom.Subject(info.Name, "call Subscribe"),
-            $"SUBSCRIBE of {info.Name}",
-            known ?? new Framework(info.Id ?? new FrameworkId(""), info, simulator.Now));
+        var id = info.Id ?? new FrameworkId("");
+        var known = string.IsNullOrEmpty(id.Value) ? null : simulator.FrameworkTable.Known.Find(id);
+        var framework = known ?? new Framework(id, info, simulator.Now);
+        var key = DeterministicRandom.Subject(info.Name, "call Subscribe");
+        return new FaultSubject(key, $"SUBSCRIBE of {info.Name}", framework);
     }
 
     protected abstract CallReply Answer(in FaultSubject subject);
@@ -65,19 +64,19 @@ internal abstract class CallFault : Fault, ICallFault
     private static TypedParameter<IReadOnlyList<CallType>> NamedCalls()
     {
         var calls = Parameter.Choices<CallType>("call", "", "The call types to affect.");
-        return calls with
+        return calls with { Values = calls.Values with { Read = Read } };
+
+        string? Read(string text, out IReadOnlyList<CallType> value)
         {
-            Values = calls.Values with
+            var error = calls.Values.Read(text, out value);
+            if (error is not null && ReadEndpoints.OfPath(text) is { } endpoint)
             {
-                Read = (string text, out IReadOnlyList<CallType> value) =>
-                    calls.Values.Read(text, out value) is { } error
-                        ? ReadEndpoints.OfPath(text) is { } endpoint
-                            ? $"{endpoint} is an endpoint, not a scheduler's call; read.slow, "
-                                + "read.cut, read.stale and read.refused are for those, as in: "
-                                + $"fault add read.slow endpoint={endpoint}"
-                            : error
-                        : null,
-            },
-        };
+                return $"{endpoint} is an endpoint, not a scheduler's call; read.slow, "
+                    + "read.cut, read.stale and read.refused are for those, as in: "
+                    + $"fault add read.slow endpoint={endpoint}";
+            }
+
+            return error;
+        }
     }
 }

@@ -6,16 +6,16 @@ namespace MesosMock.Simulation.Faults;
 internal readonly record struct CallVerdict(bool IsApplied, CallReply? Reply)
 {
     /// <summary>The call is carried out as usual.</summary>
-    public static CallVerdict Pass => new(true, null);
+    public static CallVerdict Pass => new(IsApplied: true, Reply: null);
 
     /// <summary>The call is accepted with a 202 and dropped.</summary>
-    public static CallVerdict Drop => new(false, CallReply.Accepted);
+    public static CallVerdict Drop => new(IsApplied: false, CallReply.Accepted);
 
     public bool IsPass => this == Pass;
 
     /// <summary>The call is answered but not carried out.</summary>
-    public static CallVerdict Answer(CallReply reply) => new(false, reply);
+    public static CallVerdict Answer(CallReply reply) => new(IsApplied: false, reply);
 
     /// <summary>The call is carried out but gets another reply.</summary>
-    public static CallVerdict ApplyAndAnswer(CallReply reply) => new(true, reply);
+    public static CallVerdict ApplyAndAnswer(CallReply reply) => new(IsApplied: true, reply);
 }

@@ -41,15 +41,19 @@ internal abstract class Fault
     {
         if (!_values.TryGetValue(parameter, out var value))
         {
-            _values[parameter] = value = parameter.ValueIn(Rule.Options);
+            value = parameter.ValueIn(Rule.Options);
+            _values[parameter] = value;
         }
 
         return (T)value!; // only null where T allows it
     }
 
     /// <summary>Whether a list of words has a value; an empty list means all.</summary>
-    protected bool Includes<T>(TypedParameter<IReadOnlyList<T>> parameter, T value) =>
-        Value(parameter) is var words && (words.Count == 0 || words.Contains(value));
+    protected bool Includes<T>(TypedParameter<IReadOnlyList<T>> parameter, T value)
+    {
+        var words = Value(parameter);
+        return words.Count == 0 || words.Contains(value);
+    }
 
     /// <summary>Runs an action later, unless the rule heals before; null is never.</summary>
     protected void After(TimeSpan? delay, Action act)
@@ -63,14 +67,25 @@ internal abstract class Fault
     /// <summary>Draws the duration of a parameter for a subject.</summary>
     protected TimeSpan Draw(
         TypedParameter<DurationDistribution> parameter, in FaultSubject subject) =>
-        DrawOrNever(parameter!, subject)!.Value; // the parameter does not allow never
+        Sample(Value(parameter), parameter.Name, subject);
 
     /// <summary>Draws a duration from an optional parameter; null for never.</summary>
     protected TimeSpan? DrawOrNever(
         TypedParameter<DurationDistribution?> parameter, in FaultSubject subject) =>
-        Value(parameter) is { } duration
-            ? duration.Sample(duration.IsConstant ? 0 : Rule.Draw(parameter.Name, subject.Key))
-            : null;
+        Value(parameter) is { } duration ? Sample(duration, parameter.Name, subject) : null;
+
+    /// <summary>Picks one of some items at random.</summary>
+    protected T DrawItem<T>(string drawName, IReadOnlyList<T> items, in FaultSubject subject)
+    {
+        var draw = Rule.Draw(drawName, subject.Key);
+        return items[(int)(draw * items.Count)];
+    }
+
+    private TimeSpan Sample(DurationDistribution duration, string drawName, in FaultSubject subject)
+    {
+        var draw = duration.IsConstant ? 0 : Rule.Draw(drawName, subject.Key);
+        return duration.Sample(draw);
+    }
 }
 
 /// <summary>What a fault can make impossible. The judge blames no framework for that.</summary>

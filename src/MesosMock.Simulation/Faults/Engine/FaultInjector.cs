@@ -45,9 +45,9 @@ internal static class FaultInjector
         var verdict = EventVerdict.Pass(message);
         foreach (var fault in faults)
         {
-            verdict = fault.OnEvent(framework, verdict.Event!) is var next && next.Damage is null
-                ? next with { Damage = verdict.Damage }
-                : next;
+            // The damage of an earlier fault stays, unless this fault has its own.
+            var next = fault.OnEvent(framework, verdict.Event!); // a dropped event ends the loop
+            verdict = next with { Damage = next.Damage ?? verdict.Damage };
             if (verdict.Event is null)
             {
                 simulator.StatusUpdateManager.OnLost(framework, message);
@@ -122,14 +122,31 @@ internal static class FaultInjector
         }
     }
 
-    public static CallReply Subscribe(ISubscribeFault[]? faults, Call subscribe) =>
-        faults?.Select(fault => fault.OnSubscribe(subscribe))
-            .FirstOrDefault(reply => reply is not null)
-            ?? CallReply.Accepted;
+    public static CallReply Subscribe(ISubscribeFault[]? faults, Call subscribe)
+    {
+        foreach (var fault in faults ?? [])
+        {
+            if (fault.OnSubscribe(subscribe) is { } reply)
+            {
+                return reply;
+            }
+        }
 
-    public static CallReply Read(IReadFault[]? faults, string endpoint, Agent? agent) =>
-        faults?.Select(fault => fault.OnRead(endpoint, agent))
-            .FirstOrDefault(reply => reply is not null) ?? CallReply.Accepted;
+        return CallReply.Accepted;
+    }
+
+    public static CallReply Read(IReadFault[]? faults, string endpoint, Agent? agent)
+    {
+        foreach (var fault in faults ?? [])
+        {
+            if (fault.OnRead(endpoint, agent) is { } reply)
+            {
+                return reply;
+            }
+        }
+
+        return CallReply.Accepted;
+    }
 
     /// <summary>
     /// Whether a fault takes an opportunity; those after it are not asked. The opportunity is an

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace MesosMock.Simulation.Faults;
@@ -58,20 +59,34 @@ public static partial class FaultPage
     // A parameter that this many faults of a family have is described once, above them.
     private const int SharingFaultsMin = 3;
 
+    private const int ColumnsMax = 120;
+
     /// <summary>Writes the page.</summary>
-    public static string Write() => Introduction.ReplaceLineEndings("\n") + string.Concat(
-        from fault in FaultCatalogue.All
-        group fault by FamilyOf(fault) into family
-        select $"\n## {family.Key}\n\n{SectionOf([.. family])}");
+    public static string Write()
+    {
+        var page = new StringBuilder(Introduction.ReplaceLineEndings("\n"));
+        foreach (var family in FaultCatalogue.All.GroupBy(FamilyOf))
+        {
+            page.Append($"\n## {family.Key}\n\n");
+            AppendSection(page, [.. family]);
+        }
+
+        return page.ToString();
+    }
 
     /// <summary>Wraps a paragraph or a list item of Markdown at 120 columns.</summary>
     internal static string Wrap(string text)
     {
         var indent = new string(' ', Bullet().Match(text).Length);
-        var end = text.Length > 120 ? text.LastIndexOf(' ', 120) : -1;
-        return end <= indent.Length
-            ? $"{text}\n"
-            : $"{text[..end]}\n{Wrap(indent + text[(end + 1)..])}";
+        var end = text.Length > ColumnsMax ? text.LastIndexOf(' ', ColumnsMax) : -1;
+        if (end <= indent.Length)
+        {
+            return $"{text}\n";
+        }
+
+        var firstLine = text[..end];
+        var rest = indent + text[(end + 1)..];
+        return $"{firstLine}\n{Wrap(rest)}";
     }
 
     private static string FamilyOf(FaultDefinition fault) => fault.Id.Split('.')[0] switch
@@ -90,49 +105,60 @@ public static partial class FaultPage
     };
 
     /// <summary>The parameters that a family shares, and then its faults.</summary>
-    private static string SectionOf(FaultDefinition[] family)
+    private static void AppendSection(StringBuilder page, FaultDefinition[] family)
     {
-        var shared = family.SelectMany(fault => fault.Parameters).GroupBy(TextOf)
-            .Where(same => same.Count() >= SharingFaultsMin)
-            .ToDictionary(same => same.Key, same => same.First().Name);
-        return string.Concat(
-                shared.Select(pair => Wrap($"{TakersOf(pair.Value, family)} {pair.Key}") + "\n"))
-            + string.Concat(family.Select(fault => EntryOf(fault, shared.Keys)));
+        var sharedTexts = new List<string>();
+        var parameters = family.SelectMany(fault => fault.Parameters);
+        foreach (var group in parameters.GroupBy(TextOf))
+        {
+            if (group.Count() >= SharingFaultsMin)
+            {
+                sharedTexts.Add(group.Key);
+                var introduction = IntroduceShared(group.First().Name, family);
+                page.Append(Wrap($"{introduction} {group.Key}")).Append('\n');
+            }
+        }
+
+        foreach (var fault in family)
+        {
+            AppendEntry(page, fault, sharedTexts);
+        }
     }
 
-    private static string TakersOf(string name, FaultDefinition[] family)
+    private static string IntroduceShared(string name, FaultDefinition[] family)
     {
-        var others = string.Join(", ", family
-            .Where(fault => fault.Parameters.All(parameter => parameter.Name != name))
-            .Select(fault => fault.Id));
+        var others = string.Join(", ", family.Where(LacksParameter).Select(fault => fault.Id));
         return others is "" ? "All these faults take" : $"All these faults except {others} take";
+
+        bool LacksParameter(FaultDefinition fault) =>
+            fault.Parameters.All(parameter => parameter.Name != name);
     }
 
-    private static string EntryOf(FaultDefinition fault, IEnumerable<string> shared) =>
-        Wrap($"- **{fault.Id}** ({(fault.ActsByItself ? "active" : "passive")}, "
-            + $"on {TextTypes.WordOf(fault.Target)}s): {fault.Does}"
-            + (fault.Heals == FaultCatalogue.OnlyStops ? "" : $" *Healing:* {fault.Heals}"))
-        + Wrap($"  - *To survive:* {fault.Must} ({string.Join("; ", fault.Evidence)})")
-        + string.Concat(
-            fault.Parameters.Select(TextOf).Except(shared).Select(text => Wrap($"  - {text}")));
+    private static void AppendEntry(
+        StringBuilder page, FaultDefinition fault, List<string> sharedTexts)
+    {
+        var kind = fault.ActsByItself ? "active" : "passive";
+        var target = TextTypes.WordOf(fault.Target);
+        var healing = fault.Heals == FaultCatalogue.OnlyStops ? "" : $" *Healing:* {fault.Heals}";
+        var evidence = string.Join("; ", fault.Evidence);
+        page.Append(Wrap($"- **{fault.Id}** ({kind}, on {target}s): {fault.Does}{healing}"));
+        page.Append(Wrap($"  - *To survive:* {fault.Must} ({evidence})"));
+        foreach (var text in fault.Parameters.Select(TextOf).Except(sharedTexts))
+        {
+            page.Append(Wrap($"  - {text}"));
+        }
+    }
 
-    private static string TextOf(FaultParameter parameter) =>
-        $"`{parameter.Name} = {(parameter.Default is "" ? "\"\"" : parameter.Default)}`"
-        + $"{ValuesOf(parameter)}: {parameter.Help}";
+    private static string TextOf(FaultParameter parameter)
+    {
+        var defaultText = parameter.Default is "" ? "\"\"" : parameter.Default;
+        return $"`{parameter.Name} = {defaultText}`{ValuesOf(parameter)}: {parameter.Help}";
+    }
 
     /// <summary>The allowed values, unless the default and the introduction tell them.</summary>
-    private static string ValuesOf(FaultParameter parameter) => parameter switch
-    {
-        { Type: "duration", Default: not "never" } when parameter.Allowed.Contains("never") =>
-            " (or never)",
-        { Type: "duration" or "boolean" or "ratio" or "text" } => "",
-        { Allowed.Length: > ValuesLengthMax } => "",
-        _ => $" ({Filler().Replace(parameter.Allowed, "")})",
-    };
+    private static string ValuesOf(FaultParameter parameter) =>
+        parameter.ValuesOnPage is { Length: <= ValuesLengthMax } values ? $" ({values})" : "";
 
     [GeneratedRegex("^ *(- )?")]
     private static partial Regex Bullet();
-
-    [GeneratedRegex("""^(an integer from |"" for \w+, or (some of )?)""")]
-    private static partial Regex Filler();
 }

@@ -4,32 +4,47 @@ namespace MesosMock.Simulation.Faults;
 internal static class Parameter
 {
     public static TypedParameter<int> Integer(
-        string name, int standard, int least, int most, string help) =>
-        new(name, "integer", $"{standard}", TextTypes.Integer(least, most), help);
+        string name, int byDefault, int min, int max, string help) =>
+        new(name, "integer", $"{byDefault}", TextTypes.Integer(min, max), help)
+        {
+            ValuesOnPage = $"{min} to {max}",
+        };
 
-    public static TypedParameter<double> Ratio(string name, double standard, string help) =>
-        new(name, "ratio", $"{standard}", TextTypes.Ratio, help);
+    public static TypedParameter<double> Ratio(string name, double byDefault, string help) =>
+        new(name, "ratio", $"{byDefault}", TextTypes.Ratio, help);
 
-    public static TypedParameter<bool> Flag(string name, bool standard, string help) =>
-        new(name, "boolean", standard ? "true" : "false", TextTypes.Boolean, help);
+    public static TypedParameter<bool> Flag(string name, bool byDefault, string help) =>
+        new(name, "boolean", byDefault ? "true" : "false", TextTypes.Boolean, help);
 
     public static TypedParameter<DurationDistribution> Duration(
-        string name, string standard, string help) =>
-        new(name, "duration", standard, TextTypes.Distribution, help);
+        string name, string byDefault, string help) =>
+        new(name, "duration", byDefault, TextTypes.Distribution, help);
 
     /// <summary>A duration, or <c>never</c>, which is null.</summary>
     public static TypedParameter<DurationDistribution?> DurationOrNever(
-        string name, string standard, string help) =>
-        new(name, "duration", standard, TextTypes.Distribution.Or("never", value => value), help);
+        string name, string byDefault, string help)
+    {
+        var values = TextTypes.Distribution.Or("never", value => value);
+        return new(name, "duration", byDefault, values, help)
+        {
+            ValuesOnPage = byDefault == "never" ? null : "or never",
+        };
+    }
 
     /// <summary>One of a few words: those of an enum, in lower case with dashes.</summary>
-    public static TypedParameter<T> Choice<T>(string name, T standard, string help)
-        where T : struct, Enum =>
-        new(name, "word", TextTypes.WordOf(standard), TextTypes.Choice<T>(), help);
+    public static TypedParameter<T> Choice<T>(string name, T byDefault, string help)
+        where T : struct, Enum
+    {
+        var word = TextTypes.Choice<T>();
+        return new(name, "word", TextTypes.WordOf(byDefault), word, help)
+        {
+            ValuesOnPage = word.Allowed,
+        };
+    }
 
     /// <summary>Any of a few words with commas between them; empty for all.</summary>
     public static TypedParameter<IReadOnlyList<T>> Choices<T>(
-        string name, string standard, string help)
+        string name, string byDefault, string help)
         where T : struct, Enum
     {
         var word = TextTypes.Choice<T>();
@@ -37,29 +52,30 @@ internal static class Parameter
             word,
             $"\"\" for all, or some of {word.Allowed}",
             StringSplitOptions.RemoveEmptyEntries);
-        return new(name, "words", standard, words, help);
+        return new(name, "words", byDefault, words, help) { ValuesOnPage = word.Allowed };
     }
 
     /// <summary>A few whole numbers with commas between them.</summary>
     public static TypedParameter<IReadOnlyList<int>> Integers(
-        string name, string standard, int least, int most, string help)
+        string name, string byDefault, int min, int max, string help)
     {
         var numbers = TextTypes.List(
-            TextTypes.Integer(least, most),
-            $"integers from {least} to {most}, with commas between",
+            TextTypes.Integer(min, max),
+            $"integers from {min} to {max}, with commas between",
             StringSplitOptions.None);
-        return new(name, "integers", standard, numbers, help);
+        return new(name, "integers", byDefault, numbers, help) { ValuesOnPage = numbers.Allowed };
     }
 
-    public static TypedParameter<string> Text(string name, string standard, string help) =>
-        new(name, "text", standard, TextTypes.Text("any text", _ => null), help);
+    public static TypedParameter<string> Text(string name, string byDefault, string help) =>
+        new(name, "text", byDefault, TextTypes.Text("any text", _ => null), help);
 
     /// <summary>A pattern for names; null for any.</summary>
     public static TypedParameter<Glob?> Pattern(string name, string help)
     {
-        var pattern = TextTypes.Text("\"\" for any, or a name with * and ?", _ => null)
+        const string Allowed = "a name with * and ?";
+        var pattern = TextTypes.Text($"\"\" for any, or {Allowed}", _ => null)
             .To(text => text.Length > 0 ? new Glob(text) : null);
-        return new(name, "pattern", "", pattern, help);
+        return new(name, "pattern", "", pattern, help) { ValuesOnPage = Allowed };
     }
 }
 
@@ -73,6 +89,9 @@ internal static class Parameter
 public abstract record FaultParameter(
     string Name, string Type, string Default, string Allowed, string Help)
 {
+    /// <summary>The allowed values as <see cref="FaultPage"/> lists them; null for none.</summary>
+    internal string? ValuesOnPage { get; init; }
+
     /// <summary>Checks a value.</summary>
     /// <param name="text">The value as it was written.</param>
     /// <returns>The error and what is allowed; null if the value is valid.</returns>
@@ -105,7 +124,7 @@ public static class FaultText
         [.. FaultSettings.InFiles.Select(setting => setting.Key)];
 
     // The prefix of a fault's own parameter that has the name of a common option.
-    private const string OfFault = "parameters.";
+    private const string ParameterPrefix = "parameters.";
 
     /// <summary>Reads a fault.</summary>
     /// <param name="id">The id of the fault.</param>
@@ -119,14 +138,14 @@ public static class FaultText
         foreach (var (written, value) in values)
         {
             var name = written.Replace('-', '_');
-            if (name.StartsWith(OfFault, StringComparison.Ordinal))
+            var setting = FaultSettings.InFiles.FirstOrDefault(known => known.Key == name);
+            if (name.StartsWith(ParameterPrefix, StringComparison.Ordinal))
             {
-                parameters.Add(new(name[OfFault.Length..], value));
+                parameters.Add(KeyValuePair.Create(name[ParameterPrefix.Length..], value));
             }
-            else if (FaultSettings.InFiles.FirstOrDefault(known => known.Key == name)
-                is not { } setting)
+            else if (setting is null)
             {
-                parameters.Add(new(name, value));
+                parameters.Add(KeyValuePair.Create(name, value));
             }
             else if (setting.Read(options, value) is { } read)
             {
@@ -134,14 +153,18 @@ public static class FaultText
             }
             else
             {
-                return (null, new(name, $"\"{value}\" is not a value of {name}"));
+                return (null, new FaultProblem(name, $"\"{value}\" is not a value of {name}"));
             }
         }
 
         options = options with { Parameters = parameters };
-        return FaultCatalogue.Check(options) is [var problem, ..]
-            ? (null, problem)
-            : (options, null);
+        var problems = FaultCatalogue.Check(options);
+        if (problems.Count > 0)
+        {
+            return (null, problems[0]);
+        }
+
+        return (options, null);
     }
 }
 

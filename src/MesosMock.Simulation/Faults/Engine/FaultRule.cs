@@ -13,14 +13,14 @@ internal sealed class FaultRule
     private const int HitFrameworksMax = 1000;
 
     private readonly OccurrenceCounter _occurrences = new();
-    private readonly HashSet<ulong> _taken = [];
+    private readonly HashSet<ulong> _selectedKeys = [];
     private readonly SelfPruningSet<ClusterTask> _held = new(task => task.Stage == TaskStage.Ended);
     private readonly ReplacementTasks _successors = new();
     private readonly HashSet<FaultTimer> _timers = [];
     private readonly Dictionary<string, Instant> _hits = [];
     private readonly FaultSchedule _schedule;
     private readonly TargetMode _mode;
-    private int _forced;
+    private int _forcedFirings;
 
     public FaultRule(
         int number, FaultDefinition definition, FaultOptions options, Simulator simulator)
@@ -29,14 +29,16 @@ internal sealed class FaultRule
         Definition = definition;
         Options = options;
         Simulator = simulator;
-        Target = options.Target is { } text && Selector.TryParse(text, out var selector, out _)
-            ? selector
-            : null;
+        if (options.Target is { } text && Selector.TryParse(text, out var selector, out _))
+        {
+            Target = selector;
+        }
+
         Fault = definition.Create!(); // the catalogue sets it
         Fault.Rule = this;
         Invariant.Holds(TargetMode.TryParse(options.Mode, out _mode));
         Key = $"fault.{definition.Id}.{number}";
-        _schedule = new(this);
+        _schedule = new FaultSchedule(this);
     }
 
     public int Number { get; }
@@ -78,9 +80,10 @@ internal sealed class FaultRule
     public IEnumerable<ClusterTask> Held => _held;
 
     /// <summary>Whether the injection points of its fault must ask it.</summary>
-    public bool IsAlive => Options.Probability > 0
-        && (State is FaultState.Armed or FaultState.Spent || _forced > 0 || Fired > 0)
-        && !IsOver;
+    public bool IsAlive => Options.Probability > 0 && HasStarted && !IsOver;
+
+    private bool HasStarted =>
+        State is FaultState.Armed or FaultState.Spent || _forcedFirings > 0 || Fired > 0;
 
     public void Arm()
     {
@@ -90,11 +93,14 @@ internal sealed class FaultRule
         }
 
         State = FaultState.Armed;
-        (Opportunities, Fired, LastFiredAt, HealsAt) = (0, 0, null, null);
-        _taken.Clear();
-        _taken.UnionWith(_held.Where(task => task.Stage != TaskStage.Ended)
-            .Select(task => task.Subject));
-        Tell(FaultMoment.Armed, "");
+        Opportunities = 0;
+        Fired = 0;
+        LastFiredAt = null;
+        HealsAt = null;
+        _selectedKeys.Clear();
+        var liveTasks = _held.Where(task => task.Stage != TaskStage.Ended);
+        _selectedKeys.UnionWith(liveTasks.Select(task => task.Subject));
+        Report(FaultMoment.Armed);
         if (Options.For is { } life)
         {
             HealsAt = Simulator.Now + life;
@@ -104,15 +110,17 @@ internal sealed class FaultRule
         if (Definition.AffectsReplacements && Target is { Kind: TargetKind.Task })
         {
             _successors.Add(Simulator.Targets.Tasks(Target));
-            NextLaunches.Follow(Definition.FollowsSharedNames
-                ? Simulator.Targets.Tasks(Target).Where(_successors.HasSharedName)
-                : []);
+            if (Definition.FollowsSharedNames)
+            {
+                var targets = Simulator.Targets.Tasks(Target);
+                NextLaunches.Follow(targets.Where(_successors.HasSharedName));
+            }
         }
 
         Simulator.Faults.Refresh(this);
         Fault.OnArmed();
-        OfferStreams(() => true);
-        OfferTasks(() => true);
+        ApplyToOpenStreams(() => true);
+        ApplyToRunningTasks(() => true);
         _schedule.Start();
     }
 
@@ -132,10 +140,10 @@ internal sealed class FaultRule
             return Inject(active, "by hand: ");
         }
 
-        _forced++;
+        _forcedFirings++;
         Simulator.Faults.Refresh(this);
-        OfferStreams(() => _forced > 0);
-        OfferTasks(() => _forced > 0);
+        ApplyToOpenStreams(() => _forcedFirings > 0);
+        ApplyToRunningTasks(() => _forcedFirings > 0);
         return 0;
     }
 
@@ -145,9 +153,9 @@ internal sealed class FaultRule
         if (State is FaultState.Armed or FaultState.Spent)
         {
             State = FaultState.Disarmed;
-            _forced = 0;
+            _forcedFirings = 0;
             _schedule.Stop();
-            Tell(FaultMoment.Disarmed, "");
+            Report(FaultMoment.Disarmed);
             Simulator.Faults.Refresh(this);
         }
     }
@@ -172,31 +180,41 @@ internal sealed class FaultRule
     /// <summary>Replacement tasks of the targets that share their name with other tasks.</summary>
     public NextLaunches NextLaunches { get; } = new();
 
-    public bool Concerns(in FaultSubject subject) => Target is null
-        || subject.Matches(Target)
-        || (subject.Task is { } task
-            && (_successors.Include(task) || NextLaunches.Include(task)));
+    public bool Concerns(in FaultSubject subject)
+    {
+        if (Target is null || subject.Matches(Target))
+        {
+            return true;
+        }
+
+        if (subject.Task is not { } task)
+        {
+            return false;
+        }
+
+        return _successors.Include(task) || NextLaunches.Include(task);
+    }
 
     public bool Fires(in FaultSubject subject)
     {
-        var isListening = State == FaultState.Armed || _forced > 0;
+        var isListening = State == FaultState.Armed || _forcedFirings > 0;
         if (!isListening || !Concerns(subject))
         {
             return false;
         }
 
         Opportunities++;
-        var draw = Draw("fires", subject.Key ^ subject.Part);
-        if (_forced > 0)
+        var draw = Draw("fires", subject.MessageKey);
+        if (_forcedFirings > 0)
         {
-            _forced--;
+            _forcedFirings--;
         }
-        else if (!_schedule.IsOpen || !MayFire(draw) || !Includes(subject))
+        else if (!_schedule.IsOpen || !MayFire(draw) || !TrySelect(subject))
         {
             return false;
         }
 
-        var isReal = Count(subject.Text);
+        var isReal = RecordFiring(subject.Text);
         if (isReal && subject.Framework is { } framework)
         {
             NoteHit(framework);
@@ -211,10 +229,11 @@ internal sealed class FaultRule
     }
 
     /// <summary>A keyed random draw: a number in [0, 1), another one for each call.</summary>
-    public double Draw(string what, ulong subject) => Simulator.Random.Uniform(
-        $"{Key}.{what}",
-        subject,
-        _occurrences.Next(DeterministicRandom.Subject(what) ^ subject));
+    public double Draw(string what, ulong subject)
+    {
+        var occurrence = _occurrences.Next(DeterministicRandom.Subject(what) ^ subject);
+        return Simulator.Random.Uniform($"{Key}.{what}", subject, occurrence);
+    }
 
     /// <summary>Acts at one of the times of a fault that acts by itself.</summary>
     /// <returns>Whether there was anything to act on.</returns>
@@ -226,9 +245,9 @@ internal sealed class FaultRule
         }
 
         Opportunities++;
-        if (MayFire(Draw("fires", 0)))
+        if (MayFire(Draw("fires", subject: 0)))
         {
-            Inject(active, "");
+            Inject(active, trigger: "");
         }
 
         return true;
@@ -266,7 +285,7 @@ internal sealed class FaultRule
         }
 
         State = state;
-        _forced = 0;
+        _forcedFirings = 0;
         HealsAt = null;
         _schedule.Stop();
         foreach (var timer in _timers)
@@ -275,30 +294,40 @@ internal sealed class FaultRule
         }
 
         _timers.Clear();
-        Tell(state == FaultState.Healed ? FaultMoment.Healed : FaultMoment.Expired, "");
+        Report(state == FaultState.Healed ? FaultMoment.Healed : FaultMoment.Expired);
         Fault.Heal();
         _held.Clear();
         Simulator.Faults.Refresh(this);
     }
 
-    private bool MayFire(double draw) =>
-        Opportunities > Options.Skip
-        && (LastFiredAt is not { } last || Simulator.Now >= last + Options.Cooldown)
-        && draw < Options.Probability;
+    private bool MayFire(double draw)
+    {
+        var isCoolingDown = LastFiredAt is { } last && Simulator.Now < last + Options.Cooldown;
+        return Opportunities > Options.Skip && !isCoolingDown && draw < Options.Probability;
+    }
 
     /// <summary>
     /// With a percentage or a number above one, only some subjects are taken, always the same.
     /// </summary>
-    private bool Includes(in FaultSubject subject)
+    private bool TrySelect(in FaultSubject subject)
     {
         if (_mode.Percent is { } percent)
         {
-            return Simulator.Random.Uniform($"{Key}.mode", subject.Key, 0) < percent / 100.0;
+            var draw = Simulator.Random.Uniform($"{Key}.mode", subject.Key, occurrence: 0);
+            return draw < percent / 100.0;
         }
 
-        return _mode.Count is null or 1
-            || _taken.Contains(subject.Key)
-            || (_taken.Count < _mode.Count && _taken.Add(subject.Key));
+        if (_mode.Count is null or 1)
+        {
+            return true;
+        }
+
+        if (_selectedKeys.Count < _mode.Count)
+        {
+            _selectedKeys.Add(subject.Key);
+        }
+
+        return _selectedKeys.Contains(subject.Key);
     }
 
     private int Inject(IActiveFault active, string trigger)
@@ -309,7 +338,8 @@ internal sealed class FaultRule
             return 0;
         }
 
-        var isReal = Count($"{trigger}{string.Join(", ", targets.Select(each => each.Text))}");
+        var names = string.Join(", ", targets.Select(target => target.Text));
+        var isReal = RecordFiring(trigger + names);
         foreach (var target in targets)
         {
             // An action on one target may change whether the next one is valid.
@@ -326,34 +356,36 @@ internal sealed class FaultRule
         FaultTargets.All(Definition.Target, Simulator)
             .Where(subject => Concerns(subject) && active.CanAct(subject));
 
-    private IReadOnlyList<FaultSubject> Choose(IActiveFault active, FaultSubject[] candidates) =>
-        (active.Wanted(candidates.Length) is { } count ? new TargetMode(count, null) : _mode).Pick(
-        candidates,
-        subject => $"{Key}.{subject.Key}",
-        Simulator.Random,
-        _occurrences.Next(DeterministicRandom.Subject("mode")));
+    private IReadOnlyList<FaultSubject> Choose(IActiveFault active, FaultSubject[] candidates)
+    {
+        var wanted = active.Wanted(candidates.Length);
+        var mode = wanted is null ? _mode : new TargetMode(wanted, Percent: null);
+        var occurrence = _occurrences.Next(DeterministicRandom.Subject("mode"));
+        return mode.Pick(
+            candidates, subject => $"{Key}.{subject.Key}", Simulator.Random, occurrence);
+    }
 
     /// <returns>Whether it is a real firing and not a dry run.</returns>
-    private bool Count(string subject)
+    private bool RecordFiring(string subject)
     {
         Fired++;
         LastFiredAt = Simulator.Now;
         _schedule.OnFired();
         if (Options.DryRun)
         {
-            Tell(FaultMoment.WouldFire, subject);
+            Report(FaultMoment.WouldFire, subject);
         }
         else
         {
             Simulator.Faults.CountFiring(Definition.Id);
-            Tell(FaultMoment.Fired, subject);
+            Report(FaultMoment.Fired, subject);
             if (Fault is ICallFault or ILaunchFault or IKillFault)
             {
                 Simulator.Faults.Interference ??= Interference.Of(this, isTaken: false);
             }
         }
 
-        if (Fired >= Options.Max)
+        if (Options.Max is { } max && Fired >= max)
         {
             StopFiring();
         }
@@ -362,13 +394,13 @@ internal sealed class FaultRule
     }
 
     /// <summary>Offers the streams that are open already to the fault.</summary>
-    private void OfferStreams(Func<bool> goesOn)
+    private void ApplyToOpenStreams(Func<bool> shouldContinue)
     {
         if (Fault is IStreamFault fault)
         {
             foreach (var framework in Simulator.FrameworkTable.Known)
             {
-                if (framework.IsConnected && goesOn())
+                if (framework.IsConnected && shouldContinue())
                 {
                     fault.OnStream(framework);
                 }
@@ -377,7 +409,7 @@ internal sealed class FaultRule
     }
 
     /// <summary>Offers the running tasks of its target to the fault.</summary>
-    private void OfferTasks(Func<bool> goesOn)
+    private void ApplyToRunningTasks(Func<bool> shouldContinue)
     {
         if (Fault is ITaskStageFault fault)
         {
@@ -386,7 +418,7 @@ internal sealed class FaultRule
                 if (task.Stage == TaskStage.Running
                     && task.Kill is null
                     && !_held.Contains(task)
-                    && goesOn())
+                    && shouldContinue())
                 {
                     fault.OnRunning(task);
                 }
@@ -394,7 +426,7 @@ internal sealed class FaultRule
         }
     }
 
-    private void Tell(FaultMoment moment, string subject) =>
+    private void Report(FaultMoment moment, string subject = "") =>
         Simulator.Emit(new Effect.Fault(Number, Definition.Id, moment, subject));
 }
 

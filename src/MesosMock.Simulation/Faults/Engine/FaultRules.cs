@@ -15,7 +15,7 @@ internal sealed class FaultRules(Simulator simulator)
     private readonly List<FaultRule> _rules = [];
     private readonly List<FaultRule> _configured = [];
     private readonly SortedDictionary<string, long> _fired = new(StringComparer.Ordinal);
-    private int _last;
+    private int _lastNumber;
 
     public IReadOnlyList<FaultRule> Rules => _rules;
 
@@ -96,15 +96,17 @@ internal sealed class FaultRules(Simulator simulator)
 
         if (_rules.Count(rule => !rule.IsOver) >= AliveMax)
         {
-            return (null, new("fault", $"is one too many: {AliveMax} are there; heal some first"));
+            var message = $"is one too many: {AliveMax} are there; heal some first";
+            return (null, new FaultProblem("fault", message));
         }
 
-        var rule = new FaultRule(
-            ++_last, FaultCatalogue.Find(options.Fault)!, options, simulator); // just checked
+        _lastNumber++;
+        var definition = FaultCatalogue.Find(options.Fault)!; // just checked
+        var rule = new FaultRule(_lastNumber, definition, options, simulator);
         _rules.Add(rule);
         if (_rules.Count > ListedMax)
         {
-            _rules.RemoveAt(_rules.FindIndex(each => each.IsOver));
+            _rules.RemoveAt(_rules.FindIndex(listed => listed.IsOver));
         }
 
         if (rule.Definition.FindMissingRequirement(simulator.Options) is { } lack
@@ -154,16 +156,18 @@ internal sealed class FaultRules(Simulator simulator)
         Streams = Alive(Streams, changed);
         var hadSubscribes = Subscribes is not null;
         Subscribes = Alive(Subscribes, changed);
-        if (hadSubscribes != Subscribes is not null)
+        var hasSubscribes = Subscribes is not null;
+        if (hasSubscribes != hadSubscribes)
         {
-            simulator.Emit(new Effect.AskBeforeSubscribe(Subscribes is not null));
+            simulator.Emit(new Effect.AskBeforeSubscribe(hasSubscribes));
         }
 
         var hadReads = Reads is not null;
         Reads = Alive(Reads, changed);
-        if (hadReads != Reads is not null)
+        var hasReads = Reads is not null;
+        if (hasReads != hadReads)
         {
-            simulator.Emit(new Effect.AskBeforeRead(Reads is not null));
+            simulator.Emit(new Effect.AskBeforeRead(hasReads));
         }
     }
 
@@ -193,9 +197,12 @@ internal sealed class FaultRules(Simulator simulator)
         }
     }
 
-    private static bool IsSame(FaultOptions left, FaultOptions other) =>
-        left with { Parameters = other.Parameters } == other
-        && left.Parameters.SequenceEqual(other.Parameters);
+    private static bool IsSame(FaultOptions left, FaultOptions other)
+    {
+        // A record compares lists by reference, so the parameters are compared separately.
+        var withOtherParameters = left with { Parameters = other.Parameters };
+        return withOtherParameters == other && left.Parameters.SequenceEqual(other.Parameters);
+    }
 
     private T[]? Alive<T>(T[]? before, FaultRule changed)
         where T : class
@@ -205,8 +212,10 @@ internal sealed class FaultRules(Simulator simulator)
             return before;
         }
 
-        // A new rule is the last one, so a file of many rules need not look at all for each.
-        if (changed == _rules[^1] && changed.IsAlive && before?[^1] != fault)
+        // A new rule is only appended, so that adding many rules does not take quadratic time.
+        var isNewest = changed == _rules[^1];
+        var isListedLast = before is not null && before[^1] == fault;
+        if (isNewest && changed.IsAlive && !isListedLast)
         {
             return [.. before ?? [], fault];
         }

@@ -9,6 +9,9 @@ internal sealed class FaultSchedule(FaultRule rule)
     /// <summary>How often a fault without times checks whether there is a target.</summary>
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
+    /// <summary>With a period of 0, simulated time would stand still.</summary>
+    private static readonly TimeSpan PeriodMin = TimeSpan.FromMilliseconds(1);
+
     private FaultTimer? _timer;
 
     /// <summary>Whether an opportunity may be taken now.</summary>
@@ -55,7 +58,12 @@ internal sealed class FaultSchedule(FaultRule rule)
     private void OnDue()
     {
         IsOpen = true;
-        var hasTargets = rule.Fault is not IActiveFault active || rule.Tick(active);
+        var hasTargets = true;
+        if (rule.Fault is IActiveFault active)
+        {
+            hasTargets = rule.Tick(active);
+        }
+
         if (rule.State != FaultState.Armed)
         {
             return;
@@ -75,11 +83,11 @@ internal sealed class FaultSchedule(FaultRule rule)
         }
     }
 
-    // With a period of 0 the time would never go on.
     private TimeSpan NextPeriod()
     {
-        var period = rule.Options.Every!.Sample(rule.Draw("every", 0)); // the callers saw it
-        return period < TimeSpan.FromMilliseconds(1) ? TimeSpan.FromMilliseconds(1) : period;
+        var every = rule.Options.Every!; // the callers checked it
+        var period = every.Sample(rule.Draw("every", subject: 0));
+        return period < PeriodMin ? PeriodMin : period;
     }
 
     private void Set(TimeSpan delay)

@@ -94,10 +94,15 @@ internal abstract record FaultSetting(ActionParameter Parameter)
 
     /// <summary>Reads its value in the form of lines.</summary>
     /// <returns>The rule with that value; null if it is not allowed.</returns>
-    public FaultOptions? Read(FaultOptions rule, string text) =>
-        Parameter.TakesNever && DurationText.IsNone(text) ? rule
-        : Parse(text) is { } value ? Write(rule, value)
-        : null;
+    public FaultOptions? Read(FaultOptions rule, string text)
+    {
+        if (Parameter.TakesNever && DurationText.IsNone(text))
+        {
+            return rule;
+        }
+
+        return Parse(text) is { } value ? Write(rule, value) : null;
+    }
 
     protected abstract FaultOptions Write(FaultOptions rule, object value);
 
@@ -106,8 +111,9 @@ internal abstract record FaultSetting(ActionParameter Parameter)
         ParameterType.Number => Parse(TextTypes.Ratio, text),
 
         // An option that can have no limit does not allow 0, which would mean never.
-        ParameterType.Integer =>
-            Parse(TextTypes.Integer(Parameter.TakesNever ? 1 : 0, int.MaxValue), text),
+        ParameterType.Integer when Parameter.TakesNever =>
+            Parse(TextTypes.Integer(1, int.MaxValue), text),
+        ParameterType.Integer => Parse(TextTypes.Integer(0, int.MaxValue), text),
         ParameterType.Duration => Parse(TextTypes.Duration, text),
         ParameterType.Distribution => Parse(TextTypes.Distribution, text),
         ParameterType.Flag => Parse(TextTypes.Boolean, text),
@@ -116,8 +122,11 @@ internal abstract record FaultSetting(ActionParameter Parameter)
         _ => text,
     };
 
-    private static object? Parse<T>(TextType<T> type, string text) =>
-        type.Read(text, out var value) is null ? value : null;
+    private static object? Parse<T>(TextType<T> type, string text)
+    {
+        var error = type.Read(text, out var value);
+        return error is null ? value : null;
+    }
 }
 
 /// <summary>An option whose values are of one type.</summary>

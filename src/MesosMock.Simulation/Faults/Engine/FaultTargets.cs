@@ -41,6 +41,9 @@ internal readonly record struct FaultSubject(
     /// RECONCILE do not change the draws for other updates.</summary>
     public ulong Part { get; init; }
 
+    /// <summary>The key of the draws that are made for each message.</summary>
+    public ulong MessageKey => Key ^ Part;
+
     /// <summary>
     /// Whether a selector matches it, or what it belongs to: an agent selects its tasks, a
     /// framework its calls.
@@ -101,13 +104,18 @@ internal readonly record struct FaultSubject(
         };
     }
 
-    /// <summary>A request that only reads; nobody knows of whom.</summary>
-    public static FaultSubject OfRead(string endpoint, Agent? agent) => agent is null
-        ? new(DeterministicRandom.Subject("read", endpoint), $"request for {endpoint}")
-        : new(
-            DeterministicRandom.Subject($"read at {agent.Index}", endpoint),
-            $"request for {endpoint} to agent {agent.Id.Value}",
-            Agent: agent);
+    /// <summary>A request that only reads; its sender is unknown.</summary>
+    public static FaultSubject OfRead(string endpoint, Agent? agent)
+    {
+        var text = $"request for {endpoint}";
+        if (agent is null)
+        {
+            return new FaultSubject(DeterministicRandom.Subject("read", endpoint), text);
+        }
+
+        var key = DeterministicRandom.Subject($"read at {agent.Index}", endpoint);
+        return new FaultSubject(key, $"{text} to agent {agent.Id.Value}", Agent: agent);
+    }
 
     private static string Named(Framework framework) =>
         $"framework {framework.Id.Value} ({framework.Info.Name})";
@@ -151,12 +159,12 @@ internal sealed class ReplacementTasks
 {
     /// <summary>The names, sorted and without duplicates.</summary>
     public IReadOnlyList<string> Names =>
-        [.. Lines.Select(line => line.Name).Distinct().Order(StringComparer.Ordinal)];
+        [.. Lines.Select(key => key.Name).Distinct().Order(StringComparer.Ordinal)];
 
     /// <summary>The frameworks and names that identify them; never changes.</summary>
     public ImmutableHashSet<(FrameworkId Framework, string Name)> Lines { get; private set; } = [];
 
-    public bool Include(ClusterTask task) => Lines.Contains(LineOf(task));
+    public bool Include(ClusterTask task) => Lines.Contains(KeyOf(task));
 
     /// <summary>Whether a task that was added was left out, since others have its name.</summary>
     public bool HasSharedName(ClusterTask task) =>
@@ -166,21 +174,21 @@ internal sealed class ReplacementTasks
     public void Add(IEnumerable<ClusterTask> tasks)
     {
         HashSet<ClusterTask> followed = [.. tasks];
-        HashSet<(FrameworkId Framework, string Name)> lines =
-            [.. followed.Where(IsNamed).Select(LineOf)];
+        HashSet<(FrameworkId Framework, string Name)> keys =
+            [.. followed.Where(IsNamed).Select(KeyOf)];
         foreach (var framework in followed.Select(task => task.Framework).Distinct())
         {
-            lines.ExceptWith(
-                framework.Tasks.Where(task => !followed.Contains(task)).Select(LineOf));
+            keys.ExceptWith(
+                framework.Tasks.Where(task => !followed.Contains(task)).Select(KeyOf));
         }
 
-        Lines = Lines.Union(lines);
+        Lines = Lines.Union(keys);
     }
 
     private static bool IsNamed(ClusterTask task) =>
         task.Info.Name.Length > 0 && task.Info.Name != task.Id.Value;
 
-    private static (FrameworkId Framework, string Name) LineOf(ClusterTask task) =>
+    private static (FrameworkId Framework, string Name) KeyOf(ClusterTask task) =>
         (task.Framework.Id, task.Info.Name);
 }
 
@@ -200,7 +208,7 @@ internal sealed class SelfPruningSet<T>(Func<T, bool> hasEnded) : IEnumerable<T>
     {
         if (_items.Count >= _countMax)
         {
-            _items.RemoveWhere(each => hasEnded(each));
+            _items.RemoveWhere(candidate => hasEnded(candidate));
             _countMax = Math.Max(CountMin, 2 * _items.Count);
         }
 

@@ -13,12 +13,12 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class HeldMessages(Simulator simulator)
 {
     private readonly PagedList<HeldMessage, HeldMessageView> _held = new(static held => held.View);
-    private int _last;
+    private int _lastNumber;
     private bool _wasFull;
 
     public ViewList<HeldMessageView> Views => _held.Views;
 
-    public int NextNumber => _last + 1;
+    public int NextNumber => _lastNumber + 1;
 
     /// <summary>Finds a message by its number; null if it is not held.</summary>
     public HeldMessage? Find(int number) =>
@@ -40,23 +40,23 @@ internal sealed class HeldMessages(Simulator simulator)
 
     public void Hold(TrafficMessage message, Framework framework, MessageHeld holder)
     {
-        var held = new HeldMessage(
-            new(
-                ++_last,
-                framework.Id,
-                framework.Info.Name,
-                holder.Rule.Number,
-                simulator.Now,
-                message),
-            framework,
-            holder);
+        _lastNumber++;
+        var view = new HeldMessageView(
+            _lastNumber,
+            framework.Id,
+            framework.Info.Name,
+            holder.Rule.Number,
+            simulator.Now,
+            message);
+        var held = new HeldMessage(view, framework, holder);
         held.PageSlot = _held.Add(held);
     }
 
     /// <summary>Whether an update with that uuid is held already: its agent repeats it.</summary>
     public bool Has(Framework framework, Bytes uuid) => _held.Any(
-        candidate => candidate.Framework == framework && !candidate.View.IsCall
-            && (candidate.View.Message as TrafficMessage.ToScheduler)?.ResentUuid == uuid);
+        held => held.Framework == framework
+            && held.View.Message is TrafficMessage.ToScheduler message
+            && message.ResentUuid == uuid);
 
     /// <summary>Whether a rule holds any message of a framework.</summary>
     public bool Has(Framework framework, MessageHeld holder) =>
@@ -72,7 +72,7 @@ internal sealed class HeldMessages(Simulator simulator)
         switch (changed ?? held.View.Message)
         {
             case TrafficMessage.ToScheduler { Event: var message }:
-                simulator.StatusUpdateManager.OnFound(held.Framework, message);
+                simulator.StatusUpdateManager.OnReleased(held.Framework, message);
                 simulator.SendWithoutFaults(held.Framework, message);
                 return CallReply.Accepted;
             case TrafficMessage.OfScheduler { Call: var call }:
@@ -211,15 +211,28 @@ internal static class ChangedMessage
             return ActionRefusal.Bad("type: a SUBSCRIBE needs a connection of its own");
         }
 
-        return CallValidation.Validate(call) is { } invalid ? ActionRefusal.Bad(invalid)
-            : call.FrameworkId != sender ? ActionRefusal.Bad(
-                $"framework_id: the call comes from {sender.Value}, and from nobody else")
-            : null;
+        if (CallValidation.Validate(call) is { } invalid)
+        {
+            return ActionRefusal.Bad(invalid);
+        }
+
+        if (call.FrameworkId != sender)
+        {
+            return ActionRefusal.Bad(
+                $"framework_id: the call comes from {sender.Value}, and from nobody else");
+        }
+
+        return null;
     }
 
     private static ActionRefusal? Refuse(Event message)
     {
-        object? body = message.Type switch
+        if (message.Type is not { } type)
+        {
+            return ActionRefusal.Bad("Expecting 'type' to be present");
+        }
+
+        object? body = type switch
         {
             EventType.Subscribed => message.Subscribed,
             EventType.Offers => message.Offers,
@@ -233,9 +246,12 @@ internal static class ChangedMessage
             EventType.Error => message.Error,
             _ => message,
         };
-        return message.Type is not { } type ? ActionRefusal.Bad("Expecting 'type' to be present")
-            : body is null ? ActionRefusal.Bad(
-                $"Expecting '{EnumNames<EventType>.Name(type).ToLowerInvariant()}' to be present")
-            : null;
+        if (body is null)
+        {
+            var fieldName = EnumNames<EventType>.Name(type).ToLowerInvariant();
+            return ActionRefusal.Bad($"Expecting '{fieldName}' to be present");
+        }
+
+        return null;
     }
 }

@@ -9,37 +9,61 @@ internal sealed record Interference(InterferenceKind Kind, FaultName? Rule)
     public bool IsWithheld => Kind is InterferenceKind.Lost or InterferenceKind.Swallowed
         or InterferenceKind.Held;
 
-    /// <summary>Of a rule that has fired on a message, or has taken it.</summary>
-    public static Interference Of(FaultRule rule, bool isTaken) => new(
-        rule.Definition.Id switch
+    /// <summary>What a rule did that has fired on a message, or has taken it.</summary>
+    public static Interference Of(FaultRule rule, bool isTaken)
+    {
+        var kind = rule.Fault switch
         {
-            "message.held" => InterferenceKind.Held,
-            "update.reorder" or "kill.slow" or "offer.double-spend" => InterferenceKind.Delayed,
-            "launch.lost" or "kill.lost" => InterferenceKind.Lost,
+            MessageHeld => InterferenceKind.Held,
+            UpdateReorder or KillSlow or OfferDoubleSpend => InterferenceKind.Delayed,
+            LaunchLost or KillLost => InterferenceKind.Lost,
             _ => isTaken ? InterferenceKind.Lost : InterferenceKind.Hit,
-        },
-        new(rule.Number, rule.Definition.Id));
+        };
+        return new Interference(kind, new FaultName(rule.Number, rule.Definition.Id));
+    }
 
-    /// <summary>Of a record that is written to a changed stream; null if it arrives as usual.
+    /// <summary>What a changed stream does to a record; null if it arrives as usual.
     /// </summary>
     public static Interference? Of(StreamShape shape, FaultName? rule, bool isHeartbeat)
     {
-        InterferenceKind? kind = shape switch
-        {
-            { IsSilent: true } when !(isHeartbeat && shape.KeepsHeartbeats) =>
-                shape.Discards || isHeartbeat ? InterferenceKind.Swallowed : InterferenceKind.Held,
-            { DropsHeartbeats: true } when isHeartbeat => InterferenceKind.Swallowed,
-            { Latency.Ticks: > 0 } or { BytesPerSecond: not null } or { PieceGap.Ticks: > 0 }
-                or { Coalesce: > 1 } => InterferenceKind.Delayed,
-            { HeartbeatDelay.Ticks: > 0 } when isHeartbeat => InterferenceKind.Delayed,
-            _ => null,
-        };
-        return kind is { } known ? new(known, rule) : null;
+        var kind = isHeartbeat ? KindForHeartbeat(shape) : KindForEvent(shape);
+        return kind is null ? null : new Interference(kind.Value, rule);
     }
 
     /// <summary>Such as <c>lost by fault 2 update.lost</c>.</summary>
-    public override string ToString() => $"{Kind.ToString().ToLowerInvariant()} by "
-        + (Rule is { } rule ? $"fault {rule.Number} {rule.FaultId}" : "a fault");
+    public override string ToString()
+    {
+        var cause = Rule is null ? "a fault" : $"fault {Rule.Number} {Rule.FaultId}";
+        return $"{Kind.ToString().ToLowerInvariant()} by {cause}";
+    }
+
+    private static InterferenceKind? KindForHeartbeat(StreamShape shape)
+    {
+        var isSilenced = shape.IsSilent && !shape.KeepsHeartbeats;
+        if (isSilenced || shape.DropsHeartbeats)
+        {
+            return InterferenceKind.Swallowed;
+        }
+
+        var isDelayed = IsSlow(shape) || shape.HeartbeatDelay > TimeSpan.Zero;
+        return isDelayed ? InterferenceKind.Delayed : null;
+    }
+
+    private static InterferenceKind? KindForEvent(StreamShape shape)
+    {
+        if (shape.IsSilent)
+        {
+            return shape.Discards ? InterferenceKind.Swallowed : InterferenceKind.Held;
+        }
+
+        return IsSlow(shape) ? InterferenceKind.Delayed : null;
+    }
+
+    private static bool IsSlow(StreamShape shape) =>
+        shape.Latency > TimeSpan.Zero
+        || shape.BytesPerSecond is not null
+        || shape.PieceGap > TimeSpan.Zero
+        || shape.Coalesce > 1;
 }
 
 /// <summary>Names a fault rule outside the simulator.</summary>

@@ -37,8 +37,8 @@ internal abstract class MasterFault : Fault, IActiveFault
     protected static string? NeedsFollowers(ClusterOptions options) =>
         options.FollowerPorts.Count > 0 ? null : "it needs several masters: [master] count = 3";
 
-    /// <summary>Breaks something.</summary>
-    /// <returns>What mends it.</returns>
+    /// <summary>Starts the fault's effect.</summary>
+    /// <returns>An action that undoes the effect.</returns>
     protected abstract Action Begin(in FaultSubject target);
 
     private void End()

@@ -35,14 +35,19 @@ internal sealed class NextLaunches
             return;
         }
 
-        var place = tasks.FindIndex(old => old.OverAt <= task.LaunchedAt
-            && (old.State.IsTerminal() || old.State == TaskState.Unreachable));
+        var place = tasks.FindIndex(old => WasOverAt(old, task.LaunchedAt));
         if (place >= 0)
         {
             _newest.Remove(tasks[place]);
             _newest.Add(task);
             tasks[place] = task;
         }
+    }
+
+    private static bool WasOverAt(ClusterTask task, Instant time)
+    {
+        var isOver = task.State.IsTerminal() || task.State == TaskState.Unreachable;
+        return isOver && task.OverAt is { } overAt && overAt <= time;
     }
 
     private static (FrameworkId, string, string?) KeyOf(ClusterTask task)

@@ -10,6 +10,7 @@ namespace MesosMock.Simulation.Faults;
 public static class ReadEndpoints
 {
     private const string Master = "master";
+    private const string Examples = "endpoints such as state, metrics/snapshot, GET_STATE";
 
     // These are written from a snapshot of the cluster.
     private static readonly string[] Shown =
@@ -60,35 +61,39 @@ public static class ReadEndpoints
     internal static TypedParameter<IReadOnlyList<string>> Parameter(bool ofCluster)
     {
         IReadOnlyList<string> known = ofCluster ? Shown : All;
-        var name = new TextType<string>(
-            string.Join(", ", known),
-            (string text, out string value) =>
-            {
-                value = Find(known, text) ?? text;
-                return Find(known, text) is null ? $"\"{text}\" is unknown" : null;
-            })
-        {
-            Words = known,
-        };
+        var name = new TextType<string>(string.Join(", ", known), ReadName) { Words = known };
         var allowed = $"\"\" for all, or some of {name.Allowed}";
         var names = TextTypes.List(name, allowed, StringSplitOptions.RemoveEmptyEntries) with
         {
-            Brief = "\"\" for all, or endpoints such as state, metrics/snapshot, GET_STATE",
+            Brief = $"\"\" for all, or {Examples}",
             Nearest = name.Nearest,
         };
-        return new("endpoint", "words", "", names, ofCluster
+        var help = ofCluster
             ? "The endpoints to affect, of those that show the cluster."
-            : "The endpoints to affect.");
+            : "The endpoints to affect.";
+        return new("endpoint", "words", Default: "", names, help) { ValuesOnPage = Examples };
+
+        string? ReadName(string text, out string value)
+        {
+            var found = Find(known, text);
+            value = found ?? text;
+            return found is null ? $"\"{text}\" is unknown" : null;
+        }
     }
 
     /// <summary>Finds a name, also written as <c>/master/state</c> or <c>state.json</c>.</summary>
     private static string? Find(IReadOnlyList<string> known, string text)
     {
         var name = text.TrimStart('/');
-        name = name.Split('/', 2) is [Master or WireNames.AgentProcess, var rest] ? rest : name;
-        return known
-            .FirstOrDefault(candidate => candidate.Equals(name, StringComparison.OrdinalIgnoreCase))
-            ?? known.FirstOrDefault(candidate => $"{candidate}.json" == name);
+        var parts = name.Split('/', 2);
+        if (parts.Length == 2 && parts[0] is Master or WireNames.AgentProcess)
+        {
+            name = parts[1];
+        }
+
+        var exact = known.FirstOrDefault(
+            candidate => candidate.Equals(name, StringComparison.OrdinalIgnoreCase));
+        return exact ?? known.FirstOrDefault(candidate => $"{candidate}.json" == name);
     }
 
     private static IEnumerable<string> NamesOf(params CallType[] calls) =>

@@ -6,18 +6,7 @@ internal abstract class ReadFault : Fault, IReadFault
     protected static readonly TypedParameter<IReadOnlyList<string>> Endpoints =
         ReadEndpoints.Parameter(ofCluster: false);
 
-    protected static readonly TypedParameter<Selector?> Agents = new(
-        "agents",
-        "selector",
-        "",
-        TextTypes.Text(
-                "\"\" for the masters, or agents such as agent(S1) or agent(state=unreachable)",
-                text => text.Length == 0 ? null
-                    : !Selector.TryParse(text, out var selector, out var error) ? error
-                    : selector?.Kind == TargetKind.Agent ? null
-                    : "is no selector of agents")
-            .To(text => text.Length > 0 ? Selector.Of(text) : null),
-        "The agents whose endpoints are affected instead of the masters'.");
+    protected static readonly TypedParameter<Selector?> Agents = CreateAgentsParameter();
 
     /// <summary>The parameter that names the reads.</summary>
     protected virtual TypedParameter<IReadOnlyList<string>> EndpointsParameter => Endpoints;
@@ -25,14 +14,47 @@ internal abstract class ReadFault : Fault, IReadFault
     public CallReply? OnRead(string endpoint, Agent? agent)
     {
         var subject = FaultSubject.OfRead(endpoint, agent);
-        var isMeant = AppliesTo(endpoint, agent) && Includes(EndpointsParameter, endpoint);
-        return isMeant && Fires(subject) ? Answer(subject) : null;
+        var isAffected = AppliesTo(endpoint, agent) && Includes(EndpointsParameter, endpoint);
+        return isAffected && Fires(subject) ? Answer(subject) : null;
     }
 
     /// <summary>Whether the fault applies to an endpoint at all.</summary>
-    protected virtual bool AppliesTo(string endpoint, Agent? agent) => Value(Agents) is { } agents
-        ? agent is not null && agents.Matches(agent)
-        : agent is null;
+    protected virtual bool AppliesTo(string endpoint, Agent? agent)
+    {
+        var selector = Value(Agents);
+        if (selector is null)
+        {
+            // Without a selector, only the masters are affected.
+            return agent is null;
+        }
+
+        return agent is not null && selector.Matches(agent);
+    }
 
     protected abstract CallReply Answer(in FaultSubject subject);
+
+    private static TypedParameter<Selector?> CreateAgentsParameter()
+    {
+        const string Allowed =
+            "\"\" for the masters, or agents such as agent(S1) or agent(state=unreachable)";
+        const string Help = "The agents whose endpoints are affected instead of the masters'.";
+        var selectors = TextTypes.Text(Allowed, CheckAgentSelector)
+            .To(text => text.Length > 0 ? Selector.Of(text) : null);
+        return new("agents", "selector", Default: "", selectors, Help) { ValuesOnPage = Allowed };
+    }
+
+    private static string? CheckAgentSelector(string text)
+    {
+        if (text.Length == 0)
+        {
+            return null;
+        }
+
+        if (!Selector.TryParse(text, out var selector, out var error))
+        {
+            return error;
+        }
+
+        return selector?.Kind == TargetKind.Agent ? null : "is no selector of agents";
+    }
 }

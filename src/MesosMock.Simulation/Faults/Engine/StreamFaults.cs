@@ -20,19 +20,25 @@ internal sealed class StreamFaults(Simulator simulator)
     {
         if (!_changes.TryGetValue(streamId, out var changes))
         {
-            _changes.Add(streamId, changes = []);
+            changes = [];
+            _changes.Add(streamId, changes);
         }
 
-        changes.RemoveAll(each => each.Rule == rule);
-        changes.Add(new(rule, change));
+        changes.RemoveAll(existing => existing.Rule == rule);
+        changes.Add(new Change(rule, change));
         Send(streamId, changes);
     }
 
     /// <summary>Removes the change of a rule to a stream.</summary>
     public void Clear(string streamId, FaultRule rule)
     {
-        if (_changes.TryGetValue(streamId, out var changes)
-            && changes.RemoveAll(each => each.Rule == rule) > 0)
+        if (!_changes.TryGetValue(streamId, out var changes))
+        {
+            return;
+        }
+
+        var removedCount = changes.RemoveAll(existing => existing.Rule == rule);
+        if (removedCount > 0)
         {
             Send(streamId, changes);
         }
@@ -65,10 +71,12 @@ internal sealed class StreamFaults(Simulator simulator)
             shape = change(shape);
         }
 
-        var rule = (changes.Find(Silences) ?? changes.LastOrDefault())?.Rule;
+        // The effect names the rule that silences the stream, or else the newest one.
+        var mainChange = changes.Find(Silences) ?? changes.LastOrDefault();
+        var rule = mainChange?.Rule;
         simulator.Emit(new Effect.Shape(streamId, shape)
         {
-            Rule = rule is null ? null : new(rule.Number, rule.Definition.Id),
+            Rule = rule is null ? null : new FaultName(rule.Number, rule.Definition.Id),
         });
     }
 

@@ -21,6 +21,6 @@ internal abstract class UpdateFault : Fault, IEventFault
     protected static FaultSubject SubjectOf(Framework framework, TaskStatusInfo status) =>
         FaultSubject.Of(framework, status.TaskId, TaskOf(framework, status));
 
-    protected static Event With(TaskStatusInfo status) =>
+    protected static Event ToEvent(TaskStatusInfo status) =>
         new() { Type = EventType.Update, Update = new() { Status = status } };
 }
