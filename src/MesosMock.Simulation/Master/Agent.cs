@@ -50,9 +50,18 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     };
 
     /// <summary>What updates say of a container without a network of its own.</summary>
-    public Repeated<NetworkInfo> HostNetwork => field.IsEmpty
-        ? field = [new() { IpAddresses = [ContainerAddress] }]
-        : field;
+    public Repeated<NetworkInfo> HostNetwork
+    {
+        get
+        {
+            if (field.IsEmpty)
+            {
+                field = [new NetworkInfo { IpAddresses = [ContainerAddress] }];
+            }
+
+            return field;
+        }
+    }
 
     /// <summary>How many containers Docker put on the agent's bridge.</summary>
     public int BridgedContainers { get; set; }
@@ -204,10 +213,19 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     public IEnumerable<ResourceSet> Used => UsedByRole.Select(used => used.Resources);
 
     /// <summary>The resources in use, each with the role that it is allocated to.</summary>
-    public IEnumerable<(string Role, ResourceSet Resources)> UsedByRole =>
-        Tasks.Where(task => task.HoldsResources).Select(task => (task.Role, task.Resources))
-            .Concat(Executors.Where(executor => executor.IsTracked)
-                .Select(executor => (executor.Role, executor.Resources)));
+    public IEnumerable<(string Role, ResourceSet Resources)> UsedByRole
+    {
+        get
+        {
+            var byTasks = Tasks
+                .Where(task => task.HoldsResources)
+                .Select(task => (task.Role, task.Resources));
+            var byExecutors = Executors
+                .Where(executor => executor.IsTracked)
+                .Select(executor => (executor.Role, executor.Resources));
+            return byTasks.Concat(byExecutors);
+        }
+    }
 
     public AgentOffers Offers { get; } = new();
 
@@ -243,8 +261,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     /// <summary>
     /// Whether the agent's process runs and can be reached by others than the master: not while it
-    /// is down,
-    /// nor after it was told to shut down.
+    /// is down, nor after it was told to shut down.
     /// </summary>
     public bool IsRunning => IsPresent && !IsReplaced
         && Trouble?.Kind is null or AgentOutageKind.Partitioned;
@@ -276,8 +293,11 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>The id of the agent's process, as in log lines and operation errors.</summary>
     public string ProcessId => $"{WireNames.AgentProcess}@{Ip}:{Port}";
 
-    public void Track(ClusterTask task) =>
-        task.AgentSlot = (_tracked ??= new(static tracked => tracked.View)).Add(task);
+    public void Track(ClusterTask task)
+    {
+        _tracked ??= new PagedList<ClusterTask, TaskView>(static tracked => tracked.View);
+        task.AgentSlot = _tracked.Add(task);
+    }
 
     public void Untrack(ClusterTask task)
     {
@@ -411,7 +431,8 @@ internal sealed class AgentOffers : IReadOnlyCollection<Offer>
         }
 
         // A removed offer must not keep others in memory.
-        (offer.PreviousOnAgent, offer.NextOnAgent) = (null, null);
+        offer.PreviousOnAgent = null;
+        offer.NextOnAgent = null;
         Count--;
     }
 

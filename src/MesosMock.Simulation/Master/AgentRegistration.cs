@@ -52,7 +52,7 @@ internal sealed class AgentRegistration(Simulator simulator)
             simulator.Allocator.ClearFilters(agent);
         }
 
-        // An agent that keeps its id lacks nothing that it had.
+        // An agent that keeps its id can only gain resources.
         var added = ResourceSet.FromWire(info.Resources)
             .Subtract(ResourceSet.FromWire(agent.Info.Resources));
         agent.Info = info;
@@ -90,8 +90,12 @@ internal sealed class AgentRegistration(Simulator simulator)
         var caller = Caller.Of(simulator.Authorizer?.AgentPrincipal, simulator);
         var roles = agent.Total.Items.ToArray()
             .Select(item => item.Key.ReservationRole ?? RoleNames.Star);
-        return caller.May(AclAction.RegisterAgents)
-            && (agent.Total.Reserved.IsEmpty || caller.MayAll(AclAction.ReserveResources, roles));
+        if (!caller.May(AclAction.RegisterAgents))
+        {
+            return false;
+        }
+
+        return agent.Total.Reserved.IsEmpty || caller.MayAll(AclAction.ReserveResources, roles);
     }
 
     /// <summary>
@@ -214,7 +218,7 @@ internal sealed class AgentRegistration(Simulator simulator)
             return;
         }
 
-        var wasCutOff = agent.IsPartitioned;
+        var wasPartitioned = agent.IsPartitioned;
         agent.IsPartitioned = false;
         simulator.AgentOutages.Forget(agent);
         if (simulator.Masters.IsRecovering)
@@ -225,15 +229,18 @@ internal sealed class AgentRegistration(Simulator simulator)
 
         switch (agent.Status)
         {
-            case AgentStatus.Registered when wasCutOff:
+            case AgentStatus.Registered when wasPartitioned:
                 Resume(agent, repeats: 0);
                 break;
             case AgentStatus.Disconnected:
                 Reconnect(agent);
                 break;
-            case AgentStatus.Unreachable or AgentStatus.Awaited
-                when simulator.Maintenance.Admit(agent):
-                Readmit(agent);
+            case AgentStatus.Unreachable or AgentStatus.Awaited:
+                if (simulator.Maintenance.Admit(agent))
+                {
+                    Readmit(agent);
+                }
+
                 break;
         }
     }
@@ -255,8 +262,8 @@ internal sealed class AgentRegistration(Simulator simulator)
     /// <summary>Both sides send what waited, the removal of frameworks first.</summary>
     private void Resume(Agent agent, int repeats)
     {
-        foreach (var task in agent.Tasks
-            .Where(task => task.Framework.UnregisteredAt is not null).ToArray())
+        var orphans = agent.Tasks.Where(task => task.Framework.UnregisteredAt is not null);
+        foreach (var task in orphans.ToArray())
         {
             simulator.TaskLifecycle.Discard(task);
         }
@@ -273,10 +280,10 @@ internal sealed class AgentRegistration(Simulator simulator)
         agent.PendingKills.Clear();
         foreach (var task in kills)
         {
-            simulator.TaskKills.Kill(task, null);
+            simulator.TaskKills.Kill(task, policy: null);
         }
 
-        GoOnDraining(agent);
+        ContinueDrain(agent);
     }
 
     /// <summary>
@@ -286,14 +293,14 @@ internal sealed class AgentRegistration(Simulator simulator)
     /// </summary>
     private void Readmit(Agent agent)
     {
-        var wasGivenUp = agent.Status == AgentStatus.Unreachable;
+        var wasUnreachable = agent.Status == AgentStatus.Unreachable;
         agent.Status = AgentStatus.Registered;
         agent.RegisteredAt = simulator.Now;
         CountReturn(agent);
         simulator.Note(agent, "is back");
         agent.UnreachableAt = null;
         simulator.Allocator.Add(agent);
-        if (!wasGivenUp)
+        if (!wasUnreachable)
         {
             // A new master announces the agent before its tasks.
             PublishAdded(agent);
@@ -317,7 +324,7 @@ internal sealed class AgentRegistration(Simulator simulator)
             {
                 simulator.Tasks.HoldResources(task);
             }
-            else if (wasGivenUp)
+            else if (wasUnreachable)
             {
                 simulator.Tasks.Return(task, simulator.Statuses.OfReturned(task));
             }
@@ -330,7 +337,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         simulator.ForcedStates.FindLostByMaster(agent);
         ForgetMissing(agent);
         simulator.Operations.Retrack(agent);
-        if (wasGivenUp)
+        if (wasUnreachable)
         {
             PublishAdded(agent);
         }
@@ -338,7 +345,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         simulator.StatusUpdateManager.ResendAll(agent);
         simulator.StatusUpdateManager.Repeat(agent, repeats);
         simulator.Operations.ResendAll(agent);
-        GoOnDraining(agent);
+        ContinueDrain(agent);
         simulator.Allocator.RunFor(agent);
     }
 
@@ -377,8 +384,9 @@ internal sealed class AgentRegistration(Simulator simulator)
     {
         foreach (var framework in simulator.FrameworkTable.Known)
         {
-            foreach (var task in framework.UnreachableTasks
-                .Where(task => task.Agent == agent && !task.IsLostByDraw).ToArray())
+            var missing = framework.UnreachableTasks
+                .Where(task => task.Agent == agent && !task.IsLostByDraw);
+            foreach (var task in missing.ToArray())
             {
                 TaskTable.Forget(task);
             }
@@ -405,12 +413,12 @@ internal sealed class AgentRegistration(Simulator simulator)
             MaxGracePeriod = maxGracePeriod,
             MarkGone = markGone,
         };
-        SetActive(agent, false);
-        GoOnDraining(agent);
+        SetActive(agent, isActive: false);
+        ContinueDrain(agent);
     }
 
     /// <summary>The master sends the drain to an agent, at once or when it re-registers.</summary>
-    private void GoOnDraining(Agent agent)
+    private void ContinueDrain(Agent agent)
     {
         if (agent is { Drain.IsComplete: false, IsReachable: true })
         {
@@ -431,7 +439,7 @@ internal sealed class AgentRegistration(Simulator simulator)
             }
             else
             {
-                simulator.TaskKills.Kill(task, null);
+                simulator.TaskKills.Kill(task, policy: null);
             }
         }
     }
@@ -463,7 +471,8 @@ internal static class AgentArrivals
             var factory = new AgentFactory(simulator, group, total);
             for (var i = 0; i < group.Count; i++)
             {
-                Join(factory, total++, simulator);
+                Join(factory, total, simulator);
+                total++;
             }
         }
     }

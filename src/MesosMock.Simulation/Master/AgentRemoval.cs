@@ -70,7 +70,7 @@ internal sealed class AgentRemoval(Simulator simulator)
             }
         }
 
-        Close(agent);
+        ReleaseAllResources(agent);
         SendFailure(agent);
     }
 
@@ -93,7 +93,7 @@ internal sealed class AgentRemoval(Simulator simulator)
             }
         }
 
-        Close(agent);
+        ReleaseAllResources(agent);
     }
 
     /// <summary>
@@ -129,10 +129,10 @@ internal sealed class AgentRemoval(Simulator simulator)
                 agent, OperationState.GoneByOperator, TaskStatusFactory.AgentMarkedGone);
             foreach (var task in TrackedTasks(agent))
             {
-                ReportLostToOperators(task, TaskPlace.Unreachable);
+                ReportGoneByOperator(task, TaskPlace.Unreachable);
             }
 
-            Close(agent);
+            ReleaseAllResources(agent);
             SendFailure(agent);
         }
         else
@@ -140,7 +140,7 @@ internal sealed class AgentRemoval(Simulator simulator)
             foreach (var task in UnreachableTasks(agent))
             {
                 TaskTable.Forget(task);
-                ReportLostToOperators(task, TaskPlace.Completed);
+                ReportGoneByOperator(task, TaskPlace.Completed);
             }
         }
 
@@ -166,7 +166,7 @@ internal sealed class AgentRemoval(Simulator simulator)
         }
 
         simulator.Operations.DropAll(agent.Operations);
-        Close(agent);
+        ReleaseAllResources(agent);
         SendFailure(agent);
         ForgetAgentSide(agent);
         simulator.OperatorStreams?.Publish(OperatorEvents.AgentRemoved(agent));
@@ -190,7 +190,7 @@ internal sealed class AgentRemoval(Simulator simulator)
         simulator.Executors.OnTaskEnded(task);
     }
 
-    private void ReportLostToOperators(ClusterTask task, TaskPlace placeOfLost)
+    private void ReportGoneByOperator(ClusterTask task, TaskPlace placeOfLost)
     {
         var isAware = task.Framework.Has(Capabilities.PartitionAware);
         var status = simulator.Statuses.MarkedGone(
@@ -201,7 +201,7 @@ internal sealed class AgentRemoval(Simulator simulator)
         simulator.Tasks.Lose(task, status, isAware ? TaskPlace.Completed : placeOfLost);
     }
 
-    private void Close(Agent agent)
+    private void ReleaseAllResources(Agent agent)
     {
         foreach (var task in agent.Tasks)
         {

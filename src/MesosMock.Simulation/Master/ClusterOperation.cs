@@ -42,7 +42,8 @@ internal sealed class ClusterOperation
     /// <summary>The operation's result reaches the master.</summary>
     public void OnReported()
     {
-        (_isReported, _view) = (true, null);
+        _isReported = true;
+        _view = null;
         Agent.Changed();
     }
 }

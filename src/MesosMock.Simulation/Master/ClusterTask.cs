@@ -135,9 +135,10 @@ internal sealed class ClusterTask
     /// <summary>The latest state that its executor, or the agent for it, reported.</summary>
     public TaskState AgentState => LastReport?.State ?? TaskState.Staging;
 
-    /// <summary>Whether the task's agent's process has sent no update of it since a restart, and so
-    /// has
-    /// no <see cref="StatusUpdateState"/> (src/slave/slave.cpp, Slave::forward).</summary>
+    /// <summary>
+    /// Whether the agent has sent no update of the task since it restarted, and so has no
+    /// <see cref="StatusUpdateState"/> (src/slave/slave.cpp, Slave::forward).
+    /// </summary>
     public bool IsUpdateStateForgotten { get; set; }
 
     /// <summary>
@@ -176,8 +177,7 @@ internal sealed class ClusterTask
     public TaskPlan? Plan { get; set; }
 
     /// <summary>Whether the task is a service although its plan does not say so: it came from a
-    /// saved
-    /// state, or a fault has replaced its plan.</summary>
+    /// saved state, or a fault has replaced its plan.</summary>
     public bool IsKnownAsService { get; set; }
 
     public NextTaskStage StageTimer { get; }
@@ -206,8 +206,17 @@ internal sealed class ClusterTask
     public ExecutorId AgentExecutorId => Executor?.Id ?? new ExecutorId(Info.TaskId.Value);
 
     /// <summary>Whether the mock lets it run until somebody ends it: for an hour or more.</summary>
-    public bool IsService(Simulator simulator) => IsKnownAsService
-        || (Plan?.RunFor ?? simulator.Ratios.DelayTaskNextState).Sample(0).TotalHours >= 1;
+    public bool IsService(Simulator simulator)
+    {
+        if (IsKnownAsService)
+        {
+            return true;
+        }
+
+        var runTime = Plan?.RunFor ?? simulator.Ratios.DelayTaskNextState;
+        var shortestRunTime = runTime.Sample(0);
+        return shortestRunTime.TotalHours >= 1;
+    }
 
     private void Set<T>(ref T field, T value)
     {
@@ -333,7 +342,11 @@ internal sealed class TaskCounts
                 break;
             case TaskPlace.Unreachable:
                 Unreachable += sign;
-                InUnreachableState += task.State == TaskState.Unreachable ? sign : 0;
+                if (task.State == TaskState.Unreachable)
+                {
+                    InUnreachableState += sign;
+                }
+
                 break;
         }
     }

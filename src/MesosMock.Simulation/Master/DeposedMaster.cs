@@ -17,7 +17,9 @@ internal sealed class DeposedMaster
     /// <summary>Takes over the streams of the leader, which is about to be replaced.</summary>
     public DeposedMaster(Simulator simulator)
     {
-        (_simulator, _info, _ids) = (simulator, simulator.Master.Info, simulator.Ids);
+        _simulator = simulator;
+        _info = simulator.Master.Info;
+        _ids = simulator.Ids;
         Snapshot = simulator.Snapshot;
         foreach (var framework in simulator.FrameworkTable.Known.ToArray())
         {

@@ -57,7 +57,7 @@ internal sealed class FrameworkTable(int completedMax)
     /// <summary>Forgets a framework that a new master will never recover.</summary>
     public void Forget(Framework framework)
     {
-        Bind(framework, null);
+        Bind(framework, streamId: null);
         Known.Remove(framework.Id);
         _unrecovered.Remove(framework.Id);
     }
@@ -89,7 +89,7 @@ internal sealed class FrameworkTable(int completedMax)
 
     public void Complete(Framework framework)
     {
-        Bind(framework, null);
+        Bind(framework, streamId: null);
         Known.Remove(framework.Id);
         if (completedMax == 0)
         {

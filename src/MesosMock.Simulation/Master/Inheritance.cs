@@ -34,7 +34,7 @@ internal sealed class Inheritance(Simulator simulator)
 
         foreach (var framework in state.GetFrameworks?.Frameworks ?? [])
         {
-            Enter(framework.FrameworkInfo);
+            AddFramework(framework.FrameworkInfo);
         }
 
         foreach (var executor in state.GetExecutors?.Executors ?? [])
@@ -47,7 +47,7 @@ internal sealed class Inheritance(Simulator simulator)
         {
             if (simulator.AgentTable.TryFindRegistered(task.AgentId, out var agent))
             {
-                Place(task, agent);
+                AddTask(task, agent);
             }
             else
             {
@@ -69,7 +69,7 @@ internal sealed class Inheritance(Simulator simulator)
         {
             foreach (var task in tasks)
             {
-                Place(task, agent);
+                AddTask(task, agent);
             }
         }
     }
@@ -88,21 +88,21 @@ internal sealed class Inheritance(Simulator simulator)
         }
     }
 
-    private void Enter(FrameworkInfo info)
+    private void AddFramework(FrameworkInfo info)
     {
         if (info.Id is not { } id || simulator.FrameworkTable.Known.Contains(id))
         {
             return;
         }
 
-        var framework = new Framework(id, info, default) { IsRecovered = true };
+        var framework = new Framework(id, info, registeredAt: default) { IsRecovered = true };
         simulator.FrameworkTable.Add(framework);
-        RoleSubscriptions.Apply(simulator, framework, [], null);
+        RoleSubscriptions.Apply(simulator, framework, suppressed: [], constraints: null);
         simulator.Note(framework, $"Recovered framework {id.Value} ({info.Name})");
         simulator.OperatorStreams?.Publish(OperatorEvents.FrameworkAdded(framework));
     }
 
-    private void Place(TaskRecord record, Agent agent)
+    private void AddTask(TaskRecord record, Agent agent)
     {
         if (!simulator.FrameworkTable.TryFind(record.FrameworkId, out var framework)
             || framework.Tasks.Contains(record.TaskId))
@@ -110,10 +110,8 @@ internal sealed class Inheritance(Simulator simulator)
             return;
         }
 
-        var role = record.Resources is [{ AllocationInfo.Role: { } allocated }, ..]
-            ? allocated
-            : framework.Roles is [var first, ..] ? first.Role : RoleNames.Star;
-        if (Find(record.Resources, role, agent) is not { } resources)
+        var role = RoleOf(record, framework);
+        if (FindFree(record.Resources, role, agent) is not { } resources)
         {
             simulator.Warn($"Task {record.TaskId.Value} is left out: agent {agent.Id.Value} has no "
                 + "room for it");
@@ -123,20 +121,20 @@ internal sealed class Inheritance(Simulator simulator)
         var executor = record.ExecutorId is { Value.Length: > 0 } executorId
             ? ExecutorOf(framework, agent, executorId, role)
             : null;
-        simulator.TaskLifecycle.Inherit(
-            new()
-            {
-                Info = InfoOf(record, agent, executor, resources.ToWire(new(role, true))),
-                Framework = framework,
-                Agent = agent,
-                Role = role,
-                ResourcesView = new(resources),
-                Executor = executor,
-                LaunchedAt = simulator.Now,
-                Subject = DeterministicRandom.Subject(framework.Info.Name, record.TaskId.Value),
-                IdUse = 0,
-            },
-            record.Statuses is [.., var last] ? last : null);
+        var task = new ClusterTask
+        {
+            Info = InfoOf(record, agent, executor, ToRefinedWire(resources, role)),
+            Framework = framework,
+            Agent = agent,
+            Role = role,
+            ResourcesView = new(resources),
+            Executor = executor,
+            LaunchedAt = simulator.Now,
+            Subject = DeterministicRandom.Subject(framework.Info.Name, record.TaskId.Value),
+            IdUse = 0,
+        };
+        var lastStatus = record.Statuses.IsEmpty ? null : record.Statuses[^1];
+        simulator.TaskLifecycle.Inherit(task, lastStatus);
         if (executor is { IsDefault: true })
         {
             // A saved state has no task groups, and few default executors run several.
@@ -148,6 +146,19 @@ internal sealed class Inheritance(Simulator simulator)
         }
     }
 
+    private static string RoleOf(TaskRecord record, Framework framework)
+    {
+        if (!record.Resources.IsEmpty && record.Resources[0].AllocationInfo?.Role is { } role)
+        {
+            return role;
+        }
+
+        return framework.Roles.Count > 0 ? framework.Roles[0].Role : RoleNames.Star;
+    }
+
+    private static Repeated<Resource> ToRefinedWire(ResourceSet resources, string role) =>
+        resources.ToWire(new ResourceFormat(role, HasRefinement: true));
+
     private Executor ExecutorOf(Framework framework, Agent agent, ExecutorId id, string role)
     {
         if (framework.Executors.TryGet((agent.Id, id), out var running))
@@ -157,17 +168,17 @@ internal sealed class Inheritance(Simulator simulator)
 
         var info = _executors.GetValueOrDefault((framework.Id, agent.Id, id))
             ?? new() { ExecutorId = id, FrameworkId = framework.Id };
-        var resources = Find(info.Resources, role, agent) ?? ResourceSet.Empty;
+        var resources = FindFree(info.Resources, role, agent) ?? ResourceSet.Empty;
         var executor = new Executor
         {
             Framework = framework,
             Agent = agent,
-            Info = info with { Resources = resources.ToWire(new(role, true)) },
+            Info = info with { Resources = ToRefinedWire(resources, role) },
             Role = role,
             Resources = resources,
         };
         Executors.Add(executor);
-        simulator.Metrics.Use(role, resources, 1);
+        simulator.Metrics.Use(role, resources, sign: 1);
         simulator.Allocator.Take(framework, role, agent, resources);
         return executor;
     }
@@ -176,7 +187,7 @@ internal sealed class Inheritance(Simulator simulator)
     /// Finds resources that are free on the agent. Sums do not tell which part of them is reserved,
     /// so what is not free unreserved is taken from what the role has there.
     /// </summary>
-    private ResourceSet? Find(Repeated<Resource> wanted, string role, Agent agent)
+    private ResourceSet? FindFree(Repeated<Resource> wanted, string role, Agent agent)
     {
         var found = ResourceSet.Empty;
         foreach (var resource in wanted)
@@ -211,8 +222,8 @@ internal sealed class Inheritance(Simulator simulator)
         List<ResourceItem> parts = [];
         foreach (var item in free.Reserved.Add(free.Unreserved).Named(sum.Key.Name).Items)
         {
-            if (item.Key.Kind == sum.Key.Kind && !sum.IsEmpty
-                && !(item.Key.IsExclusive && item.Amount > sum.Amount))
+            var wouldSplitExclusive = item.Key.IsExclusive && item.Amount > sum.Amount;
+            if (item.Key.Kind == sum.Key.Kind && !sum.IsEmpty && !wouldSplitExclusive)
             {
                 var rest = sum.Subtract(item);
                 var part = rest.IsEmpty ? sum : sum.Subtract(rest);

@@ -52,7 +52,8 @@ internal sealed class InverseOffers(Simulator simulator)
         _refusedUntil[(offer.Framework, offer.Agent)] = simulator.Now + refused;
         if (!_answers.TryGetValue(offer.Agent, out var answers))
         {
-            _answers.Add(offer.Agent, answers = []);
+            answers = [];
+            _answers.Add(offer.Agent, answers);
         }
 
         answers.RemoveAll(known => known.FrameworkId == offer.Framework.Id);
@@ -71,13 +72,13 @@ internal sealed class InverseOffers(Simulator simulator)
     /// <summary>The number of answers that suppress inverse offers; some may be over.</summary>
     public int FilterCount => _refusedUntil.Count;
 
-    public void ClearFilters(Framework framework) => Clear(key => key.Item1 == framework);
+    public void ClearFilters(Framework framework) => Clear(key => key.Framework == framework);
 
-    public void ClearFilters(Agent agent) => Clear(key => key.Item2 == agent);
+    public void ClearFilters(Agent agent) => Clear(key => key.Agent == agent);
 
-    private void Clear(Predicate<(Framework, Agent)> isMeant)
+    private void Clear(Predicate<(Framework Framework, Agent Agent)> matches)
     {
-        foreach (var key in _refusedUntil.Keys.Where(key => isMeant(key)).ToArray())
+        foreach (var key in _refusedUntil.Keys.Where(key => matches(key)).ToArray())
         {
             _refusedUntil.Remove(key);
         }
@@ -86,7 +87,7 @@ internal sealed class InverseOffers(Simulator simulator)
     private void Offer(Framework framework)
     {
         var offers = _unavailable
-            .Where(agent => agent.IsOfferable && IsConcerned(framework, agent))
+            .Where(agent => agent.IsOfferable && NeedsInverseOffer(framework, agent))
             .Select(agent => simulator.Offers.AddInverse(framework, agent).View.Record)
             .ToArray();
         if (offers.Length > 0)
@@ -99,10 +100,20 @@ internal sealed class InverseOffers(Simulator simulator)
         }
     }
 
-    private bool IsConcerned(Framework framework, Agent agent) =>
-        agent.InverseOffers.All(open => open.Framework != framework)
-        && (!_refusedUntil.TryGetValue((framework, agent), out var until) || until <= simulator.Now)
-        && (agent.Tasks.Any(task => task.Framework == framework && task.HoldsResources)
+    private bool NeedsInverseOffer(Framework framework, Agent agent)
+    {
+        if (agent.InverseOffers.Any(open => open.Framework == framework))
+        {
+            return false;
+        }
+
+        if (_refusedUntil.TryGetValue((framework, agent), out var until) && until > simulator.Now)
+        {
+            return false;
+        }
+
+        return agent.Tasks.Any(task => task.Framework == framework && task.HoldsResources)
             || agent.Executors.Any(executor => executor.Framework == framework)
-            || agent.Offers.Any(offer => offer.Framework == framework));
+            || agent.Offers.Any(offer => offer.Framework == framework);
+    }
 }

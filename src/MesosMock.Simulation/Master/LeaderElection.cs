@@ -84,11 +84,19 @@ internal sealed class LeaderElection(Simulator simulator)
     /// <summary>
     /// Whether a fault makes the host refuse a framework's calls, which the cluster never sees.
     /// </summary>
-    public bool RefusesCallsOf(Framework framework) => Group.OutagesOfElection > 0
-        || HttpFaults is { Certificates: not [] }
-            or { Redirects: [.., { Location: BadLocation.Loop }] }
-        || (HttpFaults.Credentials is not [] && framework.Info.Principal is { } principal
-            && ExpiredCredential.Find(HttpFaults.Credentials, principal) is not null);
+    public bool RefusesCallsOf(Framework framework)
+    {
+        var hasBadCertificate = HttpFaults.Certificates is not [];
+        var hasRedirectLoop = HttpFaults.Redirects is [.., { Location: BadLocation.Loop }];
+        if (Group.OutagesOfElection > 0 || hasBadCertificate || hasRedirectLoop)
+        {
+            return true;
+        }
+
+        return HttpFaults.Credentials is not []
+            && framework.Info.Principal is { } principal
+            && ExpiredCredential.Find(HttpFaults.Credentials, principal) is not null;
+    }
 
     /// <summary>Lets readers of the cluster see the masters as they are now.</summary>
     public void Show() => simulator.Master = Group.View(IsRecovering);
@@ -114,8 +122,13 @@ internal sealed class LeaderElection(Simulator simulator)
     public ReplyContent.Older StateOf(int number)
     {
         var master = Group.All[number - 1];
-        return master.Deposed?.Snapshot
-            ?? new(new(simulator), MetricsSnapshot.OfFollower(simulator, master.StartedAt));
+        if (master.Deposed is { } deposed)
+        {
+            return deposed.Snapshot;
+        }
+
+        return new ReplyContent.Older(
+            new ClusterView(simulator), MetricsSnapshot.OfFollower(simulator, master.StartedAt));
     }
 
     public void OnStreamClosed(string streamId)
@@ -158,7 +171,7 @@ internal sealed class LeaderElection(Simulator simulator)
     /// <summary>Ended tasks and frameworks that run on no agent are not in the registry.</summary>
     private void ForgetRecords()
     {
-        var run = simulator.AgentTable.All.Where(agent => agent.IsPresent)
+        var onAgents = simulator.AgentTable.All.Where(agent => agent.IsPresent)
             .SelectMany(agent => agent.Frameworks)
             .ToHashSet();
         simulator.Maintenance.ForgetFormerMachines();
@@ -166,7 +179,7 @@ internal sealed class LeaderElection(Simulator simulator)
         foreach (var framework in simulator.FrameworkTable.Known
             .Concat(simulator.FrameworkTable.Unrecovered).ToArray())
         {
-            simulator.Frameworks.ForgetRecord(framework, isRun: run.Contains(framework));
+            simulator.Frameworks.ForgetRecord(framework, isRun: onAgents.Contains(framework));
         }
     }
 

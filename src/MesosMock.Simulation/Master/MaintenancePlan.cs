@@ -1,3 +1,4 @@
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Maintenance;
 
@@ -32,23 +33,10 @@ internal sealed class MaintenancePlan(Simulator simulator)
         get
         {
             var agents = AgentsByMachine();
-            return new()
-            {
-                DrainingMachines =
-                [
-                    .. InOrder().Where(machine => !machine.IsDown).Select(
-                        machine => new ClusterStatusDrainingMachine
-                        {
-                            Id = machine.Id,
-                            Statuses =
-                            [
-                                .. agents[MachineKey.Of(machine.Id)]
-                                    .SelectMany(InverseOffers.AnswersOf),
-                            ],
-                        }),
-                ],
-                DownMachines = [.. DownMachines],
-            };
+            var draining = InOrder()
+                .Where(machine => !machine.IsDown)
+                .Select(machine => DrainingStatusOf(machine, agents[MachineKey.Of(machine.Id)]));
+            return new() { DrainingMachines = [.. draining], DownMachines = [.. DownMachines] };
         }
     }
 
@@ -64,7 +52,7 @@ internal sealed class MaintenancePlan(Simulator simulator)
             {
                 var key = MachineKey.Of(id);
                 var isDown = old.TryGetValue(key, out var known) && known.IsDown;
-                _machines.Add(key, new(known?.Id ?? id, window.Unavailability, isDown));
+                _machines.Add(key, new Machine(known?.Id ?? id, window.Unavailability, isDown));
                 _everScheduled.Add(key);
             }
         }
@@ -126,21 +114,10 @@ internal sealed class MaintenancePlan(Simulator simulator)
             _machines.Remove(key);
         }
 
-        Schedule = new()
-        {
-            Windows =
-            [
-                .. Schedule.Windows
-                    .Select(window => window with
-                    {
-                        MachineIds =
-                        [
-                            .. window.MachineIds.Where(id => !keys.Contains(MachineKey.Of(id))),
-                        ],
-                    })
-                    .Where(window => !window.MachineIds.IsEmpty),
-            ],
-        };
+        var windows = Schedule.Windows
+            .Select(window => window with { MachineIds = Except(window.MachineIds, keys) })
+            .Where(window => !window.MachineIds.IsEmpty);
+        Schedule = new() { Windows = [.. windows] };
         Restart(keys);
     }
 
@@ -152,7 +129,7 @@ internal sealed class MaintenancePlan(Simulator simulator)
     /// <returns>Whether it may register.</returns>
     public bool Admit(Agent agent)
     {
-        var isKnown = _machines.TryGetValue(MachineKey.Of(agent), out var machine);
+        var machine = _machines.GetValueOrDefault(MachineKey.Of(agent));
         if (machine is { IsDown: true })
         {
             simulator.Warn(
@@ -162,7 +139,7 @@ internal sealed class MaintenancePlan(Simulator simulator)
             return false;
         }
 
-        SetWindow(agent, isKnown ? machine!.Window : null); // found above
+        SetWindow(agent, machine?.Window);
         return true;
     }
 
@@ -175,11 +152,8 @@ internal sealed class MaintenancePlan(Simulator simulator)
         foreach (var agent in simulator.AgentTable.All.Where(agent => agent.IsRegistered))
         {
             simulator.Offers.RescindAll(agent);
-            SetWindow(
-                agent,
-                _machines.TryGetValue(MachineKey.Of(agent), out var machine)
-                    ? machine.Window
-                    : null);
+            var machine = _machines.GetValueOrDefault(MachineKey.Of(agent));
+            SetWindow(agent, machine?.Window);
             simulator.Allocator.Reconsider(agent);
         }
 
@@ -200,6 +174,13 @@ internal sealed class MaintenancePlan(Simulator simulator)
             simulator.Agents.Replace(agent);
         }
     }
+
+    private static Repeated<MachineId> Except(Repeated<MachineId> ids, HashSet<MachineKey> keys) =>
+        [.. ids.Where(id => !keys.Contains(MachineKey.Of(id)))];
+
+    private ClusterStatusDrainingMachine DrainingStatusOf(
+        Machine machine, IEnumerable<Agent> agents) =>
+        new() { Id = machine.Id, Statuses = [.. agents.SelectMany(InverseOffers.AnswersOf)] };
 
     private void SetWindow(Agent agent, Unavailability? window)
     {

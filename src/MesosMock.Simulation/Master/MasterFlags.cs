@@ -92,12 +92,9 @@ public static class MasterFlags
         ("allocator_agent_recovery_factor", Print(options.AllocatorAgentRecoveryFactor)),
         ("allocator_recovery_timeout", Print(options.AllocatorRecoveryTimeout)),
         ("cluster", options.Name),
-        ("domain", FaultDomains.Of(options.Region, options.Zone) is { } domain
-            ? WireCodec.ToJson(domain)
-            : null),
-        ("fair_sharing_excluded_resource_names", options.FairSharingExcludedResourceNames is []
-            ? null
-            : SetText.Print(options.FairSharingExcludedResourceNames)),
+        ("domain", PrintDomain(options)),
+        ("fair_sharing_excluded_resource_names",
+            PrintSet(options.FairSharingExcludedResourceNames)),
         ("filter_gpu_resources", Print(options.FilterGpuResources)),
         ("hostname", options.Hostname),
         ("ip", options.Ip),
@@ -110,13 +107,30 @@ public static class MasterFlags
         ("offer_timeout", options.OfferTimeout is { } timeout ? Print(timeout) : null),
         ("port", Print(options.Port)),
         ("publish_per_framework_metrics", Print(options.PublishPerFrameworkMetrics)),
-        ("quorum", options.FollowerPorts is []
-            ? null
-            : Print(((options.FollowerPorts.Count + 1) / 2) + 1)),
-        ("roles", options.Roles is [] ? null : string.Join(',', options.Roles)),
+        ("quorum", PrintQuorum(options)),
+        ("roles", PrintList(options.Roles)),
         ("root_submissions", Print(options.AllowRootSubmissions)),
-        ("weights", options.Weights is [] ? null : string.Join(',', options.Weights.Select(Print))),
+        ("weights", PrintList([.. options.Weights.Select(Print)])),
     ];
+
+    private static string? PrintDomain(ClusterOptions options)
+    {
+        var domain = FaultDomains.Of(options.Region, options.Zone);
+        return domain is null ? null : WireCodec.ToJson(domain);
+    }
+
+    private static string? PrintQuorum(ClusterOptions options)
+    {
+        var masters = options.FollowerPorts.Count + 1;
+        var majority = (masters / 2) + 1;
+        return masters == 1 ? null : Print(majority);
+    }
+
+    private static string? PrintSet(IReadOnlyList<string> names) =>
+        names.Count == 0 ? null : SetText.Print(names);
+
+    private static string? PrintList(IReadOnlyList<string> items) =>
+        items.Count == 0 ? null : string.Join(',', items);
 
     private static string Print(double number) => number.ToString(CultureInfo.InvariantCulture);
 
@@ -152,18 +166,18 @@ internal static class DurationFlag
             return "0ns";
         }
 
-        var place = Units.Length - 1;
-        while (place > 0 && duration.Ticks < Units[place].Ticks)
+        var index = Units.Length - 1;
+        while (index > 0 && duration.Ticks < Units[index].Ticks)
         {
-            place--;
+            index--;
         }
 
-        if (place > 0 && duration.Ticks % Units[place].Ticks != 0)
+        if (index > 0 && duration.Ticks % Units[index].Ticks != 0)
         {
-            place--;
+            index--;
         }
 
-        var (name, ticks) = Units[place];
+        var (name, ticks) = Units[index];
         return StreamNumber.Format((double)duration.Ticks / ticks, Precision) + name;
     }
 }

@@ -53,7 +53,8 @@ internal sealed class MasterGroup
         Restart(next);
         _succession.Remove(next);
         _succession.Insert(0, next);
-        (_failed, _isFailureUnnoticed) = (next == old ? null : old, isUnnoticed);
+        _failed = next == old ? null : old;
+        _isFailureUnnoticed = isUnnoticed;
         _electedAt = _simulator.Now;
     }
 
@@ -62,7 +63,8 @@ internal sealed class MasterGroup
     {
         if (_failed is not null)
         {
-            (_failed, _electedAt) = (null, _simulator.Now);
+            _failed = null;
+            _electedAt = _simulator.Now;
             Leader.Note("is elected");
         }
     }
@@ -94,24 +96,52 @@ internal sealed class MasterGroup
         All = [.. _all.Select(master => StatusOf(master, isRecovering))],
     };
 
+    /// <summary>A master's state, and the master that it takes for the leader, if any.</summary>
+    private (MasterState State, MasterProcess? Leader) FindStateAndLeader(
+        MasterProcess master, bool isRecovering)
+    {
+        if (master.Deposed is not null)
+        {
+            return (MasterState.Deposed, master);
+        }
+
+        if (master.IsDown)
+        {
+            return (MasterState.Down, null);
+        }
+
+        if (OutagesOfElection > 0)
+        {
+            return (MasterState.Following, null);
+        }
+
+        if (master.IsLost)
+        {
+            return (MasterState.Following, master.OldLeader);
+        }
+
+        if (_failed is not null)
+        {
+            return (MasterState.Following, _isFailureUnnoticed ? _failed : null);
+        }
+
+        if (master != Leader)
+        {
+            return (MasterState.Following, Leader);
+        }
+
+        return (isRecovering ? MasterState.Recovering : MasterState.Leading, master);
+    }
+
     private MasterStatus StatusOf(MasterProcess master, bool isRecovering)
     {
-        var (state, leader) = master switch
-        {
-            { Deposed: not null } => (MasterState.Deposed, master),
-            { IsDown: true } => (MasterState.Down, null),
-            _ when OutagesOfElection > 0 => (MasterState.Following, null),
-            { IsLost: true } => (MasterState.Following, master.OldLeader),
-            _ when _failed is not null =>
-                (MasterState.Following, _isFailureUnnoticed ? _failed : null),
-            _ when master != Leader => (MasterState.Following, Leader),
-            _ => (isRecovering ? MasterState.Recovering : MasterState.Leading, master),
-        };
+        var (state, leader) = FindStateAndLeader(master, isRecovering);
 
         // A dead leader keeps its place until its session with ZooKeeper has expired.
         var line = _failed is null ? _succession : [_failed, .. _succession];
-        var place = line.IndexOf(master);
-        return new(master.Number, master.Info, state, leader?.Number, place < 0 ? null : place);
+        var index = line.IndexOf(master);
+        int? place = index < 0 ? null : index;
+        return new MasterStatus(master.Number, master.Info, state, leader?.Number, place);
     }
 }
 
@@ -123,7 +153,9 @@ internal sealed class MasterProcess
 
     public MasterProcess(int number, int port, Simulator simulator)
     {
-        (Number, _port, _simulator) = (number, port, simulator);
+        Number = number;
+        _port = port;
+        _simulator = simulator;
         StartedAt = simulator.Now;
         Info = Describe();
     }
@@ -155,7 +187,10 @@ internal sealed class MasterProcess
     {
         Deposed?.End();
         Restarts++;
-        (Info, StartedAt, IsDown, Deposed) = (Describe(), _simulator.Now, false, null);
+        Info = Describe();
+        StartedAt = _simulator.Now;
+        IsDown = false;
+        Deposed = null;
     }
 
     /// <summary>Logs what happens to it.</summary>

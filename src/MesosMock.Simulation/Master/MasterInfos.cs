@@ -54,9 +54,16 @@ public static class MasterInfos
 
     // A master resolves host names. The simulator must not, and knows only localhost. Host names
     // have no colons, so an address with one is IPv6.
-    private static string? LiteralOf(string host) => host == "localhost" ? "127.0.0.1"
-        : PackedIp(host) != 0 || host.Contains(':') ? host
-        : null;
+    private static string? LiteralOf(string host)
+    {
+        if (host == "localhost")
+        {
+            return "127.0.0.1";
+        }
+
+        var isAddress = PackedIp(host) != 0 || host.Contains(':');
+        return isAddress ? host : null;
+    }
 
     /// <summary>
     /// An IPv4 address in network byte order, read as a little-endian number; 0 for anything else.

@@ -9,7 +9,7 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class OfferOperations(Simulator simulator)
 {
-    private long _made;
+    private long _nextNumber;
 
     /// <summary>
     /// The agent carried out an operation. It is reported only if the framework gave it an id.
@@ -25,7 +25,7 @@ internal sealed class OfferOperations(Simulator simulator)
             return;
         }
 
-        var number = _made++;
+        var number = _nextNumber++;
         var subject = DeterministicRandom.Subject("operation");
         var statusUuid = simulator.Random.Uuid("operation_status", subject, number);
         var operation = new ClusterOperation
@@ -188,8 +188,11 @@ internal sealed class OfferOperations(Simulator simulator)
         }
     }
 
-    private void SendFirst(ClusterOperation operation) =>
-        (operation.Resend ??= new(operation)).SendFirst(simulator);
+    private void SendFirst(ClusterOperation operation)
+    {
+        operation.Resend ??= new OperationResendTimer(operation);
+        operation.Resend.SendFirst(simulator);
+    }
 
     private void Hold(ClusterOperation operation) => operation.Resend?.Hold(simulator);
 }

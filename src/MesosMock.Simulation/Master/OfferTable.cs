@@ -13,17 +13,18 @@ internal sealed class OfferTable(Simulator simulator)
 
     public Offer Add(RoleSubscription subscription, Agent agent, ResourceSet resources)
     {
-        var offer = new Offer(
-            simulator.Ids, subscription, agent, resources)
-        { MadeAt = simulator.Now };
+        var offer = new Offer(simulator.Ids, subscription, agent, resources)
+        {
+            MadeAt = simulator.Now,
+        };
         _offers.Add(offer.Number, offer);
         offer.PageSlot = offer.Framework.Offers.Add(offer);
         agent.Offers.Add(offer);
-        simulator.Metrics.Offer(offer.Role, resources, 1);
+        simulator.Metrics.Offer(offer.Role, resources, sign: 1);
         OnChanged(offer.Framework, agent);
         if (simulator.Options.OfferTimeout is { } age)
         {
-            simulator.Timers.Set(offer.Timeout = new OfferTimeout(offer), simulator.Now + age);
+            ExpireAfter(offer, age);
         }
 
         FaultInjector.Offered(simulator.Faults.Offers, offer);
@@ -43,7 +44,7 @@ internal sealed class OfferTable(Simulator simulator)
         Invariant.Holds(_offers.Remove(offer.Number));
         offer.Framework.Offers.Remove(offer.PageSlot);
         offer.Agent.Offers.Remove(offer);
-        simulator.Metrics.Offer(offer.Role, offer.Resources, -1);
+        simulator.Metrics.Offer(offer.Role, offer.Resources, sign: -1);
         OnChanged(offer.Framework, offer.Agent);
         simulator.Timers.Cancel(offer.Timeout);
     }
@@ -61,8 +62,8 @@ internal sealed class OfferTable(Simulator simulator)
         OnChanged(framework, agent);
         if (simulator.Options.OfferTimeout is { } age)
         {
-            simulator.Timers.Set(
-                offer.Timeout = new InverseOfferTimeout(offer), simulator.Now + age);
+            offer.Timeout = new InverseOfferTimeout(offer);
+            simulator.Timers.Set(offer.Timeout, simulator.Now + age);
         }
 
         return offer;
@@ -120,8 +121,11 @@ internal sealed class OfferTable(Simulator simulator)
         simulator.Allocator.Recover(offer, offer.Resources);
     }
 
-    public void ExpireAfter(Offer offer, TimeSpan age) =>
-        simulator.Timers.Set(offer.Timeout ??= new OfferTimeout(offer), simulator.Now + age);
+    public void ExpireAfter(Offer offer, TimeSpan age)
+    {
+        offer.Timeout ??= new OfferTimeout(offer);
+        simulator.Timers.Set(offer.Timeout, simulator.Now + age);
+    }
 
     public void RescindInverse(InverseOffer offer)
     {

@@ -27,9 +27,12 @@ internal sealed class Reconciliation(Simulator simulator)
         var (state, text, unreachableSince) = FindState(framework, taskId, agentId);
         var status = simulator.Statuses.Reconciled(
             taskId, agentId, framework.StateFor(state), text);
-        simulator.SendUpdate(framework, unreachableSince is { } since
-            ? status with { UnreachableTime = since.ToTimeInfo() }
-            : status);
+        if (unreachableSince is { } since)
+        {
+            status = status with { UnreachableTime = since.ToTimeInfo() };
+        }
+
+        simulator.SendUpdate(framework, status);
     }
 
     /// <summary>The answer for a task that is in no list, by the status of its agent.</summary>
@@ -46,10 +49,16 @@ internal sealed class Reconciliation(Simulator simulator)
     /// Whether the task may be on a recovered agent that has not re-registered yet: then its state
     /// is unknown, and there is no answer.
     /// </summary>
-    private bool MayStillReregister(AgentId? agentId) => agentId is null
-        ? simulator.Masters.IsAwaitingAgents
-        : simulator.AgentTable.TryFind(agentId, out var agent)
+    private bool MayStillReregister(AgentId? agentId)
+    {
+        if (agentId is null)
+        {
+            return simulator.Masters.IsAwaitingAgents;
+        }
+
+        return simulator.AgentTable.TryFind(agentId, out var agent)
             && agent.Status == AgentStatus.Awaited;
+    }
 
     /// <summary>Answers with the state of the last forwarded update.</summary>
     public void AnswerKnown(Framework framework, ClusterTask task)
@@ -74,7 +83,8 @@ internal sealed class Reconciliation(Simulator simulator)
         }
 
         var lostSince = agent.IsRegistered ? LostByDraw(framework, taskId, agent) : null;
-        var (state, text) = AnswerFor(lostSince is null ? agent.Status : AgentStatus.Unreachable);
+        var agentStatus = lostSince is null ? agent.Status : AgentStatus.Unreachable;
+        var (state, text) = AnswerFor(agentStatus);
         var agentLostAt = state is TaskState.Unreachable ? agent.UnreachableAt : null;
         return (state, text, lostSince ?? agentLostAt);
     }
@@ -83,11 +93,14 @@ internal sealed class Reconciliation(Simulator simulator)
     /// Differs from Mesos, where a task is unreachable only together with its agent: a random draw
     /// can lose a single task, and the answer has to match what was reported before.
     /// </summary>
-    private static Instant? LostByDraw(Framework framework, TaskId taskId, Agent agent) =>
-        framework.UnreachableTasks.TryGet(taskId, out var task)
-        && task.IsLostByDraw
-        && task.Agent == agent
-        && task.Statuses[^1].UnreachableTime is { } since
-            ? since.ToInstant()
-            : null;
+    private static Instant? LostByDraw(Framework framework, TaskId taskId, Agent agent)
+    {
+        var task = framework.UnreachableTasks.Find(taskId);
+        if (task is null || !task.IsLostByDraw || task.Agent != agent)
+        {
+            return null;
+        }
+
+        return task.Statuses[^1].UnreachableTime?.ToInstant();
+    }
 }

@@ -81,8 +81,7 @@ internal sealed class ResourceLimits
     }
 
     public bool Contains(ResourceQuantities amounts) =>
-        amounts.Items.All(amount => Find(amount.Name) is not { } limit
-            || limit >= amount.Thousandths);
+        amounts.Items.All(amount => amount.Thousandths <= (Find(amount.Name) ?? long.MaxValue));
 
     /// <summary>What the limits still allow besides some amounts; never below 0.</summary>
     public ResourceLimits Subtract(ResourceQuantities amounts) => new(

@@ -48,9 +48,9 @@ internal sealed class TaskTable(Simulator simulator)
     public void OnAgentUpdate(ClusterTask task, TaskStatusInfo status, TaskState newest)
     {
         simulator.Metrics.Count(MasterCounter.MessagesStatusUpdate);
-        simulator.Metrics.Count(task.Framework.IsConnected && task.Place == TaskPlace.Tracked
-            ? MasterCounter.ValidStatusUpdates
-            : MasterCounter.InvalidStatusUpdates);
+        var isValid = task.Framework.IsConnected && task.Place == TaskPlace.Tracked;
+        simulator.Metrics.Count(
+            isValid ? MasterCounter.ValidStatusUpdates : MasterCounter.InvalidStatusUpdates);
         task.IsUpdateStateForgotten = false;
         Forward(task, status);
         if (task.Place != TaskPlace.Tracked)
@@ -83,11 +83,11 @@ internal sealed class TaskTable(Simulator simulator)
         Forget(task);
         if (place == TaskPlace.Unreachable)
         {
-            FileUnreachable(task);
+            AddToUnreachable(task);
         }
         else
         {
-            FileCompleted(task);
+            AddToCompleted(task);
         }
     }
 
@@ -95,11 +95,21 @@ internal sealed class TaskTable(Simulator simulator)
     /// Whether a lost task may be tracked again: not if its framework was removed, nor if another
     /// task got its id after it was forgotten.
     /// </summary>
-    public bool CanReturn(ClusterTask task) =>
-        simulator.FrameworkTable.IsKnown(task.Framework)
-        && (task.Place != TaskPlace.Completed
-            || !(task.Framework.Tasks.Contains(task.Id)
-                || task.Framework.UnreachableTasks.Contains(task.Id)));
+    public bool CanReturn(ClusterTask task)
+    {
+        var framework = task.Framework;
+        if (!simulator.FrameworkTable.IsKnown(framework))
+        {
+            return false;
+        }
+
+        if (task.Place != TaskPlace.Completed)
+        {
+            return true;
+        }
+
+        return !framework.Tasks.Contains(task.Id) && !framework.UnreachableTasks.Contains(task.Id);
+    }
 
     public void Return(ClusterTask task, TaskStatusInfo status)
     {
@@ -116,7 +126,7 @@ internal sealed class TaskTable(Simulator simulator)
             HoldResources(task);
         }
 
-        TakeAgentStatuses(task);
+        AdoptAgentStatuses(task);
         task.Earlier = [.. task.Earlier.TakeLast(StatusesMax), new(status, simulator.Now)];
         Track(task);
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
@@ -144,7 +154,7 @@ internal sealed class TaskTable(Simulator simulator)
             HoldResources(task);
         }
 
-        TakeAgentStatuses(task);
+        AdoptAgentStatuses(task);
         Track(task);
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }
@@ -163,12 +173,12 @@ internal sealed class TaskTable(Simulator simulator)
     {
         ReleaseResources(task);
         Forget(task);
-        FileCompleted(task);
+        AddToCompleted(task);
     }
 
     public static void Forget(ClusterTask task)
     {
-        task.Framework.TaskCounts.Count(task, -1);
+        task.Framework.TaskCounts.Count(task, sign: -1);
         switch (task.Place)
         {
             case TaskPlace.Tracked:
@@ -207,14 +217,16 @@ internal sealed class TaskTable(Simulator simulator)
             }
 
             // Removing an unreachable task's framework does not change the task's outcome.
-            if ((task.State, newest) is not (TaskState.Unreachable, TaskState.Killed))
+            var isFrameworkRemoval =
+                task.State == TaskState.Unreachable && newest == TaskState.Killed;
+            if (!isFrameworkRemoval)
             {
                 Ends.CountMove(task.State, newest);
             }
 
-            task.Framework.TaskCounts.Count(task, -1);
+            task.Framework.TaskCounts.Count(task, sign: -1);
             task.State = newest;
-            task.Framework.TaskCounts.Count(task, 1);
+            task.Framework.TaskCounts.Count(task, sign: 1);
         }
 
         if (KeepStatus(task, status))
@@ -246,7 +258,7 @@ internal sealed class TaskTable(Simulator simulator)
     private void Hold(ClusterTask task)
     {
         task.HoldsResources = true;
-        simulator.Metrics.Use(task.Role, task.Resources, 1);
+        simulator.Metrics.Use(task.Role, task.Resources, sign: 1);
     }
 
     public void ReleaseResources(ClusterTask task)
@@ -254,7 +266,7 @@ internal sealed class TaskTable(Simulator simulator)
         if (task.HoldsResources)
         {
             task.HoldsResources = false;
-            simulator.Metrics.Use(task.Role, task.Resources, -1);
+            simulator.Metrics.Use(task.Role, task.Resources, sign: -1);
             simulator.Allocator.Release(task.Framework, task.Role, task.Agent, task.Resources);
         }
     }
@@ -304,9 +316,11 @@ internal sealed class TaskTable(Simulator simulator)
 
         var surplus = statuses.Count == StatusesMax ? 1 : 0;
         task.Statuses = [.. statuses.AsSpan()[surplus..], status];
-        task.FirstTimes = task.FirstTimes is { } times
-            ? [.. times.AsSpan(surplus), status.Timestamp ?? 0]
-            : null;
+        if (task.FirstTimes is { } times)
+        {
+            task.FirstTimes = [.. times.AsSpan(surplus), status.Timestamp ?? 0];
+        }
+
         return true;
     }
 
@@ -314,11 +328,12 @@ internal sealed class TaskTable(Simulator simulator)
     /// An agent registers with its own record of a task: what it and the executor reported, and
     /// nothing that a master said (src/slave/slave.cpp, Executor::updateTaskState).
     /// </summary>
-    private static void TakeAgentStatuses(ClusterTask task)
+    private static void AdoptAgentStatuses(ClusterTask task)
     {
         if (task.IsUpdateStateForgotten)
         {
-            (task.StatusUpdateState, task.StatusUpdateUuid) = (null, null);
+            task.StatusUpdateState = null;
+            task.StatusUpdateUuid = null;
         }
 
         var known = task.Statuses;
@@ -333,7 +348,8 @@ internal sealed class TaskTable(Simulator simulator)
         {
             if (known[i].Uuid is not null)
             {
-                Keep(known[i], task.FirstTimes?[i] ?? known[i].Timestamp ?? 0);
+                var firstTime = task.FirstTimes?[i] ?? known[i].Timestamp;
+                Keep(known[i], firstTime ?? 0);
             }
         }
 
@@ -370,20 +386,20 @@ internal sealed class TaskTable(Simulator simulator)
         task.Place = TaskPlace.Tracked;
         task.Framework.Tasks.Add(task);
         task.Agent.Track(task);
-        task.Framework.TaskCounts.Count(task, 1);
+        task.Framework.TaskCounts.Count(task, sign: 1);
     }
 
-    private void FileUnreachable(ClusterTask task)
+    private void AddToUnreachable(ClusterTask task)
     {
         var unreachable = task.Framework.UnreachableTasks;
         task.Place = TaskPlace.Unreachable;
         unreachable.Add(task);
-        task.Framework.TaskCounts.Count(task, 1);
+        task.Framework.TaskCounts.Count(task, sign: 1);
         if (unreachable.Count > simulator.Options.UnreachableTasksPerFrameworkMax)
         {
             var oldest = unreachable.First!; // there is more than one
             unreachable.Remove(oldest);
-            oldest.Framework.TaskCounts.Count(oldest, -1);
+            oldest.Framework.TaskCounts.Count(oldest, sign: -1);
             oldest.Agent.TasksLostByMaster.Remove(oldest);
             oldest.Place = TaskPlace.Completed;
         }
@@ -395,7 +411,7 @@ internal sealed class TaskTable(Simulator simulator)
         task.PageSlot = default;
     }
 
-    private void FileCompleted(ClusterTask task)
+    private void AddToCompleted(ClusterTask task)
     {
         var completed = task.Framework.CompletedTasks;
         task.Place = TaskPlace.Completed;

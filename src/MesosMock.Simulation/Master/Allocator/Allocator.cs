@@ -185,8 +185,8 @@ internal abstract class Allocator(Simulator simulator)
         OnOfferEnded(offer);
         if (!unused.IsEmpty)
         {
-            offer.Agent.Unallocated = offer.Agent.Unallocated.Add(
-                offer.IsClaimed ? Counted(unused) : HeldBack(unused));
+            var freed = offer.IsClaimed ? Counted(unused) : HeldBack(unused);
+            offer.Agent.Unallocated = offer.Agent.Unallocated.Add(freed);
             Refund(offer.Framework, offer.Role, unused);
             if (refusal is { } duration && duration > TimeSpan.Zero)
             {
@@ -256,10 +256,12 @@ internal abstract class Allocator(Simulator simulator)
 
         var resources = Eligibility.Strip(
             subscription, FreeOf(agent).AllocatableTo(subscription.Role));
-        return Policy.IsAllocatable(subscription, resources)
-            && subscription.Slots.Filter(agent)?.Blocks(resources) is not true
-            ? resources
-            : null;
+        if (!Policy.IsAllocatable(subscription, resources))
+        {
+            return null;
+        }
+
+        return subscription.Slots.IsFiltered(agent, resources) ? null : resources;
     }
 
     /// <summary>Offers resources that are already marked as allocated.</summary>
@@ -272,8 +274,12 @@ internal abstract class Allocator(Simulator simulator)
     /// <summary>Weights in the registry rank above those of the flag.</summary>
     private void SetFirstWeights()
     {
-        foreach (var (role, weight) in
-            Simulator.Roles.Weights.IsEmpty ? Simulator.Options.Weights : [])
+        if (!Simulator.Roles.Weights.IsEmpty)
+        {
+            return;
+        }
+
+        foreach (var (role, weight) in Simulator.Options.Weights)
         {
             Simulator.Roles = Simulator.Roles.With(role, weight);
             SetWeight(role, weight);
@@ -296,7 +302,8 @@ internal abstract class Allocator(Simulator simulator)
         // A filter shorter than the interval would expire before it could block an offer.
         var interval = Simulator.Options.AllocationInterval;
         var expiry = new FilterExpiry(subscription, Simulator.Timers);
-        Simulator.Timers.Set(expiry, Simulator.Now + (duration > interval ? duration : interval));
+        var lifetime = duration > interval ? duration : interval;
+        Simulator.Timers.Set(expiry, Simulator.Now + lifetime);
         _newExpiries.Add((subscription, expiry));
         return expiry;
     }

@@ -9,7 +9,7 @@ namespace MesosMock.Simulation.Master;
 internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
 {
     private readonly Totals _capacity = new();
-    private readonly RoleNode _root = new("", null);
+    private readonly RoleNode _root = new(name: "", parent: null);
 
     // Null after each change. To sort anew for each of 40,000 agents that none of 50 frameworks
     // wanted stopped the simulator for 0.1 s.
@@ -20,7 +20,7 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
     public void RemoveCapacity(ResourceQuantities quantities) => ChangeCapacity(quantities, -1);
 
     public void Add(RoleSubscription subscription) =>
-        NodeToChange(subscription.Role).Clients.Add(new(subscription));
+        NodeToChange(subscription.Role).Clients.Add(new Client(subscription));
 
     public void Remove(RoleSubscription subscription)
     {
@@ -51,6 +51,16 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         }
 
         return _sorted;
+    }
+
+    private static int Compare(ShareEntry left, ShareEntry right)
+    {
+        if (left == right)
+        {
+            return 0;
+        }
+
+        return left.Precedes(right) ? -1 : 1;
     }
 
     private static int Count(RoleNode node) =>
@@ -93,23 +103,25 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         }
 
         // Insertion sort, as long as the list proves nearly sorted: mostly only one share changed.
-        for (var (place, moves) = (1, 0); place < entries.Count; place++)
+        var moves = 0;
+        for (var index = 1; index < entries.Count; index++)
         {
             if (moves > 2 * entries.Count)
             {
-                entries.Sort((left, other) => left == other ? 0 : left.Precedes(other) ? -1 : 1);
+                entries.Sort(Compare);
                 return;
             }
 
-            var moving = entries[place];
-            var hole = place;
-            for (; hole > 0 && moving.Precedes(entries[hole - 1]); hole--)
+            var moving = entries[index];
+            var hole = index;
+            while (hole > 0 && moving.Precedes(entries[hole - 1]))
             {
                 entries[hole] = entries[hole - 1];
+                hole--;
             }
 
             entries[hole] = moving;
-            moves += place - hole;
+            moves += index - hole;
         }
     }
 
@@ -119,16 +131,14 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         var leaf = NodeToChange(role);
         for (var node = leaf; node is not null; node = node.Parent)
         {
-            node.Allocated.Add(quantities, sign);
-            node.Allocations += sign > 0 ? 1 : 0;
+            node.ChangeAllocation(quantities, sign);
         }
 
         foreach (var client in leaf.Clients)
         {
             if (ReferenceEquals(client.Subscription.Framework, framework))
             {
-                client.Allocated.Add(quantities, sign);
-                client.Allocations += sign > 0 ? 1 : 0;
+                client.ChangeAllocation(quantities, sign);
             }
         }
 
@@ -174,10 +184,29 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
 
         public double Share { get; set; }
 
-        public bool Precedes(ShareEntry other) =>
-            Share != other.Share ? Share < other.Share
-            : Allocations != other.Allocations ? Allocations < other.Allocations
-            : string.CompareOrdinal(Name, other.Name) < 0;
+        public void ChangeAllocation(ResourceQuantities quantities, int sign)
+        {
+            Allocated.Add(quantities, sign);
+            if (sign > 0)
+            {
+                Allocations++;
+            }
+        }
+
+        public bool Precedes(ShareEntry other)
+        {
+            if (Share != other.Share)
+            {
+                return Share < other.Share;
+            }
+
+            if (Allocations != other.Allocations)
+            {
+                return Allocations < other.Allocations;
+            }
+
+            return string.CompareOrdinal(Name, other.Name) < 0;
+        }
     }
 
     private sealed class Client(RoleSubscription subscription)
@@ -200,7 +229,8 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         {
             if (!_byName.TryGetValue(part, out var child))
             {
-                _byName[part] = child = new(part, this);
+                child = new RoleNode(part, this);
+                _byName[part] = child;
                 Children.Add(child);
             }
 
@@ -234,14 +264,17 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
             var share = 0.0;
             foreach (var (name, thousandths) in _amounts)
             {
-                var total = whole.Of(name);
-                share = total > 0 ? Math.Max(share, (double)thousandths / total) : share;
+                var total = whole.AmountOf(name);
+                if (total > 0)
+                {
+                    share = Math.Max(share, (double)thousandths / total);
+                }
             }
 
             return share;
         }
 
-        private long Of(string name)
+        private long AmountOf(string name)
         {
             foreach (var amount in _amounts)
             {
@@ -256,11 +289,11 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
 
         private void Add(string name, long thousandths)
         {
-            for (var place = 0; place < _amounts.Count; place++)
+            for (var index = 0; index < _amounts.Count; index++)
             {
-                if (_amounts[place].Name == name)
+                if (_amounts[index].Name == name)
                 {
-                    _amounts[place] = (name, _amounts[place].Thousandths + thousandths);
+                    _amounts[index] = (name, _amounts[index].Thousandths + thousandths);
                     return;
                 }
             }

@@ -9,7 +9,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
 {
     private readonly DrfSorter _shares = new(simulator.Options.FairSharingExcludedResourceNames);
     private readonly List<Agent> _changed = [];
-    private readonly HashSet<int> _changedPlaces = [];
+    private readonly HashSet<int> _changedIndexes = [];
 
     public override void Add(Agent agent)
     {
@@ -43,7 +43,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
 
     public override void RunFor(Agent agent)
     {
-        if (_changedPlaces.Remove(agent.Index))
+        if (_changedIndexes.Remove(agent.Index))
         {
             _changed.Remove(agent);
         }
@@ -72,7 +72,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
 
     public override void Reconsider(Agent agent)
     {
-        if (_changedPlaces.Add(agent.Index))
+        if (_changedIndexes.Add(agent.Index))
         {
             _changed.Add(agent);
         }
@@ -91,7 +91,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
         {
             // What is held back on one agent depends on all the others.
             _changed.Clear();
-            _changedPlaces.Clear();
+            _changedIndexes.Clear();
             RunUnderQuota([.. Simulator.AgentTable.All]);
             return;
         }
@@ -103,7 +103,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
 
         Agent[] agents = [.. _changed];
         _changed.Clear();
-        _changedPlaces.Clear();
+        _changedIndexes.Clear();
         Shuffle(agents);
         foreach (var agent in agents)
         {
@@ -142,7 +142,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
 
     private void Consider(Agent agent)
     {
-        if (!Policy.Offers(agent) || agent.Unallocated.IsEmpty)
+        if (!Policy.MayOffer(agent) || agent.Unallocated.IsEmpty)
         {
             return;
         }
@@ -169,9 +169,11 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
     /// <summary>A master visits agents in random order. Here an agent draws its place anew
     /// after each launch on it. A draw for each run would depend on every REVIVE and DECLINE.
     /// </summary>
-    private void Shuffle(Agent[] agents) => Array.Sort(
-        Array.ConvertAll(
+    private void Shuffle(Agent[] agents)
+    {
+        var sortKeys = Array.ConvertAll(
             agents,
-            agent => Simulator.Random.Bits("allocation", (ulong)agent.Index, agent.Launches)),
-        agents);
+            agent => Simulator.Random.Bits("allocation", (ulong)agent.Index, agent.Launches));
+        Array.Sort(sortKeys, agents);
+    }
 }

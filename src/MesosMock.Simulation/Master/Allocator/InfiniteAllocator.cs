@@ -70,7 +70,7 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
 
     public override ResourceSet FreeOf(Agent agent)
     {
-        // Kept, because offers are written once for all that have the same object.
+        // The result is cached, because offers that share a set object are encoded only once.
         var (unallocated, free) = agent.Free;
         if (!ReferenceEquals(unallocated, agent.Unallocated))
         {
@@ -92,10 +92,10 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
             return ResourceSet.Empty;
         }
 
-        var names = offer.Resources.Limited.Unreserved;
-        return offer.Agent.Unallocated.Contains(names)
+        var limited = offer.Resources.Limited.Unreserved;
+        return offer.Agent.Unallocated.Contains(limited)
             ? ResourceSet.Empty
-            : names.Subtract(offer.Agent.Unallocated);
+            : limited.Subtract(offer.Agent.Unallocated);
     }
 
     // Most tasks use only what is never used up: nothing is taken out and put back for them.
@@ -116,7 +116,7 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
     protected override ResourceSet Refused(Offer offer, ResourceSet unused) => offer.Resources;
 
     protected override void OnOfferEnded(Offer offer) =>
-        offer.Subscription.Slots.SetOffer(offer.Agent, false);
+        offer.Subscription.Slots.SetOffer(offer.Agent, hasOffer: false);
 
     private void Consider(Framework framework)
     {
@@ -138,11 +138,11 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
 
     private void Consider(RoleSubscription subscription, Agent agent)
     {
-        if (Policy.Offers(agent)
+        if (Policy.MayOffer(agent)
             && !subscription.Slots.HasOffer(agent)
             && FindOfferable(subscription, agent) is { } resources)
         {
-            subscription.Slots.SetOffer(agent, true);
+            subscription.Slots.SetOffer(agent, hasOffer: true);
             agent.Unallocated = agent.Unallocated.Subtract(HeldBack(resources));
             Announce(subscription, agent, resources);
         }

@@ -51,6 +51,9 @@ internal sealed class AgentSlots
 
     public OfferFilter? Filter(Agent agent) => At(agent.Index).Filter;
 
+    public bool IsFiltered(Agent agent, ResourceSet resources) =>
+        Filter(agent) is { } filter && filter.Blocks(resources);
+
     public void AddFilter(Agent agent, OfferFilter filter)
     {
         ref var slot = ref At(agent.Index);
@@ -100,7 +103,8 @@ internal sealed class AgentSlots
     {
         if (index >= _slots.Length)
         {
-            Array.Resize(ref _slots, index + 1 + (index / 8));
+            var spareSlots = index / 8;
+            Array.Resize(ref _slots, index + 1 + spareSlots);
         }
 
         return ref _slots[index];
@@ -127,7 +131,7 @@ internal sealed class FilterExpiry(RoleSubscription subscription, TimerQueue tim
     {
         _refused.Add((agent, refused));
         _left++;
-        subscription.Slots.AddFilter(agent, new(refused, this));
+        subscription.Slots.AddFilter(agent, new OfferFilter(refused, this));
     }
 
     /// <summary>One of its filters was cleared early.</summary>

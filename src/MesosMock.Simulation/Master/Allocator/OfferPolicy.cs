@@ -8,6 +8,8 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class OfferPolicy(Simulator simulator)
 {
+    private const double AmountMax = 1e15;
+
     private readonly HashSet<string>? _whitelist = simulator.Options.Whitelist?
         .Split(' ', StringSplitOptions.RemoveEmptyEntries).ToHashSet(StringComparer.Ordinal);
 
@@ -31,12 +33,12 @@ internal sealed class OfferPolicy(Simulator simulator)
             {
                 if (Split(item, ':') is not [var name, var number]
                     || !double.TryParse(number, CultureInfo.InvariantCulture, out var amount)
-                    || amount is not (>= 0 and <= 1e15))
+                    || amount is not (>= 0 and <= AmountMax))
                 {
                     return null;
                 }
 
-                amounts.Add(new(name, FixedPoint.FromDouble(amount)));
+                amounts.Add(new ResourceQuantity(name, FixedPoint.FromDouble(amount)));
             }
 
             sets.Add(ResourceQuantities.Of(amounts));
@@ -45,8 +47,8 @@ internal sealed class OfferPolicy(Simulator simulator)
         return [.. sets];
     }
 
-    public bool Offers(Agent agent) =>
-        agent.IsOfferable && _missingAgents == 0 && _whitelist?.Contains(agent.Hostname) != false;
+    public bool MayOffer(Agent agent) =>
+        agent.IsOfferable && _missingAgents == 0 && IsWhitelisted(agent);
 
     /// <summary>Whether resources are enough for an offer.</summary>
     public bool IsAllocatable(RoleSubscription subscription, ResourceSet resources)
@@ -74,7 +76,8 @@ internal sealed class OfferPolicy(Simulator simulator)
     /// </summary>
     public void AwaitAgents()
     {
-        var (options, agents) = (simulator.Options, simulator.AgentTable.All);
+        var options = simulator.Options;
+        var agents = simulator.AgentTable.All;
         simulator.Timers.Cancel(_resume);
         _missingAgents = 0;
         if (!simulator.Roles.HasQuota)
@@ -97,16 +100,31 @@ internal sealed class OfferPolicy(Simulator simulator)
 
     public void OnAdded()
     {
-        if (_missingAgents > 0 && --_missingAgents == 0)
+        if (_missingAgents == 0)
+        {
+            return;
+        }
+
+        _missingAgents--;
+        if (_missingAgents == 0)
         {
             Resume();
         }
     }
 
-    public void OnRemoved() => _missingAgents += _missingAgents > 0 ? 1 : 0;
+    public void OnRemoved()
+    {
+        if (_missingAgents > 0)
+        {
+            _missingAgents++;
+        }
+    }
 
     private static string[] Split(string text, char separator) => text.Split(
         separator, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+
+    private bool IsWhitelisted(Agent agent) =>
+        _whitelist is null || _whitelist.Contains(agent.Hostname);
 
     private void Resume()
     {

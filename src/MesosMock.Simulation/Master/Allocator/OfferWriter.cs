@@ -44,9 +44,8 @@ internal sealed class OfferWriter
     private Repeated<Resource> Resources(Offer offer)
     {
         var framework = offer.Framework;
-        var format = new ResourceFormat(
-            framework.Has(Capabilities.MultiRole) ? offer.Role : null,
-            framework.Has(Capabilities.ReservationRefinement));
+        var role = framework.Has(Capabilities.MultiRole) ? offer.Role : null;
+        var format = new ResourceFormat(role, framework.Has(Capabilities.ReservationRefinement));
         if (!ReferenceEquals(offer.Resources, _last.Set) || format != _last.Format)
         {
             if (_written.Count == SetsMax)
@@ -56,12 +55,14 @@ internal sealed class OfferWriter
 
             if (!_written.TryGetValue(offer.Resources, out var written))
             {
-                _written.Add(offer.Resources, written = []);
+                written = [];
+                _written.Add(offer.Resources, written);
             }
 
             if (!written.TryGetValue(format, out var wire))
             {
-                written.Add(format, wire = offer.Resources.ToWire(format));
+                wire = offer.Resources.ToWire(format);
+                written.Add(format, wire);
             }
 
             _last = (offer.Resources, format, wire);
@@ -85,8 +86,8 @@ internal sealed class OfferBatch(Simulator simulator)
     {
         if (!_offers.TryGetValue(offer.Framework, out var offers))
         {
-            _offers.Add(
-                offer.Framework, offers = _spare.TryPop(out var spare) ? spare : []);
+            offers = _spare.TryPop(out var spare) ? spare : [];
+            _offers.Add(offer.Framework, offers);
             _order.Add(offer.Framework);
         }
 

@@ -10,7 +10,7 @@ internal sealed class QuotaAllocation
     private readonly Simulator _simulator;
     private readonly DrfSorter _shares;
     private readonly Dictionary<string, ResourceQuantities> _consumed = [];
-    private readonly Dictionary<(RoleSubscription, Agent), int> _places = [];
+    private readonly Dictionary<(RoleSubscription, Agent), int> _grantIndexes = [];
     private readonly List<(RoleSubscription Subscription, Agent Agent, ResourceSet Resources)>
         _grants = [];
 
@@ -46,7 +46,7 @@ internal sealed class QuotaAllocation
 
     private void Visit(IReadOnlyList<Agent> agents, Action<RoleSubscription, Agent> stage)
     {
-        foreach (var agent in agents.Where(_simulator.Allocator.Policy.Offers))
+        foreach (var agent in agents.Where(_simulator.Allocator.Policy.MayOffer))
         {
             foreach (var subscription in _shares.SmallestFirst())
             {
@@ -74,12 +74,14 @@ internal sealed class QuotaAllocation
         }
 
         var allowed = quota.Limits.Subtract(Consumed(role).Add(guaranteed.Quantities));
-        var more = HoldBack(chargeable.Subtract(guaranteed).ShrinkTo(allowed.Find));
-        var free = ResourceSet.Of(available.Subtract(chargeable).Items.ToArray()
-            .Where(item => item.Key.ReservationRole is not { } holder || holder == role));
-        if (TryGrant(subscription, agent, guaranteed.Add(free).Add(more)))
+        var withinLimits = chargeable.Subtract(guaranteed).ShrinkTo(allowed.Find);
+        var extra = LeaveHeadroom(withinLimits);
+        var uncharged = available.Subtract(chargeable).Items.ToArray();
+        var free = ResourceSet.Of(uncharged.Where(
+            item => item.Key.ReservationRole is null || item.Key.ReservationRole == role));
+        if (TryGrant(subscription, agent, guaranteed.Add(free).Add(extra)))
         {
-            var consumed = guaranteed.Add(more).Quantities;
+            var consumed = guaranteed.Add(extra).Quantities;
             _consumed[role] = Consumed(role).Add(consumed);
             _required = _required.Subtract(guaranteed.Quantities);
             _available = _available.Subtract(consumed);
@@ -98,15 +100,15 @@ internal sealed class QuotaAllocation
 
         var chargeable = Chargeable(available);
         var allowed = quota.Limits.Subtract(Consumed(role));
-        var more = HoldBack(chargeable.ShrinkTo(allowed.Find));
-        if (TryGrant(subscription, agent, available.Subtract(chargeable).Add(more)))
+        var extra = LeaveHeadroom(chargeable.ShrinkTo(allowed.Find));
+        if (TryGrant(subscription, agent, available.Subtract(chargeable).Add(extra)))
         {
             if (!quota.IsDefault)
             {
-                _consumed[role] = Consumed(role).Add(more.Quantities);
+                _consumed[role] = Consumed(role).Add(extra.Quantities);
             }
 
-            _available = _available.Subtract(more.Quantities);
+            _available = _available.Subtract(extra.Quantities);
         }
     }
 
@@ -126,7 +128,7 @@ internal sealed class QuotaAllocation
     }
 
     /// <summary>The part that guarantees do not need.</summary>
-    private ResourceSet HoldBack(ResourceSet resources)
+    private ResourceSet LeaveHeadroom(ResourceSet resources)
     {
         if (_required.IsEmpty || resources.IsEmpty)
         {
@@ -140,22 +142,22 @@ internal sealed class QuotaAllocation
     private bool TryGrant(RoleSubscription subscription, Agent agent, ResourceSet resources)
     {
         if (!_simulator.Allocator.Policy.IsAllocatable(subscription, resources)
-            || subscription.Slots.Filter(agent)?.Blocks(resources) is true)
+            || subscription.Slots.IsFiltered(agent, resources))
         {
             return false;
         }
 
         _simulator.Allocator.Take(
             subscription.Framework, subscription.Role, agent, resources);
-        if (_places.TryAdd((subscription, agent), _grants.Count))
+        if (_grantIndexes.TryAdd((subscription, agent), _grants.Count))
         {
             _grants.Add((subscription, agent, resources));
         }
         else
         {
-            var place = _places[(subscription, agent)];
-            var granted = _grants[place];
-            _grants[place] = granted with { Resources = granted.Resources.Add(resources) };
+            var index = _grantIndexes[(subscription, agent)];
+            var granted = _grants[index];
+            _grants[index] = granted with { Resources = granted.Resources.Add(resources) };
         }
 
         return true;
@@ -176,9 +178,11 @@ internal sealed class QuotaAllocation
             var others = agent.UsedByRole
                 .Concat(agent.Offers.Select(offer => (offer.Role, offer.Resources)))
                 .Where(used => usage.Includes(used.Role));
-            sum = others.Aggregate(
-                sum.Add(ResourceQuantities.From(reserved)),
-                (total, used) => total.Add(Chargeable(used.Resources).Quantities));
+            sum = sum.Add(ResourceQuantities.From(reserved));
+            foreach (var used in others)
+            {
+                sum = sum.Add(Chargeable(used.Resources).Quantities);
+            }
         }
 
         return sum;

@@ -37,18 +37,18 @@ internal sealed record AclKey(string Name, string Objects, AclAction? Action = n
         new("destroy_volumes", "creator_principals", AclAction.DestroyVolumes),
         new("get_endpoints", "paths", AclAction.GetEndpoints),
         new("mark_agents_gone", Agents, AclAction.MarkAgentsGone),
-        Whole("view_flags", "flags", AclAction.ViewFlags),
-        Whole("access_mesos_logs", "logs", AclAction.AccessMesosLogs),
-        Whole("set_log_level", "level", AclAction.SetLogLevel),
-        Whole("register_agents", Agents, AclAction.RegisterAgents),
-        Whole("drain_agents", Agents, AclAction.DrainAgents),
-        Whole("deactivate_agents", Agents, AclAction.DeactivateAgents),
-        Whole("reactivate_agents", Agents, AclAction.ReactivateAgents),
-        Whole("get_maintenance_schedules", Machines, AclAction.GetMaintenanceSchedules),
-        Whole("get_maintenance_statuses", Machines, AclAction.GetMaintenanceStatuses),
-        Whole("update_maintenance_schedules", Machines, AclAction.UpdateMaintenanceSchedules),
-        Whole("start_maintenances", Machines, AclAction.StartMaintenances),
-        Whole("stop_maintenances", Machines, AclAction.StopMaintenances),
+        AnyOrNone("view_flags", "flags", AclAction.ViewFlags),
+        AnyOrNone("access_mesos_logs", "logs", AclAction.AccessMesosLogs),
+        AnyOrNone("set_log_level", "level", AclAction.SetLogLevel),
+        AnyOrNone("register_agents", Agents, AclAction.RegisterAgents),
+        AnyOrNone("drain_agents", Agents, AclAction.DrainAgents),
+        AnyOrNone("deactivate_agents", Agents, AclAction.DeactivateAgents),
+        AnyOrNone("reactivate_agents", Agents, AclAction.ReactivateAgents),
+        AnyOrNone("get_maintenance_schedules", Machines, AclAction.GetMaintenanceSchedules),
+        AnyOrNone("get_maintenance_statuses", Machines, AclAction.GetMaintenanceStatuses),
+        AnyOrNone("update_maintenance_schedules", Machines, AclAction.UpdateMaintenanceSchedules),
+        AnyOrNone("start_maintenances", Machines, AclAction.StartMaintenances),
+        AnyOrNone("stop_maintenances", Machines, AclAction.StopMaintenances),
 
         // Only agents ask about these. A master checks their form all the same.
         new("access_sandboxes", Users),
@@ -62,15 +62,15 @@ internal sealed record AclKey(string Name, string Objects, AclAction? Action = n
         new("remove_nested_containers", Users),
         new("view_containers", Users),
         new("wait_nested_containers", Users),
-        Whole("kill_standalone_containers", Users),
-        Whole("launch_standalone_containers", Users),
-        Whole("remove_standalone_containers", Users),
-        Whole("view_standalone_containers", Users),
-        Whole("wait_standalone_containers", Users),
-        Whole("mark_resource_providers_gone", Providers),
-        Whole("modify_resource_provider_configs", Providers),
-        Whole("view_resource_providers", Providers),
-        Whole("prune_images", "images"),
+        AnyOrNone("kill_standalone_containers", Users),
+        AnyOrNone("launch_standalone_containers", Users),
+        AnyOrNone("remove_standalone_containers", Users),
+        AnyOrNone("view_standalone_containers", Users),
+        AnyOrNone("wait_standalone_containers", Users),
+        AnyOrNone("mark_resource_providers_gone", Providers),
+        AnyOrNone("modify_resource_provider_configs", Providers),
+        AnyOrNone("view_resource_providers", Providers),
+        AnyOrNone("prune_images", "images"),
     ];
 
     /// <summary>
@@ -81,6 +81,6 @@ internal sealed record AclKey(string Name, string Objects, AclAction? Action = n
 
     public static AclKey Of(AclAction action) => All.First(key => key.Action == action);
 
-    private static AclKey Whole(string name, string objects, AclAction? action = null) =>
+    private static AclKey AnyOrNone(string name, string objects, AclAction? action = null) =>
         new(name, objects, action) { TakesValues = false };
 }

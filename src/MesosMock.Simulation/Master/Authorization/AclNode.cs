@@ -42,42 +42,45 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
     {
         var bytes = Encoding.UTF8.GetBytes(text);
         var reader = new Utf8JsonReader(bytes);
-        var top = new AclNode(JsonTokenType.StartArray, 1, "");
+        var top = new AclNode(JsonTokenType.StartArray, Line: 1, Name: "");
         var open = new Stack<AclNode>([top]);
-        var (line, counted, name) = (1, 0, "");
+        var line = 1;
+        var countedBytes = 0;
+        var name = "";
         try
         {
             while (reader.Read())
             {
-                line += bytes.AsSpan(counted..(int)reader.TokenStartIndex).Count((byte)'\n');
-                counted = (int)reader.TokenStartIndex;
-                name = Take(ref reader, line, name, open);
+                var tokenStart = (int)reader.TokenStartIndex;
+                line += bytes.AsSpan(countedBytes..tokenStart).Count((byte)'\n');
+                countedBytes = tokenStart;
+                name = ReadToken(ref reader, line, name, open);
             }
 
             return top.Children[0];
         }
         catch (JsonException error)
         {
-            var place = (int)(error.LineNumber ?? 0);
+            var lineIndex = (int)(error.LineNumber ?? 0);
             var offset = (int)(error.BytePositionInLine ?? 0);
 
             // A file that does not begin as JSON may be any file, so nothing of it is shown.
-            var cause = top.Children is [{ Kind: JsonTokenType.StartObject }, ..]
-                || text.AsSpan().TrimStart() is [] ? Describe(text, place, offset)
-                : text.AsSpan().TrimStart() is ['/' or '#', ..] ? ": Mesos takes no comments"
-                : ": it must begin with {";
-            problems.Add(new(place + 1, $"not JSON{cause}"));
+            var beginsAsJson = top.Children is [{ Kind: JsonTokenType.StartObject }, ..];
+            var cause = beginsAsJson || string.IsNullOrWhiteSpace(text)
+                ? Describe(text, lineIndex, offset)
+                : DescribeWrongStart(text);
+            problems.Add(new AclRemark(lineIndex + 1, $"not JSON{cause}"));
         }
         catch (InvalidOperationException)
         {
-            problems.Add(new(line, "not JSON: a \\u escape is half of a character"));
+            problems.Add(new AclRemark(line, "not JSON: a \\u escape is half of a character"));
         }
 
         return null;
     }
 
     /// <returns>The key of the value that comes next.</returns>
-    private static string Take(
+    private static string ReadToken(
         ref Utf8JsonReader reader, int line, string name, Stack<AclNode> open)
     {
         var kind = reader.TokenType;
@@ -103,6 +106,12 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
         }
 
         return "";
+    }
+
+    private static string DescribeWrongStart(string text)
+    {
+        var isComment = text.TrimStart()[0] is '/' or '#';
+        return isComment ? ": Mesos takes no comments" : ": it must begin with {";
     }
 
     private static string Describe(string text, int line, int offset)

@@ -9,6 +9,7 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class AclReader
 {
+    private const char ByteOrderMark = '\uFEFF';
     private const string Permissive = "permissive";
     private const string Principals = "principals";
     private const string Type = "type";
@@ -26,8 +27,8 @@ internal sealed class AclReader
 
     public AclReader(string text)
     {
-        if (AclNode.Parse(text.TrimStart('\uFEFF'), Problems) is not { } root
-            || !IsObject(root, "the text"))
+        var root = AclNode.Parse(text.TrimStart(ByteOrderMark), Problems);
+        if (root is null || !IsObject(root, "the text"))
         {
             return;
         }
@@ -153,6 +154,7 @@ internal sealed class AclReader
             Warn(node, path, "has the type ANY or NONE, so Mesos ignores its values");
         }
 
+        // The role "parent/%" matches all roles that begin with "parent/".
         var prefixes = values
             .Where(value => name == AclKey.Roles && value.EndsWith("/%", StringComparison.Ordinal))
             .Select(value => value[..^1]);
@@ -213,8 +215,8 @@ internal sealed class AclReader
     }
 
     private void Refuse(AclNode node, string path, string cause) =>
-        Problems.Add(new(node.Line, $"{path}: {cause}"));
+        Problems.Add(new AclRemark(node.Line, $"{path}: {cause}"));
 
     private void Warn(AclNode node, string path, string cause) =>
-        Warnings.Add(new(node.Line, $"{path}: {cause}"));
+        Warnings.Add(new AclRemark(node.Line, $"{path}: {cause}"));
 }

@@ -8,8 +8,11 @@ public sealed class Authorizer
 {
     private readonly Dictionary<AclAction, List<AclRule>> _rules;
 
-    internal Authorizer(bool isPermissive, Dictionary<AclAction, List<AclRule>> rules) =>
-        (IsPermissive, _rules) = (isPermissive, rules);
+    internal Authorizer(bool isPermissive, Dictionary<AclAction, List<AclRule>> rules)
+    {
+        IsPermissive = isPermissive;
+        _rules = rules;
+    }
 
     /// <summary>A master's answer to an operator who is refused; it never tells why.</summary>
     public static CallReply Forbidden => CallReply.Forbidden("403 Forbidden.");
@@ -37,11 +40,16 @@ public sealed class Authorizer
             return null;
         }
 
-        var read = new AclReader(text);
-        return read.Authorizer ?? throw new ArgumentException(
+        var reader = new AclReader(text);
+        if (reader.Authorizer is { } authorizer)
+        {
+            return authorizer;
+        }
+
+        var problems = reader.Problems.Select(problem => $"line {problem.Line}: {problem.Text}");
+        throw new ArgumentException(
             $"{nameof(options.Acls)} must be JSON text that a master takes for --acls: "
-                + string.Join(
-                    "; ", read.Problems.Select(problem => $"line {problem.Line}: {problem.Text}")),
+                + string.Join("; ", problems),
             nameof(options));
     }
 
@@ -114,9 +122,14 @@ internal sealed record AclEntity(AclEntityType Type, string[] Values, string[] P
     /// <summary>ANY and NONE match everything; a list never matches a request for any.</summary>
     public bool Matches(string? value)
     {
-        if (Type != AclEntityType.Some || value is null)
+        if (Type != AclEntityType.Some)
         {
-            return Type != AclEntityType.Some;
+            return true;
+        }
+
+        if (value is null)
+        {
+            return false;
         }
 
         foreach (var prefix in Prefixes)

@@ -21,14 +21,14 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
             reserve.Resources.Select(resource => ByRole(AclAction.ReserveResources, resource)),
         { Type: OfferOperationType.Unreserve, Unreserve: { } unreserve } => unreserve.Resources
             .Select(resource => Unreserve(ReservationsOf(resource)[^1], resource))
-            .OrderBy(request => request.Value is null),
+            .OrderBy(request => request.Value is null), // those without a principal come last
         { Type: OfferOperationType.Create, Create: { } create } => create.Volumes
             .Select(volume => ByRole(AclAction.CreateVolumes, volume))
-            .DefaultIfEmpty(new(AclAction.CreateVolumes, null, null)),
+            .DefaultIfEmpty(new(AclAction.CreateVolumes, Value: null, Resource: null)),
         { Type: OfferOperationType.Destroy, Destroy: { } destroy } => destroy.Volumes
             .Select(volume => new OperationRequest(
                 AclAction.DestroyVolumes, volume.Disk?.Persistence?.Principal ?? "", volume))
-            .DefaultIfEmpty(new(AclAction.DestroyVolumes, null, null)),
+            .DefaultIfEmpty(new(AclAction.DestroyVolumes, Value: null, Resource: null)),
         { Type: OfferOperationType.GrowVolume, GrowVolume: { } grow } =>
             [ByRole(AclAction.ResizeVolumes, grow.Volume)],
         { Type: OfferOperationType.ShrinkVolume, ShrinkVolume: { } shrink } =>
@@ -48,16 +48,22 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
             return $"perform action {NameOf(Action)} on ANY object";
         }
 
+        var allocation = Resource.AllocationInfo;
+        if (allocation is null && offerRole is not null)
+        {
+            allocation = new ResourceAllocationInfo { Role = offerRole };
+        }
+
         var resource = Resource with
         {
             Role = null,
             Reservation = null,
             Reservations = ReservationsOf(Resource),
-            AllocationInfo = Resource.AllocationInfo
-                ?? (offerRole is null ? null : new ResourceAllocationInfo { Role = offerRole }),
+            AllocationInfo = allocation,
         };
 
-        // Any id is an object with the one member "value", as this one begins.
+        // The object begins with the member "value". The JSON of an id has just that member, so it
+        // serves as the start once its closing brace is cut off.
         var start = WireCodec.ToJson(new TaskId(Value))[..^1];
         return $"perform action {NameOf(Action)} on object "
             + $"{start},\"resource\":{WireCodec.ToJson(resource)}}}";
@@ -69,12 +75,15 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
     /// </summary>
     private static IEnumerable<OperationRequest> Move(Resource source, Resource target)
     {
-        var (from, to) = (ReservationsOf(source), ReservationsOf(target));
+        var from = ReservationsOf(source);
+        var to = ReservationsOf(target);
         var common = from.Zip(to).TakeWhile(pair => pair.First == pair.Second).Count();
-        return from.Skip(common).Reverse()
-            .Select(reservation => Unreserve(reservation, source))
-            .Concat(to.Skip(common).Select(reservation =>
-                new OperationRequest(AclAction.ReserveResources, reservation.Role, target)));
+        var removed = from.Skip(common).Reverse();
+        var added = to.Skip(common);
+        var unreserves = removed.Select(reservation => Unreserve(reservation, source));
+        var reserves = added.Select(reservation =>
+            new OperationRequest(AclAction.ReserveResources, reservation.Role, target));
+        return unreserves.Concat(reserves);
     }
 
     private static OperationRequest Unreserve(

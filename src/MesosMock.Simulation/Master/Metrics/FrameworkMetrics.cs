@@ -30,30 +30,41 @@ internal sealed class FrameworkMetrics
     /// <summary>All counters, by their names in `/metrics/snapshot`.</summary>
     public MetricGroup Snapshot(Framework framework)
     {
-        var (name, id) = (framework.Info.Name, framework.Id);
-        return new(
-            () => MetricNames.PrefixOf(name, id),
-            [
-                ("subscribed", framework.IsConnected ? 1 : 0),
-                ("calls", _calls.Sum()),
-                ("events", _events.Sum()),
-                ("offers/sent", OffersSent),
-                ("offers/accepted", OffersAccepted),
-                ("offers/declined", OffersDeclined),
-                ("offers/rescinded", OffersRescinded),
-                .. TaskStates.Active.Select(state => (
-                    $"tasks/active/{MetricNames.OfState(state)}",
-                    (double)framework.TaskCounts.Tracked(state))),
-                ("tasks/active/task_unreachable", framework.TaskCounts.InUnreachableState),
-                .. TaskStates.Terminal.Select(state => (
-                    $"tasks/terminal/{MetricNames.OfState(state)}", (double)_ends[(int)state])),
-                ("operations", _operations.Sum()),
-                .. ByType<OfferOperationType>("operations", type => _operations[(int)type]),
-                .. framework.Roles.Select(
-                    role => ($"roles/{role.Role}/suppressed", role.IsSuppressed ? 1.0 : 0)),
-                .. ByType<CallType>("calls", Calls),
-                .. ByType<EventType>("events", Events),
-            ]);
+        var name = framework.Info.Name;
+        var id = framework.Id;
+        List<(string Name, double Value)> metrics =
+        [
+            ("subscribed", framework.IsConnected ? 1 : 0),
+            ("calls", _calls.Sum()),
+            ("events", _events.Sum()),
+            ("offers/sent", OffersSent),
+            ("offers/accepted", OffersAccepted),
+            ("offers/declined", OffersDeclined),
+            ("offers/rescinded", OffersRescinded),
+        ];
+        var tasks = framework.TaskCounts;
+        foreach (var state in TaskStates.Active)
+        {
+            metrics.Add(($"tasks/active/{MetricNames.OfState(state)}", tasks.Tracked(state)));
+        }
+
+        metrics.Add(("tasks/active/task_unreachable", tasks.InUnreachableState));
+        foreach (var state in TaskStates.Terminal)
+        {
+            metrics.Add(($"tasks/terminal/{MetricNames.OfState(state)}", _ends[(int)state]));
+        }
+
+        metrics.Add(("operations", _operations.Sum()));
+        metrics.AddRange(ByType<OfferOperationType>("operations", type => _operations[(int)type]));
+        foreach (var role in framework.Roles)
+        {
+            var suppressed = role.IsSuppressed ? 1 : 0;
+            metrics.Add(($"roles/{role.Role}/suppressed", suppressed));
+        }
+
+        metrics.AddRange(ByType<CallType>("calls", Calls));
+        metrics.AddRange(ByType<EventType>("events", Events));
+        return new MetricGroup(() => MetricNames.PrefixOf(name, id), metrics);
     }
 
     public void CountOperation(OfferOperationType type) => _operations[(int)type]++;

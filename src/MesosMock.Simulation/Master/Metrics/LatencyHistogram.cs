@@ -16,13 +16,13 @@ internal sealed class LatencyHistogram
 
     public void Count(TimeSpan duration)
     {
-        var place = 0;
-        while (place < BoundTicks.Length && duration.Ticks > BoundTicks[place])
+        var bucket = 0;
+        while (bucket < BoundTicks.Length && duration.Ticks > BoundTicks[bucket])
         {
-            place++;
+            bucket++;
         }
 
-        _counts[place]++;
+        _counts[bucket]++;
         _ticks += duration.Ticks;
     }
 

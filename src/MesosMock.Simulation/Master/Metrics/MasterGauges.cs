@@ -56,7 +56,7 @@ internal static class MasterGauges
         foreach (var state in states)
         {
             yield return (
-                MetricNames.OfState(state).Replace("task_", "tasks_", StringComparison.Ordinal),
+                $"tasks_{MetricNames.Snake(state)}",
                 known.Sum(framework => framework.TaskCounts.Tracked(state)));
         }
 
@@ -68,15 +68,17 @@ internal static class MasterGauges
     {
         var total = TotalOf(simulator);
         var used = simulator.Metrics.Used;
-        for (var place = 0; place < ResourceTotals.Names.Length; place++)
+        for (var index = 0; index < ResourceTotals.Names.Length; index++)
         {
             foreach (var isRevocable in (bool[])[false, true])
             {
-                var name = ResourceTotals.Names[place] + (isRevocable ? "_revocable" : "");
-                var (all, part) = (total.Of(place, isRevocable), used.Of(place, isRevocable));
-                yield return (name + "_total", all);
-                yield return (name + "_used", part);
-                yield return (name + "_percent", all > 0 ? part / all : 0);
+                var suffix = isRevocable ? "_revocable" : "";
+                var name = ResourceTotals.Names[index] + suffix;
+                var totalAmount = total.Of(index, isRevocable);
+                var usedAmount = used.Of(index, isRevocable);
+                yield return (name + "_total", totalAmount);
+                yield return (name + "_used", usedAmount);
+                yield return (name + "_percent", totalAmount > 0 ? usedAmount / totalAmount : 0);
             }
         }
     }
@@ -88,7 +90,7 @@ internal static class MasterGauges
         {
             if (agent.IsRegistered)
             {
-                total.Add(agent.Total, 1);
+                total.Add(agent.Total, times: 1);
             }
         }
 

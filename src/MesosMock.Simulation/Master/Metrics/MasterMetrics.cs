@@ -33,7 +33,7 @@ internal sealed class MasterMetrics
     {
         get
         {
-            EnterOffers();
+            FlushOffers();
             return field;
         }
     } = new();
@@ -42,7 +42,7 @@ internal sealed class MasterMetrics
     {
         get
         {
-            EnterOffers();
+            FlushOffers();
             return field;
         }
     } = new();
@@ -61,7 +61,7 @@ internal sealed class MasterMetrics
         // once, when another one begins or the totals are read.
         if (!ReferenceEquals(resources, _run.Resources) || role != _run.Role)
         {
-            EnterOffers();
+            FlushOffers();
             _run = (role, resources, 0);
         }
 
@@ -140,7 +140,7 @@ internal sealed class MasterMetrics
         }
     }
 
-    private void EnterOffers()
+    private void FlushOffers()
     {
         if (_run is { Offers: not 0 } run)
         {
@@ -251,14 +251,16 @@ internal static class AllocatorMetrics
     public static IEnumerable<(string Name, double Value)> Of(Simulator simulator)
     {
         var total = MasterGauges.TotalOf(simulator);
-        var (used, offered) = (simulator.Metrics.Used, simulator.Metrics.Offered);
+        var used = simulator.Metrics.Used;
+        var offered = simulator.Metrics.Offered;
         foreach (var name in Names)
         {
-            var place = Array.IndexOf(ResourceTotals.Names, name);
+            var index = Array.IndexOf(ResourceTotals.Names, name);
             var prefix = $"allocator/mesos/resources/{name}/";
-            yield return (prefix + "total", total.Of(place, false));
-            yield return (
-                prefix + "offered_or_allocated", used.Of(place, false) + offered.Of(place, false));
+            var usedAmount = used.Of(index, isRevocable: false);
+            var offeredAmount = offered.Of(index, isRevocable: false);
+            yield return (prefix + "total", total.Of(index, isRevocable: false));
+            yield return (prefix + "offered_or_allocated", usedAmount + offeredAmount);
         }
 
         yield return ("allocator/mesos/allocation_runs", simulator.Metrics.AllocationRuns);

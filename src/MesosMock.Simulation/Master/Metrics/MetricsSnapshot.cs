@@ -31,16 +31,19 @@ internal static class MetricsSnapshot
     public static IReadOnlyList<MetricGroup> OfFollower(Simulator simulator, Instant startedAt)
     {
         var uptime = MetricNames.OfMaster("uptime_secs");
-        var names = ConstantMetrics.All
-            .Concat(new MasterMetrics().Snapshot())
+        var empty = new MasterMetrics();
+        var metrics = ConstantMetrics.All
+            .Concat(empty.Snapshot())
             .Concat(MasterGauges.Of(simulator))
-            .Concat(OperationMetrics.Of(new()))
-            .Select(metric => metric.Name);
-        return
-        [
-            .. names.Select(name => MetricGroup.Of(
-                name, name == uptime ? (simulator.Now - startedAt).TotalSeconds : 0)),
-        ];
+            .Concat(OperationMetrics.Of(empty));
+        var groups = new List<MetricGroup>();
+        foreach (var metric in metrics)
+        {
+            var value = metric.Name == uptime ? (simulator.Now - startedAt).TotalSeconds : 0;
+            groups.Add(MetricGroup.Of(metric.Name, value));
+        }
+
+        return groups;
     }
 
     /// <summary>Only messages of the old driver count here, so they stay at 0.</summary>
@@ -64,9 +67,8 @@ internal static class MetricNames
     private const string Master = "master/";
 
     // libprocess src/http.cpp, http::encode: all but reserved and unsafe characters.
-    private static readonly SearchValues<char> Plain = SearchValues.Create(
-        [.. Enumerable.Range(0x20, 0x60).Select(unit => (char)unit)
-            .Except("$&+,/:;=?@ \"<>#%{}|\\^~[]`")]);
+    private static readonly SearchValues<char> Plain =
+        SearchValues.Create([.. AsciiFromSpace().Except("$&+,/:;=?@ \"<>#%{}|\\^~[]`")]);
 
     public static string OfMaster(string name) => Master + name;
 
@@ -107,6 +109,14 @@ internal static class MetricNames
         }
 
         return encoded.ToString();
+    }
+
+    private static IEnumerable<char> AsciiFromSpace()
+    {
+        for (var character = ' '; char.IsAscii(character); character++)
+        {
+            yield return character;
+        }
     }
 
     private static string OldName(string name) =>

@@ -62,26 +62,34 @@ internal sealed class RoleMetrics(Simulator simulator)
         {
             if (!_consumed.TryGetValue(above, out var sums))
             {
-                _consumed.Add(above, sums = new(StringComparer.Ordinal));
+                sums = new SortedDictionary<string, long>(StringComparer.Ordinal);
+                _consumed.Add(above, sums);
             }
 
             sums[name] = sums.GetValueOrDefault(name) + amount;
         }
     }
 
-    private IEnumerable<(string Name, double Value)> Shares() =>
-        from role in simulator.FrameworkTable.Known
-            .SelectMany(framework => framework.Roles.Select(subscription => subscription.Role))
-            .Concat(_holdings.Roles)
-            .Distinct(StringComparer.Ordinal)
-        select ($"allocator/mesos/roles/{role}/shares/dominant", ShareOf(role));
+    private IEnumerable<(string Name, double Value)> Shares()
+    {
+        var subscribedRoles = simulator.FrameworkTable.Known
+            .SelectMany(framework => framework.Roles)
+            .Select(subscription => subscription.Role);
+        var roles = subscribedRoles.Concat(_holdings.Roles).Distinct(StringComparer.Ordinal);
+        foreach (var role in roles)
+        {
+            yield return ($"allocator/mesos/roles/{role}/shares/dominant", ShareOf(role));
+        }
+    }
 
-    private double ShareOf(string role) =>
-        _holdings.HeldBy(role)
+    private double ShareOf(string role)
+    {
+        var shares = _holdings.HeldBy(role)
             .Where(held => _capacity.GetValueOrDefault(held.Key) > 0)
-            .Select(held => (double)held.Value / _capacity[held.Key])
-            .DefaultIfEmpty(0)
-            .Max() / simulator.Roles.WeightOf(role);
+            .Select(held => (double)held.Value / _capacity[held.Key]);
+        var dominantShare = shares.DefaultIfEmpty(0).Max();
+        return dominantShare / simulator.Roles.WeightOf(role);
+    }
 
     private IEnumerable<(string Name, double Value)> Quotas()
     {
@@ -144,17 +152,18 @@ internal sealed class RoleHoldings
         _roles.TryGetValue(role, out var holding) ? holding.Charged : Holding.None;
 
     public void Use(string role, ResourceSet resources, int sign) =>
-        Enter(role, resources, sign, isUsed: true);
+        Add(role, resources, sign, isUsed: true);
 
     /// <summary>A number of equal offers is made or, below 0, ends.</summary>
     public void Offer(string role, ResourceSet resources, int offers) =>
-        Enter(role, resources, offers, isUsed: false);
+        Add(role, resources, offers, isUsed: false);
 
-    private void Enter(string role, ResourceSet resources, int times, bool isUsed)
+    private void Add(string role, ResourceSet resources, int times, bool isUsed)
     {
         if (!_roles.TryGetValue(role, out var holding))
         {
-            _roles.Add(role, holding = new());
+            holding = new Holding();
+            _roles.Add(role, holding);
         }
 
         foreach (ref readonly var item in resources.Items)
@@ -164,10 +173,10 @@ internal sealed class RoleHoldings
                 continue;
             }
 
-            Holding.Enter(holding.Held, item, times);
+            Holding.Add(holding.Held, item, times);
             if (isUsed && item.Key.IsUnreserved && !item.Key.Details.IsRevocable)
             {
-                Holding.Enter(holding.Charged, item, times);
+                Holding.Add(holding.Charged, item, times);
             }
         }
 
@@ -188,7 +197,7 @@ internal sealed class RoleHoldings
 
         public int Holders { get; set; }
 
-        public static void Enter(Dictionary<string, long> sums, in ResourceItem item, int times) =>
+        public static void Add(Dictionary<string, long> sums, in ResourceItem item, int times) =>
             sums[item.Key.Name] = sums.GetValueOrDefault(item.Key.Name) + (times * item.Amount);
     }
 }
@@ -211,13 +220,13 @@ internal sealed class ResourceTotals
     {
         foreach (ref readonly var item in resources.Items)
         {
-            var place = item.Key.Kind == ValueKind.Scalar
+            var index = item.Key.Kind == ValueKind.Scalar
                 ? Array.IndexOf(Names, item.Key.Name)
                 : -1;
-            if (place >= 0)
+            if (index >= 0)
             {
                 var sums = item.Key.Details.IsRevocable ? _revocable : _plain;
-                sums[place] += times * item.Amount;
+                sums[index] += times * item.Amount;
             }
         }
     }
@@ -226,10 +235,13 @@ internal sealed class ResourceTotals
     /// <param name="name">One of <see cref="Names"/>.</param>
     public double Of(string name)
     {
-        var place = Array.IndexOf(Names, name);
-        return Of(place, isRevocable: false) + Of(place, isRevocable: true);
+        var index = Array.IndexOf(Names, name);
+        return Of(index, isRevocable: false) + Of(index, isRevocable: true);
     }
 
-    public double Of(int place, bool isRevocable) =>
-        (isRevocable ? _revocable : _plain)[place] / 1000.0;
+    public double Of(int index, bool isRevocable)
+    {
+        var thousandths = isRevocable ? _revocable[index] : _plain[index];
+        return thousandths / 1000.0;
+    }
 }

@@ -17,7 +17,7 @@ internal static class AgentCalls
             return CallReply.BadRequest("Unknown agent");
         }
 
-        simulator.Agents.SetActive(agent, false);
+        simulator.Agents.SetActive(agent, isActive: false);
         return CallReply.Done;
     }
 
@@ -71,14 +71,21 @@ internal static class AgentCalls
             return CallReply.BadRequest("Agent is still in the DRAINING state");
         }
 
-        simulator.Agents.SetActive(agent, true);
+        simulator.Agents.SetActive(agent, isActive: true);
         return agent.IsRegistered
             ? CallReply.Done
             : CallReply.Conflict("Agent removed while processing the call");
     }
 
-    private static TimeSpan? GraceOf(ProtobufDuration? period) => period is null
-        ? null
-        : TimeSpan.FromSeconds(Math.Clamp(period.Seconds ?? 0, 0, SecondsMax))
-            + TimeSpan.FromTicks((period.Nanos ?? 0) / TimeSpan.NanosecondsPerTick);
+    private static TimeSpan? GraceOf(ProtobufDuration? period)
+    {
+        if (period is null)
+        {
+            return null;
+        }
+
+        var seconds = Math.Clamp(period.Seconds ?? 0, 0, SecondsMax);
+        var ticks = (period.Nanos ?? 0) / TimeSpan.NanosecondsPerTick;
+        return TimeSpan.FromSeconds(seconds) + TimeSpan.FromTicks(ticks);
+    }
 }

@@ -77,11 +77,10 @@ internal static class FrameworkCalls
             simulator.Allocator.SetWeight(role, weight);
         }
 
-        if (simulator.FrameworkTable.Known.Any(
-            framework => weights.Any(entry => framework.FindRole(entry.Role) is not null)))
+        if (weights.Any(entry => HasFramework(entry.Role, simulator)))
         {
-            foreach (var offer in simulator.AgentTable.All.SelectMany(
-                agent => agent.Offers.ToArray()))
+            var offers = simulator.AgentTable.All.SelectMany(agent => agent.Offers.ToArray());
+            foreach (var offer in offers)
             {
                 simulator.Offers.Rescind(offer);
             }
@@ -89,6 +88,9 @@ internal static class FrameworkCalls
 
         return CallReply.Done;
     }
+
+    private static bool HasFramework(string role, Simulator simulator) =>
+        simulator.FrameworkTable.Known.Any(framework => framework.FindRole(role) is not null);
 
     private static string? Refuse(string role, double weight, ClusterOptions options)
     {

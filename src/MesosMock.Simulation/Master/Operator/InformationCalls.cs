@@ -13,7 +13,7 @@ internal static class InformationCalls
         {
             Flags =
             [
-                .. MasterFlags.Of(OfLeader(simulator)).Select(
+                .. MasterFlags.Of(LeaderOptions(simulator)).Select(
                     flag => new Protocol.V1.Flag { Name = flag.Key, Value = flag.Value }),
             ],
         },
@@ -49,6 +49,6 @@ internal static class InformationCalls
         GetVersion = new() { VersionInfo = MasterBuild.Of(simulator.Options.Version) },
     });
 
-    private static ClusterOptions OfLeader(Simulator simulator) =>
+    private static ClusterOptions LeaderOptions(Simulator simulator) =>
         simulator.Options with { Port = (int)simulator.Master.Info.Port };
 }

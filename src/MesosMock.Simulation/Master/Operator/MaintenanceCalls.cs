@@ -29,13 +29,27 @@ internal static class MaintenanceCalls
             },
         });
 
-    public static CallReply Start(
-        Repeated<MachineId> machines, Caller caller, MaintenancePlan plan) =>
-        Refuse(machines, caller, plan, isDown: false) ?? Do(() => plan.Start(machines));
+    public static CallReply Start(Repeated<MachineId> machines, Caller caller, MaintenancePlan plan)
+    {
+        if (Refuse(machines, caller, plan, isDown: false) is { } refusal)
+        {
+            return refusal;
+        }
 
-    public static CallReply Stop(
-        Repeated<MachineId> machines, Caller caller, MaintenancePlan plan) =>
-        Refuse(machines, caller, plan, isDown: true) ?? Do(() => plan.Stop(machines));
+        plan.Start(machines);
+        return CallReply.Done;
+    }
+
+    public static CallReply Stop(Repeated<MachineId> machines, Caller caller, MaintenancePlan plan)
+    {
+        if (Refuse(machines, caller, plan, isDown: true) is { } refusal)
+        {
+            return refusal;
+        }
+
+        plan.Stop(machines);
+        return CallReply.Done;
+    }
 
     /// <summary>Mesos asks for each machine, so everybody may set an empty schedule.</summary>
     public static CallReply Update(Schedule schedule, Caller caller, MaintenancePlan plan)
@@ -45,9 +59,13 @@ internal static class MaintenanceCalls
             return CallReply.BadRequest(problem);
         }
 
-        return schedule.Windows.IsEmpty || caller.May(AclAction.UpdateMaintenanceSchedules)
-            ? Do(() => plan.Update(schedule))
-            : Authorizer.Forbidden;
+        if (!schedule.Windows.IsEmpty && !caller.May(AclAction.UpdateMaintenanceSchedules))
+        {
+            return Authorizer.Forbidden;
+        }
+
+        plan.Update(schedule);
+        return CallReply.Done;
     }
 
     /// <summary>Each machine is checked and then authorized, one after the other.</summary>
@@ -73,11 +91,5 @@ internal static class MaintenanceCalls
         }
 
         return null;
-    }
-
-    private static CallReply Do(Action change)
-    {
-        change();
-        return CallReply.Done;
     }
 }

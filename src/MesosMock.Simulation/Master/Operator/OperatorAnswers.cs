@@ -300,7 +300,11 @@ public abstract class AnswerPart
             string name,
             IEnumerable<object> sources,
             Action<object, WireFormat, IBufferWriter<byte>> write)
-            : base(name) => (Sources, _write) = (sources, write);
+            : base(name)
+        {
+            Sources = sources;
+            _write = write;
+        }
 
         /// <summary>What the items are made of; every enumeration gives equal ones.</summary>
         public IEnumerable<object> Sources { get; }
@@ -309,9 +313,16 @@ public abstract class AnswerPart
         public object? Form { get; }
 
         /// <summary>Writes the items, one each. Kept for programs that use 0.1.0.</summary>
-        public IEnumerable<Action<WireFormat, IBufferWriter<byte>>> Writers =>
-            Sources.Select<object, Action<WireFormat, IBufferWriter<byte>>>(
-                source => (format, output) => _write(source, format, output));
+        public IEnumerable<Action<WireFormat, IBufferWriter<byte>>> Writers
+        {
+            get
+            {
+                foreach (var source in Sources)
+                {
+                    yield return (format, output) => _write(source, format, output);
+                }
+            }
+        }
 
         /// <summary>Makes the item of a source and writes it. Any thread may call it.</summary>
         public void Write(object source, WireFormat format, IBufferWriter<byte> output) =>

@@ -32,8 +32,9 @@ internal static class OperatorCalls
     private static bool MayBegin(Call call, Caller caller) => call.Type switch
     {
         CallType.GetFlags => caller.May(AclAction.ViewFlags),
-        CallType.DrainAgent => caller.May(AclAction.DrainAgents)
-            && (call.DrainAgent is not { MarkGone: true } || caller.May(AclAction.MarkAgentsGone)),
+        CallType.DrainAgent when call.DrainAgent is { MarkGone: true } =>
+            caller.May(AclAction.DrainAgents) && caller.May(AclAction.MarkAgentsGone),
+        CallType.DrainAgent => caller.May(AclAction.DrainAgents),
         CallType.DeactivateAgent => caller.May(AclAction.DeactivateAgents),
         CallType.ReactivateAgent => caller.May(AclAction.ReactivateAgents),
         CallType.MarkAgentGone => caller.May(AclAction.MarkAgentsGone),
@@ -55,11 +56,11 @@ internal static class OperatorCalls
                 InformationCalls.SetLoggingLevel(call.SetLoggingLevel!, simulator),
 
             // Metrics are ready at once, so the call's timeout never expires.
-            CallType.GetMetrics => With(new ReplyContent.Metrics(MetricsSnapshot.Of(simulator))),
+            CallType.GetMetrics => Reply(new ReplyContent.Metrics(MetricsSnapshot.Of(simulator))),
 
             // The answer is written from the snapshot, outside the simulator (OperatorAnswers).
             var type when OperatorAnswers.NeedsSnapshot(type) =>
-                With(new ReplyContent.View(new(simulator))),
+                Reply(new ReplyContent.View(new ClusterView(simulator))),
             CallType.ListFiles or CallType.ReadFile =>
                 CallReply.NotFound(""), // the server has them
             CallType.ReserveResources =>
@@ -99,6 +100,6 @@ internal static class OperatorCalls
             _ => CallReply.NotImplemented(),
         };
 
-    private static CallReply With(ReplyContent content) =>
+    private static CallReply Reply(ReplyContent content) =>
         CallReply.Done with { Content = content };
 }

@@ -79,8 +79,9 @@ internal static class SetQuotaHandler
         }
 
         var quota = Quota.Of(guarantee.Quantities);
-        if (request.Force is not true
-            && QuotaValidation.Exceed(simulator, new() { [role] = quota }) is { } found)
+        var isForced = request.Force ?? false;
+        var changed = new Dictionary<string, Quota> { [role] = quota };
+        if (!isForced && QuotaValidation.FindOvercommit(simulator, changed) is { } found)
         {
             return CallReply.Conflict("Quota guarantees overcommit the cluster (use 'force' to "
                 + $"bypass this check): Total quota guarantees '{found.Guarantees}' exceed "
@@ -132,7 +133,11 @@ internal static class SetQuotaHandler
                 return;
             }
 
-            visited += agent.Offers.Count > 0 ? 1 : 0;
+            if (agent.Offers.Count > 0)
+            {
+                visited++;
+            }
+
             foreach (var offer in agent.Offers.ToArray())
             {
                 rescinded = rescinded.Add(offer.Resources);
@@ -153,13 +158,14 @@ internal static class UpdateQuotaHandler
     public static CallReply Handle(UpdateQuotaCall call, Caller caller, Simulator simulator)
     {
         var isForced = call.Force ?? false;
-        var problem = Errors.First(
-                call.QuotaConfigs, config => ValidateShape(config, simulator.Options))
-            ?? (isForced
-                ? null
-                : Errors.First(
-                    call.QuotaConfigs, config => ValidateLimits(config, simulator))
-                    ?? ValidateCapacity(call, simulator));
+        var configs = call.QuotaConfigs;
+        var problem = Errors.First(configs, config => ValidateShape(config, simulator.Options));
+        if (problem is null && !isForced)
+        {
+            problem = Errors.First(configs, config => ValidateLimits(config, simulator))
+                ?? ValidateCapacity(call, simulator);
+        }
+
         if (problem is not null)
         {
             return CallReply.BadRequest(problem);
@@ -217,7 +223,7 @@ internal static class UpdateQuotaHandler
         var changed = call.QuotaConfigs.ToArray()
             .GroupBy(config => config.Role)
             .ToDictionary(configs => configs.Key, configs => Quota.Of(configs.Last()));
-        var excess = QuotaValidation.Exceed(simulator, changed);
+        var excess = QuotaValidation.FindOvercommit(simulator, changed);
         return excess is { } found
             ? $"Invalid QuotaConfig: total quota guarantees '{found.Guarantees}' exceed cluster "
                 + $"capacity '{found.Capacity}'{Force}"
@@ -227,8 +233,7 @@ internal static class UpdateQuotaHandler
     private static void Rescind(string role, Quota quota, Simulator simulator)
     {
         var usage = new RoleUsage(simulator, role);
-        var taken = RescindOverLimits(usage, quota.Limits, simulator);
-        var rescinded = taken;
+        var rescinded = RescindOverLimits(usage, quota.Limits, simulator);
         foreach (var offer in Offers(simulator)
             .Where(offer => !usage.Includes(offer.Role)))
         {
@@ -249,9 +254,10 @@ internal static class UpdateQuotaHandler
         RoleUsage usage, ResourceLimits limits, Simulator simulator)
     {
         var taken = usage.ConsumedQuota.Add(usage.Offered);
-        foreach (var offer in simulator.FrameworkTable.Known
+        var offers = simulator.FrameworkTable.Known
             .SelectMany(framework => framework.Offers.ToArray())
-            .Where(offer => usage.Includes(offer.Role)))
+            .Where(offer => usage.Includes(offer.Role));
+        foreach (var offer in offers)
         {
             if (limits.Contains(taken))
             {

@@ -10,48 +10,66 @@ namespace MesosMock.Simulation.Master;
 internal static class ResourceCalls
 {
     public static CallReply Reserve(
-        ReserveResourcesCall call, Caller caller, Simulator simulator) =>
-        Apply(call.AgentId, new()
+        ReserveResourcesCall call, Caller caller, Simulator simulator)
+    {
+        var operation = new OfferOperation
         {
             Type = OfferOperationType.Reserve,
             Reserve = new() { Source = call.Source, Resources = call.Resources },
-        }, caller, simulator);
+        };
+        return Apply(call.AgentId, operation, caller, simulator);
+    }
 
     public static CallReply Unreserve(
-        UnreserveResourcesCall call, Caller caller, Simulator simulator) =>
-        Apply(call.AgentId, new()
+        UnreserveResourcesCall call, Caller caller, Simulator simulator)
+    {
+        var operation = new OfferOperation
         {
             Type = OfferOperationType.Unreserve,
             Unreserve = new() { Resources = call.Resources },
-        }, caller, simulator);
+        };
+        return Apply(call.AgentId, operation, caller, simulator);
+    }
 
-    public static CallReply Create(CreateVolumesCall call, Caller caller, Simulator simulator) =>
-        Apply(call.AgentId, new()
+    public static CallReply Create(CreateVolumesCall call, Caller caller, Simulator simulator)
+    {
+        var operation = new OfferOperation
         {
             Type = OfferOperationType.Create,
             Create = new() { Volumes = call.Volumes },
-        }, caller, simulator);
+        };
+        return Apply(call.AgentId, operation, caller, simulator);
+    }
 
-    public static CallReply Destroy(DestroyVolumesCall call, Caller caller, Simulator simulator) =>
-        Apply(call.AgentId, new()
+    public static CallReply Destroy(DestroyVolumesCall call, Caller caller, Simulator simulator)
+    {
+        var operation = new OfferOperation
         {
             Type = OfferOperationType.Destroy,
             Destroy = new() { Volumes = call.Volumes },
-        }, caller, simulator);
+        };
+        return Apply(call.AgentId, operation, caller, simulator);
+    }
 
-    public static CallReply Grow(GrowVolumeCall call, Caller caller, Simulator simulator) =>
-        Apply(call.AgentId!.Value, new() // not null: validated
+    public static CallReply Grow(GrowVolumeCall call, Caller caller, Simulator simulator)
+    {
+        var operation = new OfferOperation
         {
             Type = OfferOperationType.GrowVolume,
             GrowVolume = new() { Volume = call.Volume, Addition = call.Addition },
-        }, caller, simulator);
+        };
+        return Apply(call.AgentId!.Value, operation, caller, simulator); // not null: validated
+    }
 
-    public static CallReply Shrink(ShrinkVolumeCall call, Caller caller, Simulator simulator) =>
-        Apply(call.AgentId!.Value, new() // not null: validated
+    public static CallReply Shrink(ShrinkVolumeCall call, Caller caller, Simulator simulator)
+    {
+        var operation = new OfferOperation
         {
             Type = OfferOperationType.ShrinkVolume,
             ShrinkVolume = new() { Volume = call.Volume, Subtract = call.Subtract },
-        }, caller, simulator);
+        };
+        return Apply(call.AgentId!.Value, operation, caller, simulator); // not null: validated
+    }
 
     private static CallReply Apply(
         AgentId agentId, OfferOperation operation, Caller caller, Simulator simulator)
@@ -88,8 +106,8 @@ internal static class ResourceCalls
         }
 
         Rescind(operation, agent, simulator);
-        var (_, missing) =
-            ResourceConversions.Apply(simulator.Allocator.FreeOf(agent), operation, null);
+        var free = simulator.Allocator.FreeOf(agent);
+        var (_, missing) = ResourceConversions.Apply(free, operation, allocatedRole: null);
         if (missing is not null)
         {
             return CallReply.Conflict(missing);
@@ -123,8 +141,8 @@ internal static class ResourceCalls
 
             required = rest;
             recovered = recovered.Add(offer.Resources);
-            simulator.Offers.Rescind(offer, RefusalPeriod.Of(null));
-            if (ResourceConversions.Apply(recovered, operation, null).Error is null)
+            simulator.Offers.Rescind(offer, RefusalPeriod.Of(filters: null));
+            if (ResourceConversions.Apply(recovered, operation, allocatedRole: null).Error is null)
             {
                 break;
             }

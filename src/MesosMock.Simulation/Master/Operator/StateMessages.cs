@@ -30,8 +30,7 @@ internal static class StateItems
 
     public static IEnumerable<GetExecutorsResponseExecutor> Executors(ClusterView cluster) =>
         cluster.Rights.Filter(cluster.Frameworks)
-            .SelectMany(framework =>
-                framework.Executors.Where(executor => cluster.Rights.Sees(executor, framework)))
+            .SelectMany(framework => VisibleExecutors(framework, cluster.Rights))
             .Select(executor => new GetExecutorsResponseExecutor
             {
                 ExecutorInfo = executor.Info with
@@ -53,20 +52,37 @@ internal static class StateItems
     public static IEnumerable<TaskView> TaskViews(
         ClusterView cluster,
         WireFormat format,
-        Func<FrameworkView, IEnumerable<TaskView>> select) =>
-        cluster.Rights.Filter(cluster.Frameworks)
-            .Concat(cluster.CompletedFrameworks.Where(
-                framework => cluster.Rights.Sees(framework.Info) == (format == WireFormat.Json)))
-            .SelectMany(framework => cluster.Rights.Filter(select(framework), framework));
+        Func<FrameworkView, IEnumerable<TaskView>> select)
+    {
+        var rights = cluster.Rights;
 
-    private static GetAgentsResponseAgent Filter(GetAgentsResponseAgent agent, ViewRights rights) =>
-        rights == ViewRights.All ? agent : agent with
+        // In protobuf, Mesos inverts the filter for completed frameworks.
+        var completed = format == WireFormat.Json
+            ? cluster.CompletedFrameworks.Where(framework => rights.Sees(framework.Info))
+            : cluster.CompletedFrameworks.Where(framework => !rights.Sees(framework.Info));
+        var frameworks = rights.Filter(cluster.Frameworks).Concat(completed);
+        return frameworks.SelectMany(framework => rights.Filter(select(framework), framework));
+    }
+
+    private static IEnumerable<ExecutorView> VisibleExecutors(
+        FrameworkView framework, ViewRights rights) =>
+        framework.Executors.Where(executor => rights.Sees(executor, framework));
+
+    private static GetAgentsResponseAgent Filter(GetAgentsResponseAgent agent, ViewRights rights)
+    {
+        if (rights == ViewRights.All)
+        {
+            return agent;
+        }
+
+        return agent with
         {
             AgentInfo = Filter(agent.AgentInfo, rights),
             TotalResources = rights.Filter(agent.TotalResources),
             AllocatedResources = rights.Filter(agent.AllocatedResources),
             OfferedResources = rights.Filter(agent.OfferedResources),
         };
+    }
 
     private static AgentInfo Filter(AgentInfo info, ViewRights rights) =>
         info with { Resources = rights.Filter(info.Resources) };
@@ -77,6 +93,8 @@ internal static class StateItems
 /// </summary>
 internal static class AgentMessage
 {
+    private const long NanosecondsPerSecond = 1_000_000_000;
+
     // src/common/protobuf_utils.hpp, slave::Capabilities::toRepeatedPtrField.
     private static readonly Repeated<AgentInfoCapability> AllCapabilities =
     [
@@ -109,14 +127,14 @@ internal static class AgentMessage
         Version = version,
         Pid = agent.ProcessId,
         RegisteredTime = agent.RegisteredAt.ToTimeInfo(),
-        ReregisteredTime = agent.ReregisteredAt is { } at ? at.ToTimeInfo() : null,
+        ReregisteredTime = agent.ReregisteredAt?.ToTimeInfo(),
         TotalResources = agent.Total.ToOperatorWire(),
         AllocatedResources = RoleSums.ToOperatorWire(agent.UsedByRole),
         OfferedResources = RoleSums.ToOperatorWire(agent.OfferedByRole),
         Capabilities = AllCapabilities,
         DrainInfo = agent.Drain is { } drain ? InfoOf(drain) : null,
         EstimatedDrainStartTime = agent.DrainToldAt is { } start
-            ? new((long)start.UnixSeconds * 1_000_000_000)
+            ? new TimeInfo((long)start.UnixSeconds * NanosecondsPerSecond)
             : null,
     };
 
@@ -142,7 +160,7 @@ internal static class FrameworkMessage
         Recovered = framework.IsRecovered,
         RegisteredTime = UnlessZero(framework.RegisteredAt),
         ReregisteredTime = UnlessZero(framework.ReregisteredAt),
-        UnregisteredTime = framework.UnregisteredAt is { } at ? at.ToTimeInfo() : null,
+        UnregisteredTime = framework.UnregisteredAt?.ToTimeInfo(),
         Offers = [.. framework.Offers.Select(offer => offer.Record)],
         InverseOffers = [.. framework.InverseOffers.Select(offer => offer.Record)],
         AllocatedResources = RoleSums.ToOperatorWire(framework.UsedByRole),

@@ -100,20 +100,24 @@ internal static class OfferCalls
         var found = new List<RoleSubscription>();
         foreach (var role in roles)
         {
-            var subscription = framework.FindRole(role);
-            var problem = RoleValidation.Validate(role) is { } invalid
-                ? $"contains invalid role '{role}': {invalid}"
-                : subscription is null ? $"role '{role}' is not one of its subscribed roles" : null;
-            if (problem is not null)
+            if (RoleValidation.Validate(role) is { } invalid)
             {
-                simulator.Warn(
-                    $"Ignoring {callName} call of framework {framework.Id.Value}: {problem}");
+                Warn($"contains invalid role '{role}': {invalid}");
                 return null;
             }
 
-            found.Add(subscription!); // without a problem it was found
+            if (framework.FindRole(role) is not { } subscription)
+            {
+                Warn($"role '{role}' is not one of its subscribed roles");
+                return null;
+            }
+
+            found.Add(subscription);
         }
 
         return found;
+
+        void Warn(string problem) => simulator.Warn(
+            $"Ignoring {callName} call of framework {framework.Id.Value}: {problem}");
     }
 }

@@ -60,8 +60,12 @@ internal static class SchedulerCalls
                 framework.HasLeft = true;
                 simulator.Frameworks.Remove(framework);
                 break;
-            case CallType.Accept: AcceptHandler.Handle(call.Accept!, framework, simulator); break;
-            case CallType.Decline: OfferCalls.Decline(call.Decline!, framework, simulator); break;
+            case CallType.Accept:
+                AcceptHandler.Handle(call.Accept!, framework, simulator);
+                break;
+            case CallType.Decline:
+                OfferCalls.Decline(call.Decline!, framework, simulator);
+                break;
             case CallType.AcceptInverseOffers:
                 var accepted = call.AcceptInverseOffers!;
                 OfferCalls.AnswerInverse(
@@ -80,8 +84,12 @@ internal static class SchedulerCalls
             case CallType.Suppress:
                 OfferCalls.Suppress(call.Suppress?.Roles ?? [], framework, simulator);
                 break;
-            case CallType.Kill: TaskCalls.Kill(call.Kill!, framework, simulator); break;
-            case CallType.Shutdown: TaskCalls.Shutdown(call.Shutdown!, framework, simulator); break;
+            case CallType.Kill:
+                TaskCalls.Kill(call.Kill!, framework, simulator);
+                break;
+            case CallType.Shutdown:
+                TaskCalls.Shutdown(call.Shutdown!, framework, simulator);
+                break;
             case CallType.Acknowledge:
                 TaskCalls.Acknowledge(call.Acknowledge!, framework, simulator);
                 break;
@@ -94,13 +102,16 @@ internal static class SchedulerCalls
             case CallType.ReconcileOperations:
                 OperationCalls.Reconcile(call.ReconcileOperations!, framework, simulator);
                 break;
-            case CallType.Message: TaskCalls.Message(call.Message!, framework, simulator); break;
+            case CallType.Message:
+                TaskCalls.Message(call.Message!, framework, simulator);
+                break;
             case CallType.Request:
                 simulator.Metrics.Count(MasterCounter.MessagesResourceRequest);
                 break;
             case CallType.UpdateFramework:
                 return simulator.Frameworks.Update(framework, call.UpdateFramework!);
-            default: return CallReply.NotImplemented();
+            default:
+                return CallReply.NotImplemented();
         }
 
         return CallReply.Accepted;
@@ -119,10 +130,13 @@ internal static class SchedulerCalls
                 "All non-subscribe calls should include the 'Mesos-Stream-Id' header");
         }
 
-        return framework.StreamId == streamId
-            ? null
-            : CallReply.BadRequest(
-                $"The stream ID '{streamId}' included in this request didn't match the stream ID "
-                + $"currently associated with framework ID {framework.Id.Value}");
+        if (framework.StreamId == streamId)
+        {
+            return null;
+        }
+
+        return CallReply.BadRequest(
+            $"The stream ID '{streamId}' included in this request didn't match the stream ID "
+            + $"currently associated with framework ID {framework.Id.Value}");
     }
 }

@@ -8,13 +8,14 @@ internal static class TaskCalls
     public static void Kill(KillCall call, Framework framework, Simulator simulator)
     {
         simulator.Metrics.Count(MasterCounter.MessagesKillTask);
-        if ((framework.Tasks.Find(call.TaskId) ?? framework.UnreachableTasks.Find(call.TaskId))
-            is { } asked)
+        var task = framework.Tasks.Find(call.TaskId);
+        var target = task ?? framework.UnreachableTasks.Find(call.TaskId);
+        if (target is not null)
         {
-            asked.IsKillAsked = true;
+            target.IsKillAsked = true;
         }
 
-        if (!framework.Tasks.TryGet(call.TaskId, out var task))
+        if (task is null)
         {
             simulator.Warn(
                 $"Cannot kill task {call.TaskId.Value} of framework {framework.Id.Value} "
@@ -50,11 +51,11 @@ internal static class TaskCalls
     public static void Acknowledge(AcknowledgeCall call, Framework framework, Simulator simulator)
     {
         simulator.Metrics.Count(MasterCounter.MessagesStatusUpdateAcknowledgement);
-        var isKnown = framework.Tasks.TryGet(call.TaskId, out var task);
-        if (isKnown && task!.Agent.Id != call.AgentId) // known, so not null
+        var task = framework.Tasks.Find(call.TaskId);
+        if (task is not null && task.Agent.Id != call.AgentId)
         {
             PendingStatuses.OnWrongAcknowledgement(task.Updates?.Resend);
-            isKnown = false;
+            task = null; // The agent that the call names does not have this task.
         }
 
         if (!simulator.AgentTable.TryFindRegistered(call.AgentId, out var agent)
@@ -64,15 +65,15 @@ internal static class TaskCalls
             return;
         }
 
-        if (isKnown && task!.StatusUpdateUuid is null)
+        if (task is not null && task.StatusUpdateUuid is null)
         {
             Drop(call, framework, "no update of this task was sent that needs one", simulator);
             return;
         }
 
         simulator.Metrics.Count(MasterCounter.ValidStatusUpdateAcknowledgements);
-        if (isKnown
-            && task!.StatusUpdateState!.Value.IsTerminal() // set together with the uuid
+        if (task is not null
+            && task.StatusUpdateState!.Value.IsTerminal() // set together with the uuid
             && task.StatusUpdateUuid == call.Uuid)
         {
             simulator.Tasks.Complete(task);

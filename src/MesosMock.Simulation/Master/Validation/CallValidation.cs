@@ -66,7 +66,7 @@ public static class CallValidation
             ? ValidateUuid(acknowledge.Uuid)
             : Missing("acknowledge"),
         CallType.AcknowledgeOperationStatus => call.AcknowledgeOperationStatus is { } status
-            ? ValidateUuid(status.Uuid) ?? (status.AgentId is null ? Missing("agent_id") : null)
+            ? ValidateAcknowledgement(status)
             : Missing("acknowledge_operation_status"),
         CallType.Reconcile => Require(call.Reconcile, "reconcile"),
         CallType.ReconcileOperations =>
@@ -78,6 +78,16 @@ public static class CallValidation
         // TEARDOWN, REVIVE, SUPPRESS and UNKNOWN need no body.
         _ => null,
     };
+
+    private static string? ValidateAcknowledgement(AcknowledgeOperationStatusCall call)
+    {
+        if (ValidateUuid(call.Uuid) is { } error)
+        {
+            return error;
+        }
+
+        return call.AgentId is null ? Missing("agent_id") : null;
+    }
 
     private static string? ValidateUpdateFramework(Call call)
     {
@@ -95,11 +105,14 @@ public static class CallValidation
     private static bool Differ(FrameworkId? left, FrameworkId? right) =>
         (left?.Value ?? "") != (right?.Value ?? "");
 
+    internal static string? ValidateUuid(Bytes uuid)
+    {
+        var isValid = uuid.Length == UuidLength && VersionOf(uuid) is >= 1 and <= 5;
+        return isValid ? null : "Not a valid UUID";
+    }
+
     // stout uuid.hpp, UUID::fromBytes: the version is the upper half of the seventh byte.
-    internal static string? ValidateUuid(Bytes uuid) =>
-        uuid.Length == UuidLength && (uuid.Span[6] >> 4) is >= 1 and <= 5
-            ? null
-            : "Not a valid UUID";
+    private static int VersionOf(Bytes uuid) => uuid.Span[6] >> 4;
 
     private static string? Require(object? body, string field) =>
         body is null ? Missing(field) : null;

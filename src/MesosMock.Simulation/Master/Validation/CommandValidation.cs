@@ -146,11 +146,15 @@ internal static class ContainerValidation
     /// <param name="owner">Whose it is, such as <c>Task's</c>.</param>
     public static string? Validate(ContainerInfo? container, string owner)
     {
-        var problem = container is null
-            ? null
-            : Errors.First(container.Volumes, Validate) is { } error
-                ? $"Invalid volume: {error}"
-                : ValidateDocker(container);
+        if (container is null)
+        {
+            return null;
+        }
+
+        var volumeError = Errors.First(container.Volumes, Validate);
+        var problem = volumeError is null
+            ? ValidateDocker(container)
+            : $"Invalid volume: {volumeError}";
         return problem is null ? null : $"{owner} `ContainerInfo` is invalid: {problem}";
     }
 
@@ -188,11 +192,11 @@ internal static class ContainerValidation
         VolumeSourceType.Secret => source.Secret is null
             ? "'source.secret' is not set for SECRET volume"
             : null,
-        VolumeSourceType.CsiVolume => source.CsiVolume is null
-            ? "'source.csi_volume' is not set for CSI volume"
-            : source.CsiVolume.StaticProvisioning is null
-                ? "'source.csi_volume.static_provisioning' is not set for CSI volume"
-                : null,
+        VolumeSourceType.CsiVolume when source.CsiVolume is null =>
+            "'source.csi_volume' is not set for CSI volume",
+        VolumeSourceType.CsiVolume => source.CsiVolume.StaticProvisioning is null
+            ? "'source.csi_volume.static_provisioning' is not set for CSI volume"
+            : null,
         _ => "'source.type' is unknown",
     };
 }

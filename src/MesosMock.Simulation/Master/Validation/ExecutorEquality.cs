@@ -20,50 +20,50 @@ internal static class ExecutorEquality
         && (left.Data ?? default) == (right.Data ?? default)
         && ResourceSet.FromWire(left.Resources).Equals(ResourceSet.FromWire(right.Resources))
         && AreSame(left.Command, right.Command)
-        && Text(left.FrameworkId?.Value) == Text(right.FrameworkId?.Value)
-        && Text(left.Name) == Text(right.Name)
-        && Text(left.Source) == Text(right.Source)
+        && OrEmpty(left.FrameworkId?.Value) == OrEmpty(right.FrameworkId?.Value)
+        && OrEmpty(left.Name) == OrEmpty(right.Name)
+        && OrEmpty(left.Source) == OrEmpty(right.Source)
         && AreSame(left.Container, right.Container)
         && AreSame(left.Discovery, right.Discovery);
 
     private static bool AreSame(CommandInfo? left, CommandInfo? right) =>
         HaveSame(left?.Uris, right?.Uris, static uri =>
-            (uri.Value, uri.Executable ?? false, uri.Extract, Text(uri.OutputFile)))
+            (uri.Value, uri.Executable ?? false, uri.Extract, OrEmpty(uri.OutputFile)))
         && (left?.Arguments ?? default) == (right?.Arguments ?? default)
         && HaveSame(left?.Environment?.Variables, right?.Environment?.Variables, static variable =>
-            (variable.Name, Text(variable.Value)))
-        && Text(left?.Value) == Text(right?.Value)
-        && Text(left?.User) == Text(right?.User)
+            (variable.Name, OrEmpty(variable.Value)))
+        && OrEmpty(left?.Value) == OrEmpty(right?.Value)
+        && OrEmpty(left?.User) == OrEmpty(right?.User)
         && (left?.Shell ?? true) == (right?.Shell ?? true);
 
     /// <summary>Neither networks nor limits nor the Mesos containerizer's part count.</summary>
     private static bool AreSame(ContainerInfo? left, ContainerInfo? right) =>
         (left?.Type ?? ContainerInfoType.Docker) == (right?.Type ?? ContainerInfoType.Docker)
-        && Text(left?.Hostname) == Text(right?.Hostname)
+        && OrEmpty(left?.Hostname) == OrEmpty(right?.Hostname)
         && HaveSame(left?.Volumes, right?.Volumes, static volume =>
-            (volume.ContainerPath, Text(volume.HostPath), volume.Mode))
+            (volume.ContainerPath, OrEmpty(volume.HostPath), volume.Mode))
         && AreSame(left?.Docker, right?.Docker);
 
     private static bool AreSame(ContainerInfoDockerInfo? left, ContainerInfoDockerInfo? right) =>
-        Text(left?.Image) == Text(right?.Image)
+        OrEmpty(left?.Image) == OrEmpty(right?.Image)
         && (left?.Network ?? ContainerInfoDockerInfoNetwork.Host)
             == (right?.Network ?? ContainerInfoDockerInfoNetwork.Host)
         && (left?.Privileged ?? false) == (right?.Privileged ?? false)
         && (left?.ForcePullImage ?? false) == (right?.ForcePullImage ?? false)
         && HaveSame(left?.PortMappings, right?.PortMappings, static mapping =>
-            (mapping.HostPort, mapping.ContainerPort, Text(mapping.Protocol)))
+            (mapping.HostPort, mapping.ContainerPort, OrEmpty(mapping.Protocol)))
         && HaveSame(left?.Parameters, right?.Parameters, static parameter => parameter);
 
     private static bool AreSame(DiscoveryInfo? left, DiscoveryInfo? right) =>
         (left?.Visibility ?? default) == (right?.Visibility ?? default)
-        && Text(left?.Name) == Text(right?.Name)
-        && Text(left?.Environment) == Text(right?.Environment)
-        && Text(left?.Location) == Text(right?.Location)
-        && Text(left?.Version) == Text(right?.Version)
+        && OrEmpty(left?.Name) == OrEmpty(right?.Name)
+        && OrEmpty(left?.Environment) == OrEmpty(right?.Environment)
+        && OrEmpty(left?.Location) == OrEmpty(right?.Location)
+        && OrEmpty(left?.Version) == OrEmpty(right?.Version)
         && HaveSame(left?.Ports?.Items, right?.Ports?.Items, static port =>
-            (port.Number, Text(port.Name), Text(port.Protocol), port.Visibility ?? default))
+            (port.Number, OrEmpty(port.Name), OrEmpty(port.Protocol), port.Visibility ?? default))
         && HaveSame(left?.Labels?.Items, right?.Labels?.Items, static label =>
-            (label.Key, Text(label.Value)));
+            (label.Key, OrEmpty(label.Value)));
 
     /// <summary>
     /// Whether two lists are as long as each other and each item of the first is in the second.
@@ -74,10 +74,19 @@ internal static class ExecutorEquality
     {
         var items = left ?? default;
         var others = right ?? default;
-        return items.Count == others.Count
-            && (items.IsEmpty
-                || others.Select(keyOf).ToHashSet().IsSupersetOf(items.Select(keyOf)));
+        if (items.Count != others.Count)
+        {
+            return false;
+        }
+
+        if (items.IsEmpty)
+        {
+            return true;
+        }
+
+        var otherKeys = others.Select(keyOf).ToHashSet();
+        return otherKeys.IsSupersetOf(items.Select(keyOf));
     }
 
-    private static string Text(string? text) => text ?? "";
+    private static string OrEmpty(string? text) => text ?? "";
 }

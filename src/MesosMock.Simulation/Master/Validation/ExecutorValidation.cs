@@ -14,9 +14,7 @@ internal static class ExecutorValidation
     public static string? Validate(ExecutorInfo executor, ITaskValidationContext context) =>
         ValidateType(executor)
         ?? IdValidation.Validate(executor.ExecutorId.Value)
-        ?? (executor.ShutdownGracePeriod?.Nanoseconds < 0
-            ? "ExecutorInfo's 'shutdown_grace_period' must be non-negative"
-            : null)
+        ?? ValidateGracePeriod(executor)
         ?? CommandValidation.Validate(executor.Command, "Executor's")
         ?? ContainerValidation.Validate(executor.Container, "Executor's")
         ?? ValidateFrameworkId(executor, context.FrameworkId)
@@ -38,6 +36,11 @@ internal static class ExecutorValidation
         _ => null,
     };
 
+    private static string? ValidateGracePeriod(ExecutorInfo executor) =>
+        executor.ShutdownGracePeriod is { Nanoseconds: < 0 }
+            ? "ExecutorInfo's 'shutdown_grace_period' must be non-negative"
+            : null;
+
     private static string? ValidateFrameworkId(ExecutorInfo executor, FrameworkId expected)
     {
         if (executor.FrameworkId is not { } actual)
@@ -51,14 +54,18 @@ internal static class ExecutorValidation
                 + $" vs Expected: {expected.Value})";
     }
 
-    private static string? ValidateCompatibility(ExecutorInfo executor, ExecutorInfo? existing) =>
-        existing is null || ExecutorEquality.AreSame(executor, existing)
-            ? null
+    private static string? ValidateCompatibility(ExecutorInfo executor, ExecutorInfo? existing)
+    {
+        if (existing is null || ExecutorEquality.AreSame(executor, existing))
+        {
+            return null;
+        }
 
-            // Differs from Mesos: it dumps protobuf's debug text, this prints the records.
-            : "ExecutorInfo is not compatible with existing ExecutorInfo with same ExecutorID.\n"
-                + $"{Rule}\nExisting ExecutorInfo:\n{existing}\n"
-                + $"{Rule}\nExecutorInfo:\n{executor}\n{Rule}\n";
+        // Differs from Mesos: it dumps protobuf's debug text, this prints the records.
+        return "ExecutorInfo is not compatible with existing ExecutorInfo with same ExecutorID.\n"
+            + $"{Rule}\nExisting ExecutorInfo:\n{existing}\n"
+            + $"{Rule}\nExecutorInfo:\n{executor}\n{Rule}\n";
+    }
 
     public static string? ValidateShareCgroups(ExecutorInfo executor) =>
         executor.Container?.LinuxInfo is { ShareCgroups: true }

@@ -42,7 +42,7 @@ internal static class MaintenanceValidation
 
     /// <summary>Checks the form of a list of machines that are to go down or to come up.</summary>
     public static string? Validate(Repeated<MachineId> ids) =>
-        ids.IsEmpty ? "List of machines is empty" : Validate(ids, []);
+        ids.IsEmpty ? "List of machines is empty" : Validate(ids, seen: []);
 
     /// <summary>Checks that a machine can go down, or come up if it is down.</summary>
     public static string? Validate(MachineId id, MaintenancePlan plan, bool isDown)
@@ -60,15 +60,29 @@ internal static class MaintenanceValidation
             : $"Machine '{WireCodec.ToJson(id)}' is not in {mode}";
     }
 
-    private static string? Validate(Repeated<MachineId> ids, HashSet<MachineKey> seen) =>
-        Errors.First(ids, id => MachineKey.Of(id) switch
+    private static string? Validate(Repeated<MachineId> ids, HashSet<MachineKey> seen)
+    {
+        foreach (var id in ids)
         {
-            { Hostname: "", Ip: "" } => "Both 'hostname' and 'ip' for a machine are empty",
-            { Ip: not "" and var ip } when !IsAddress(ip) => $"Failed to parse IPv4: {ip}",
-            var key when !seen.Add(key) =>
-                $"Machine '{WireCodec.ToJson(id)}' appears more than once in the schedule",
-            _ => null,
-        });
+            var key = MachineKey.Of(id);
+            if (key is { Hostname: "", Ip: "" })
+            {
+                return "Both 'hostname' and 'ip' for a machine are empty";
+            }
+
+            if (key.Ip.Length > 0 && !IsAddress(key.Ip))
+            {
+                return $"Failed to parse IPv4: {key.Ip}";
+            }
+
+            if (!seen.Add(key))
+            {
+                return $"Machine '{WireCodec.ToJson(id)}' appears more than once in the schedule";
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>Four decimal numbers without leading zeros, as inet_pton reads them.</summary>
     private static bool IsAddress(string text)

@@ -21,10 +21,7 @@ internal sealed class OfferConstraintsFilter
         foreach (var (role, own) in constraints?.RoleConstraints ?? [])
         {
             groupsByRole[role] =
-            [
-                .. own.Groups.Select(group => group.AttributeConstraints
-                    .Select(constraint => new AttributeConstraintMatcher(constraint)).ToArray()),
-            ];
+                [.. own.Groups.Select(group => Compile(group.AttributeConstraints))];
         }
     }
 
@@ -39,17 +36,36 @@ internal sealed class OfferConstraintsFilter
 
     public bool IsExcluded(string role, AgentInfo agent) =>
         groupsByRole.TryGetValue(role, out var groups)
-        && !Array.Exists(
-            groups, group => Array.TrueForAll(group, constraint => constraint.Matches(agent)));
+        && !Array.Exists(groups, group => MatchesAll(group, agent));
+
+    private static AttributeConstraintMatcher[] Compile(Repeated<AttributeConstraint> group) =>
+        [.. group.Select(constraint => new AttributeConstraintMatcher(constraint))];
+
+    private static bool MatchesAll(AttributeConstraintMatcher[] group, AgentInfo agent)
+    {
+        foreach (var constraint in group)
+        {
+            if (!constraint.Matches(agent))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 
     private static string? Validate(
-        string role, OfferConstraintsRoleConstraints constraints, int regexSizeMax) =>
-        constraints.Groups.IsEmpty
-            ? "'OfferConstraints::role_constraints' has an empty"
-                + $" 'RoleConstraints::groups' for role {role}"
-            : Errors.First(
-                constraints.Groups,
-                group => Validate(role, group.AttributeConstraints, regexSizeMax));
+        string role, OfferConstraintsRoleConstraints constraints, int regexSizeMax)
+    {
+        if (constraints.Groups.IsEmpty)
+        {
+            return "'OfferConstraints::role_constraints' has an empty"
+                + $" 'RoleConstraints::groups' for role {role}";
+        }
+
+        return Errors.First(
+            constraints.Groups, group => Validate(role, group.AttributeConstraints, regexSizeMax));
+    }
 
     // The missing blank in the first text is Mesos's.
     private static string? Validate(
@@ -82,12 +98,21 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
     private readonly Regex? regex =
         PatternOf(constraint.Predicate) is { } pattern ? ConstraintRegex.Compile(pattern) : null;
 
-    public static string? Validate(AttributeConstraint constraint, int regexSizeMax) =>
-        ValidateSelector(constraint.Selector)
-        ?? (HasPredicate(constraint.Predicate) ? null : "Unknown predicate type")
-        ?? (PatternOf(constraint.Predicate) is { } pattern
-            ? ConstraintRegex.Validate(pattern, regexSizeMax)
-            : null);
+    public static string? Validate(AttributeConstraint constraint, int regexSizeMax)
+    {
+        if (ValidateSelector(constraint.Selector) is { } error)
+        {
+            return error;
+        }
+
+        if (!HasPredicate(constraint.Predicate))
+        {
+            return "Unknown predicate type";
+        }
+
+        var pattern = PatternOf(constraint.Predicate);
+        return pattern is null ? null : ConstraintRegex.Validate(pattern, regexSizeMax);
+    }
 
     public bool Matches(AgentInfo agent)
     {
@@ -102,7 +127,7 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
                 }
             }
 
-            return Matches((string?)null);
+            return Matches(text: null);
         }
 
         var domain = agent.Domain?.FaultDomain;
@@ -164,7 +189,8 @@ internal static class ConstraintRegex
     {
         try
         {
-            // Alone: what Compile puts around it could pair with its parentheses.
+            // The constructor throws for an invalid pattern. Compile would not do here: the group
+            // that it adds could pair with the pattern's own parentheses.
             _ = new Regex(Translate(pattern), RegexOptions.NonBacktracking);
             var size = RegexProgramSize.Estimate(pattern);
             return size > sizeMax
@@ -251,9 +277,16 @@ internal static class RegexProgramSize
         var size = EstimateAtom(pattern, ref position);
         while (position < pattern.Length && pattern[position] is '*' or '+' or '?' or '{')
         {
-            size = pattern[position] == '{'
-                ? Math.Min(size * Repetitions(pattern, ref position), SizeMax)
-                : size + 1;
+            if (pattern[position] == '{')
+            {
+                var repetitions = Repetitions(pattern, ref position);
+                size = Math.Min(size * repetitions, SizeMax);
+            }
+            else
+            {
+                size++;
+            }
+
             position++;
         }
 
@@ -296,11 +329,23 @@ internal static class RegexProgramSize
 
     private static void SkipClass(string pattern, ref int position)
     {
-        // A bracket right after the opening one, or after its negation, is a member.
-        position += position + 1 < pattern.Length && pattern[position + 1] == '^' ? 3 : 2;
+        // Skip the opening bracket and a negation.
+        position++;
+        if (position < pattern.Length && pattern[position] == '^')
+        {
+            position++;
+        }
+
+        // The first character is a member even if it is a closing bracket.
+        position++;
         while (position < pattern.Length && pattern[position] != ']')
         {
-            position += pattern[position] == '\\' ? 2 : 1;
+            if (pattern[position] == '\\')
+            {
+                position++;
+            }
+
+            position++;
         }
 
         position++;

@@ -71,9 +71,13 @@ internal static class OperationShapeValidation
     {
         var isLaunch =
             operation.Type is OfferOperationType.Launch or OfferOperationType.LaunchGroup;
-        if ((ValidateBody(operation) ?? (operation.Type == OfferOperationType.Reserve
-            ? ValidateSource(operation.Reserve)
-            : null)) is { } error)
+        var error = ValidateBody(operation);
+        if (error is null && operation.Type == OfferOperationType.Reserve)
+        {
+            error = ValidateSource(operation.Reserve);
+        }
+
+        if (error is not null)
         {
             return isLaunch ? error : $"Operation attempted with invalid resources: {error}";
         }
@@ -110,10 +114,10 @@ internal static class OperationShapeValidation
         // Mesos ends these two texts without a dot, and the first without "offer".
         OfferOperationType.GrowVolume => operation.GrowVolume is { } grow
             ? ResourceValidation.Validate(grow.Volume) ?? ResourceValidation.Validate(grow.Addition)
-            : Missing("A GROW_VOLUME", "grow_volume", ""),
+            : Missing("A GROW_VOLUME", "grow_volume", end: ""),
         OfferOperationType.ShrinkVolume => operation.ShrinkVolume is { } shrink
             ? ResourceValidation.Validate(shrink.Volume)
-            : Missing("A SHRINK_VOLUME offer", "shrink_volume", ""),
+            : Missing("A SHRINK_VOLUME offer", "shrink_volume", end: ""),
         OfferOperationType.CreateDisk => operation.CreateDisk is { } createDisk
             ? ResourceValidation.Validate(createDisk.Source)
             : Missing("A CREATE_DISK offer", "create_disk"),
@@ -184,8 +188,12 @@ internal sealed class NeededResources(ITaskValidationContext context)
         }
 
         var parts = foreign.Select(pair => pair.Value.Print(pair.Key));
-        return string.Join(
-            "; ", offered.IsEmpty ? parts : parts.Prepend(offered.Print(context.Role)));
+        if (!offered.IsEmpty)
+        {
+            parts = parts.Prepend(offered.Print(context.Role));
+        }
+
+        return string.Join("; ", parts);
     }
 }
 
@@ -226,7 +234,18 @@ internal sealed record RequestedResource(ResourceItem Item, string? Role)
             HasEmptyAllocation = resource.AllocationInfo is { Role: null },
         };
 
-    public override string ToString() => ResourcePrinter.Print(
-        Item,
-        HasEmptyAllocation ? new() : Role is null ? null : new() { Role = Role });
+    public override string ToString()
+    {
+        ResourceAllocationInfo? allocation = null;
+        if (HasEmptyAllocation)
+        {
+            allocation = new ResourceAllocationInfo();
+        }
+        else if (Role is not null)
+        {
+            allocation = new ResourceAllocationInfo { Role = Role };
+        }
+
+        return ResourcePrinter.Print(Item, allocation);
+    }
 }

@@ -32,12 +32,8 @@ public static class OperatorCallValidation
             CallType.UnreserveResources => call.UnreserveResources is { } unreserve
                 ? ResourceValidation.Validate(unreserve.Resources)
                 : Missing("unreserve_resources"),
-            CallType.GrowVolume => call.GrowVolume is { } grow
-                ? grow.AgentId is null ? AgentMissing : null
-                : Missing("grow_volume"),
-            CallType.ShrinkVolume => call.ShrinkVolume is { } shrink
-                ? shrink.AgentId is null ? AgentMissing : null
-                : Missing("shrink_volume"),
+            CallType.GrowVolume when call.GrowVolume is { AgentId: null } => AgentMissing,
+            CallType.ShrinkVolume when call.ShrinkVolume is { AgentId: null } => AgentMissing,
             { } type => ValidateBody(call, type),
         };
     }
@@ -53,6 +49,8 @@ public static class OperatorCallValidation
             CallType.UpdateWeights => (call.UpdateWeights, "update_weights"),
             CallType.CreateVolumes => (call.CreateVolumes, "create_volumes"),
             CallType.DestroyVolumes => (call.DestroyVolumes, "destroy_volumes"),
+            CallType.GrowVolume => (call.GrowVolume, "grow_volume"),
+            CallType.ShrinkVolume => (call.ShrinkVolume, "shrink_volume"),
             CallType.UpdateMaintenanceSchedule =>
                 (call.UpdateMaintenanceSchedule, "update_maintenance_schedule"),
             CallType.StartMaintenance => (call.StartMaintenance, "start_maintenance"),
@@ -65,6 +63,8 @@ public static class OperatorCallValidation
             CallType.RemoveQuota => (call.RemoveQuota, "remove_quota"),
             CallType.Teardown => (call.Teardown, "teardown"),
             CallType.MarkAgentGone => (call.MarkAgentGone, "mark_agent_gone"),
+
+            // The other calls need no body, so the call itself stands in for it.
             _ => (call, ""),
         };
         return wanted.Body is null ? Missing(wanted.Name) : null;

@@ -21,18 +21,19 @@ internal static class QuotaValidation
         var guarantees = config.Guarantees.Select(entry => (entry.Key, entry.Value.Value))
             .ToArray();
         var limits = config.Limits.Select(entry => (entry.Key, entry.Value.Value)).ToArray();
-        if (Errors.First(guarantees, TooLarge) is { } guarantee)
+        if (Errors.First(guarantees, ValidateMagnitude) is { } guarantee)
         {
             return $"Invalid 'QuotaConfig.guarantees': {guarantee}";
         }
 
-        if (Errors.First(limits, TooLarge) is { } limit)
+        if (Errors.First(limits, ValidateMagnitude) is { } limit)
         {
             return $"Invalid 'QuotaConfig.limits': {limit}";
         }
 
-        if ((Errors.First(guarantees, amount => NotScalar("guarantee", amount))
-            ?? Errors.First(limits, amount => NotScalar("limit", amount))) is { } problem)
+        var problem = Errors.First(guarantees, amount => ValidateScalar("guarantee", amount))
+            ?? Errors.First(limits, amount => ValidateScalar("limit", amount));
+        if (problem is not null)
         {
             return problem;
         }
@@ -45,16 +46,30 @@ internal static class QuotaValidation
     }
 
     /// <summary>Checks the older form.</summary>
-    public static string? Validate(QuotaRequest request) => request switch
+    public static string? Validate(QuotaRequest request)
     {
-        _ when ResourceValidation.Validate(request.Guarantee) is { } shape =>
-            $"QuotaInfo with invalid resource: {shape}",
-        { Role: null } => "QuotaInfo must specify a role",
-        _ when RoleValidation.Validate(request.Role) is { } invalid =>
-            $"QuotaInfo with invalid role: {invalid}",
-        { Guarantee.IsEmpty: true } => "QuotaInfo with empty 'guarantee'",
-        _ => ValidateGuarantee(request),
-    };
+        if (ResourceValidation.Validate(request.Guarantee) is { } shape)
+        {
+            return $"QuotaInfo with invalid resource: {shape}";
+        }
+
+        if (request.Role is null)
+        {
+            return "QuotaInfo must specify a role";
+        }
+
+        if (RoleValidation.Validate(request.Role) is { } invalid)
+        {
+            return $"QuotaInfo with invalid role: {invalid}";
+        }
+
+        if (request.Guarantee.IsEmpty)
+        {
+            return "QuotaInfo with empty 'guarantee'";
+        }
+
+        return ValidateGuarantee(request);
+    }
 
     /// <summary>
     /// A role's guarantees must not exceed those of its parent role. Nested roles never have a
@@ -79,7 +94,7 @@ internal static class QuotaValidation
     /// <param name="simulator">The cluster.</param>
     /// <param name="changed">Quotas that are to be set.</param>
     /// <returns>Both sums, or null if there is enough.</returns>
-    public static (ResourceQuantities Guarantees, ResourceQuantities Capacity)? Exceed(
+    public static (ResourceQuantities Guarantees, ResourceQuantities Capacity)? FindOvercommit(
         Simulator simulator, Dictionary<string, Quota> changed)
     {
         var guarantees = simulator.Roles.Quotas
@@ -111,20 +126,20 @@ internal static class QuotaValidation
         });
     }
 
-    private static string? TooLarge((string Name, double Value) amount)
+    private static string? ValidateMagnitude((string Name, double Value) amount)
     {
         const double Exabyte = 1_099_511_627_776;
         const double Trillion = 1_000_000_000_000;
-        var (max, words) = amount.Name is "mem" or "disk"
-            ? (Exabyte, "1 exabyte (1099511627776)")
-            : (Trillion, "1 trillion (1000000000000)");
+        var isMegabytes = amount.Name is "mem" or "disk";
+        var max = isMegabytes ? Exabyte : Trillion;
+        var words = isMegabytes ? "1 exabyte (1099511627776)" : "1 trillion (1000000000000)";
         return amount.Value > max
             ? $"{{'{amount.Name}': {Print(amount.Value)}}} is invalid: values greater than {words} "
                 + "are not supported"
             : null;
     }
 
-    private static string? NotScalar(string what, (string Name, double Value) amount)
+    private static string? ValidateScalar(string what, (string Name, double Value) amount)
     {
         var problem = ResourceRules.ValidateAmount(amount.Value);
         return problem is null

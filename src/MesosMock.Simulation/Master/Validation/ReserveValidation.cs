@@ -34,10 +34,13 @@ internal static class ReserveValidation
             return resourceError;
         }
 
-        return context.Framework is not null
-            && ResourceRules.ValidateSingleRole(resources) is { } roleError
-            ? $"Invalid reservation resources: {roleError}"
-            : null;
+        if (context.Framework is null)
+        {
+            return null;
+        }
+
+        var roleError = ResourceRules.ValidateSingleRole(resources);
+        return roleError is null ? null : $"Invalid reservation resources: {roleError}";
     }
 
     /// <summary>Checks an UNRESERVE; every principal may undo every reservation.</summary>
@@ -45,18 +48,15 @@ internal static class ReserveValidation
         OfferOperationUnreserve unreserve, OperationValidationContext context)
     {
         var resources = RequestedResource.Read(unreserve.Resources, context.OfferRole);
-        if ((ResourceRules.Validate(unreserve.Resources, context.OfferRole)
-            ?? ResourceRules.ValidateSingleProvider(resources)) is { } error)
+        var error = ResourceRules.Validate(unreserve.Resources, context.OfferRole)
+            ?? ResourceRules.ValidateSingleProvider(resources);
+        if (error is not null)
         {
             return $"Invalid resources: {error}";
         }
 
-        return Errors.First(resources, resource => ValidateDynamic(resource)
-            ?? (resource.Key.IsPersistentVolume
-                ? $"A dynamically reserved persistent volume {resource} cannot be unreserved"
-                    + " directly. Please destroy the persistent volume first then unreserve the"
-                    + " resource"
-                : null));
+        return Errors.First(
+            resources, resource => ValidateDynamic(resource) ?? ValidateNoVolume(resource));
     }
 
     /// <summary>Reserved resources may change their reservations in one step.</summary>
@@ -111,6 +111,18 @@ internal static class ReserveValidation
         resource.Key.IsDynamicallyReserved
             ? null
             : $"Resource {resource} is not dynamically reserved";
+
+    private static string? ValidateNoVolume(RequestedResource resource)
+    {
+        if (!resource.Key.IsPersistentVolume)
+        {
+            return null;
+        }
+
+        return $"A dynamically reserved persistent volume {resource} cannot be unreserved"
+            + " directly. Please destroy the persistent volume first then unreserve the"
+            + " resource";
+    }
 
     private static string? ValidatePrincipal(RequestedResource resource, string? principal)
     {

@@ -39,7 +39,7 @@ internal static class ResourceRules
     {
         var gpus = ResourceSet.Of(resources.Select(resource => resource.Item))
             .Scalar(ResourceKey.GpusName);
-        if (gpus % FixedPoint.One is not (null or 0))
+        if (gpus is { } thousandths && thousandths % FixedPoint.One != 0)
         {
             return "Invalid 'gpus' resource: The 'gpus' resource must be an unsigned integer";
         }
@@ -122,7 +122,10 @@ internal static class ResourceRules
             // The first in the alphabet, as Mesos walks the names.
             var name = item.Key.Name;
             var isFirst = mixed is null || string.CompareOrdinal(name, mixed) < 0;
-            mixed = isFirst && !resources.NonRevocable.Named(name).IsEmpty ? name : mixed;
+            if (isFirst && !resources.NonRevocable.Named(name).IsEmpty)
+            {
+                mixed = name;
+            }
         }
 
         return mixed is null
@@ -194,8 +197,8 @@ internal static class ResourceRules
     public static bool HaveOverlap(IReadOnlyList<ResourceSet> sets)
     {
         var together = sets.Aggregate(ResourceSet.Empty, (sum, set) => sum.Add(set));
-        return sets.Aggregate(0L, (sum, set) => FixedPoint.Add(sum, Count(set)))
-            != Count(together);
+        var countedSeparately = sets.Aggregate(0L, (sum, set) => FixedPoint.Add(sum, Count(set)));
+        return countedSeparately != Count(together);
     }
 
     private static long Count(ResourceSet set)

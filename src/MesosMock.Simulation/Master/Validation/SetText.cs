@@ -6,6 +6,9 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal static class SetText
 {
-    public static string Print(IEnumerable<string> names) =>
-        $"{{ {string.Join(", ", names.Distinct().Order(StringComparer.Ordinal))} }}";
+    public static string Print(IEnumerable<string> names)
+    {
+        var sorted = names.Distinct().Order(StringComparer.Ordinal);
+        return "{ " + string.Join(", ", sorted) + " }";
+    }
 }

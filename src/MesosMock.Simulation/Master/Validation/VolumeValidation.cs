@@ -31,10 +31,13 @@ internal static class VolumeValidation
             return resourceError;
         }
 
-        return context.Framework is not null
-            && ResourceRules.ValidateSingleRole(volumes) is { } roleError
-            ? $"Invalid volume resources: {roleError}"
-            : null;
+        if (context.Framework is null)
+        {
+            return null;
+        }
+
+        var roleError = ResourceRules.ValidateSingleRole(volumes);
+        return roleError is null ? null : $"Invalid volume resources: {roleError}";
     }
 
     /// <summary>Checks a DESTROY: the volumes must exist and must not be in use.</summary>
@@ -61,8 +64,9 @@ internal static class VolumeValidation
     private static string? ValidateVolumes(
         Repeated<Resource> sent, IReadOnlyList<RequestedResource> volumes, string? offerRole)
     {
-        if ((ResourceRules.Validate(sent, offerRole)
-            ?? ResourceRules.ValidateSingleProvider(volumes)) is { } error)
+        var error = ResourceRules.Validate(sent, offerRole)
+            ?? ResourceRules.ValidateSingleProvider(volumes);
+        if (error is not null)
         {
             return $"Invalid resources: {error}";
         }
@@ -75,13 +79,23 @@ internal static class VolumeValidation
     private static bool IsProvided(ResourceSet volume) =>
         volume.IsEmpty || volume.Items[0].Key.Details.ProviderId is not null;
 
-    private static string? ValidateShared(RequestedResource volume, FrameworkInfo? framework) =>
-        framework is not null && volume.Key.Details.IsShared
-        && !FrameworkInfoValidation.HasCapability(
-            framework, FrameworkInfoCapabilityType.SharedResources)
-            ? $"Create volume operation for '{volume}' has been attempted by framework"
-                + $" '{framework.Id?.Value}' with no SHARED_RESOURCES capability"
-            : null;
+    private static string? ValidateShared(RequestedResource volume, FrameworkInfo? framework)
+    {
+        if (framework is null || !volume.Key.Details.IsShared)
+        {
+            return null;
+        }
+
+        var isCapable = FrameworkInfoValidation.HasCapability(
+            framework, FrameworkInfoCapabilityType.SharedResources);
+        if (isCapable)
+        {
+            return null;
+        }
+
+        return $"Create volume operation for '{volume}' has been attempted by framework"
+            + $" '{framework.Id?.Value}' with no SHARED_RESOURCES capability";
+    }
 
     private static string? ValidatePrincipal(RequestedResource volume, string? principal)
     {
@@ -124,19 +138,33 @@ internal static class VolumeResizeValidation
 
         var volume = RequestedResource.Read(grow.Volume, context.OfferRole);
         var addition = RequestedResource.Read(grow.Addition, context.OfferRole);
-        return volume.Key.Details switch
+        if (addition.Item.Amount <= 0)
         {
-            _ when addition.Item.Amount <= 0 =>
-                "The size of 'GrowVolume.addition' field must be greater than zero",
-            { ProviderId: not null } =>
-                "Growing a volume from a resource provider is not supported",
-            _ when ResourceRules.ValidatePersistentVolumes([volume]) is { } error =>
-                $"Invalid persistent volume in the 'GrowVolume.volume' field: {error}",
-            { IsShared: true } => "Growing a shared persistent volume is not supported",
-            _ when !CanMerge(volume, addition) => "Incompatible resources in the"
-                + " 'GrowVolume.volume' and 'GrowVolume.addition' fields",
-            _ => null,
-        };
+            return "The size of 'GrowVolume.addition' field must be greater than zero";
+        }
+
+        if (volume.Key.Details.ProviderId is not null)
+        {
+            return "Growing a volume from a resource provider is not supported";
+        }
+
+        if (ResourceRules.ValidatePersistentVolumes([volume]) is { } error)
+        {
+            return $"Invalid persistent volume in the 'GrowVolume.volume' field: {error}";
+        }
+
+        if (volume.Key.Details.IsShared)
+        {
+            return "Growing a shared persistent volume is not supported";
+        }
+
+        if (!CanMerge(volume, addition))
+        {
+            return "Incompatible resources in the"
+                + " 'GrowVolume.volume' and 'GrowVolume.addition' fields";
+        }
+
+        return null;
     }
 
     public static string? Validate(
@@ -149,21 +177,34 @@ internal static class VolumeResizeValidation
 
         var volume = RequestedResource.Read(shrink.Volume, context.OfferRole);
         var subtract = FixedPoint.FromDouble(shrink.Subtract.Value);
-        return volume.Key.Details switch
+        if (subtract <= 0)
         {
-            _ when subtract <= 0 => "Value of 'ShrinkVolume.subtract' must be greater than zero",
-            _ when volume.Item.Amount <= subtract =>
-                "Value of 'ShrinkVolume.subtract' must be smaller than the size of"
-                + " 'ShrinkVolume.volume'",
-            { ProviderId: not null } =>
-                "Shrinking a volume from a resource provider is not supported",
-            { Disk.Source.Type: ResourceDiskInfoSourceType.Mount } =>
-                "Shrinking a volume on a MOUNT disk is not supported",
-            _ when ResourceRules.ValidatePersistentVolumes([volume]) is { } error =>
-                $"Invalid persistent volume in the 'ShrinkVolume.volume' field: {error}",
-            { IsShared: true } => "Shrinking a shared persistent volume is not supported",
-            _ => null,
-        };
+            return "Value of 'ShrinkVolume.subtract' must be greater than zero";
+        }
+
+        if (volume.Item.Amount <= subtract)
+        {
+            return "Value of 'ShrinkVolume.subtract' must be smaller than the size of"
+                + " 'ShrinkVolume.volume'";
+        }
+
+        var details = volume.Key.Details;
+        if (details.ProviderId is not null)
+        {
+            return "Shrinking a volume from a resource provider is not supported";
+        }
+
+        if (details.Disk?.Source?.Type == ResourceDiskInfoSourceType.Mount)
+        {
+            return "Shrinking a volume on a MOUNT disk is not supported";
+        }
+
+        if (ResourceRules.ValidatePersistentVolumes([volume]) is { } error)
+        {
+            return $"Invalid persistent volume in the 'ShrinkVolume.volume' field: {error}";
+        }
+
+        return details.IsShared ? "Shrinking a shared persistent volume is not supported" : null;
     }
 
     // The disk below the volume must be able to merge with the addition.
@@ -181,36 +222,70 @@ internal static class VolumeResizeValidation
 internal static class DiskValidation
 {
     public static string? Validate(
-        OfferOperationCreateDisk create, OperationValidationContext context) =>
-        ValidateSource(create.Source, context.OfferRole) ?? create.Source.Disk?.Source switch
+        OfferOperationCreateDisk create, OperationValidationContext context)
+    {
+        if (ValidateSource(create.Source, context.OfferRole) is { } error)
         {
-            not { Type: ResourceDiskInfoSourceType.Raw } => "'source' is not a RAW disk resource",
-            _ when create.TargetType
-                is not (ResourceDiskInfoSourceType.Mount or ResourceDiskInfoSourceType.Block) =>
-                "'target_type' is neither MOUNT or BLOCK",
-            { Profile: not null } when create.TargetProfile is not null =>
-                "'target_profile' must not be set when 'source' has a profile",
-            { Profile: null } when create.TargetProfile is null =>
-                "'target_profile' must be set when 'source' has no profile",
-            _ => null,
-        };
+            return error;
+        }
+
+        var source = create.Source.Disk?.Source;
+        if (source is null || source.Type != ResourceDiskInfoSourceType.Raw)
+        {
+            return "'source' is not a RAW disk resource";
+        }
+
+        if (!IsMountOrBlock(create.TargetType))
+        {
+            return "'target_type' is neither MOUNT or BLOCK";
+        }
+
+        if (source.Profile is not null && create.TargetProfile is not null)
+        {
+            return "'target_profile' must not be set when 'source' has a profile";
+        }
+
+        if (source.Profile is null && create.TargetProfile is null)
+        {
+            return "'target_profile' must be set when 'source' has no profile";
+        }
+
+        return null;
+    }
 
     public static string? Validate(
-        OfferOperationDestroyDisk destroy, OperationValidationContext context) =>
-        ValidateSource(destroy.Source, context.OfferRole) ?? destroy.Source.Disk switch
+        OfferOperationDestroyDisk destroy, OperationValidationContext context)
+    {
+        if (ValidateSource(destroy.Source, context.OfferRole) is { } error)
         {
-            not
-            {
-                Source.Type: ResourceDiskInfoSourceType.Mount or ResourceDiskInfoSourceType.Block
-                    or ResourceDiskInfoSourceType.Raw,
-            } => "'source' is neither a MOUNT, BLOCK or RAW disk resource",
-            { Source.Id: null } => "'source' is not backed by a CSI volume",
-            { Persistence: not null } => "A disk resource containing a persistent volume"
-                + $" {RequestedResource.Read(destroy.Source, context.OfferRole)} cannot be"
-                + " destroyed directly. Please destroy the persistent volume first then destroy"
-                + " the disk resource",
-            _ => null,
-        };
+            return error;
+        }
+
+        var disk = destroy.Source.Disk;
+        var type = disk?.Source?.Type;
+        if (!IsMountOrBlock(type) && type != ResourceDiskInfoSourceType.Raw)
+        {
+            return "'source' is neither a MOUNT, BLOCK or RAW disk resource";
+        }
+
+        if (disk?.Source?.Id is null)
+        {
+            return "'source' is not backed by a CSI volume";
+        }
+
+        if (disk.Persistence is null)
+        {
+            return null;
+        }
+
+        return "A disk resource containing a persistent volume"
+            + $" {RequestedResource.Read(destroy.Source, context.OfferRole)} cannot be"
+            + " destroyed directly. Please destroy the persistent volume first then destroy"
+            + " the disk resource";
+    }
+
+    private static bool IsMountOrBlock(ResourceDiskInfoSourceType? type) =>
+        type is ResourceDiskInfoSourceType.Mount or ResourceDiskInfoSourceType.Block;
 
     private static string? ValidateSource(Resource source, string? offerRole)
     {
