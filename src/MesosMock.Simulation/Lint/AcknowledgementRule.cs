@@ -9,60 +9,62 @@ internal abstract class AcknowledgementRule : FrameworkRule
     private static readonly TimeSpan ErrorAfter = Seconds(30);
 
     // One for each task or operation: its agent sends no other before this is acknowledged.
-    private readonly Dictionary<string, Owed> _owed = [];
+    private readonly Dictionary<string, PendingStatus> _pending = [];
 
-    /// <summary>The new stream gets them again, if they still matter.</summary>
-    public override void OnSubscribed(SeenStream stream) => _owed.Clear();
+    /// <summary>Agents resend the statuses that are still pending on the new stream.</summary>
+    public override void OnSubscribed(SeenStream stream) => _pending.Clear();
 
     public override void OnTick(SeenStream stream)
     {
         if (Simulator.Masters.RefusesCallsOf(Framework.Record))
         {
             // The framework may have tried, and now waits for the status to come again.
-            _owed.Clear();
+            _pending.Clear();
         }
 
-        foreach (var (id, owed) in _owed)
+        foreach (var (id, status) in _pending)
         {
-            var waited = Framework.Since(owed.At);
-            var isError = waited > ErrorAfter && _owed.Remove(id);
-            if (!isError && (owed.IsWarned || waited <= WarningAfter))
+            var waited = Framework.Since(status.At);
+            if (waited > ErrorAfter)
             {
-                continue;
+                _pending.Remove(id);
+                ReportOverdue(id, status, waited, Severity.Error);
             }
-
-            var message = $"{Name} has not acknowledged {owed.State} of {id} for {Text(waited)}, "
-                + "so later updates of it are held back";
-            Report(new(id, message, owed.Entry)
+            else if (waited > WarningAfter && !status.IsWarned)
             {
-                Severity = isError ? Severity.Error : Severity.Warning,
-            });
-            if (!isError)
-            {
-                _owed[id] = owed with { IsWarned = true };
+                ReportOverdue(id, status, waited, Severity.Warning);
+                _pending[id] = status with { IsWarned = true };
             }
         }
     }
 
     /// <summary>A status was sent; a copy that is sent again changes nothing.</summary>
-    protected void Owe(string id, Bytes uuid, string state, long entry)
+    protected void OnStatusSent(string id, Bytes uuid, string state, long entry)
     {
-        if ((!_owed.TryGetValue(id, out var owed) || owed.Uuid != uuid)
-            && !Simulator.Masters.RefusesCallsOf(Framework.Record))
+        var isResend = _pending.TryGetValue(id, out var status) && status.Uuid == uuid;
+        if (!isResend && !Simulator.Masters.RefusesCallsOf(Framework.Record))
         {
-            _owed[id] = new(uuid, state, Now, entry, IsWarned: false);
+            _pending[id] = new PendingStatus(uuid, state, Now, entry, IsWarned: false);
         }
     }
 
     /// <summary>The framework has tried to acknowledge, whatever became of its call.</summary>
-    protected void Settle(string id, Bytes uuid)
+    protected void OnAcknowledged(string id, Bytes uuid)
     {
-        if (_owed.Remove(id, out var owed) && owed.Uuid != uuid)
+        if (_pending.Remove(id, out var status) && status.Uuid != uuid)
         {
-            _owed.Add(id, owed);
+            // The call was about another status, so this one is still pending.
+            _pending.Add(id, status);
         }
     }
 
-    private readonly record struct Owed(
+    private void ReportOverdue(string id, PendingStatus status, TimeSpan waited, Severity severity)
+    {
+        var message = $"{Name} has not acknowledged {status.State} of {id} for {Text(waited)}, "
+            + "so later updates of it are held back";
+        Report(new Claim(id, message, status.Entry) { Severity = severity });
+    }
+
+    private readonly record struct PendingStatus(
         Bytes Uuid, string State, TimeSpan At, long Entry, bool IsWarned);
 }

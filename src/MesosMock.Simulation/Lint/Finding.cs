@@ -25,9 +25,18 @@ public static class Severities
     public static string NameOf(Severity severity) => Names[(int)severity];
 
     /// <summary>Reads a word in any case; null if it is no severity.</summary>
-    public static Severity? Find(string? name) => Enum.GetValues<Severity>()
-        .Where(severity => NameOf(severity).Equals(name, StringComparison.OrdinalIgnoreCase))
-        .Select(severity => (Severity?)severity).FirstOrDefault();
+    public static Severity? Find(string? name)
+    {
+        foreach (var severity in Enum.GetValues<Severity>())
+        {
+            if (NameOf(severity).Equals(name, StringComparison.OrdinalIgnoreCase))
+            {
+                return severity;
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>The message for a word that is no severity.</summary>
     public static string Explain(string name) =>
@@ -94,7 +103,7 @@ public sealed record LintView(IReadOnlyList<Finding> Findings, long Dropped, boo
 
     private const string Ignored = "ignored";
 
-    /// <summary>Of a run without a linter.</summary>
+    /// <summary>The view of a run without a linter.</summary>
     public static LintView Off { get; } = new([], 0, IsEnabled: false);
 
     /// <summary>The findings of a severity or worse that are not ignored.</summary>
@@ -102,10 +111,17 @@ public sealed record LintView(IReadOnlyList<Finding> Findings, long Dropped, boo
         Findings.Where(finding => !finding.IsIgnored && finding.Severity >= least);
 
     /// <summary>Counts in words, such as <c>2 errors, 1 hint</c>; empty without findings.</summary>
-    public string Summarize() => string.Join(", ", Findings
-        .CountBy(finding => finding.IsIgnored ? Ignored : Severities.NameOf(finding.Severity))
-        .Select(group => $"{group.Value} {group.Key}"
-            + (group.Value == 1 || group.Key == Ignored ? "" : "s")));
+    public string Summarize()
+    {
+        var counts = Findings.CountBy(CategoryOf);
+        return string.Join(", ", counts.Select(count => FormatCount(count.Value, count.Key)));
+    }
+
+    private static string CategoryOf(Finding finding) =>
+        finding.IsIgnored ? Ignored : Severities.NameOf(finding.Severity);
+
+    private static string FormatCount(int count, string category) =>
+        count == 1 || category == Ignored ? $"{count} {category}" : $"{count} {category}s";
 }
 
 /// <summary>The settings of the linter.</summary>

@@ -3,6 +3,9 @@ namespace MesosMock.Simulation.Lint;
 /// <summary>The findings that are kept, and those that are not logged yet.</summary>
 internal sealed class FindingTable(Simulator simulator, LintOptions options)
 {
+    // An ignored finding ranks below every severity.
+    private const int IgnoredRank = -1;
+
     // Frameworks choose ids and texts of any length.
     private const int TextLengthMax = 500;
 
@@ -10,22 +13,22 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     private readonly Dictionary<(string Rule, string Owner), int> _kinds = [];
     private readonly List<LintNews> _news = [];
     private readonly (Glob Rule, Glob Framework)[] _ignored =
-    [
-        .. options.Ignore.Select(text => text.Split('@', 2))
-            .Select(parts => (new Glob(parts[0]), new Glob(parts.ElementAtOrDefault(1) ?? "*"))),
-    ];
+        [.. options.Ignore.Select(ParseIgnorePattern)];
 
-    private long _numbers;
+    private long _lastNumber;
     private long _dropped;
     private LintView? _view;
 
-    // No finding that may go is milder than this. It spares a full table the search for one.
-    private int _mildest = -1;
+    // No finding that can be dropped ranks lower than this. It saves a search in a full table.
+    private int _lowestRank = IgnoredRank;
 
     public LintView View => _view ??= new(
         [.. _kept.Values.OrderByDescending(RankOf).ThenBy(finding => finding.Number)],
         _dropped,
         IsEnabled: true);
+
+    /// <summary>Whether some rule has several findings for one framework.</summary>
+    private bool HasRepeatedKinds => _kinds.Count < _kept.Count;
 
     /// <param name="rule">The rule.</param>
     /// <param name="owner">What tells frameworks apart: the id, or the name without one.</param>
@@ -34,21 +37,41 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     public void Add(LintRuleInfo rule, string owner, string name, Claim claim)
     {
         _view = null;
-        var key = (rule.Id, owner, Cut(claim.Subject));
+        var key = (rule.Id, owner, Truncate(claim.Subject));
         var known = _kept.GetValueOrDefault(key);
         var severity = claim.Severity ?? rule.Severity;
         var isNews = known is null || severity > known.Severity;
-        var finding = (isNews ? Create(rule, name, claim, severity) : known!) with // else known
+        Finding finding;
+        if (known is null)
         {
-            Number = known?.Number ?? ++_numbers,
-            Count = (known?.Count ?? 0) + (isNews && known is not null ? 0 : 1),
-            First = known?.First ?? simulator.Now,
-            Last = simulator.Now,
-            LastEntry = simulator.Journal.Last,
-        };
+            _lastNumber++;
+            var created = Create(rule, name, claim, severity);
+            finding = created with { Number = _lastNumber, Count = 1, First = simulator.Now };
+        }
+        else if (severity > known.Severity)
+        {
+            var worse = Create(rule, name, claim, severity);
+            finding = worse with
+            {
+                Number = known.Number,
+                Count = known.Count,
+                First = known.First,
+            };
+        }
+        else
+        {
+            finding = known with
+            {
+                Count = known.Count + 1,
+                Last = simulator.Now,
+                LastEntry = simulator.Journal.Last,
+            };
+        }
+
         if (simulator.Stories.IsOn)
         {
-            simulator.Stories.OnFinding(finding, claim.Evidence.Append(0).Max());
+            var newestEvidence = claim.Evidence.Append(0).Max();
+            simulator.Stories.OnFinding(finding, newestEvidence);
         }
 
         if (known is null && !MakeRoom(finding, (rule.Id, owner)))
@@ -57,9 +80,10 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         }
 
         _kept[key] = finding;
-        if (!finding.IsIgnored && (isNews || finding.Count is 10 or 100 or 1000))
+        var isWorthLogging = isNews || finding.Count is 10 or 100 or 1000;
+        if (isWorthLogging && !finding.IsIgnored)
         {
-            _news.Add(new(finding, IsRepetition: !isNews));
+            _news.Add(new LintNews(finding, IsRepetition: !isNews));
         }
     }
 
@@ -70,27 +94,43 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         return taken;
     }
 
-    private static int RankOf(Finding finding) => finding.IsIgnored ? -1 : (int)finding.Severity;
+    /// <summary>Reads <c>RULE</c> or <c>RULE@FRAMEWORK</c>.</summary>
+    private static (Glob Rule, Glob Framework) ParseIgnorePattern(string text)
+    {
+        var parts = text.Split('@', 2);
+        var framework = parts.Length > 1 ? parts[1] : "*";
+        return (new Glob(parts[0]), new Glob(framework));
+    }
 
-    private static string Cut(string text) =>
-        text.Length <= TextLengthMax ? text
-        : char.IsLowSurrogate(text[TextLengthMax]) ? $"{text[..(TextLengthMax - 1)]}…"
-        : $"{text[..TextLengthMax]}…";
+    private static int RankOf(Finding finding) =>
+        finding.IsIgnored ? IgnoredRank : (int)finding.Severity;
+
+    private static string Truncate(string text)
+    {
+        if (text.Length <= TextLengthMax)
+        {
+            return text;
+        }
+
+        var splitsSurrogatePair = char.IsLowSurrogate(text[TextLengthMax]);
+        var length = splitsSurrogatePair ? TextLengthMax - 1 : TextLengthMax;
+        return $"{text[..length]}…";
+    }
 
     private Finding Create(LintRuleInfo rule, string name, Claim claim, Severity severity) => new()
     {
         Number = 0,
         Rule = rule.Id,
         Severity = severity,
-        Framework = Cut(name),
-        Subject = Cut(claim.Subject),
-        Message = Cut(claim.Message),
+        Framework = Truncate(name),
+        Subject = Truncate(claim.Subject),
+        Message = Truncate(claim.Message),
         Remedy = claim.Remedy ?? rule.Remedy,
         Source = rule.Source,
         Count = 0,
         First = default,
-        Last = default,
-        LastEntry = 0,
+        Last = simulator.Now,
+        LastEntry = simulator.Journal.Last,
         Evidence = [.. claim.Evidence.Where(entry => entry > 0).Distinct().Order()],
         IsIgnored = _ignored.Any(
             pattern => pattern.Rule.Matches(rule.Id, ignoreCase: true)
@@ -98,41 +138,48 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     };
 
     /// <summary>
-    /// In a full table the newest of the least severe goes, maybe the new one. But each rule keeps
-    /// one finding for each framework as long as it can: no broken rule may look clean.
+    /// A full table drops the newest of its least severe findings, which may be the new one. It
+    /// keeps one finding for each rule and framework if it can, so that no broken rule looks clean.
     /// </summary>
     private bool MakeRoom(Finding finding, (string Rule, string Owner) kind)
     {
         if (_kept.Count >= LintView.FindingsMax)
         {
             _dropped++;
-            var isFirst = !_kinds.ContainsKey(kind) && _kinds.Count < _kept.Count;
-            if ((!isFirst && RankOf(finding) <= _mildest) || !TryDrop(finding, isFirst))
+            var isFirstOfKind = !_kinds.ContainsKey(kind) && HasRepeatedKinds;
+            var isTooMild = !isFirstOfKind && RankOf(finding) <= _lowestRank;
+            if (isTooMild || !TryDrop(finding, isFirstOfKind))
             {
                 return false;
             }
         }
 
         _kinds[kind] = _kinds.GetValueOrDefault(kind) + 1;
-        _mildest = Math.Min(_mildest, RankOf(finding));
+        _lowestRank = Math.Min(_lowestRank, RankOf(finding));
         return true;
     }
 
-    private bool TryDrop(Finding finding, bool isFirst)
+    private bool TryDrop(Finding finding, bool isFirstOfKind)
     {
-        var hasSiblings = _kinds.Count < _kept.Count;
-        var (key, last) = _kept
-            .Where(entry => !hasSiblings || _kinds[(entry.Key.Rule, entry.Key.Owner)] > 1)
-            .MinBy(entry => (RankOf(entry.Value), -entry.Value.Number));
-        _mildest = RankOf(last);
-        if (!isFirst && RankOf(finding) <= _mildest)
+        var candidates = _kept.AsEnumerable();
+        if (HasRepeatedKinds)
+        {
+            candidates = candidates.Where(entry => _kinds[(entry.Key.Rule, entry.Key.Owner)] > 1);
+        }
+
+        // The lowest rank is dropped first, and within a rank the highest number.
+        var (key, mildest) = candidates.MinBy(entry => (RankOf(entry.Value), -entry.Value.Number));
+        _lowestRank = RankOf(mildest);
+        if (!isFirstOfKind && RankOf(finding) <= _lowestRank)
         {
             return false;
         }
 
-        if (--_kinds[(key.Rule, key.Owner)] == 0)
+        var kind = (key.Rule, key.Owner);
+        _kinds[kind]--;
+        if (_kinds[kind] == 0)
         {
-            _kinds.Remove((key.Rule, key.Owner));
+            _kinds.Remove(kind);
         }
 
         return _kept.Remove(key);

@@ -25,9 +25,12 @@ public sealed record LintRuleInfo
     public required string Source { get; init; }
 }
 
-/// <summary>A rule. One that cannot prove its case from what it saw says nothing.</summary>
+/// <summary>A rule of the linter. It reports only what it can prove from what it saw.</summary>
 internal abstract class LintRule
 {
+    /// <summary>The subject of a finding that is about the framework itself.</summary>
+    protected const string NoSubject = "";
+
     protected const string HttpApi = "docs/scheduler-http-api.md";
     protected const string Reconciliation = "docs/reconciliation.md";
     protected const string HighAvailability = "docs/high-availability-framework-guide.md";
@@ -101,7 +104,7 @@ internal abstract class FrameworkRule : LintRule
         Framework.Findings.Add(Info, Framework.Id.Value, Name, claim);
 
     protected void Report(string subject, string message, params long[] evidence) =>
-        Report(new(subject, message, evidence));
+        Report(new Claim(subject, message, evidence));
 }
 
 /// <summary>Something that a framework still has time to do.</summary>

@@ -10,12 +10,12 @@ namespace MesosMock.Simulation.Lint;
 internal sealed class LintTurn(Linter linter)
 {
     private readonly List<(Effect Effect, long Entry, bool IsGenuine)> _effects = [];
-    private List<(TaskInfo Task, string Why)>? _invalid;
+    private List<(TaskInfo Task, MasterRefusal Refusal)>? _invalid;
     private DroppedOperation? _dropped;
     private Event? _original;
     private bool _isIntercepted;
-    private bool _isTouched;
-    private bool _isOfFault;
+    private bool _hasFaultFired;
+    private bool _isFaultTimer;
 
     private long LastEntry => linter.Simulator.Journal.Last;
 
@@ -46,7 +46,11 @@ internal sealed class LintTurn(Linter linter)
     public void OnIntercepted() => _isIntercepted = true;
 
     /// <summary>The master refuses a task for its content.</summary>
-    public void OnInvalid(TaskInfo task, string why) => (_invalid ??= []).Add((task, why));
+    public void OnInvalid(TaskInfo task, MasterRefusal refusal)
+    {
+        _invalid ??= [];
+        _invalid.Add((task, refusal));
+    }
 
     /// <summary>The master drops an operation. Later ones may only follow from the first.</summary>
     public void OnDropped(OfferOperation operation, string why) =>
@@ -58,7 +62,7 @@ internal sealed class LintTurn(Linter linter)
         switch (effect)
         {
             case Effect.Fault { Moment: FaultMoment.Fired }:
-                _isTouched = true;
+                _hasFaultFired = true;
                 break;
             case Effect.Send send:
                 _effects.Add((effect, LastEntry, IsGenuine(send.Event)));
@@ -67,22 +71,22 @@ internal sealed class LintTurn(Linter linter)
                 _effects.Add((effect, LastEntry, IsGenuine(send.Event)));
                 break;
             case Effect.Shape or Effect.Cut or Effect.EndStream:
-                _effects.Add((effect, LastEntry, false));
+                _effects.Add((effect, LastEntry, IsGenuine: false));
                 break;
         }
     }
 
-    public void Begin(Timer timer) => _isOfFault = timer is FaultTimer;
+    public void Begin(Timer timer) => _isFaultTimer = timer is FaultTimer;
 
     public void End(Command command, long entry, CallReply reply)
     {
         if (command is Command.Scheduler { Call: var call, StreamId: var streamId })
         {
-            linter.OnCall(new(call, streamId, entry)
+            linter.OnCall(new SeenCall(call, streamId, entry)
             {
                 Reply = reply,
                 IsIntercepted = _isIntercepted,
-                IsTouched = _isTouched || _isIntercepted,
+                HasFaultFired = _hasFaultFired || _isIntercepted,
                 Invalid = _invalid,
                 Dropped = _dropped,
             });
@@ -100,17 +104,21 @@ internal sealed class LintTurn(Linter linter)
     {
         foreach (var (effect, entry, isGenuine) in _effects)
         {
-            Show(effect, entry, isGenuine);
+            PassToLinter(effect, entry, isGenuine);
         }
 
         _effects.Clear();
-        (_invalid, _dropped, _original) = (null, null, null);
-        _isIntercepted = _isTouched = _isOfFault = false;
+        _invalid = null;
+        _dropped = null;
+        _original = null;
+        _isIntercepted = false;
+        _hasFaultFired = false;
+        _isFaultTimer = false;
     }
 
     /// <summary>
-    /// Faults make updates up in their own timers and when they fire. What they do to agents there
-    /// has true effects, which the master's records confirm.
+    /// Whether an event is the master's own. An update is suspect if a fault fired in this turn,
+    /// since faults invent updates. But events about agents and offers are true even then.
     /// </summary>
     private bool IsGenuine(Event message)
     {
@@ -121,21 +129,28 @@ internal sealed class LintTurn(Linter linter)
 
         // A copy that a fault sends is the same object.
         _original = null;
-        return (!_isTouched && !_isOfFault) || message.Type == EventType.Rescind
+        if (!_hasFaultFired && !_isFaultTimer)
+        {
+            return true;
+        }
+
+        return message.Type == EventType.Rescind
             || message.Update?.Status.Reason is TaskStatusReason.AgentRemoved
                 or TaskStatusReason.AgentReregistered or TaskStatusReason.AgentDisconnected
                 or TaskStatusReason.AgentRemovedByOperator or TaskStatusReason.InvalidOffers;
     }
 
-    private void Show(Effect effect, long entry, bool isGenuine)
+    private void PassToLinter(Effect effect, long entry, bool isGenuine)
     {
         switch (effect)
         {
             case Effect.Send send:
-                linter.OnEvent(send.StreamId, new(send.Event, entry, isGenuine, null));
+                var intact = new SeenEvent(send.Event, entry, isGenuine, Damage: null);
+                linter.OnEvent(send.StreamId, intact);
                 break;
             case Effect.SendDamaged send:
-                linter.OnEvent(send.StreamId, new(send.Event, entry, isGenuine, send.Damage.Kind));
+                var damaged = new SeenEvent(send.Event, entry, isGenuine, send.Damage.Kind);
+                linter.OnEvent(send.StreamId, damaged);
                 break;
             case Effect.Shape shape:
                 linter.OnShape(shape.StreamId, shape.Form, entry);

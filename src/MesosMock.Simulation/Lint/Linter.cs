@@ -11,7 +11,7 @@ namespace MesosMock.Simulation.Lint;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Linter
 {
-    // So many frameworks without a stream, and so many names, are remembered.
+    // This many frameworks without a stream, and this many names, are remembered.
     private const int RememberedMax = 1000;
 
     // Ids and names are kept as keys. A framework with a longer one is not judged.
@@ -45,14 +45,8 @@ public sealed class Linter
             field = value;
             if (value - _lastTick > TickGapMax)
             {
-                // The framework's answers may have waited for this process.
                 _lastTick = value;
-                foreach (var stream in _streams.Values)
-                {
-                    stream.Framework?.RestartLimits();
-                    stream.StalledSince = null;
-                    stream.SilentSince = stream.SilentSince is null ? null : value;
-                }
+                RestartLimits();
             }
         }
     }
@@ -86,12 +80,18 @@ public sealed class Linter
         ArgumentNullException.ThrowIfNull(isStalled);
         _lastTick = Now;
         IsAnyStarved = Simulator.Options.Capacity == CapacityMode.Finite
-            && Simulator.FrameworkTable.Known.Any(other =>
-                other is { IsConnected: true, IsStarved: false, Metrics.OffersSent: 0 }
-                && other.Roles.Exists(role => !role.IsSuppressed));
+            && Simulator.FrameworkTable.Known.Any(AwaitsFirstOffer);
         foreach (var stream in _streams.Values)
         {
-            stream.StalledSince = isStalled(stream.Id) ? stream.StalledSince ?? Now : null;
+            if (isStalled(stream.Id))
+            {
+                stream.StalledSince ??= Now;
+            }
+            else
+            {
+                stream.StalledSince = null;
+            }
+
             if (stream is { Framework: { } framework, EndedAt: null })
             {
                 framework.OnTick(stream);
@@ -122,11 +122,12 @@ public sealed class Linter
     {
         if (request is SeenRequest.SubscribeWithStreamId { Info: var info })
         {
-            NameOf(info)?.OnAttempt(new(info, Now, 0) { HasStreamId = true });
+            TrackName(info)?.OnAttempt(new Attempt(info, Now, Entry: 0) { HasStreamId = true });
         }
         else if (request is SeenRequest.AtFollower follower)
         {
-            NameOf(follower.Info)?.OnAttempt(new(follower.Info, Now, 0) { Follower = follower });
+            var attempt = new Attempt(follower.Info, Now, Entry: 0) { Follower = follower };
+            TrackName(follower.Info)?.OnAttempt(attempt);
         }
         else
         {
@@ -136,46 +137,56 @@ public sealed class Linter
 
     /// <summary>A SUBSCRIBE was answered with another status than 200, or not at all.</summary>
     internal void OnSubscribeRefused(FrameworkInfo info, long entry) =>
-        NameOf(info)?.OnAttempt(new(info, Now, entry));
+        TrackName(info)?.OnAttempt(new Attempt(info, Now, entry));
+
+    /// <summary>The master is about to answer a SUBSCRIBE with ERROR.</summary>
+    internal void OnSubscribeInvalid(string streamId, RefusalKind kind)
+    {
+        if (_streams.TryGetValue(streamId, out var stream))
+        {
+            stream.RefusalKind = kind;
+        }
+    }
 
     /// <summary>A SUBSCRIBE arrives, and the master has not acted on it yet.</summary>
     internal void OnSubscribe(string streamId, FrameworkInfo info, long entry)
     {
-        if (NameOf(info) is null)
+        if (TrackName(info) is null)
         {
             return;
         }
 
-        var held = info.Id is { } id ? Simulator.FrameworkTable.Known.Find(id) : null;
-        var takesOver = held is { IsConnected: true };
-        if (held?.StreamId is { } old && _streams.ContainsKey(old)
-            && IsClosedByClient?.Invoke(old) == true)
+        var known = info.Id is { } id ? Simulator.FrameworkTable.Known.Find(id) : null;
+        var takesOver = known is { IsConnected: true };
+        if (known?.StreamId is { } old && HasClientClosed(old))
         {
-            // This SUBSCRIBE has overtaken the news of that, so nobody reads the master's ERROR.
+            // The master does not know yet that the old stream is closed. Nobody reads its ERROR.
             OnEnded(old, entry, isByClient: true);
             takesOver = false;
         }
 
-        _streams[streamId] = new(streamId, new(info, Now, entry))
+        _streams[streamId] = new SeenStream(streamId, new Attempt(info, Now, entry))
         {
             TakesOver = takesOver,
-            TakesOverInternalStream = held is { IsConnected: true, IsPhantom: true },
+            TakesOverInternalStream = known is { IsConnected: true, IsPhantom: true },
         };
     }
 
     internal void OnCall(in SeenCall seen)
     {
-        // The id decides. It need not be looked up for a call on its own subscription.
+        // The framework id decides whose call it is. It needs no lookup if the stream matches.
         var framework = FindByStream(seen.StreamId);
-        if (seen.Call.FrameworkId is { } id
-            && (framework?.Id != id || framework.Stream?.Id != seen.StreamId))
+        var isOnOwnStream = framework is not null
+            && framework.Id == seen.Call.FrameworkId
+            && framework.Stream?.Id == seen.StreamId;
+        if (!isOnOwnStream && seen.Call.FrameworkId is { } id)
         {
             framework = Find(id) ?? framework;
         }
 
         if (framework is not null && HasLongId(seen))
         {
-            GiveUp(framework);
+            StopWatching(framework);
         }
         else
         {
@@ -190,9 +201,12 @@ public sealed class Linter
             return;
         }
 
-        stream.IsSpoilt |= seen.Damage is not (null or RecordDamageKind.UnknownField
-            or RecordDamageKind.NullField or RecordDamageKind.UnknownType);
-        stream.WasDisturbed |= stream.IsSpoilt;
+        if (seen.Damage is { } damage && !IsHarmless(damage))
+        {
+            stream.IsCorrupted = true;
+            stream.WasDisturbed = true;
+        }
+
         stream.LastEventAt = Now;
         stream.Error = seen.Event.Error?.Message ?? stream.Error;
         if (stream.Framework is null)
@@ -202,7 +216,7 @@ public sealed class Linter
 
         // A framework gets events even if a fault has dropped its SUBSCRIBED.
         var framework = stream.Framework ?? FindByRecord(streamId);
-        var arrives = stream is { Framework: not null, Shape.Discards: false, IsSpoilt: false };
+        var arrives = stream is { Framework: not null, Shape.Discards: false, IsCorrupted: false };
         framework?.OnEvent(seen with
         {
             IsGenuine = seen.IsGenuine && arrives,
@@ -217,10 +231,22 @@ public sealed class Linter
             return;
         }
 
-        var isSilent = shape is { IsSilent: true, KeepsHeartbeats: false };
-        stream.SilenceEntry = stream.SilentSince is null ? entry : stream.SilenceEntry;
-        stream.SilentSince = isSilent ? stream.SilentSince ?? Now : null;
-        (stream.Shape, stream.WasDisturbed) = (shape, true);
+        if (stream.SilentSince is null)
+        {
+            stream.SilenceEntry = entry;
+        }
+
+        if (shape.IsSilent && !shape.KeepsHeartbeats)
+        {
+            stream.SilentSince ??= Now;
+        }
+        else
+        {
+            stream.SilentSince = null;
+        }
+
+        stream.Shape = shape;
+        stream.WasDisturbed = true;
         stream.Framework?.RestartLimits();
 
         // conn.one-way: the master has given the stream up, and it stays open.
@@ -238,29 +264,64 @@ public sealed class Linter
         }
     }
 
+    private static bool AwaitsFirstOffer(Framework framework) =>
+        framework is { IsConnected: true, IsStarved: false, Metrics.OffersSent: 0 }
+        && framework.Roles.Exists(role => !role.IsSuppressed);
+
+    /// <summary>Whether a correct framework can still read the stream after this damage.</summary>
+    private static bool IsHarmless(RecordDamageKind damage) =>
+        damage is RecordDamageKind.UnknownField
+            or RecordDamageKind.NullField
+            or RecordDamageKind.UnknownType;
+
+    private static bool IsTooLong(string? text) => text is { Length: > TextLengthMax };
+
     private static bool HasLongId(in SeenCall seen)
     {
         foreach (var task in seen.Launches)
         {
-            if (task.TaskId.Value.Length > TextLengthMax || task.Name.Length > TextLengthMax)
+            if (IsTooLong(task.TaskId.Value) || IsTooLong(task.Name))
             {
                 return true;
             }
         }
 
-        return seen.Kill?.TaskId.Value.Length > TextLengthMax
-            || seen.Reconcile?.Tasks.Any(task => task.TaskId.Value.Length > TextLengthMax) == true;
+        if (seen.Reconcile is { } reconcile)
+        {
+            return reconcile.Tasks.Any(task => IsTooLong(task.TaskId.Value));
+        }
+
+        return IsTooLong(seen.Kill?.TaskId.Value);
     }
 
     /// <summary>
     /// Forgets a framework. Its next subscription counts as having an unknown past.
     /// </summary>
-    private void GiveUp(WatchedFramework framework)
+    private void StopWatching(WatchedFramework framework)
     {
-        _streams.Remove(framework.Streams[^1].Id);
+        _streams.Remove(framework.LastStream.Id);
         _frameworks.Remove(framework.Id);
         framework.Caller.Forget(framework);
     }
+
+    /// <summary>This process did not run, so frameworks' answers may have waited for it.</summary>
+    private void RestartLimits()
+    {
+        foreach (var stream in _streams.Values)
+        {
+            stream.Framework?.RestartLimits();
+            stream.StalledSince = null;
+            if (stream.SilentSince is not null)
+            {
+                stream.SilentSince = Now;
+            }
+        }
+    }
+
+    private bool HasClientClosed(string streamId) =>
+        _streams.ContainsKey(streamId)
+        && IsClosedByClient is not null
+        && IsClosedByClient(streamId);
 
     private void Open(SeenStream stream, in SeenEvent seen)
     {
@@ -268,21 +329,30 @@ public sealed class Linter
         var record = Simulator.FrameworkTable.FindByStream(stream.Id);
         if (seen.Event.Type == EventType.Error && record is null)
         {
-            NameOf(attempt.Info)?.OnAttempt(
-                attempt with { Error = seen.IsGenuine ? stream.Error : null });
+            if (seen.IsGenuine)
+            {
+                attempt = attempt with { Error = stream.Error, RefusalKind = stream.RefusalKind };
+            }
+
+            TrackName(attempt.Info)?.OnAttempt(attempt);
         }
         else if (seen.Event.Type == EventType.Subscribed && record is not null
-            && NameOf(attempt.Info) is { } name)
+            && TrackName(attempt.Info) is { } name)
         {
             if (!_frameworks.TryGetValue(record.Id, out var framework))
             {
                 ForgetOldest();
-                framework = new(this, record, name) { HasUnseenHistory = attempt.Id is not null };
+                framework = new WatchedFramework(this, record, name)
+                {
+                    HasUnseenHistory = attempt.Id is not null,
+                };
                 _frameworks.Add(record.Id, framework);
             }
 
-            (framework.Record, stream.Framework) = (record, framework);
-            (stream.SubscribedAt, stream.SubscribedEntry) = (Now, seen.Entry);
+            framework.Record = record;
+            stream.Framework = framework;
+            stream.SubscribedAt = Now;
+            stream.SubscribedEntry = seen.Entry;
             framework.OnSubscribed(stream);
             name.OnAttempt(attempt with { Framework = framework });
         }
@@ -297,9 +367,9 @@ public sealed class Linter
             : null;
 
     /// <returns>Null for a framework that is not judged.</returns>
-    private WatchedName? NameOf(FrameworkInfo info)
+    private WatchedName? TrackName(FrameworkInfo info)
     {
-        if (info.Name.Length > TextLengthMax || info.Id?.Value?.Length > TextLengthMax)
+        if (IsTooLong(info.Name) || IsTooLong(info.Id?.Value))
         {
             return null;
         }
@@ -311,7 +381,8 @@ public sealed class Linter
                 _names.Remove(_names.MinBy(entry => entry.Value.LastAttemptAt).Key);
             }
 
-            _names.Add(info.Name, name = new(info.Name, Findings));
+            name = new WatchedName(info.Name, Findings);
+            _names.Add(info.Name, name);
         }
 
         name.LastAttemptAt = Now;
@@ -330,10 +401,11 @@ public sealed class Linter
         }
 
         var away = _frameworks.Values.Where(framework => framework.Stream is null)
-            .OrderByDescending(framework => framework.Streams[^1].EndedAt).ToArray();
+            .OrderByDescending(framework => framework.LastStream.EndedAt).ToArray();
         var removed = away.Where(framework => framework.Record.UnregisteredAt is not null);
-        foreach (var framework in removed.Skip(Simulator.Options.CompletedFrameworksMax + 1)
-            .Concat(away.Skip(RememberedMax)))
+        var oldestRemoved = removed.Skip(Simulator.Options.CompletedFrameworksMax + 1);
+        var oldestAway = away.Skip(RememberedMax);
+        foreach (var framework in oldestRemoved.Concat(oldestAway))
         {
             _frameworks.Remove(framework.Id);
             framework.Caller.Forget(framework);

@@ -14,7 +14,7 @@ internal enum Traffic
     Refusal = 1 << 0,
 
     /// <summary>An ACCEPT with operations.</summary>
-    Use = 1 << 1,
+    Accept = 1 << 1,
     Decline = 1 << 2,
     Revive = 1 << 3,
     Kill = 1 << 4,
@@ -39,20 +39,20 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
     public bool IsIntercepted { get; init; }
 
     /// <summary>Whether any fault fired while it was carried out.</summary>
-    public bool IsTouched { get; init; }
+    public bool HasFaultFired { get; init; }
 
-    /// <summary>The tasks that the master found invalid, with its words; null for none.</summary>
-    public IReadOnlyList<(TaskInfo Task, string Why)>? Invalid { get; init; }
+    /// <summary>The tasks that the master found invalid, and why; null for none.</summary>
+    public IReadOnlyList<(TaskInfo Task, MasterRefusal Refusal)>? Invalid { get; init; }
 
     /// <summary>The first operation that the master dropped for its content; null for none.
     /// </summary>
     public DroppedOperation? Dropped { get; init; }
 
     /// <summary>Whether the master accepted the call, and the framework got the answer.</summary>
-    public bool IsTaken => Reply.IsSuccess && !IsIntercepted;
+    public bool IsAccepted => Reply.IsSuccess && !IsIntercepted;
 
     /// <summary>An ACCEPT that uses its offers: one without operations declines them.</summary>
-    public AcceptCall? Use => Call is { Type: CallType.Accept, Accept.Operations.IsEmpty: false }
+    public AcceptCall? Accept => Call is { Type: CallType.Accept, Accept.Operations.IsEmpty: false }
         ? Call.Accept
         : null;
 
@@ -60,7 +60,7 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
     /// The tasks of all its operations. LINQ for a single operation makes a task's life in the
     /// simulator 12 % slower (benchmark TaskLife, one task for each ACCEPT).
     /// </summary>
-    public Repeated<TaskInfo> Launches => Use?.Operations switch
+    public Repeated<TaskInfo> Launches => Accept?.Operations switch
     {
         null => [],
         [var only] => LaunchedTasks.Of(only),
@@ -73,20 +73,37 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
 
     public string TypeName => EnumNames<CallType>.Name(Call.Type ?? CallType.Unknown);
 
-    public Traffic Kinds => (Reply.IsSuccess ? Traffic.None : Traffic.Refusal)
-        | (Call.Acknowledge is null ? Traffic.None : Traffic.Acknowledgement)
-        | (Call.AcknowledgeOperationStatus is null
-            ? Traffic.None
-            : Traffic.OperationAcknowledgement)
-        | Call.Type switch
+    public Traffic Kinds
+    {
+        get
         {
-            CallType.Accept when Use is not null => Traffic.Use,
-            CallType.Decline => Traffic.Decline,
-            CallType.Revive => Traffic.Revive,
-            CallType.Kill => Traffic.Kill,
-            CallType.Reconcile => Traffic.Reconcile,
-            _ => Traffic.None,
-        };
+            var kinds = Call.Type switch
+            {
+                CallType.Accept when Accept is not null => Traffic.Accept,
+                CallType.Decline => Traffic.Decline,
+                CallType.Revive => Traffic.Revive,
+                CallType.Kill => Traffic.Kill,
+                CallType.Reconcile => Traffic.Reconcile,
+                _ => Traffic.None,
+            };
+            if (!Reply.IsSuccess)
+            {
+                kinds |= Traffic.Refusal;
+            }
+
+            if (Call.Acknowledge is not null)
+            {
+                kinds |= Traffic.Acknowledgement;
+            }
+
+            if (Call.AcknowledgeOperationStatus is not null)
+            {
+                kinds |= Traffic.OperationAcknowledgement;
+            }
+
+            return kinds;
+        }
+    }
 }
 
 /// <summary>An operation that the master has dropped, with its words.</summary>
@@ -170,6 +187,9 @@ internal sealed record Attempt(FrameworkInfo Info, TimeSpan At, long Entry)
 
     /// <summary>The ERROR that the master itself answered with; null without one.</summary>
     public string? Error { get; init; }
+
+    /// <summary>The cause of <see cref="Error"/>.</summary>
+    public RefusalKind RefusalKind { get; init; }
 
     public bool HasStreamId { get; init; }
 

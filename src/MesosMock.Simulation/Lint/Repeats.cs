@@ -17,23 +17,32 @@ internal readonly record struct Repeats(
     /// </summary>
     public bool PausesGrow => LastPause >= 4 * FirstPause && LastPause.TotalSeconds >= 1;
 
-    /// <summary>One time more; the first of a new window if this one is over.</summary>
-    public Repeats With(TimeSpan now, long entry, TimeSpan window) =>
-        Count == 0 || now - First > window
-            ? new(1, now, now, entry)
-            : this with
-            {
-                Count = Count + 1,
-                Last = now,
-                FirstPause = Count == 1 ? now - Last : FirstPause,
-                LastPause = now - Last,
-            };
+    /// <summary>Counts an occurrence. It starts a new window if the current one is over.</summary>
+    public Repeats Increment(TimeSpan now, long entry, TimeSpan window)
+    {
+        if (Count == 0 || now - First > window)
+        {
+            return new Repeats(Count: 1, First: now, Last: now, FirstEntry: entry);
+        }
+
+        var pause = now - Last;
+        var next = this with { Count = Count + 1, Last = now, LastPause = pause };
+        if (Count == 1)
+        {
+            return next with { FirstPause = pause };
+        }
+
+        return next;
+    }
+
+    /// <summary>Starts counting anew once the count has reached a limit.</summary>
+    public Repeats ResetAt(int limit) => Count < limit ? this : default;
 }
 
 /// <summary>Values by key, of which only the newest are kept.</summary>
 internal sealed class RecentMap<T>
 {
-    // At least so many are kept, and at most twice as many.
+    // At least this many are kept, and at most twice as many.
     private const int Kept = 10_000;
 
     private Dictionary<string, T> _new = [];

@@ -39,10 +39,11 @@ internal sealed class SeenOffers(WatchedFramework framework)
             MakeRoom();
             foreach (var offer in offers)
             {
-                _current.Add(offer.Id, new(offer.AgentId, framework.Now, seen.Entry, _subscription)
+                var sent = new SeenOffer(offer.AgentId, framework.Now, seen.Entry, _subscription)
                 {
                     IsDisturbed = !seen.IsGenuine,
-                });
+                };
+                _current.Add(offer.Id, sent);
             }
         }
         else if (seen.Event.Rescind is { OfferId: var id })
@@ -53,9 +54,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
 
     public void OnCall(in SeenCall seen)
     {
-        var fate = !seen.IsTaken ? OfferFate.Unknown
-            : seen.Use is null ? OfferFate.Declined
-            : OfferFate.Accepted;
+        var fate = FateAfter(seen);
         foreach (var id in OffersOf(seen.Call))
         {
             // The framework may repeat a call that a fault took, whatever it has learnt since.
@@ -65,6 +64,16 @@ internal sealed class SeenOffers(WatchedFramework framework)
 
     /// <summary>The end of a subscription is the end of its offers.</summary>
     public void VoidAll() => _subscription++;
+
+    private static OfferFate FateAfter(in SeenCall seen)
+    {
+        if (!seen.IsAccepted)
+        {
+            return OfferFate.Unknown;
+        }
+
+        return seen.Accept is null ? OfferFate.Declined : OfferFate.Accepted;
+    }
 
     private static Repeated<OfferId> OffersOf(Call call) => call.Type switch
     {
@@ -82,7 +91,8 @@ internal sealed class SeenOffers(WatchedFramework framework)
     {
         if (_current.Ids != framework.Simulator.Ids)
         {
-            (_former, _current) = (_current, new(framework.Simulator.Ids));
+            _former = _current;
+            _current = new MasterOffers(framework.Simulator.Ids);
         }
 
         _current.ForgetOldest(framework.Record.Offers);
@@ -95,15 +105,23 @@ internal sealed class SeenOffers(WatchedFramework framework)
             return ref _current.Locate(number);
         }
 
-        return ref _former is not null && _former.Ids.TryReadOfferNumber(id, out number)
-            ? ref _former.Locate(number)
-            : ref Unsafe.NullRef<SeenOffer>();
+        if (_former is not null && _former.Ids.TryReadOfferNumber(id, out number))
+        {
+            return ref _former.Locate(number);
+        }
+
+        return ref Unsafe.NullRef<SeenOffer>();
     }
 
     private void Close(OfferId id, OfferFate fate, long entry, bool replaces = false)
     {
         ref var offer = ref Locate(id);
-        if (!Unsafe.IsNullRef(ref offer) && (replaces || WithFate(offer).Fate == OfferFate.Open))
+        if (Unsafe.IsNullRef(ref offer))
+        {
+            return;
+        }
+
+        if (replaces || WithFate(offer).Fate == OfferFate.Open)
         {
             offer = offer with { Fate = fate, FateAt = framework.Now, FateEntry = entry };
         }
@@ -112,7 +130,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
     /// <summary>The newest offers of one master, in two generations.</summary>
     private sealed class MasterOffers(IdGenerator ids)
     {
-        // At least so many are kept beside those that the framework holds.
+        // At least this many are kept beside those that the framework holds.
         private const int Kept = 1000;
 
         private Dictionary<long, SeenOffer> _new = [];
@@ -120,7 +138,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
 
         public IdGenerator Ids => ids;
 
-        /// <summary>An id that the master did not make, but a fault, stays unknown.</summary>
+        /// <summary>Ignores an offer whose id a fault has invented.</summary>
         public void Add(OfferId id, in SeenOffer offer)
         {
             if (ids.TryReadOfferNumber(id, out var number))
@@ -133,9 +151,12 @@ internal sealed class SeenOffers(WatchedFramework framework)
         public ref SeenOffer Locate(long number)
         {
             ref var offer = ref CollectionsMarshal.GetValueRefOrNullRef(_new, number);
-            return ref Unsafe.IsNullRef(ref offer)
-                ? ref CollectionsMarshal.GetValueRefOrNullRef(_old, number)
-                : ref offer;
+            if (!Unsafe.IsNullRef(ref offer))
+            {
+                return ref offer;
+            }
+
+            return ref CollectionsMarshal.GetValueRefOrNullRef(_old, number);
         }
 
         public void ForgetOldest(PagedList<Offer, OfferView> held)

@@ -33,7 +33,7 @@ internal sealed class SeenStream(string id, Attempt attempt)
     public TimeSpan? StalledSince { get; set; }
 
     /// <summary>Whether a record was corrupted, so that no later one may be understood.</summary>
-    public bool IsSpoilt { get; set; }
+    public bool IsCorrupted { get; set; }
 
     /// <summary>Whether a fault ever changed the stream or intercepted a call, or a scenario
     /// stopped the process that reads it.</summary>
@@ -44,6 +44,9 @@ internal sealed class SeenStream(string id, Attempt attempt)
 
     /// <summary>The text of its ERROR event; null without one.</summary>
     public string? Error { get; set; }
+
+    /// <summary>Why the master refused the SUBSCRIBE, if it did.</summary>
+    public RefusalKind RefusalKind { get; set; }
 
     /// <summary>Null while it is open.</summary>
     public TimeSpan? EndedAt { get; set; }
@@ -56,7 +59,12 @@ internal sealed class SeenStream(string id, Attempt attempt)
     public int RunningAtEnd { get; set; }
 
     /// <summary>Whether what is sent now may arrive late, or never.</summary>
-    public bool IsBlocked => IsSpoilt || StalledSince is not null || Shape is { IsSilent: true }
-        or { BytesPerSecond: not null } or { Coalesce: > 1 } or { Latency.Ticks: > 0 }
-        or { Jitter.Ticks: > 0 } or { PieceGap.Ticks: > 0 };
+    public bool IsBlocked => IsCorrupted || StalledSince is not null || Shape.IsSilent || IsSlowed;
+
+    private bool IsSlowed =>
+        Shape.BytesPerSecond is not null
+        || Shape.Coalesce > 1
+        || Shape.Latency > TimeSpan.Zero
+        || Shape.Jitter > TimeSpan.Zero
+        || Shape.PieceGap > TimeSpan.Zero;
 }

@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Lint;
 /// <summary>The tasks that a framework has launched, and the updates that it got.</summary>
 internal sealed class SeenTasks(WatchedFramework framework)
 {
-    // So many tasks that the master no longer has are remembered. More would outlive the young
+    // This many tasks that the master no longer has are remembered. More would outlive the young
     // generations of the garbage collector under load.
     private const int EndedMax = 1000;
 
@@ -34,20 +34,32 @@ internal sealed class SeenTasks(WatchedFramework framework)
     /// Whether two commands are known, and run the same. Where ids say nothing, this tells a
     /// replacement from the next job of a queue that gives all jobs one name.
     /// </summary>
-    public static bool AreSame(CommandInfo? one, CommandInfo? other) =>
-        one is not null && other is not null
-        && one.Value == other.Value && one.Arguments.Equals(other.Arguments);
+    public static bool AreSame(CommandInfo? left, CommandInfo? right) =>
+        left is not null && right is not null
+        && left.Value == right.Value && left.Arguments.Equals(right.Arguments);
 
     /// <summary>The command of a task; null if the master does not have the task.</summary>
-    public CommandInfo? FindCommand(SeenTask task) =>
-        framework.Record.Tasks.Find(task.Id) is { } known ? known.Info.Command ?? NoCommand : null;
+    public CommandInfo? FindCommand(SeenTask task)
+    {
+        if (framework.Record.Tasks.Find(task.Id) is not { } record)
+        {
+            return null;
+        }
+
+        return record.Info.Command ?? NoCommand;
+    }
 
     /// <summary>A task that the framework takes for running, and the master has ended.</summary>
-    public SeenTask? FindUnreportedEnd() => framework.Simulator.Masters.IsAwaitingAgents
-        ? null
-        : All.FirstOrDefault(task => task is { State: TaskState.Running, IsDisturbed: false }
-            && !framework.Record.Tasks.Contains(task.Id)
-            && !framework.Record.UnreachableTasks.Contains(task.Id));
+    public SeenTask? FindUnreportedEnd()
+    {
+        if (framework.Simulator.Masters.IsAwaitingAgents)
+        {
+            return null;
+        }
+
+        return All.FirstOrDefault(
+            task => task.State == TaskState.Running && !task.IsDisturbed && !IsKnownToMaster(task));
+    }
 
     public void OnCall(in SeenCall seen)
     {
@@ -56,7 +68,8 @@ internal sealed class SeenTasks(WatchedFramework framework)
             killed.IsKillAsked = true;
         }
 
-        if (seen.Use is null || (!seen.Reply.IsSuccess && !seen.IsIntercepted))
+        var mayHaveLaunched = seen.Reply.IsSuccess || seen.IsIntercepted;
+        if (seen.Accept is null || !mayHaveLaunched)
         {
             return;
         }
@@ -65,16 +78,19 @@ internal sealed class SeenTasks(WatchedFramework framework)
         {
             // A second launch of a live id leaves the first one as it is.
             var former = Find(info.TaskId);
-            if (former is not null && framework.Record.Tasks.Find(info.TaskId) is { } live
-                && live.LaunchedAt < framework.Simulator.Now && seen.Invalid is not null)
+            if (former is not null && seen.Invalid is not null && WasLaunchedEarlier(info.TaskId))
             {
                 former.IsDisturbed = true;
                 continue;
             }
 
             // Tasks that are launched in a row mostly have one name, which need be kept only once.
-            _lastName = _lastName == info.Name ? _lastName : info.Name;
-            Put(new(info.TaskId)
+            if (_lastName != info.Name)
+            {
+                _lastName = info.Name;
+            }
+
+            Put(new SeenTask(info.TaskId)
             {
                 Name = _lastName,
                 LaunchedAt = framework.Now,
@@ -92,15 +108,28 @@ internal sealed class SeenTasks(WatchedFramework framework)
             return;
         }
 
-        var task = seen.Task ?? Put(new(status.TaskId));
-        task.Change = ++_changes;
-        task.Tell(status, framework.Now, seen.Entry);
+        var task = seen.Task ?? Put(new SeenTask(status.TaskId));
+        MarkChanged(task);
+        task.RecordUpdate(status, framework.Now, seen.Entry);
         task.IsDisturbed |= !seen.IsGenuine;
+    }
+
+    private bool IsKnownToMaster(SeenTask task) =>
+        framework.Record.Tasks.Contains(task.Id)
+        || framework.Record.UnreachableTasks.Contains(task.Id);
+
+    private bool WasLaunchedEarlier(TaskId id) =>
+        framework.Record.Tasks.Find(id) is { } live && live.LaunchedAt < framework.Simulator.Now;
+
+    private void MarkChanged(SeenTask task)
+    {
+        _changes++;
+        task.Change = _changes;
     }
 
     private SeenTask Put(SeenTask task)
     {
-        task.Change = ++_changes;
+        MarkChanged(task);
         _tasks[task.Id.Value] = task;
         if (_tasks.Count >= _sweepAt)
         {
@@ -112,14 +141,13 @@ internal sealed class SeenTasks(WatchedFramework framework)
 
     private void Sweep()
     {
-        var record = framework.Record;
         foreach (var (id, task) in _tasks)
         {
-            if (task.Change < _changes - EndedMax
-                && !record.Tasks.Contains(task.Id)
-                && !record.UnreachableTasks.Contains(task.Id))
+            var isOld = task.Change < _changes - EndedMax;
+            if (isOld && !IsKnownToMaster(task))
             {
-                HasForgotten |= _tasks.Remove(id);
+                _tasks.Remove(id);
+                HasForgotten = true;
             }
         }
 
@@ -152,7 +180,7 @@ internal sealed class SeenTask(TaskId id)
     public long StateEntry { get; private set; }
 
     /// <summary>When the last update was sent.</summary>
-    public TimeSpan ToldAt { get; private set; }
+    public TimeSpan LastUpdateAt { get; private set; }
 
     /// <summary>Whether a fault has changed or made up one of its updates.</summary>
     public bool IsDisturbed { get; set; }
@@ -167,10 +195,10 @@ internal sealed class SeenTask(TaskId id)
     /// <summary>Orders the tasks by their last change.</summary>
     public long Change { get; set; }
 
-    public bool IsLive => State is null || (!IsEnded && State != TaskState.Unreachable);
+    public bool IsLive => !IsEnded && State != TaskState.Unreachable;
 
     /// <summary>
-    /// Whether the task was told that the task has ended, or that nobody knows it.
+    /// Whether the framework was told that the task has ended, or that nobody knows it.
     /// </summary>
     public bool IsEnded => State is { } state && (state.IsTerminal() || state == TaskState.Unknown);
 
@@ -181,21 +209,30 @@ internal sealed class SeenTask(TaskId id)
     public string? Work =>
         Name is null ? null : string.Concat(Name, "\n", WorkKey.StemOf(id.Value));
 
-    public void Tell(TaskStatusInfo status, TimeSpan now, long entry)
+    public void RecordUpdate(TaskStatusInfo status, TimeSpan now, long entry)
     {
-        IsRefused |= State is null && status.Source == TaskStatusSource.Master
-            && (status.Reason == TaskStatusReason.InvalidOffers || status.State == TaskState.Error);
+        var isRefusal =
+            status.Reason == TaskStatusReason.InvalidOffers || status.State == TaskState.Error;
+        if (isRefusal && State is null && status.Source == TaskStatusSource.Master)
+        {
+            IsRefused = true;
+        }
 
         // Answers to RECONCILE and KILL call the same end by other names.
         var isSameEnd = IsEnded && status.Reason == TaskStatusReason.Reconciliation
             && status.State is TaskState.Lost or TaskState.Gone or TaskState.Unknown;
         if (status.State != State && !isSameEnd)
         {
-            (State, StateSince, StateEntry) = (status.State, now, entry);
+            State = status.State;
+            StateSince = now;
+            StateEntry = entry;
         }
 
-        ToldAt = now;
-        Uuids = status.Uuid is { } uuid ? Uuids.With(uuid) : Uuids;
+        LastUpdateAt = now;
+        if (status.Uuid is { } uuid)
+        {
+            Uuids = Uuids.With(uuid);
+        }
     }
 }
 
@@ -212,10 +249,16 @@ internal readonly record struct UuidSet(UInt128 Bits)
     /// <summary>Three bits, each chosen by a third of the bytes, which are random.</summary>
     private static UInt128 BitsOf(Bytes uuid)
     {
-        var (first, second, third) = (0, 0, 0);
+        var first = 0;
+        var second = 0;
+        var third = 0;
         foreach (var value in uuid.Span)
         {
-            (first, second, third) = (second, third, first + value);
+            // The three sums rotate, so each gets every third byte.
+            var sum = first + value;
+            first = second;
+            second = third;
+            third = sum;
         }
 
         return (UInt128.One << first) | (UInt128.One << second) | (UInt128.One << third);

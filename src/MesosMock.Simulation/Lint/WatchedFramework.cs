@@ -18,15 +18,22 @@ internal sealed class WatchedFramework
     // life in the simulator 6 to 8 % slower (benchmark TaskLife).
     private readonly (Traffic Watches, FrameworkRule Rule)[] _watchers;
 
-    // Since when nothing keeps it from acting on events; may lie ahead.
+    // Since when the framework has been free to act on events. This may be in the future.
     private TimeSpan _unblockedSince;
 
     public WatchedFramework(Linter linter, Framework record, WatchedName caller)
     {
-        (_linter, Record, Caller) = (linter, record, caller);
-        (Tasks, Offers) = (new(this), new(this));
+        _linter = linter;
+        Record = record;
+        Caller = caller;
+        Tasks = new SeenTasks(this);
+        Offers = new SeenOffers(this);
         _rules = [.. LintCatalogue.Create<FrameworkRule>()];
-        Array.ForEach(_rules, rule => rule.Framework = this);
+        foreach (var rule in _rules)
+        {
+            rule.Framework = this;
+        }
+
         _watchers = Array.ConvertAll(_rules, rule => (rule.Watches, rule));
     }
 
@@ -55,6 +62,9 @@ internal sealed class WatchedFramework
     /// <summary>The framework's last streams, the newest last; never empty.</summary>
     public IReadOnlyList<SeenStream> Streams => _streams;
 
+    /// <summary>The newest stream, whether it is open or not.</summary>
+    public SeenStream LastStream => _streams[^1];
+
     /// <summary>The framework's subscription; null while it has none.</summary>
     public SeenStream? Stream => _streams is [.., { EndedAt: null } open] ? open : null;
 
@@ -67,16 +77,29 @@ internal sealed class WatchedFramework
     /// How long it has had the chance to act on an event. Limits begin anew at each SUBSCRIBED, and
     /// after anything that kept events from it.
     /// </summary>
-    public TimeSpan Since(TimeSpan sent) => Stream is { IsBlocked: false } && Now > _unblockedSince
-        ? Now - (sent > _unblockedSince ? sent : _unblockedSince)
-        : TimeSpan.Zero;
+    public TimeSpan Since(TimeSpan sent)
+    {
+        if (Stream is not { } stream || stream.IsBlocked || Now <= _unblockedSince)
+        {
+            return TimeSpan.Zero;
+        }
+
+        var start = sent > _unblockedSince ? sent : _unblockedSince;
+        return Now - start;
+    }
 
     /// <summary>Whether a call that arrives now was sent after an event had arrived.</summary>
-    public bool Knows(TimeSpan sent) => Since(sent) > InFlight;
+    public bool HasReceived(TimeSpan sent) => Since(sent) > InFlight;
 
     /// <param name="after">How long from now on the framework is still kept from working.</param>
-    public void RestartLimits(TimeSpan after = default) =>
-        _unblockedSince = Now + after > _unblockedSince ? Now + after : _unblockedSince;
+    public void RestartLimits(TimeSpan after = default)
+    {
+        var unblockedAt = Now + after;
+        if (unblockedAt > _unblockedSince)
+        {
+            _unblockedSince = unblockedAt;
+        }
+    }
 
     public void OnSubscribed(SeenStream stream)
     {
@@ -86,7 +109,11 @@ internal sealed class WatchedFramework
         }
 
         _streams.Add(stream);
-        _streams.RemoveRange(0, Math.Max(0, _streams.Count - StreamsMax));
+        if (_streams.Count > StreamsMax)
+        {
+            _streams.RemoveAt(0);
+        }
+
         RestartLimits();
         Array.ForEach(_rules, rule => rule.OnSubscribed(stream));
     }
@@ -103,7 +130,11 @@ internal sealed class WatchedFramework
         }
 
         LastCallAt = Now;
-        Stream?.WasDisturbed |= seen.IsIntercepted;
+        if (seen.IsIntercepted && Stream is { } stream)
+        {
+            stream.WasDisturbed = true;
+        }
+
         if (seen.Reply.Content is ReplyContent.Spoilt { After: var delay })
         {
             // A framework may do nothing else while it waits for this answer, or to try again.
@@ -184,8 +215,12 @@ internal sealed class WatchedName
 
     public WatchedName(string name, FindingTable findings)
     {
-        (Name, Findings) = (name, findings);
-        Array.ForEach(_rules, rule => rule.Caller = this);
+        Name = name;
+        Findings = findings;
+        foreach (var rule in _rules)
+        {
+            rule.Caller = this;
+        }
     }
 
     public string Name { get; }
@@ -206,9 +241,16 @@ internal sealed class WatchedName
         if (attempt.Framework is { } framework)
         {
             _frameworks.Remove(framework);
-            IsShared |= _frameworks.Exists(other => other.Stream is not null);
+            if (_frameworks.Exists(other => other.Stream is not null))
+            {
+                IsShared = true;
+            }
+
             _frameworks.Add(framework);
-            _frameworks.RemoveRange(0, Math.Max(0, _frameworks.Count - FrameworksMax));
+            if (_frameworks.Count > FrameworksMax)
+            {
+                _frameworks.RemoveAt(0);
+            }
         }
 
         Array.ForEach(_rules, rule => rule.OnAttempt(attempt));

@@ -9,6 +9,9 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class FrameworkRegistration(Simulator simulator)
 {
+    // Longer failover timeouts are cut to this, which no run reaches.
+    private const double FailoverSecondsMax = 1e11;
+
     /// <summary>Handles a SUBSCRIBE that already got a 200: a refusal is an ERROR event.</summary>
     public void Subscribe(string streamId, Call call)
     {
@@ -41,27 +44,17 @@ internal sealed class FrameworkRegistration(Simulator simulator)
             refusal = Caller.Of(info.Principal, simulator).RefuseRegistration(info);
         }
 
-        var known = id is { } wanted ? simulator.FrameworkTable.Known.Find(wanted) : null;
-        if (refusal is null && known is not null)
-        {
-            refusal = FrameworkUpdateValidation.ValidatePrincipal(known.Info, info);
-        }
-        else if (refusal is null && id is { } former)
-        {
-            known = Recover(former, info);
-        }
-
         if (refusal is not null)
         {
             Refuse(streamId, info, refusal);
         }
-        else if (known is null)
+        else if (id is null)
         {
-            Register(streamId, id, subscribe);
+            Register(streamId, adopted: null, subscribe);
         }
         else
         {
-            Resubscribe(known, streamId, subscribe);
+            SubscribeWithId(streamId, id.Value, subscribe);
         }
     }
 
@@ -71,7 +64,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         var info = call.FrameworkInfo;
         if (SubscriptionRules.RefuseInfo(simulator, info) is { } invalid)
         {
-            return CallReply.BadRequest($"Supplied FrameworkInfo is not valid: {invalid}");
+            return CallReply.BadRequest($"Supplied FrameworkInfo is not valid: {invalid.Message}");
         }
 
         if (FrameworkUpdateValidation.Validate(framework.Info, info) is { } forbidden)
@@ -79,22 +72,22 @@ internal sealed class FrameworkRegistration(Simulator simulator)
             return CallReply.BadRequest($"FrameworkInfo update is not valid: {forbidden}");
         }
 
-        var bad = SubscriptionRules.RefuseRoles(
+        var refusal = SubscriptionRules.RefuseRoles(
             simulator, info, call.SuppressedRoles, call.OfferConstraints);
-        if (bad is not null)
+        if (refusal is not null)
         {
-            return CallReply.BadRequest($"'UpdateFramework' call is not valid: {bad}");
+            return CallReply.BadRequest($"'UpdateFramework' call is not valid: {refusal.Message}");
         }
 
         if (Caller.Of(framework, simulator).RefuseRegistration(info) is { } unauthorized)
         {
-            return CallReply.Forbidden(unauthorized);
+            return CallReply.Forbidden(unauthorized.Message);
         }
 
-        var isNews = !FrameworkUpdateValidation.AreSame(framework.Info, info);
+        var hasChanged = !FrameworkUpdateValidation.AreSame(framework.Info, info);
         framework.Update(info);
         RoleSubscriptions.Apply(simulator, framework, call.SuppressedRoles, call.OfferConstraints);
-        if (isNews)
+        if (hasChanged)
         {
             simulator.OperatorStreams?.Publish(OperatorEvents.FrameworkUpdated(framework));
             simulator.StatusUpdateManager.ResendAll(framework);
@@ -153,14 +146,16 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         {
             // This framework runs inside the simulator and reconnects at once.
             simulator.Offers.DiscardAll(framework);
-            framework.RegisteredAt = framework.ReregisteredAt = simulator.Now;
+            framework.RegisteredAt = simulator.Now;
+            framework.ReregisteredAt = simulator.Now;
             return;
         }
 
         Cut(framework, how);
         StopWaitingFor(framework);
         framework.IsRecovered = true;
-        framework.RegisteredAt = framework.ReregisteredAt = default;
+        framework.RegisteredAt = default;
+        framework.ReregisteredAt = default;
     }
 
     /// <summary>
@@ -168,10 +163,11 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     /// </summary>
     public void ForgetRecord(Framework framework, bool isRun)
     {
-        foreach (var task in framework.UnreachableTasks.Concat(framework.CompletedTasks)
-            .Where(task => task.Stage != TaskStage.TemporarilyLost
-                && !task.Agent.TasksLostByMaster.Contains(task))
-            .ToArray())
+        var endedTasks = framework.UnreachableTasks.Concat(framework.CompletedTasks)
+            .Where(task => task.Stage != TaskStage.TemporarilyLost)
+            .Where(task => !task.Agent.TasksLostByMaster.Contains(task))
+            .ToArray();
+        foreach (var task in endedTasks)
         {
             TaskTable.Forget(task);
         }
@@ -246,11 +242,36 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         simulator.OperatorStreams?.Publish(OperatorEvents.FrameworkRemoved(framework));
     }
 
-    public void Refuse(string streamId, FrameworkInfo info, string message)
+    public void Refuse(string streamId, FrameworkInfo info, MasterRefusal refusal)
     {
-        simulator.Warn($"Refusing subscription of framework '{info.Name}': {message}");
-        simulator.SendTo(streamId, Error(message));
+        simulator.Warn($"Refusing subscription of framework '{info.Name}': {refusal.Message}");
+        simulator.Linter?.OnSubscribeInvalid(streamId, refusal.Kind);
+        simulator.SendTo(streamId, Error(refusal.Message));
         simulator.EndStream(streamId);
+    }
+
+    private void SubscribeWithId(string streamId, FrameworkId id, SubscribeCall subscribe)
+    {
+        var info = subscribe.FrameworkInfo;
+        var framework = simulator.FrameworkTable.Known.Find(id);
+        if (framework is null)
+        {
+            framework = Recover(id, info);
+        }
+        else if (FrameworkUpdateValidation.ValidatePrincipal(framework.Info, info) is { } error)
+        {
+            Refuse(streamId, info, new MasterRefusal(RefusalKind.PrincipalChanged, error));
+            return;
+        }
+
+        if (framework is null)
+        {
+            Register(streamId, id, subscribe);
+        }
+        else
+        {
+            Resubscribe(framework, streamId, subscribe);
+        }
     }
 
     private static Event Error(string message) =>
@@ -277,7 +298,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     private void Register(string streamId, FrameworkId? adopted, SubscribeCall subscribe)
     {
         var id = adopted ?? NewId();
-        var framework = new Framework(id, subscribe.FrameworkInfo with { Id = id }, default)
+        var info = subscribe.FrameworkInfo with { Id = id };
+        var framework = new Framework(id, info, registeredAt: default)
         {
             IsRecovered = adopted is not null,
         };
@@ -288,7 +310,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         }
 
         framework.IsRecovered = false;
-        framework.RegisteredAt = framework.ReregisteredAt = simulator.Now;
+        framework.RegisteredAt = simulator.Now;
+        framework.ReregisteredAt = simulator.Now;
 
         Connect(framework, streamId);
         simulator.Note(framework, $"Subscribed framework {id.Value} ({framework.Info.Name})");
@@ -323,11 +346,16 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         }
 
         framework.ReregisteredAt = simulator.Now;
-        framework.RegisteredAt = framework.IsRecovered ? simulator.Now : framework.RegisteredAt;
+        if (framework.IsRecovered)
+        {
+            framework.RegisteredAt = simulator.Now;
+        }
+
         framework.IsRecovered = false;
         Connect(framework, streamId);
-        simulator.Note(framework, $"Framework {framework.Id.Value} ({framework.Info.Name}) "
-            + (wasConnected ? "failed over" : "subscribed again"));
+        var change = wasConnected ? "failed over" : "subscribed again";
+        simulator.Note(
+            framework, $"Framework {framework.Id.Value} ({framework.Info.Name}) {change}");
         simulator.OperatorStreams?.Publish(OperatorEvents.FrameworkUpdated(framework));
         simulator.StatusUpdateManager.ResendAll(framework);
         if (!wasConnected)
@@ -371,7 +399,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
 
         // The RESCINDs go to a closed stream, but they are counted.
         framework.Metrics.OffersRescinded += framework.Offers.Count;
-        simulator.FrameworkTable.Bind(framework, null);
+        simulator.FrameworkTable.Bind(framework, streamId: null);
         simulator.Messages.OnDisconnected(framework);
         framework.DisconnectedAt = simulator.Now;
         simulator.PendingStatuses.RemoveAll(framework.Tasks, framework.Operations);
@@ -379,10 +407,10 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         simulator.Allocator.Reconsider(framework);
 
         var timeout = framework.Info.FailoverTimeout;
-        simulator.Timers.Set(
-            framework.FailoverTimer ??= new(framework),
-            timeout > 0 ? simulator.Now + TimeSpan.FromSeconds(Math.Min(timeout, 1e11))
-                : simulator.Now);
+        var seconds = timeout > 0 ? Math.Min(timeout, FailoverSecondsMax) : 0;
+        var removeAt = simulator.Now + TimeSpan.FromSeconds(seconds);
+        framework.FailoverTimer ??= new FailoverTimer(framework);
+        simulator.Timers.Set(framework.FailoverTimer, removeAt);
     }
 
     private void RemoveTask(Framework framework, ClusterTask task)

@@ -16,45 +16,51 @@ internal static class SubscriptionRules
     /// <summary>The ERROR for a stream whose framework has subscribed on another one.</summary>
     public const string FailedOver = "Framework failed over";
 
-    public static string? Refuse(
+    public static MasterRefusal? Refuse(
         Simulator simulator,
         FrameworkInfo info,
         Repeated<string> suppressed,
         OfferConstraints? constraints) =>
         RefuseInfo(simulator, info) ?? RefuseRoles(simulator, info, suppressed, constraints);
 
-    public static string? RefuseInfo(Simulator simulator, FrameworkInfo info)
+    public static MasterRefusal? RefuseInfo(Simulator simulator, FrameworkInfo info)
     {
-        if ((FrameworkInfoValidation.Validate(info) ?? RefuseByFlags(simulator.Options, info))
-            is { } invalid)
+        if (FrameworkInfoValidation.FindRefusal(info) is { } refusal)
         {
-            return invalid;
+            return refusal;
+        }
+
+        if (RefuseByFlags(simulator.Options, info) is { } error)
+        {
+            return MasterRefusal.FromError(error);
         }
 
         return info.Id is { } id && simulator.FrameworkTable.WasRemoved(id)
-            ? Removed
+            ? MasterRefusal.FromError(Removed)
             : null;
     }
 
-    public static string? RefuseRoles(
+    public static MasterRefusal? RefuseRoles(
         Simulator simulator,
         FrameworkInfo info,
         Repeated<string> suppressed,
         OfferConstraints? constraints)
     {
         var roles = FrameworkInfoValidation.RolesOf(info);
-        var foreign = FrameworkInfoValidation.ValidateSuppressedRoles(roles, suppressed)
-            ?? (constraints is null
-                ? null
-                : FrameworkInfoValidation.ValidateConstraintRoles(roles, constraints));
-        if (foreign is not null)
+        var roleError = FrameworkInfoValidation.ValidateSuppressedRoles(roles, suppressed);
+        if (roleError is null && constraints is not null)
         {
-            return foreign;
+            roleError = FrameworkInfoValidation.ValidateConstraintRoles(roles, constraints);
+        }
+
+        if (roleError is not null)
+        {
+            return new MasterRefusal(RefusalKind.RoleNotSubscribed, roleError);
         }
 
         var regexSizeMax = simulator.Options.RegexProgramSizeMax;
         return OfferConstraintsFilter.Validate(constraints, regexSizeMax) is { } malformed
-            ? $"Offer constraints are not valid: {malformed}"
+            ? MasterRefusal.FromError($"Offer constraints are not valid: {malformed}")
             : null;
     }
 
@@ -86,34 +92,38 @@ internal static class RoleSubscriptions
     {
         var roles = FrameworkInfoValidation.RolesOf(framework.Info);
         framework.Constrain(constraints);
-        var (wanted, quiet) = (roles.ToHashSet(), suppressed.ToHashSet());
-        foreach (var left in framework.Roles.Where(role => !wanted.Contains(role.Role)).ToArray())
+        var wantedRoles = roles.ToHashSet();
+        var suppressedRoles = suppressed.ToHashSet();
+        var droppedRoles = framework.Roles.Where(role => !wantedRoles.Contains(role.Role));
+        foreach (var dropped in droppedRoles.ToArray())
         {
-            Leave(simulator, framework, left);
+            RemoveRole(simulator, framework, dropped);
         }
 
         foreach (var role in roles)
         {
-            var subscription = framework.FindRole(role) ?? Enter(simulator, framework, role);
-            Set(simulator, subscription, quiet.Contains(role));
+            var subscription = framework.FindRole(role) ?? AddRole(simulator, framework, role);
+            UpdateRole(simulator, subscription, suppressedRoles.Contains(role));
         }
 
         // Answers to inverse offers are forgotten even if no role was revived (reviveRoles).
         simulator.Maintenance.InverseOffers.ClearFilters(framework);
     }
 
-    private static void Leave(Simulator simulator, Framework framework, RoleSubscription left)
+    private static void RemoveRole(
+        Simulator simulator, Framework framework, RoleSubscription dropped)
     {
-        foreach (var offer in framework.Offers.Where(offer => offer.Subscription == left).ToArray())
+        var offers = framework.Offers.Where(offer => offer.Subscription == dropped).ToArray();
+        foreach (var offer in offers)
         {
             simulator.Offers.Rescind(offer);
         }
 
-        simulator.Allocator.Remove(left);
-        framework.RemoveRole(left);
+        simulator.Allocator.Remove(dropped);
+        framework.RemoveRole(dropped);
     }
 
-    private static RoleSubscription Enter(Simulator simulator, Framework framework, string role)
+    private static RoleSubscription AddRole(Simulator simulator, Framework framework, string role)
     {
         var subscription = new RoleSubscription(framework, role);
         framework.AddRole(subscription);
@@ -121,7 +131,8 @@ internal static class RoleSubscriptions
         return subscription;
     }
 
-    private static void Set(Simulator simulator, RoleSubscription subscription, bool isSuppressed)
+    private static void UpdateRole(
+        Simulator simulator, RoleSubscription subscription, bool isSuppressed)
     {
         if (subscription.IsSuppressed && !isSuppressed)
         {

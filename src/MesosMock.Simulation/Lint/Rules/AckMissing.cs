@@ -21,7 +21,8 @@ internal sealed class AckMissing : AcknowledgementRule
         if (Simulator.Options.RequireAcknowledgement
             && seen.GenuineStatus is { Uuid: { } uuid, AgentId: not null } status)
         {
-            Owe(status.TaskId.Value, uuid, EnumNames<TaskState>.Name(status.State), seen.Entry);
+            var state = EnumNames<TaskState>.Name(status.State);
+            OnStatusSent(status.TaskId.Value, uuid, state, seen.Entry);
         }
     }
 
@@ -29,7 +30,7 @@ internal sealed class AckMissing : AcknowledgementRule
     {
         if (seen.Call.Acknowledge is { } acknowledge)
         {
-            Settle(acknowledge.TaskId.Value, acknowledge.Uuid);
+            OnAcknowledged(acknowledge.TaskId.Value, acknowledge.Uuid);
         }
     }
 }

@@ -26,10 +26,7 @@ internal sealed class AckUnknown : FrameworkRule
             return;
         }
 
-        var isUnknown = Framework.Tasks.Find(acknowledge.TaskId) is { } task
-            ? task.LaunchedAt is not null && !task.Uuids.MayContain(acknowledge.Uuid)
-            : HasNeverExisted(acknowledge.TaskId);
-        if (isUnknown && !Framework.Streams.Any(stream => stream.IsSpoilt))
+        if (HasUnknownUuid(acknowledge) && !HadCorruptedStream())
         {
             var id = SubjectOf(acknowledge.TaskId);
             Report(id, $"{Name} acknowledged {id} with a uuid that it never got", seen.Entry);
@@ -39,11 +36,24 @@ internal sealed class AckUnknown : FrameworkRule
     public override void OnRequest(SeenRequest request)
     {
         if (request is SeenRequest.Malformed { IsAboutUuid: true, Text: var text }
-            && !Framework.Streams.Any(stream => stream.IsSpoilt))
+            && !HadCorruptedStream())
         {
-            Report("", $"an acknowledgement of {Name} was refused: \"{text}\"");
+            Report(NoSubject, $"an acknowledgement of {Name} was refused: \"{text}\"");
         }
     }
+
+    private bool HasUnknownUuid(AcknowledgeCall acknowledge)
+    {
+        if (Framework.Tasks.Find(acknowledge.TaskId) is not { } task)
+        {
+            return HasNeverExisted(acknowledge.TaskId);
+        }
+
+        var wasLaunchSeen = task.LaunchedAt is not null;
+        return wasLaunchSeen && !task.Uuids.MayContain(acknowledge.Uuid);
+    }
+
+    private bool HadCorruptedStream() => Framework.Streams.Any(stream => stream.IsCorrupted);
 
     private bool HasNeverExisted(TaskId id) =>
         !Framework.HasUnseenHistory && !Framework.Tasks.HasForgotten

@@ -2,6 +2,10 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class CallDeaf : FrameworkRule
 {
+    private const int CallsMin = 5;
+
+    private static readonly TimeSpan SpanMin = Seconds(15);
+
     private Repeats _refused;
 
     public override LintRuleInfo Info => field ??= new()
@@ -19,18 +23,29 @@ internal sealed class CallDeaf : FrameworkRule
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen is not { Reply.Status: 403, IsIntercepted: false }
-            || !(Now - Framework.Streams[^1].EndedAt > WatchedFramework.InFlight))
+        if (seen.Reply.Status != 403 || seen.IsIntercepted)
         {
             return;
         }
 
-        _refused = (Framework.Caller.LastAttemptAt >= _refused.First ? default : _refused)
-            .With(Now, seen.Entry, TimeSpan.MaxValue);
-        if (_refused.Count >= 5 && _refused.Span >= Seconds(15))
+        var knowsOfEnd = Framework.LastStream.EndedAt is { } endedAt
+            && Now - endedAt > WatchedFramework.InFlight;
+        if (!knowsOfEnd)
+        {
+            return;
+        }
+
+        var hasTriedToSubscribe = Framework.Caller.LastAttemptAt >= _refused.First;
+        if (hasTriedToSubscribe)
+        {
+            _refused = default;
+        }
+
+        _refused = _refused.Increment(Now, seen.Entry, window: TimeSpan.MaxValue);
+        if (_refused.Count >= CallsMin && _refused.Span >= SpanMin)
         {
             Report(
-                "",
+                NoSubject,
                 $"{Name} has made {_refused.Count} calls in {Text(_refused.Span)} without a "
                     + "subscription",
                 _refused.FirstEntry,

@@ -15,14 +15,18 @@ internal sealed class CallMalformed : FrameworkRule
 
     public override void OnRequest(SeenRequest request)
     {
-        if (request is not SeenRequest.Malformed
-            { Status: 400 or 406 or 415, IsAboutUuid: false } refused)
+        if (request is not SeenRequest.Malformed refused || refused.IsAboutUuid)
+        {
+            return;
+        }
+
+        if (refused.Status is not (400 or 406 or 415))
         {
             return;
         }
 
         var message = $"a call of {Name} was refused with {refused.Status}: \"{refused.Text}\"";
-        Report(new($"{refused.Status}", message)
+        Report(new Claim($"{refused.Status}", message)
         {
             Remedy = refused.Status == 415
                 ? "Send Content-Type: application/json or application/x-protobuf, without charset."

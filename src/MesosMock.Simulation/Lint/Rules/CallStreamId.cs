@@ -31,7 +31,7 @@ internal sealed class CallStreamId : FrameworkRule
                 $"{seen.TypeName} of {Name} was refused, since it has no Mesos-Stream-Id",
                 seen.Entry);
         }
-        else if (Framework.Knows(stream.SubscribedAt)
+        else if (Framework.HasReceived(stream.SubscribedAt)
             && Framework.Streams.Any(old => old.Id == sent && old.Error is null))
         {
             Report(

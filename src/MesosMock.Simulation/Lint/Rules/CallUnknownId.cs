@@ -2,6 +2,8 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class CallUnknownId : FrameworkRule
 {
+    private const int CallsMin = 3;
+
     private static readonly TimeSpan Grace = Seconds(10);
 
     private Repeats _refused;
@@ -21,17 +23,13 @@ internal sealed class CallUnknownId : FrameworkRule
     public override void OnCall(in SeenCall seen)
     {
         var id = seen.Call.FrameworkId?.Value ?? "";
-        var isSettled = Framework.Stream is null
-            ? Now - Framework.Streams[^1].EndedAt > Grace
-                && Now - Framework.Caller.LastAttemptAt > Grace
-            : Framework.Knows(Framework.Stream.SubscribedAt);
-        if (seen.Reply.Body != SchedulerCalls.UnknownFramework || !isSettled)
+        if (seen.Reply.Body != SchedulerCalls.UnknownFramework || !IsGraceOver())
         {
             return;
         }
 
-        _refused = _refused.With(Now, seen.Entry, TimeSpan.MaxValue);
-        if (_refused.Count >= 3)
+        _refused = _refused.Increment(Now, seen.Entry, window: TimeSpan.MaxValue);
+        if (_refused.Count >= CallsMin)
         {
             Report(
                 id,
@@ -42,4 +40,15 @@ internal sealed class CallUnknownId : FrameworkRule
     }
 
     public override void OnSubscribed(SeenStream stream) => _refused = default;
+
+    private bool IsGraceOver()
+    {
+        if (Framework.Stream is { } stream)
+        {
+            return Framework.HasReceived(stream.SubscribedAt);
+        }
+
+        return Now - Framework.LastStream.EndedAt > Grace
+            && Now - Framework.Caller.LastAttemptAt > Grace;
+    }
 }

@@ -47,14 +47,25 @@ internal sealed class EventFatal : FrameworkRule
     public override void OnEnded(SeenStream stream)
     {
         var since = Now - WatchedFramework.InFlight;
-        _survived.UnionWith(
-            _kinds.Where(pair => pair.Value.First < since).Select(pair => pair.Key));
+        var earlier = _kinds.Where(pair => pair.Value.First < since);
+        _survived.UnionWith(earlier.Select(pair => pair.Key));
+
+        var wasClosedWhileHealthy =
+            stream.IsEndedByClient && !stream.IsBlocked && stream.Error is null;
+        if (!wasClosedWhileHealthy || stream.SubscribedAt >= since)
+        {
+            return;
+        }
+
         var recent = _kinds.Where(pair => pair.Value.Last >= since).ToArray();
-        if (stream is not { IsEndedByClient: true, IsBlocked: false, Error: null }
-            || stream.SubscribedAt >= since
-            || recent is not [var (kind, (_, _, entry))]
-            || kind is "TASK_FINISHED" or "TASK_KILLED"
-            || _survived.Contains(kind))
+        if (recent.Length != 1)
+        {
+            return;
+        }
+
+        var kind = recent[0].Key;
+        var entry = recent[0].Value.Entry;
+        if (kind is "TASK_FINISHED" or "TASK_KILLED" || _survived.Contains(kind))
         {
             return;
         }

@@ -2,6 +2,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class HbHasty : FrameworkRule
 {
+    private static readonly TimeSpan Window = Seconds(300);
+    private static readonly TimeSpan ReconnectTimeMax = Seconds(5);
+    private static readonly TimeSpan SilenceMin = Seconds(1);
     private static readonly TimeSpan Tolerance = Seconds(0.25);
 
     private (TimeSpan At, TimeSpan Silence, long Entry)? _last;
@@ -21,32 +24,50 @@ internal sealed class HbHasty : FrameworkRule
 
     public override void OnSubscribed(SeenStream stream)
     {
-        if (Framework.Streams is not
-            [.., { IsEndedByClient: true, WasDisturbed: false, EndedAt: { } ended } left, _]
-            || Now - ended > Seconds(5))
+        if (Framework.Streams.Count < 2)
         {
             return;
         }
 
-        var silence = SilenceOf(left, ended);
-        if (_last is var (at, before, entry) && Now - at < Seconds(300) && silence >= Seconds(1)
-            && (silence - before).Duration() < Tolerance && _longestSilence < silence + Tolerance)
+        var previous = Framework.Streams[^2];
+        if (!previous.IsEndedByClient || previous.WasDisturbed)
         {
-            Report(
-                "",
-                $"{Name} gives its master up after {Text(silence)} of silence; heartbeats come "
-                    + $"every {Text(Simulator.Options.HeartbeatInterval)}",
-                entry,
-                left.EndEntry);
+            return;
         }
 
-        _last = (Now, silence, left.EndEntry);
+        if (previous.EndedAt is not { } endedAt || Now - endedAt > ReconnectTimeMax)
+        {
+            return;
+        }
+
+        var silence = SilenceOf(previous, endedAt);
+        if (_last is { } last && Now - last.At < Window && LooksLikeTimeout(silence, last.Silence))
+        {
+            Report(
+                NoSubject,
+                $"{Name} gives its master up after {Text(silence)} of silence; heartbeats come "
+                    + $"every {Text(Simulator.Options.HeartbeatInterval)}",
+                last.Entry,
+                previous.EndEntry);
+        }
+
+        _last = (Now, silence, previous.EndEntry);
     }
 
     public override void OnTick(SeenStream stream)
     {
         var silence = SilenceOf(stream, Now);
-        _longestSilence = silence > _longestSilence ? silence : _longestSilence;
+        if (silence > _longestSilence)
+        {
+            _longestSilence = silence;
+        }
+    }
+
+    private bool LooksLikeTimeout(TimeSpan silence, TimeSpan lastSilence)
+    {
+        var isSameAsLast = (silence - lastSilence).Duration() < Tolerance;
+        var hasToleratedLonger = _longestSilence >= silence + Tolerance;
+        return silence >= SilenceMin && isSameAsLast && !hasToleratedLonger;
     }
 
     private TimeSpan SilenceOf(SeenStream stream, TimeSpan at)

@@ -2,6 +2,11 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class HbIgnored : FrameworkRule
 {
+    private const int MissedHeartbeatsMax = 5;
+
+    private static readonly TimeSpan Grace = Seconds(5);
+    private static readonly TimeSpan ErrorAfter = Seconds(90);
+
     private (TimeSpan? Since, Severity Severity) _reported;
 
     public override LintRuleInfo Info => field ??= new()
@@ -16,27 +21,37 @@ internal sealed class HbIgnored : FrameworkRule
         Source = HttpApi,
     };
 
-    private TimeSpan Limit => (5 * Simulator.Options.HeartbeatInterval) + Seconds(5);
+    private TimeSpan Limit => (MissedHeartbeatsMax * Simulator.Options.HeartbeatInterval) + Grace;
 
-    public override Owed? FindOwed(SeenStream stream) =>
-        Now - stream.SilentSince is { } silence && silence <= Limit
-            ? new(
-                stream.SilenceEntry,
-                $"{Name} has not noticed the silence yet, {Progress(silence, Limit)}")
-            : null;
+    public override Owed? FindOwed(SeenStream stream)
+    {
+        if (stream.SilentSince is not { } silentSince || Now - silentSince > Limit)
+        {
+            return null;
+        }
+
+        var progress = Progress(Now - silentSince, Limit);
+        return new Owed(stream.SilenceEntry, $"{Name} has not noticed the silence yet, {progress}");
+    }
 
     public override void OnTick(SeenStream stream)
     {
-        var silence = Now - stream.SilentSince ?? TimeSpan.Zero;
-        var severity = silence > Seconds(90) ? Severity.Error : Severity.Warning;
-        if (silence <= Limit || _reported == (stream.SilentSince, severity)
-            || Framework.Caller.LastAttemptAt > stream.SilentSince)
+        if (stream.SilentSince is not { } silentSince)
         {
             return;
         }
 
-        _reported = (stream.SilentSince, severity);
+        var silence = Now - silentSince;
+        var severity = silence > ErrorAfter ? Severity.Error : Severity.Warning;
+        var isReported = _reported == (silentSince, severity);
+        var hasTriedToSubscribe = Framework.Caller.LastAttemptAt > silentSince;
+        if (silence <= Limit || isReported || hasTriedToSubscribe)
+        {
+            return;
+        }
+
+        _reported = (silentSince, severity);
         var message = $"{Name} has not noticed in {Text(silence)} that its stream is dead";
-        Report(new("", message, stream.SilenceEntry) { Severity = severity });
+        Report(new Claim(NoSubject, message, stream.SilenceEntry) { Severity = severity });
     }
 }

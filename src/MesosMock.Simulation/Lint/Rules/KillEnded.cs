@@ -2,7 +2,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class KillEnded : FrameworkRule
 {
-    private readonly RecentMap<(long End, int Count)> _kills = new();
+    private const int KillsMin = 3;
+
+    private readonly RecentMap<(long EndEntry, int Count)> _kills = new();
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -18,19 +20,29 @@ internal sealed class KillEnded : FrameworkRule
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen is not { Kill: { } kill, IsTaken: true }
-            || Framework.Tasks.Find(kill.TaskId) is not { IsEnded: true, IsDisturbed: false } task
-            || !Framework.Knows(task.StateSince)
-            || Framework.Record.UnreachableTasks.Contains(task.Id))
+        if (!seen.IsAccepted || seen.Kill is not { } kill)
+        {
+            return;
+        }
+
+        var task = Framework.Tasks.Find(kill.TaskId);
+        if (task is null || !task.IsEnded || task.IsDisturbed)
+        {
+            return;
+        }
+
+        var mayComeBack = Framework.Record.UnreachableTasks.Contains(task.Id);
+        if (mayComeBack || !Framework.HasReceived(task.StateSince))
         {
             return;
         }
 
         var id = SubjectOf(task.Id);
-        var (end, count) = _kills.Find(id);
-        count = end == task.StateEntry ? count + 1 : 1;
+        var earlier = _kills.Find(id);
+        var isSameEnd = earlier.EndEntry == task.StateEntry;
+        var count = isSameEnd ? earlier.Count + 1 : 1;
         _kills.Set(id, (task.StateEntry, count));
-        if (count >= 3)
+        if (count >= KillsMin)
         {
             Report(id, $"{id} has ended, and {Name} still kills it", task.StateEntry, seen.Entry);
         }

@@ -24,10 +24,12 @@ internal sealed class KillForgotten : FrameworkRule
     {
         if (seen.Kill is { } kill)
         {
+            var isRetry = _lost.Remove(kill.TaskId);
+            var isFirstKill =
+                !isRetry && Framework.Tasks.Find(kill.TaskId) is { IsKillAsked: false };
+
             // A framework may rely only on a KILL that was answered with 202.
-            var isRepeated = _lost.Remove(kill.TaskId) || Framework.Tasks.Find(kill.TaskId)
-                is not { IsKillAsked: false };
-            if (!isRepeated && seen is { IsTouched: true, Reply.IsSuccess: true })
+            if (isFirstKill && seen.HasFaultFired && seen.Reply.IsSuccess)
             {
                 _lost.Add(kill.TaskId, (Now, seen.Entry));
             }
@@ -43,20 +45,31 @@ internal sealed class KillForgotten : FrameworkRule
         }
     }
 
-    public override Owed? FindOwed(SeenStream stream) => _lost
-        .Where(lost => Framework.Tasks.Find(lost.Key) is { State: TaskState.Running })
-        .Select(lost => new Owed(
-            lost.Value.Entry,
-            $"no second KILL yet, {Progress(Framework.Since(lost.Value.At), Limit)}"))
-        .FirstOrDefault();
+    public override Owed? FindOwed(SeenStream stream)
+    {
+        foreach (var (id, kill) in _lost)
+        {
+            if (Framework.Tasks.Find(id) is { State: TaskState.Running })
+            {
+                var progress = Progress(Framework.Since(kill.At), Limit);
+                return new Owed(kill.Entry, $"no second KILL yet, {progress}");
+            }
+        }
+
+        return null;
+    }
 
     public override void OnTick(SeenStream stream)
     {
         foreach (var (id, (at, entry)) in _lost)
         {
-            if (Framework.Since(at) > Limit
-                && _lost.Remove(id)
-                && Framework.Tasks.Find(id) is { State: TaskState.Running } task
+            if (Framework.Since(at) <= Limit)
+            {
+                continue;
+            }
+
+            _lost.Remove(id);
+            if (Framework.Tasks.Find(id) is { State: TaskState.Running } task
                 && Framework.Tasks.FindRunning(task) is not null)
             {
                 Report(id.Value, $"{Name} asked once to kill {id.Value}, which still runs", entry);

@@ -4,6 +4,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class KillReconnected : FrameworkRule
 {
+    private const int TasksMin = 2;
+    private const double AgeTolerance = 1.1;
+
     private static readonly TimeSpan Window = Seconds(10);
 
     private readonly Dictionary<string, (TaskInfo Info, TimeSpan Age, long Entry)> _killed = [];
@@ -29,7 +32,7 @@ internal sealed class KillReconnected : FrameworkRule
         Source = HighAvailability,
     };
 
-    public override Traffic Watches => Traffic.Use | Traffic.Kill;
+    public override Traffic Watches => Traffic.Accept | Traffic.Kill;
 
     public override void OnSubscribed(SeenStream stream)
     {
@@ -49,15 +52,14 @@ internal sealed class KillReconnected : FrameworkRule
         {
             OnKill(kill.TaskId, stream, seen);
         }
-        else if (_running >= 2 && seen.IsTaken && Now - stream.SubscribedAt <= Repeats.Minute
-            && _killed.Count >= 2 && 2 * _killed.Count >= _running
-            && seen.Launches.FirstOrDefault(IsKilledWork) is { } again)
+        else if (seen.IsAccepted && HasJustKilledHalf(stream)
+            && seen.Launches.FirstOrDefault(IsKilledWork) is { } relaunch)
         {
-            var (_, age, entry) = _killed[again.Name];
+            var (_, age, entry) = _killed[relaunch.Name];
             var message = $"{Name} killed {_killed.Count} of {_running} healthy tasks after it "
                 + "reconnected, and launches them anew";
-            _suspicion = new(
-                again.TaskId, age, new("", message, stream.SubscribedEntry, entry, seen.Entry));
+            var claim = new Claim(NoSubject, message, stream.SubscribedEntry, entry, seen.Entry);
+            _suspicion = new Suspicion(relaunch.TaskId, age, claim);
             _running = 0;
         }
     }
@@ -73,8 +75,8 @@ internal sealed class KillReconnected : FrameworkRule
             return;
         }
 
-        if (Framework.Tasks.Find(suspicion.Replacement)
-            is not { IsLive: true, IsKillAsked: false } task)
+        var task = Framework.Tasks.Find(suspicion.Replacement);
+        if (task is null || !task.IsLive || task.IsKillAsked)
         {
             _suspicion = null;
         }
@@ -91,10 +93,16 @@ internal sealed class KillReconnected : FrameworkRule
         ? Framework.Tasks.All.Count(task => task.State == TaskState.Running)
         : Framework.Record.TaskCounts.Tracked(TaskState.Running);
 
+    private bool HasJustKilledHalf(SeenStream stream) =>
+        Now - stream.SubscribedAt <= Repeats.Minute
+        && _running >= TasksMin
+        && _killed.Count >= TasksMin
+        && 2 * _killed.Count >= _running;
+
     private void OnKill(TaskId id, SeenStream stream, in SeenCall seen)
     {
-        if (Framework.Tasks.Find(id)
-            is not { IsLive: true, IsKillAsked: false, LaunchedAt: { } launched } task)
+        var task = Framework.Tasks.Find(id);
+        if (task?.LaunchedAt is not { } launched || !task.IsLive || task.IsKillAsked)
         {
             return;
         }
@@ -103,20 +111,25 @@ internal sealed class KillReconnected : FrameworkRule
         if (Framework.Streams.Count == 1 || Now - stream.SubscribedAt > Window)
         {
             // A duplicate, or a task that does not start, is killed at any age.
-            _usualAge = _usualAge < age || !IsSound(task) ? _usualAge : age;
+            var isYoungest = _usualAge is null || age <= _usualAge;
+            if (isYoungest && IsHealthy(task))
+            {
+                _usualAge = age;
+            }
         }
-        else if (_running >= 2 && seen.IsTaken && !IsUsual(age))
+        else if (_running >= TasksMin && seen.IsAccepted && !IsUsualAge(age))
         {
             NoteKill(task, age, stream, seen.Entry);
         }
     }
 
-    private bool IsSound(SeenTask task) =>
+    private bool IsHealthy(SeenTask task) =>
         task is { State: TaskState.Running, IsDisturbed: false }
-        && Framework.Record.Tasks.Find(task.Id) is { Healthy: not false, OverAt: null };
+        && Framework.Record.Tasks.Find(task.Id) is { Healthy: true or null, OverAt: null };
 
     /// <summary>A framework looks at its time limits only now and then.</summary>
-    private bool IsUsual(TimeSpan age) => _usualAge <= (1.1 * age) + WatchedFramework.InFlight;
+    private bool IsUsualAge(TimeSpan age) =>
+        _usualAge is { } usualAge && usualAge <= (AgeTolerance * age) + WatchedFramework.InFlight;
 
     private bool IsKilledWork(TaskInfo task) => _killed.TryGetValue(task.Name, out var killed)
         && task.Command == killed.Info.Command
@@ -128,12 +141,17 @@ internal sealed class KillReconnected : FrameworkRule
         // Tasks that came back with an agent while it was away are known only to the master.
         _copies ??= Framework.Record.Tasks.Concat(Framework.Record.UnreachableTasks)
             .CountBy(known => known.Info.Name).ToDictionary();
-        if (task is { State: TaskState.Running, Name: { } name, IsDisturbed: false }
-            && task.StateSince < stream.SubscribedAt
-            && _copies.GetValueOrDefault(name) == 1
-            && Framework.Record.Tasks.Find(task.Id) is { Healthy: not false, Info: var info })
+        if (task.Name is not { } name || task.IsDisturbed)
         {
-            _killed[name] = (info, age, entry);
+            return;
+        }
+
+        var ranBefore = task.State == TaskState.Running && task.StateSince < stream.SubscribedAt;
+        var isOnlyCopy = _copies.GetValueOrDefault(name) == 1;
+        var record = Framework.Record.Tasks.Find(task.Id);
+        if (ranBefore && isOnlyCopy && record is { Healthy: true or null })
+        {
+            _killed[name] = (record.Info, age, entry);
         }
     }
 

@@ -20,14 +20,14 @@ internal sealed class KillStorm : FrameworkRule
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen is not { Kill: { } kill, IsTaken: true })
+        if (seen is not { Kill: { } kill, IsAccepted: true })
         {
             return;
         }
 
         var id = SubjectOf(kill.TaskId);
-        var kills = _kills.Find(id).With(Now, seen.Entry, Repeats.Minute);
-        _kills.Set(id, kills.Count < KillsMin ? kills : default);
+        var kills = _kills.Find(id).Increment(Now, seen.Entry, Repeats.Minute);
+        _kills.Set(id, kills.ResetAt(KillsMin));
         if (kills is { Count: KillsMin, PausesGrow: false })
         {
             Report(

@@ -2,17 +2,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class LaunchInvalid : FrameworkRule
 {
-    private const string TooFew = "more than available";
-
-    private static readonly (string Words, string Remedy)[] Remedies =
-    [
-        (TooFew, "Subtract each task from the offer before you place the next."),
-        ("invalid agent", "Copy agent_id from the offer."),
-        ("no resources", "Give the task at least cpus and mem."),
-        ("CommandInfo or ExecutorInfo", "Set either command or executor."),
-    ];
-
-    private long _executorEnd;
+    private long _lastExecutorExitEntry;
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -25,29 +15,61 @@ internal sealed class LaunchInvalid : FrameworkRule
         Source = MasterValidation,
     };
 
-    public override Traffic Watches => Traffic.Use | Traffic.OtherEvent;
+    public override Traffic Watches => Traffic.Accept | Traffic.OtherEvent;
 
-    public override void OnEvent(in SeenEvent seen) =>
-        _executorEnd = seen.Event.Failure?.ExecutorId is null ? _executorEnd : seen.Entry;
+    public override void OnEvent(in SeenEvent seen)
+    {
+        if (seen.Event.Failure?.ExecutorId is not null)
+        {
+            _lastExecutorExitEntry = seen.Entry;
+        }
+    }
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen is not { Invalid: { } invalid, IsTouched: false, Use: { } accept }
-            || accept.OfferIds.Any(id => Framework.Offers.Find(id) is not { IsDisturbed: false }))
+        if (seen.Invalid is null || seen.HasFaultFired || seen.Accept is not { } accept)
         {
             return;
         }
 
-        // An executor has exited since the offer, so the launch now needs resources for it.
-        var isOutdated = accept.OfferIds.Any(id => Framework.Offers.Find(id)?.Entry < _executorEnd);
-        foreach (var (task, why) in invalid.Where(launch => !LaunchSameId.IsAboutId(launch.Why)
-            && !(isOutdated && launch.Why.Contains(TooFew))))
+        // If an executor has exited since the offer, the launch now needs resources for it.
+        var isOutdated = false;
+        foreach (var offerId in accept.OfferIds)
         {
-            var id = SubjectOf(task.TaskId);
-            Report(new(id, $"{id} was refused: \"{why}\"", seen.Entry)
+            if (Framework.Offers.Find(offerId) is not { } offer || offer.IsDisturbed)
             {
-                Remedy = Array.Find(Remedies, hint => why.Contains(hint.Words)).Remedy,
+                return;
+            }
+
+            if (offer.Entry < _lastExecutorExitEntry)
+            {
+                isOutdated = true;
+            }
+        }
+
+        foreach (var (task, refusal) in seen.Invalid)
+        {
+            var isExcused = isOutdated && refusal.Kind == RefusalKind.InsufficientResources;
+            if (isExcused || refusal.Kind == RefusalKind.TaskIdInUse)
+            {
+                continue;
+            }
+
+            var id = SubjectOf(task.TaskId);
+            Report(new Claim(id, $"{id} was refused: \"{refusal.Message}\"", seen.Entry)
+            {
+                Remedy = FindRemedy(refusal.Kind),
             });
         }
     }
+
+    private static string? FindRemedy(RefusalKind kind) => kind switch
+    {
+        RefusalKind.InsufficientResources =>
+            "Subtract each task from the offer before you place the next.",
+        RefusalKind.WrongAgent => "Copy agent_id from the offer.",
+        RefusalKind.NoResources => "Give the task at least cpus and mem.",
+        RefusalKind.NeedsEitherCommandOrExecutor => "Set either command or executor.",
+        _ => null,
+    };
 }

@@ -6,7 +6,10 @@ internal sealed class LaunchNoPause : FrameworkRule
 {
     private const int FailuresMin = 10;
 
-    // Which of the two identifies the work is known only from all tasks of the name.
+    private static readonly TimeSpan LifetimeMax = Seconds(5);
+
+    // Failures are counted by task name and by the stem of the task id. Only a look at all tasks
+    // of a name shows which of the two identifies the work.
     private readonly RecentMap<Chain> _byName = new();
     private readonly RecentMap<Chain> _byId = new();
 
@@ -26,27 +29,50 @@ internal sealed class LaunchNoPause : FrameworkRule
 
     public override void OnEvent(in SeenEvent seen)
     {
-        if (!_byId.IsEmpty && seen.Status is { State: TaskState.Finished }
-            && seen.Task is { Name: { } doneName, Work: { } done })
-        {
-            _byName.Set(doneName, default);
-            _byId.Set(done, default);
-        }
-
-        // At a higher speed, a long-lived task looks short-lived in real time.
-        if (seen.Status is not { State: TaskState.Failed or TaskState.Error }
-            || seen.Task is not { IsEnded: false, LaunchedAt: { } launched, Name: { } name } task
-            || (Now - launched) * Math.Max(1, Simulator.Clock.Speed) > Seconds(5)
-            || task.Work is not { } work)
+        if (seen.Status is not { } status || seen.Task is not { Name: { } name } task)
         {
             return;
         }
 
-        var failure = new Failure(
-            launched, task.LaunchEntry, seen.Entry, Framework.Tasks.FindCommand(task));
-        var byId = Extend(_byId, work, failure, hasStem: work.Length > name.Length + 1);
+        if (status.State == TaskState.Finished)
+        {
+            OnFinished(task, name);
+        }
+        else if (status.State is TaskState.Failed or TaskState.Error)
+        {
+            OnFailed(task, name, seen.Entry);
+        }
+    }
+
+    private void OnFinished(SeenTask task, string name)
+    {
+        if (!_byId.IsEmpty && task.Work is { } work)
+        {
+            _byName.Set(name, default);
+            _byId.Set(work, default);
+        }
+    }
+
+    private void OnFailed(SeenTask task, string name, long entry)
+    {
+        if (task.IsEnded || task.LaunchedAt is not { } launched)
+        {
+            return;
+        }
+
+        // At a higher speed, a long-lived task looks short-lived in real time.
+        var lifetime = (Now - launched) * Math.Max(1, Simulator.Clock.Speed);
+        if (lifetime > LifetimeMax || task.Work is not { } work)
+        {
+            return;
+        }
+
+        var command = Framework.Tasks.FindCommand(task);
+        var failure = new Failure(launched, task.LaunchEntry, entry, command);
+        var hasStem = !WorkKey.StemOf(task.Id.Value).IsEmpty;
+        var byId = Extend(_byId, work, failure, hasStem);
         var byName = Extend(_byName, name, failure, hasStem: false);
-        if (byId.IsLoop || (byName.IsLoop && IsOnePiece(name)))
+        if (byId.IsLoop || (byName.IsLoop && NameIdentifiesWork(name)))
         {
             var failures = byId.IsLoop ? byId.Failures : byName.Failures;
             var subject = name.Length > 0 ? name : SubjectOf(task.Id);
@@ -56,7 +82,7 @@ internal sealed class LaunchNoPause : FrameworkRule
                     + "at once each time",
                 failures.FirstEntry,
                 task.LaunchEntry,
-                seen.Entry);
+                entry);
         }
     }
 
@@ -65,13 +91,14 @@ internal sealed class LaunchNoPause : FrameworkRule
     {
         var before = chains.Find(key);
         var pause = failure.LaunchedAt - before.Failures.Last;
-        var isNext = before.Failures.Count > 0 && failure.LaunchEntry > before.LastEntry
-            && pause < Repeats.Minute
-            && (hasStem || SeenTasks.AreSame(before.Command, failure.Command));
-        var chain = isNext ? before.After(pause) : default;
+        var followsFailure = before.Failures.Count > 0
+            && failure.LaunchEntry > before.LastEntry
+            && pause < Repeats.Minute;
+        var isSameWork = hasStem || SeenTasks.AreSame(before.Command, failure.Command);
+        var chain = followsFailure && isSameWork ? before.After(pause) : default;
         chain = chain with
         {
-            Failures = chain.Failures.With(Now, failure.LaunchEntry, Repeats.Minute),
+            Failures = chain.Failures.Increment(Now, failure.LaunchEntry, Repeats.Minute),
             LastEntry = failure.Entry,
             Command = hasStem ? null : failure.Command,
         };
@@ -80,9 +107,12 @@ internal sealed class LaunchNoPause : FrameworkRule
     }
 
     /// <summary>Goes through all tasks, so it is asked only when a loop is complete.</summary>
-    private bool IsOnePiece(string name) =>
-        new WorkCensus(Simulator, task => task.Framework.Id == Framework.Id
-            && task.Info.Name == name).IsByNames;
+    private bool NameIdentifiesWork(string name)
+    {
+        var census = new WorkCensus(
+            Simulator, task => task.Framework.Id == Framework.Id && task.Info.Name == name);
+        return census.IsByNames;
+    }
 
     private readonly record struct Failure(
         TimeSpan LaunchedAt, long LaunchEntry, long Entry, CommandInfo? Command);
@@ -93,10 +123,15 @@ internal sealed class LaunchNoPause : FrameworkRule
         public bool IsLoop => Failures.Count == FailuresMin && !HasGrown;
 
         /// <summary>Pauses also vary a little because of the wait for the next offer.</summary>
-        public Chain After(TimeSpan pause) => this with
+        public Chain After(TimeSpan pause)
         {
-            FirstPause = FirstPause ?? pause,
-            HasGrown = HasGrown || pause > (2 * FirstPause) + Seconds(1),
-        };
+            if (FirstPause is not { } firstPause)
+            {
+                return this with { FirstPause = pause };
+            }
+
+            var isLonger = pause > (2 * firstPause) + Seconds(1);
+            return this with { HasGrown = HasGrown || isLonger };
+        }
     }
 }

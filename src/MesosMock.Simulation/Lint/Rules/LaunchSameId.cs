@@ -16,17 +16,16 @@ internal sealed class LaunchSameId : FrameworkRule
         Source = MasterValidation,
     };
 
-    public override Traffic Watches => Traffic.Use;
+    public override Traffic Watches => Traffic.Accept;
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen.Use is null || !seen.IsTaken)
+        if (seen.Accept is null || !seen.IsAccepted)
         {
             return;
         }
 
-        var refused = seen.Invalid?.Where(launch => IsAboutId(launch.Why, launch.Task.TaskId.Value))
-            .Select(launch => launch.Task.TaskId).ToHashSet();
+        var idsInUse = seen.Invalid?.Select(launch => launch.Refusal.IdInUse).ToHashSet();
         foreach (var info in seen.Launches)
         {
             var former = Framework.Tasks.Find(info.TaskId);
@@ -36,7 +35,7 @@ internal sealed class LaunchSameId : FrameworkRule
                 continue;
             }
 
-            if (refused?.Remove(info.TaskId) == true)
+            if (idsInUse is not null && idsInUse.Remove(info.TaskId))
             {
                 Report(id, $"the task id {id} is in use", former?.LaunchEntry ?? 0, seen.Entry);
             }
@@ -44,7 +43,7 @@ internal sealed class LaunchSameId : FrameworkRule
             {
                 var message = $"{Name} launched {id} again within a second of its end, and the "
                     + "agent dropped it, since the first executor was still there";
-                Report(new($"{id} too soon", message, former?.StateEntry ?? 0, seen.Entry)
+                Report(new Claim($"{id} too soon", message, former?.StateEntry ?? 0, seen.Entry)
                 {
                     Severity = Severity.Warning,
                 });
@@ -54,18 +53,13 @@ internal sealed class LaunchSameId : FrameworkRule
             {
                 var message = $"{Name} launched {id} again after its end; late updates of the "
                     + "first launch look like those of the second";
-                Report(new(id, message, former.LaunchEntry, former.StateEntry, seen.Entry)
+                Report(new Claim(id, message, former.LaunchEntry, former.StateEntry, seen.Entry)
                 {
                     Severity = Severity.Warning,
                 });
             }
         }
     }
-
-    /// <summary>Whether the master refused a launch for the id of a task.</summary>
-    public static bool IsAboutId(string why, string id = "") =>
-        why.Contains($"duplicate ID: {id}", StringComparison.Ordinal)
-        || why.Contains($"ID of an unreachable task: {id}", StringComparison.Ordinal);
 
     private bool IsDroppedForId(TaskId id) =>
         Framework.Record.Tasks.Find(id)?.LastReport?.Message == CommandExecutorExits.IdInUse;

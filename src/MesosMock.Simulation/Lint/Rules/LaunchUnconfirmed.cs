@@ -6,7 +6,7 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
 {
     private static readonly TimeSpan Limit = Seconds(300);
 
-    private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _silent = [];
+    private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _unconfirmed = [];
     private TimeSpan _runningSince;
 
     public override LintRuleInfo Info => field ??= new()
@@ -20,29 +20,29 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
     };
 
     public override Traffic Watches =>
-        Traffic.Use | Traffic.Kill | Traffic.Reconcile | Traffic.Update;
+        Traffic.Accept | Traffic.Kill | Traffic.Reconcile | Traffic.Update;
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen is { Use: not null, Reply.IsSuccess: true })
+        if (seen is { Accept: not null, Reply.IsSuccess: true })
         {
             foreach (var task in seen.Launches)
             {
-                _silent[task.TaskId] = (Now, seen.Entry);
+                _unconfirmed[task.TaskId] = (Now, seen.Entry);
             }
         }
         else if (seen.Kill is { } kill)
         {
-            _silent.Remove(kill.TaskId);
+            _unconfirmed.Remove(kill.TaskId);
         }
         else if (seen.Reconcile is { Tasks.IsEmpty: true })
         {
-            _silent.Clear();
+            _unconfirmed.Clear();
         }
 
         foreach (var task in seen.Reconcile?.Tasks ?? [])
         {
-            _silent.Remove(task.TaskId);
+            _unconfirmed.Remove(task.TaskId);
         }
     }
 
@@ -50,23 +50,28 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
     {
         if (seen.Status is { } status)
         {
-            _silent.Remove(status.TaskId);
+            _unconfirmed.Remove(status.TaskId);
         }
     }
 
     public override void OnTick(SeenStream stream)
     {
         // No update can be expected of a cluster that stands still.
-        _runningSince = Simulator.Clock is { IsPaused: false, Speed: >= 1 } ? _runningSince : Now;
+        if (Simulator.Clock.IsPaused || Simulator.Clock.Speed < 1)
+        {
+            _runningSince = Now;
+        }
+
         if (Framework.Since(_runningSince) <= Limit)
         {
             return;
         }
 
-        foreach (var (id, (at, entry)) in _silent)
+        foreach (var (id, (at, entry)) in _unconfirmed)
         {
-            if (Framework.Since(at) > Limit && _silent.Remove(id))
+            if (Framework.Since(at) > Limit)
             {
+                _unconfirmed.Remove(id);
                 var task = SubjectOf(id);
                 var message = $"{task} was launched {Text(Now - at)} ago, and never heard of";
                 Report(task, message, entry);

@@ -5,6 +5,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class OfferDeclineLoop : FrameworkRule
 {
+    private const double RefuseSecondsMin = 2;
     private const int DeclinesMin = 30;
 
     private readonly Dictionary<AgentId, Repeats> _declines = [];
@@ -19,17 +20,22 @@ internal sealed class OfferDeclineLoop : FrameworkRule
         Source = HighAvailability,
     };
 
-    public override Traffic Watches => Traffic.Use | Traffic.Decline;
+    public override Traffic Watches => Traffic.Accept | Traffic.Decline;
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen.Use is not null)
+        if (seen.Accept is not null)
         {
             _declines.Clear();
         }
 
-        if (seen is not { IsTaken: true, Call: { Type: CallType.Decline, Decline: { } decline } }
-            || decline.Filters?.RefuseSeconds is not (>= 0 and < 2))
+        if (!seen.IsAccepted || seen.Call is not { Type: CallType.Decline, Decline: { } decline })
+        {
+            return;
+        }
+
+        var hasShortFilter = decline.Filters?.RefuseSeconds is >= 0 and < RefuseSecondsMin;
+        if (!hasShortFilter)
         {
             return;
         }
@@ -37,23 +43,28 @@ internal sealed class OfferDeclineLoop : FrameworkRule
         // A framework of many roles gets as many offers of one agent at a time.
         foreach (var id in decline.OfferIds)
         {
-            if (Framework.Offers.Find(id) is { Fate: OfferFate.Open, IsDisturbed: false } offer
-                && _declines.GetValueOrDefault(offer.Agent) is var before
-                && (before.Count == 0 || offer.At > before.Last))
+            if (Framework.Offers.Find(id) is not { Fate: OfferFate.Open } offer)
             {
-                Add(offer.Agent, seen.Entry);
+                continue;
+            }
+
+            var earlier = _declines.GetValueOrDefault(offer.Agent);
+            var isNewRound = earlier.Count == 0 || offer.At > earlier.Last;
+            if (isNewRound && !offer.IsDisturbed)
+            {
+                CountDecline(offer.Agent, seen.Entry);
             }
         }
     }
 
-    private void Add(AgentId agent, long entry)
+    private void CountDecline(AgentId agent, long entry)
     {
-        var declines = _declines.GetValueOrDefault(agent).With(Now, entry, Repeats.Minute);
-        _declines[agent] = declines.Count < DeclinesMin ? declines : default;
+        var declines = _declines.GetValueOrDefault(agent).Increment(Now, entry, Repeats.Minute);
+        _declines[agent] = declines.ResetAt(DeclinesMin);
         if (declines.Count == DeclinesMin)
         {
             Report(
-                "",
+                NoSubject,
                 $"{Name} declined {Short(agent.Value)} {DeclinesMin} times in "
                     + Text(declines.Span),
                 declines.FirstEntry,

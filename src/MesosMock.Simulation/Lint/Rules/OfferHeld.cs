@@ -2,6 +2,11 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class OfferHeld : FrameworkRule
 {
+    private const long NoOffer = -1;
+
+    private static readonly TimeSpan HintAfter = Seconds(60);
+    private static readonly TimeSpan WarningAfter = Seconds(300);
+
     // The numbers of the newest offers that were reported.
     private long _hinted;
     private long _warned;
@@ -17,49 +22,64 @@ internal sealed class OfferHeld : FrameworkRule
         Source = HttpApi,
     };
 
-    public override void OnSubscribed(SeenStream stream) => _hinted = _warned = -1;
+    public override void OnSubscribed(SeenStream stream)
+    {
+        _hinted = NoOffer;
+        _warned = NoOffer;
+    }
 
     public override void OnTick(SeenStream stream)
     {
         if (Framework.Record.Offers.Count == 0
-            || Framework.Since(stream.SubscribedAt) <= Repeats.Minute)
+            || Framework.Since(stream.SubscribedAt) <= HintAfter)
         {
             return;
         }
 
-        var isStarving = Framework.IsAnyStarved;
-        _warned = ReportHeld(isStarving ? Repeats.Minute : Seconds(300), _warned, Severity.Warning);
-        _hinted = ReportHeld(Repeats.Minute, Math.Max(_hinted, _warned), Severity.Hint);
+        var warningAfter = Framework.IsAnyStarved ? HintAfter : WarningAfter;
+        _warned = ReportHeld(warningAfter, _warned, Severity.Warning);
+        _hinted = ReportHeld(HintAfter, Math.Max(_hinted, _warned), Severity.Hint);
     }
 
     /// <summary>Reports offers above a number that are held for too long.</summary>
     /// <returns>The number of the newest offer that is reported.</returns>
     private long ReportHeld(TimeSpan limit, long reported, Severity severity)
     {
-        var (count, oldest) = (0, default(SeenOffer));
+        var count = 0;
+        SeenOffer oldest = default;
         foreach (var offer in Framework.Record.Offers)
         {
-            if (offer.Number > reported && !offer.Subscription.IsSuppressed
-                && Framework.Offers.Find(offer)
-                    is { Fate: OfferFate.Open, IsDisturbed: false } seen)
+            if (offer.Number <= reported || offer.Subscription.IsSuppressed)
             {
-                // The master keeps them in the order of their age.
-                if (Framework.Since(seen.At) <= limit)
-                {
-                    break;
-                }
-
-                (oldest, reported) = (count++ == 0 ? seen : oldest, offer.Number);
+                continue;
             }
+
+            var found = Framework.Offers.Find(offer);
+            if (found is not { Fate: OfferFate.Open } seen || seen.IsDisturbed)
+            {
+                continue;
+            }
+
+            // The master keeps offers in the order of their age.
+            if (Framework.Since(seen.At) <= limit)
+            {
+                break;
+            }
+
+            if (count == 0)
+            {
+                oldest = seen;
+            }
+
+            count++;
+            reported = offer.Number;
         }
 
         if (count > 0)
         {
             var age = Text(Framework.Since(oldest.At));
-            Report(new("", $"{Name} has held {Counts.Of(count, "offer")} for {age}", oldest.Entry)
-            {
-                Severity = severity,
-            });
+            var message = $"{Name} has held {Counts.Of(count, "offer")} for {age}";
+            Report(new Claim(NoSubject, message, oldest.Entry) { Severity = severity });
         }
 
         return reported;

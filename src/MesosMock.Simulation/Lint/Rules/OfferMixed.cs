@@ -12,22 +12,24 @@ internal sealed class OfferMixed : FrameworkRule
         Source = MasterValidation,
     };
 
-    public override Traffic Watches => Traffic.Use;
+    public override Traffic Watches => Traffic.Accept;
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen.Use is not { OfferIds.Count: > 1 } accept)
+        if (seen.Accept is not { OfferIds.Count: > 1 } accept)
         {
             return;
         }
 
-        var offers = accept.OfferIds.Select(id => Framework.Offers.Find(id))
-            .OfType<SeenOffer>().Where(offer => !offer.IsDisturbed)
-            .DistinctBy(offer => offer.Agent).ToArray();
-        if (offers is [var first, var other, ..])
+        var offers = accept.OfferIds
+            .Select(id => Framework.Offers.Find(id))
+            .OfType<SeenOffer>()
+            .Where(offer => !offer.IsDisturbed);
+        var onePerAgent = offers.DistinctBy(offer => offer.Agent).ToArray();
+        if (onePerAgent is [var first, var other, ..])
         {
             Report(
-                "",
+                NoSubject,
                 $"one ACCEPT of {Name} has offers of {Short(first.Agent.Value)} and "
                     + $"{Short(other.Agent.Value)}, so none of its tasks was launched",
                 first.Entry,

@@ -12,16 +12,16 @@ internal sealed class OfferOldMaster : FrameworkRule
         Source = Reconciliation,
     };
 
-    public override Traffic Watches => Traffic.Use;
+    public override Traffic Watches => Traffic.Accept;
 
     public override void OnCall(in SeenCall seen)
     {
-        foreach (var id in seen.Use?.OfferIds ?? [])
+        foreach (var id in seen.Accept?.OfferIds ?? [])
         {
             if (Framework.Offers.Find(id) is { Fate: OfferFate.Void } offer
                 && Framework.Stream is { } stream
                 && stream.Id == seen.StreamId
-                && Framework.Knows(stream.SubscribedAt))
+                && Framework.HasReceived(stream.SubscribedAt))
             {
                 var name = Short(id.Value);
                 Report(

@@ -15,15 +15,18 @@ internal sealed class OfferOperationDropped : FrameworkRule
         Source = "docs/persistent-volume.md",
     };
 
-    public override Traffic Watches => Traffic.Use;
+    public override Traffic Watches => Traffic.Accept;
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen is { Dropped: ({ Id: null } operation, var why), IsTouched: false })
+        var dropped = seen.Dropped;
+        if (dropped is null || dropped.Operation.Id is not null || seen.HasFaultFired)
         {
-            var type =
-                EnumNames<OfferOperationType>.Name(operation.Type ?? OfferOperationType.Unknown);
-            Report(type, $"a {type} of {Name} was dropped: \"{why}\"", seen.Entry);
+            return;
         }
+
+        var type = dropped.Operation.Type ?? OfferOperationType.Unknown;
+        var typeName = EnumNames<OfferOperationType>.Name(type);
+        Report(typeName, $"a {typeName} of {Name} was dropped: \"{dropped.Why}\"", seen.Entry);
     }
 }

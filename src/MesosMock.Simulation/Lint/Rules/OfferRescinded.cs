@@ -13,14 +13,14 @@ internal sealed class OfferRescinded : FrameworkRule
         Source = HttpApi,
     };
 
-    public override Traffic Watches => Traffic.Use;
+    public override Traffic Watches => Traffic.Accept;
 
     public override void OnCall(in SeenCall seen)
     {
-        foreach (var id in seen.Use?.OfferIds ?? [])
+        foreach (var id in seen.Accept?.OfferIds ?? [])
         {
             if (Framework.Offers.Find(id) is { Fate: OfferFate.Rescinded } offer
-                && Framework.Knows(offer.FateAt))
+                && Framework.HasReceived(offer.FateAt))
             {
                 var name = Short(id.Value);
                 Report(

@@ -18,23 +18,23 @@ internal sealed class OfferReviveStorm : FrameworkRule
         Source = HttpApi,
     };
 
-    public override Traffic Watches => Traffic.Use | Traffic.Revive;
+    public override Traffic Watches => Traffic.Accept | Traffic.Revive;
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen.Use is not null)
+        if (seen.Accept is not null)
         {
             _revives = default;
         }
-        else if (seen is { IsTaken: true, Call.Type: CallType.Revive })
+        else if (seen is { IsAccepted: true, Call.Type: CallType.Revive })
         {
-            _revives = _revives.With(Now, seen.Entry, Repeats.Minute);
+            _revives = _revives.Increment(Now, seen.Entry, Repeats.Minute);
         }
 
         if (_revives.Count == RevivesMin)
         {
             Report(
-                "",
+                NoSubject,
                 $"{Name} revived {RevivesMin} times in {Text(_revives.Span)}",
                 _revives.FirstEntry,
                 seen.Entry);

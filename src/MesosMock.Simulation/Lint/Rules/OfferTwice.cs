@@ -12,20 +12,20 @@ internal sealed class OfferTwice : FrameworkRule
         Source = MasterValidation,
     };
 
-    public override Traffic Watches => Traffic.Use;
+    public override Traffic Watches => Traffic.Accept;
 
     public override void OnCall(in SeenCall seen)
     {
-        foreach (var id in seen.Use?.OfferIds ?? [])
+        foreach (var id in seen.Accept?.OfferIds ?? [])
         {
             if (Framework.Offers.Find(id)
                 is { Fate: OfferFate.Accepted or OfferFate.Declined, IsDisturbed: false } offer)
             {
                 var name = Short(id.Value);
-                var did = offer.Fate == OfferFate.Accepted ? "accepted" : "declined";
+                var verb = offer.Fate == OfferFate.Accepted ? "accepted" : "declined";
                 Report(
                     name,
-                    $"{Name} used offer {name} after it had {did} it",
+                    $"{Name} used offer {name} after it had {verb} it",
                     offer.FateEntry,
                     seen.Entry);
             }

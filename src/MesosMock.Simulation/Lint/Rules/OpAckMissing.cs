@@ -19,11 +19,11 @@ internal sealed class OpAckMissing : AcknowledgementRule
 
     public override void OnEvent(in SeenEvent seen)
     {
-        if (seen.IsGenuine && seen.Event.UpdateOperationStatus?.Status
-            is { Uuid: { } uuid, OperationId: { } id } status)
+        var status = seen.Event.UpdateOperationStatus?.Status;
+        if (seen.IsGenuine && status is { Uuid: { } uuid, OperationId: { } id })
         {
             var state = $"OPERATION_{EnumNames<OperationState>.Name(status.State)}";
-            Owe(id.Value, uuid.Value, state, seen.Entry);
+            OnStatusSent(id.Value, uuid.Value, state, seen.Entry);
         }
     }
 
@@ -31,7 +31,7 @@ internal sealed class OpAckMissing : AcknowledgementRule
     {
         if (seen.Call.AcknowledgeOperationStatus is { } acknowledge)
         {
-            Settle(acknowledge.OperationId.Value, acknowledge.Uuid);
+            OnAcknowledged(acknowledge.OperationId.Value, acknowledge.Uuid);
         }
     }
 }

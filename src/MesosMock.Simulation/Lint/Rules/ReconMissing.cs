@@ -21,14 +21,24 @@ internal sealed class ReconMissing : FrameworkRule
 
     public override void OnSubscribed(SeenStream stream) => _isOwed = stream.Attempt.Id is not null;
 
-    public override void OnCall(in SeenCall seen) => _isOwed &= seen.Reconcile is null;
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Reconcile is not null)
+        {
+            _isOwed = false;
+        }
+    }
 
-    public override Owed? FindOwed(SeenStream stream) =>
-        _isOwed && Framework.Record.TaskCounts.Living > 0
-            ? new(
-                stream.SubscribedEntry,
-                $"no RECONCILE yet, {Progress(Framework.Since(stream.SubscribedAt), Limit)}")
-            : null;
+    public override Owed? FindOwed(SeenStream stream)
+    {
+        if (!_isOwed || Framework.Record.TaskCounts.Living <= 0)
+        {
+            return null;
+        }
+
+        var progress = Progress(Framework.Since(stream.SubscribedAt), Limit);
+        return new Owed(stream.SubscribedEntry, $"no RECONCILE yet, {progress}");
+    }
 
     public override void OnTick(SeenStream stream)
     {
@@ -39,19 +49,25 @@ internal sealed class ReconMissing : FrameworkRule
 
         _isOwed = false;
         var message = $"{Name} did not reconcile after it reconnected";
-        if (Framework.Tasks.FindUnreportedEnd() is { } ended && ended.ToldAt < stream.SubscribedAt)
+        var ended = Framework.Tasks.FindUnreportedEnd();
+        if (ended is not null && ended.LastUpdateAt < stream.SubscribedAt)
         {
             message += $", and does not know that {ended.Id.Value} has ended";
-            Report(new("", message, ended.StateEntry, stream.SubscribedEntry)
+            Report(new Claim(NoSubject, message, ended.StateEntry, stream.SubscribedEntry)
             {
                 Severity = Severity.Error,
             });
         }
-        else if (Framework.Tasks.All.Any(task => task.LaunchedAt < stream.Attempt.At
-            && task is { IsLive: true, IsDisturbed: false }
-                and not { State: null, IsLaunchIntercepted: true }))
+        else if (Framework.Tasks.All.Any(task => NeedsReconciliation(task, stream)))
         {
-            Report("", message, stream.SubscribedEntry);
+            Report(NoSubject, message, stream.SubscribedEntry);
         }
+    }
+
+    private static bool NeedsReconciliation(SeenTask task, SeenStream stream)
+    {
+        var isOlderThanStream = task.LaunchedAt is { } launchedAt && launchedAt < stream.Attempt.At;
+        var mayNotExist = task.State is null && task.IsLaunchIntercepted;
+        return isOlderThanStream && task.IsLive && !task.IsDisturbed && !mayNotExist;
     }
 }

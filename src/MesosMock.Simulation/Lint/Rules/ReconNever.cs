@@ -2,6 +2,8 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class ReconNever : FrameworkRule
 {
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
+
     private TimeSpan _quietSince;
     private TimeSpan _searchedAt;
 
@@ -18,13 +20,18 @@ internal sealed class ReconNever : FrameworkRule
 
     public override Traffic Watches => Traffic.Reconcile;
 
-    public override void OnCall(in SeenCall seen) =>
-        _quietSince = seen.Reconcile is null ? _quietSince : Now;
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Reconcile is not null)
+        {
+            _quietSince = Now;
+        }
+    }
 
     public override void OnTick(SeenStream stream)
     {
         // The search goes through all tasks, so it is made once a minute.
-        if (Framework.Since(_quietSince) <= Seconds(900) || Now - _searchedAt < Repeats.Minute)
+        if (Framework.Since(_quietSince) <= Limit || Now - _searchedAt < Repeats.Minute)
         {
             return;
         }

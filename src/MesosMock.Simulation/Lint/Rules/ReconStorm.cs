@@ -3,7 +3,7 @@ namespace MesosMock.Simulation.Lint;
 internal sealed class ReconStorm : FrameworkRule
 {
     private const int CallsMin = 10;
-    private const string All = "";
+    private const string AllTasks = "";
 
     private readonly RecentMap<Repeats> _calls = new();
 
@@ -30,34 +30,34 @@ internal sealed class ReconStorm : FrameworkRule
             return;
         }
 
-        var arrives = seen is { IsTaken: true, IsTouched: false }
+        var answerArrives = seen is { IsAccepted: true, HasFaultFired: false }
             && Framework.Stream is { IsBlocked: false };
         if (reconcile.Tasks.IsEmpty)
         {
             // A new master says nothing of tasks whose agents are not back yet.
-            Add(All, arrives && !Simulator.Masters.IsAwaitingAgents, seen.Entry);
+            CountCall(AllTasks, answerArrives && !Simulator.Masters.IsAwaitingAgents, seen.Entry);
         }
 
         foreach (var task in reconcile.Tasks)
         {
             var id = SubjectOf(task.TaskId);
-            var isAnswered = Framework.Tasks.Find(task.TaskId)?.ToldAt >= _calls.Find(id).Last;
-            Add(id, arrives && isAnswered, seen.Entry);
+            var isAnswered = Framework.Tasks.Find(task.TaskId) is { } known
+                && known.LastUpdateAt >= _calls.Find(id).Last;
+            CountCall(id, answerArrives && isAnswered, seen.Entry);
         }
     }
 
-    private void Add(string id, bool isAnswered, long entry)
+    private void CountCall(string id, bool isAnswered, long entry)
     {
-        var calls = (isAnswered ? _calls.Find(id) : default).With(Now, entry, Repeats.Minute);
-        _calls.Set(id, calls.Count < CallsMin ? calls : default);
+        // A call that was not answered may be repeated, so the count starts anew.
+        var earlier = isAnswered ? _calls.Find(id) : default;
+        var calls = earlier.Increment(Now, entry, Repeats.Minute);
+        _calls.Set(id, calls.ResetAt(CallsMin));
         if (calls is { Count: CallsMin, PausesGrow: false })
         {
-            Report(
-                id,
-                $"{Name} reconciled {(id == All ? "all tasks" : id)} {CallsMin} times in "
-                    + Text(calls.Span),
-                calls.FirstEntry,
-                entry);
+            var tasks = id == AllTasks ? "all tasks" : id;
+            var message = $"{Name} reconciled {tasks} {CallsMin} times in {Text(calls.Span)}";
+            Report(id, message, calls.FirstEntry, entry);
         }
     }
 }

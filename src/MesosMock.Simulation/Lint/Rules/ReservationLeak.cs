@@ -9,13 +9,13 @@ internal sealed class ReservationLeak : FrameworkRule
     // Fewer may wait for a clean-up that is under way.
     private const int UnusedMin = 3;
 
-    // So many of the newest reservations are remembered for each agent.
+    // This many of the newest reservations are remembered for each agent.
     private const int RememberedMax = 64;
 
-    private readonly Dictionary<AgentId, List<Reservation>> _made = [];
+    private readonly Dictionary<AgentId, List<Reservation>> _reservations = [];
 
     // The last RESERVE without a launch on each agent. It is for the task that uses it first.
-    private readonly Dictionary<AgentId, (ResourceSet Resources, long Entry)> _ahead = [];
+    private readonly Dictionary<AgentId, (ResourceSet Resources, long Entry)> _reservedAhead = [];
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -30,18 +30,18 @@ internal sealed class ReservationLeak : FrameworkRule
         Source = "docs/reservation.md",
     };
 
-    public override Traffic Watches => Traffic.Use | Traffic.OtherEvent;
+    public override Traffic Watches => Traffic.Accept | Traffic.OtherEvent;
 
     public override void OnEvent(in SeenEvent seen)
     {
-        if (_made.Count == 0 || !seen.IsGenuine)
+        if (_reservations.Count == 0 || !seen.IsGenuine)
         {
             return;
         }
 
         foreach (var offer in seen.Event.Offers?.Offers ?? [])
         {
-            if (_made.TryGetValue(offer.AgentId, out var made))
+            if (_reservations.TryGetValue(offer.AgentId, out var made))
             {
                 OnOffer(offer, made, seen.Entry);
             }
@@ -50,43 +50,56 @@ internal sealed class ReservationLeak : FrameworkRule
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen.Use is not { } accept || (_made.Count + _ahead.Count == 0 && !Reserves(accept))
-            || accept.OfferIds is not [var id, ..]
-            || Framework.Offers.Find(id) is not { Agent: var agent })
+        if (seen.Accept is not { } accept || accept.OfferIds.IsEmpty)
+        {
+            return;
+        }
+
+        var hasReservations = _reservations.Count > 0 || _reservedAhead.Count > 0;
+        if (!hasReservations && !Reserves(accept))
+        {
+            return;
+        }
+
+        if (Framework.Offers.Find(accept.OfferIds[0]) is not { Agent: var agent })
         {
             return;
         }
 
         var reserved = Sum(accept, operation => operation.Reserve?.Resources);
         var unreserved = Sum(accept, operation => operation.Unreserve?.Resources);
-        var launched = seen.Launches.Select(info => Framework.Record.Tasks.Find(info.TaskId))
-            .OfType<ClusterTask>().Where(task => task.LaunchedAt == Simulator.Now).ToArray();
+        var launched = FindLaunchedTasks(seen);
         var volumes = Sum(accept, operation => operation.Create?.Volumes).WithoutVolumes();
-        var used = volumes.Add(ResourceSet.Sum(launched.Select(
-            task => task.Resources.Add(task.Executor?.Resources ?? ResourceSet.Empty))));
+        var used = volumes.Add(ResourceSet.Sum(launched.Select(ResourcesWithExecutor)));
         var entry = seen.Entry;
-        if (_ahead.Remove(agent, out var ahead) && reserved.IsEmpty
-            && used.Contains(ahead.Resources))
+        var wasReservedAhead = _reservedAhead.Remove(agent, out var ahead);
+        if (wasReservedAhead && reserved.IsEmpty && used.Contains(ahead.Resources))
         {
-            (reserved, entry) = ahead;
+            reserved = ahead.Resources;
+            entry = ahead.Entry;
         }
 
         // Equal reservations merge, so taking from one of them excuses them all.
         var taken = used.Subtract(reserved).Add(unreserved);
-        _made.GetValueOrDefault(agent)?.RemoveAll(made => made.Resources.Overlaps(taken));
-        if (!seen.IsTaken || reserved.Subtract(volumes) is not { IsEmpty: false } resources)
+        _reservations.GetValueOrDefault(agent)?.RemoveAll(made => made.Resources.Overlaps(taken));
+        var resources = reserved.Subtract(volumes);
+        if (!seen.IsAccepted || resources.IsEmpty)
         {
             return;
         }
 
-        if (launched is not [var first, ..])
+        if (launched.Length == 0)
         {
-            _ahead[agent] = (resources, entry);
+            _reservedAhead[agent] = (resources, entry);
+            return;
         }
-        else if (first.Agent.Total.Contains(resources))
+
+        var first = launched[0];
+        if (first.Agent.Total.Contains(resources))
         {
             var work = WorkKey.OfLaunch(first.Info.Name, first.Id);
-            OnReserve(new(work, first.Id, first.Agent, resources, entry), first.Info.Name);
+            var reservation = new Reservation(work, first.Id, first.Agent, resources, entry);
+            OnReserve(reservation, first.Info.Name);
         }
     }
 
@@ -108,42 +121,66 @@ internal sealed class ReservationLeak : FrameworkRule
         ResourceSet.Sum(accept.Operations.Select(
             operation => ResourceSet.FromWire(resourcesOf(operation) ?? [])));
 
+    private static ResourceSet ResourcesWithExecutor(ClusterTask task) =>
+        task.Resources.Add(task.Executor?.Resources ?? ResourceSet.Empty);
+
+    /// <summary>The master's records of the tasks that this call has launched.</summary>
+    private ClusterTask[] FindLaunchedTasks(in SeenCall seen) => seen.Launches
+        .Select(info => Framework.Record.Tasks.Find(info.TaskId))
+        .OfType<ClusterTask>()
+        .Where(task => task.LaunchedAt == Simulator.Now)
+        .ToArray();
+
     private void OnOffer(WireOffer offer, List<Reservation> made, long entry)
     {
         ResourceSet? offered = null;
         foreach (var reservation in made)
         {
-            if (reservation.OfferedAt is null
-                && Framework.Tasks.Find(reservation.Task) is { IsEnded: true }
-                && (offered ??= ResourceSet.FromWire(offer.Resources))
-                    .Contains(reservation.Resources))
+            var awaitsOffer = reservation.OfferedAt is null
+                && Framework.Tasks.Find(reservation.Task) is { IsEnded: true };
+            if (!awaitsOffer)
             {
-                (reservation.OfferedAt, reservation.OfferEntry) = (Now, entry);
+                continue;
+            }
+
+            offered ??= ResourceSet.FromWire(offer.Resources);
+            if (offered.Contains(reservation.Resources))
+            {
+                reservation.OfferedAt = Now;
+                reservation.OfferEntry = entry;
             }
         }
     }
 
     private void OnReserve(Reservation next, string name)
     {
-        var unused = _made.Values.SelectMany(made => FindUnused(made, next))
+        var unused = _reservations.Values.SelectMany(made => FindUnused(made, next))
             .OrderBy(reservation => reservation.Entry).ToArray();
         if (unused.Length >= UnusedMin)
         {
-            var agents = unused.Select(one => Short(one.Agent.Id.Value)).Distinct().Take(UnusedMin);
+            var agents = unused
+                .Select(reservation => Short(reservation.Agent.Id.Value))
+                .Distinct()
+                .Take(UnusedMin);
+            var entries = unused.TakeLast(UnusedMin).Select(reservation => reservation.Entry);
             Report(
                 name,
                 $"{Name} reserved more for {name}, although {unused.Length} reservations of its "
                     + $"earlier launches were offered and are unused ({string.Join(", ", agents)})",
-                [.. unused.TakeLast(UnusedMin).Select(one => one.Entry), next.Entry]);
+                [.. entries, next.Entry]);
         }
 
-        if (!_made.TryGetValue(next.Agent.Id, out var ofAgent))
+        if (!_reservations.TryGetValue(next.Agent.Id, out var ofAgent))
         {
-            _made.Add(next.Agent.Id, ofAgent = []);
+            ofAgent = [];
+            _reservations.Add(next.Agent.Id, ofAgent);
         }
 
         ofAgent.Add(next);
-        ofAgent.RemoveRange(0, Math.Max(0, ofAgent.Count - RememberedMax));
+        if (ofAgent.Count > RememberedMax)
+        {
+            ofAgent.RemoveAt(0);
+        }
     }
 
     /// <summary>Those of one agent's reservations that could have served instead.</summary>
@@ -152,9 +189,11 @@ internal sealed class ReservationLeak : FrameworkRule
         ResourceSet? idle = null;
         foreach (var reservation in made)
         {
-            if (reservation is { OfferedAt: { } at, Agent: { IsOfferable: true } agent }
-                && reservation.Work == next.Work && reservation.OfferEntry < next.Entry
-                && Framework.Knows(at))
+            var agent = reservation.Agent;
+            var wasOfferedInTime = reservation.OfferedAt is { } offeredAt
+                && reservation.OfferEntry < next.Entry
+                && Framework.HasReceived(offeredAt);
+            if (wasOfferedInTime && agent.IsOfferable && reservation.Work == next.Work)
             {
                 idle ??= agent.Total.Reserved.Subtract(ResourceSet.Sum(agent.Used));
                 if (idle.Contains(reservation.Resources))

@@ -2,6 +2,8 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SlowReader : FrameworkRule
 {
+    private static readonly TimeSpan Limit = Seconds(10);
+
     private TimeSpan? _reported;
 
     public override LintRuleInfo Info => field ??= new()
@@ -18,14 +20,18 @@ internal sealed class SlowReader : FrameworkRule
 
     public override void OnTick(SeenStream stream)
     {
-        if (stream is { StalledSince: { } since, WasDisturbed: false }
-            && since != _reported
-            && Now - since >= Seconds(10)
-            && Framework.LastCallAt > since + WatchedFramework.InFlight)
+        if (stream.WasDisturbed || stream.StalledSince is not { } since || since == _reported)
+        {
+            return;
+        }
+
+        var stillMakesCalls = Framework.LastCallAt is { } lastCallAt
+            && lastCallAt > since + WatchedFramework.InFlight;
+        if (stillMakesCalls && Now - since >= Limit)
         {
             _reported = since;
             var message = $"{Name} has not read its stream for {Text(Now - since)}";
-            Report("", message, stream.SubscribedEntry);
+            Report(NoSubject, message, stream.SubscribedEntry);
         }
     }
 }

@@ -4,7 +4,9 @@ internal sealed class SubDeadId : AttemptRule
 {
     private const int RepeatsMin = 3;
 
-    private (string? Id, long Entry, int Repeats) _told;
+    private string? _removedId;
+    private long _firstErrorEntry;
+    private int _repeats;
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -24,12 +26,19 @@ internal sealed class SubDeadId : AttemptRule
             return;
         }
 
-        _told = _told.Id == id ? _told with { Repeats = _told.Repeats + 1 }
-            : (id, attempt.AnswerEntry, 0);
-        if (_told.Repeats >= RepeatsMin)
+        if (id != _removedId)
         {
-            Report(new(
-                id, $"{Name} insists on an id that was removed", _told.Entry, attempt.Entry));
+            _removedId = id;
+            _firstErrorEntry = attempt.AnswerEntry;
+            _repeats = 0;
+            return;
+        }
+
+        _repeats++;
+        if (_repeats >= RepeatsMin)
+        {
+            var message = $"{Name} insists on an id that was removed";
+            Report(new Claim(id, message, _firstErrorEntry, attempt.Entry));
         }
     }
 }

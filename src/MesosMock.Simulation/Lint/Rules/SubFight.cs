@@ -2,6 +2,8 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SubFight : FrameworkRule
 {
+    private const int ReturnsMin = 2;
+
     private Repeats _returns;
 
     public override LintRuleInfo Info => field ??= new()
@@ -19,27 +21,42 @@ internal sealed class SubFight : FrameworkRule
 
     public override void OnSubscribed(SeenStream stream)
     {
-        // The ERROR went to the last stream after framework.duel, else to the one before the last.
-        var told =
-            Framework.Streams.SkipLast(stream.TakesOverInternalStream ? 1 : 2).LastOrDefault();
-        if (!stream.TakesOver
-            || told is not { Error: SubscriptionRules.FailedOver, WasDisturbed: false }
-            || told.Attempt.Info.Hostname != stream.Attempt.Info.Hostname
-            || told.Attempt.Info.WebuiUrl != stream.Attempt.Info.WebuiUrl
-            || Now - told.EndedAt > Repeats.Minute
-            || (!stream.TakesOverInternalStream && Framework.Streams[^2].WasDisturbed))
+        if (!stream.TakesOver || FindFailedOverStream(stream) is not { } failedOver)
         {
             return;
         }
 
-        _returns = _returns.With(Now, told.EndEntry, Repeats.Minute);
-        if (_returns.Count >= 2)
+        var isSameScheduler = failedOver.Attempt.Info.Hostname == stream.Attempt.Info.Hostname
+            && failedOver.Attempt.Info.WebuiUrl == stream.Attempt.Info.WebuiUrl;
+        if (!isSameScheduler || Now - failedOver.EndedAt > Repeats.Minute)
+        {
+            return;
+        }
+
+        var replacesDisturbedStream =
+            !stream.TakesOverInternalStream && Framework.Streams[^2].WasDisturbed;
+        if (replacesDisturbedStream)
+        {
+            return;
+        }
+
+        _returns = _returns.Increment(Now, failedOver.EndEntry, Repeats.Minute);
+        if (_returns.Count >= ReturnsMin)
         {
             Report(
-                "",
+                NoSubject,
                 $"two schedulers fight for the id of {Name}",
                 _returns.FirstEntry,
                 stream.Attempt.Entry);
         }
+    }
+
+    /// <summary>The undisturbed stream that got ERROR when the rival took over; or null.</summary>
+    private SeenStream? FindFailedOverStream(SeenStream current)
+    {
+        // The current stream and the rival's are newer, but the rival of framework.duel has none.
+        var newerStreams = current.TakesOverInternalStream ? 1 : 2;
+        var old = Framework.Streams.SkipLast(newerStreams).LastOrDefault();
+        return old is { Error: SubscriptionRules.FailedOver, WasDisturbed: false } ? old : null;
     }
 }

@@ -4,7 +4,12 @@ internal sealed class SubHotLoop : AttemptRule
 {
     private const int FailuresMin = 10;
 
-    // By master, since asking each in turn is one try. The leader has the number 0 here.
+    private const int Leader = 0;
+
+    // The failures fit into this window if they are less than 1 s apart.
+    private static readonly TimeSpan Window = Seconds(FailuresMin - 1);
+
+    // Failures are counted by the master's number, since asking each master in turn is one try.
     private readonly Dictionary<int, Repeats> _failures = [];
     private string? _id;
 
@@ -25,19 +30,29 @@ internal sealed class SubHotLoop : AttemptRule
 
     public override void OnAttempt(Attempt attempt)
     {
+        var hasSucceeded = attempt.Framework is not null;
+
         // Many clients of one name may each fail once.
-        if (attempt.Framework is not null || attempt.Id != _id || (_id is null && Caller.IsShared))
+        var isAnonymous = _id is null && Caller.IsShared;
+        if (hasSucceeded || attempt.Id != _id || isAnonymous)
         {
             _failures.Clear();
-            (_id, _redirectedAt) = (attempt.Id, null);
+            _id = attempt.Id;
+            _redirectedAt = null;
         }
 
-        var isRedirect = attempt.Follower is { IsRedirect: true };
-        _redirectedAt = attempt.Follower is null ? null
-            : isRedirect ? _redirectedAt ?? attempt.At
-            : _redirectedAt;
-        if (attempt.Framework is null
-            && (!isRedirect || attempt.At - _redirectedAt > WatchedFramework.InFlight))
+        var mayFollowRedirect = false;
+        if (attempt.Follower is null)
+        {
+            _redirectedAt = null;
+        }
+        else if (attempt.Follower.IsRedirect)
+        {
+            _redirectedAt ??= attempt.At;
+            mayFollowRedirect = attempt.At - _redirectedAt.Value <= WatchedFramework.InFlight;
+        }
+
+        if (!hasSucceeded && !mayFollowRedirect)
         {
             CountFailure(attempt);
         }
@@ -45,11 +60,11 @@ internal sealed class SubHotLoop : AttemptRule
 
     private void CountFailure(Attempt attempt)
     {
-        var master = attempt.Follower?.Master ?? 0;
+        var master = attempt.Follower?.Master ?? Leader;
         var failures = _failures.GetValueOrDefault(master)
-            .With(attempt.At, attempt.Entry, Seconds(FailuresMin - 1));
-        _failures[master] = failures.Count < FailuresMin ? failures : default;
-        if (failures is not { Count: FailuresMin, PausesGrow: false })
+            .Increment(attempt.At, attempt.Entry, Window);
+        _failures[master] = failures.ResetAt(FailuresMin);
+        if (failures.Count != FailuresMin || failures.PausesGrow)
         {
             return;
         }
@@ -58,8 +73,8 @@ internal sealed class SubHotLoop : AttemptRule
         var answer = attempt.Follower is { Status: var status }
             ? $"; master {master} answered {status}"
             : "";
-        Report(new(
-            "",
+        Report(new Claim(
+            NoSubject,
             $"{Name} tried to subscribe {FailuresMin} times in {Text(failures.Span)}{answer}",
             failures.FirstEntry,
             attempt.Entry));

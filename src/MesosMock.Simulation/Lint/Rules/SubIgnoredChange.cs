@@ -15,7 +15,8 @@ internal sealed class SubIgnoredChange : FrameworkRule
 
     public override void OnSubscribed(SeenStream stream)
     {
-        var (wanted, kept) = (stream.Attempt.Info, Framework.Record.Info);
+        var wanted = stream.Attempt.Info;
+        var kept = Framework.Record.Info;
         if (wanted.User != kept.User)
         {
             Report(
@@ -26,9 +27,10 @@ internal sealed class SubIgnoredChange : FrameworkRule
 
         if (wanted.Checkpoint != kept.Checkpoint)
         {
+            var keptValue = kept.Checkpoint ? "true" : "false";
             Report(
                 "checkpoint",
-                $"{Name} changed checkpoint, but it stays {(kept.Checkpoint ? "true" : "false")}",
+                $"{Name} changed checkpoint, but it stays {keptValue}",
                 stream.Attempt.Entry);
         }
     }

@@ -3,7 +3,7 @@ namespace MesosMock.Simulation.Lint;
 internal sealed class SubNewId : AttemptRule
 {
     // A new master learns of the old id's tasks only when their agents register.
-    private readonly List<(WatchedFramework Old, SeenStream Last, long Entry)> _left = [];
+    private readonly List<(WatchedFramework Old, SeenStream Last, long Entry)> _abandoned = [];
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -19,23 +19,27 @@ internal sealed class SubNewId : AttemptRule
 
     public override void OnAttempt(Attempt attempt)
     {
-        if (attempt is not { Id: null, Framework: not null } || Caller.IsShared)
+        var isNewFramework = attempt.Id is null && attempt.Framework is not null;
+        if (!isNewFramework || Caller.IsShared)
         {
             return;
         }
 
-        _left.Clear();
-        _left.AddRange(Caller.Frameworks.Where(old => HasSameOwner(old, attempt))
-            .Select(old => (old, old.Streams[^1], attempt.Entry)));
+        _abandoned.Clear();
+        foreach (var old in Caller.Frameworks.Where(old => HasSameOwner(old, attempt)))
+        {
+            _abandoned.Add((old, old.LastStream, attempt.Entry));
+        }
+
         OnTick();
     }
 
     public override void OnTick()
     {
-        _left.RemoveAll(left => Caller.IsShared || !IsAwaySince(left.Old, left.Last));
-        foreach (var (old, last, entry) in _left.Where(left => HasTasks(left.Old)))
+        _abandoned.RemoveAll(item => Caller.IsShared || !IsAwaySince(item.Old, item.Last));
+        foreach (var (old, last, entry) in _abandoned.Where(item => HasTasks(item.Old)))
         {
-            Report(new(
+            Report(new Claim(
                 old.Id.Value,
                 $"{Name} came back without its id: nobody looks after "
                     + $"{Counts.Of(old.Record.TaskCounts.Living, "task")} of {old.Id.Value}",
@@ -44,7 +48,7 @@ internal sealed class SubNewId : AttemptRule
                 entry));
         }
 
-        _left.RemoveAll(left => HasTasks(left.Old));
+        _abandoned.RemoveAll(item => HasTasks(item.Old));
     }
 
     private static bool HasSameOwner(WatchedFramework old, Attempt attempt) =>
@@ -53,7 +57,7 @@ internal sealed class SubNewId : AttemptRule
 
     private static bool IsAwaySince(WatchedFramework old, SeenStream last) =>
         old is { Stream: null, Record: { IsConnected: false, UnregisteredAt: null } }
-        && old.Streams[^1] == last
+        && old.LastStream == last
         && last.Error is null;
 
     private static bool HasTasks(WatchedFramework old) => old.Record.TaskCounts.Living > 0;

@@ -20,8 +20,12 @@ internal sealed class SubNoCheckpoint : FrameworkRule
 
     public override void OnEvent(in SeenEvent seen)
     {
-        if (!Framework.Record.Info.Checkpoint && seen.GenuineStatus is
-            { State: TaskState.Lost, Reason: TaskStatusReason.AgentDisconnected } status
+        if (Framework.Record.Info.Checkpoint || seen.GenuineStatus is not { } status)
+        {
+            return;
+        }
+
+        if (status is { State: TaskState.Lost, Reason: TaskStatusReason.AgentDisconnected }
             && Simulator.AgentTable.TryFind(status.AgentId, out var agent)
             && !agent.IsConnected)
         {
@@ -33,12 +37,14 @@ internal sealed class SubNoCheckpoint : FrameworkRule
     {
         foreach (var (agent, (tasks, entry)) in _lost)
         {
-            // An agent that the master has given up loses its tasks even with checkpoint.
-            if (agent.Status == AgentStatus.Disconnected || !_lost.Remove(agent))
+            if (agent.Status == AgentStatus.Disconnected)
             {
                 continue;
             }
 
+            _lost.Remove(agent);
+
+            // An agent that the master has given up loses its tasks even with checkpoint.
             if (agent.IsConnected)
             {
                 var name = Short(agent.Id.Value);

@@ -17,20 +17,28 @@ internal sealed class SubNoFailover : AttemptRule
 
     public override void OnAttempt(Attempt attempt)
     {
+        if (Caller.IsShared || attempt.Follower is not null)
+        {
+            return;
+        }
+
         var old = Caller.Frameworks.LastOrDefault(other => other != attempt.Framework);
-        if (Caller.IsShared
-            || attempt.Follower is not null
-            || old is not { Record: { UnregisteredAt: not null, Info.FailoverTimeout: not > 0 } }
-            || old.Streams[^1] is not { RunningAtEnd: > 0, Error: null } last
-            || attempt.At - last.EndedAt > Repeats.Minute
-            || last == _reported)
+        if (old is null || old.Record.UnregisteredAt is null || old.Record.Info.FailoverTimeout > 0)
+        {
+            return;
+        }
+
+        var last = old.LastStream;
+        var brokeWithTasks = last.RunningAtEnd > 0 && last.Error is null;
+        var isLongAgo = attempt.At - last.EndedAt > Repeats.Minute;
+        if (!brokeWithTasks || isLongAgo || last == _reported)
         {
             return;
         }
 
         _reported = last;
-        Report(new(
-            "",
+        Report(new Claim(
+            NoSubject,
             $"a broken connection killed {Counts.Of(last.RunningAtEnd, "task")} of {Name}, "
             + "since its failover_timeout is 0",
             last.EndEntry,

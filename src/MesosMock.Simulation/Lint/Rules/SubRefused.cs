@@ -2,15 +2,6 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SubRefused : AttemptRule
 {
-    private static readonly (string Words, string Remedy)[] Remedies =
-    [
-        ("Not authorized", "Use a principal and roles that the ACLs allow."),
-        ("not MULTI_ROLE", "Add the capability MULTI_ROLE, or use role in place of roles."),
-        ("is MULTI_ROLE", "Use roles in place of role."),
-        ("set of roles", "Name only roles that are in the FrameworkInfo."),
-        ("principal", "Keep the principal of the first subscription."),
-    ];
-
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "SUB-REFUSED",
@@ -24,15 +15,26 @@ internal sealed class SubRefused : AttemptRule
 
     public override void OnAttempt(Attempt attempt)
     {
-        if (attempt.Error is not ({ } error and not SubscriptionRules.Removed))
+        if (attempt.Error is null or SubscriptionRules.Removed)
         {
             return;
         }
 
-        var message = $"the master refused {Name}: \"{error}\"";
-        Report(new("", message, attempt.Entry, attempt.AnswerEntry)
+        var message = $"the master refused {Name}: \"{attempt.Error}\"";
+        Report(new Claim(NoSubject, message, attempt.Entry, attempt.AnswerEntry)
         {
-            Remedy = Array.Find(Remedies, hint => error.Contains(hint.Words)).Remedy,
+            Remedy = FindRemedy(attempt.RefusalKind),
         });
     }
+
+    private static string? FindRemedy(RefusalKind kind) => kind switch
+    {
+        RefusalKind.NotAuthorized => "Use a principal and roles that the ACLs allow.",
+        RefusalKind.RolesWithoutMultiRole =>
+            "Add the capability MULTI_ROLE, or use role in place of roles.",
+        RefusalKind.RoleWithMultiRole => "Use roles in place of role.",
+        RefusalKind.RoleNotSubscribed => "Name only roles that are in the FrameworkInfo.",
+        RefusalKind.PrincipalChanged => "Keep the principal of the first subscription.",
+        _ => null,
+    };
 }

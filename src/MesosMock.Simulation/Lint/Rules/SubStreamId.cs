@@ -16,7 +16,8 @@ internal sealed class SubStreamId : AttemptRule
     {
         if (attempt.HasStreamId)
         {
-            Report(new("", $"SUBSCRIBE of {Name} was refused, since it has a Mesos-Stream-Id"));
+            var message = $"SUBSCRIBE of {Name} was refused, since it has a Mesos-Stream-Id";
+            Report(new Claim(NoSubject, message));
         }
     }
 }

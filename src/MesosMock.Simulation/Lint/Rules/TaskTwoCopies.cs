@@ -4,7 +4,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class TaskTwoCopies : FrameworkRule
 {
-    private readonly Dictionary<SeenTask, Return> _back = [];
+    private static readonly TimeSpan SearchInterval = Seconds(5);
+
+    private readonly Dictionary<SeenTask, Return> _returned = [];
     private TimeSpan _searchedAt;
 
     public override LintRuleInfo Info => field ??= new()
@@ -26,21 +28,21 @@ internal sealed class TaskTwoCopies : FrameworkRule
         if (seen.GenuineStatus is { State: TaskState.Running }
             && seen.Task is { State: TaskState.Unreachable or TaskState.Lost, Name: not null } task)
         {
-            _back[task] = new(task.StateSince, task.StateEntry, Now, seen.Entry);
+            _returned[task] = new Return(task.StateSince, task.StateEntry, Now, seen.Entry);
         }
     }
 
     public override void OnTick(SeenStream stream)
     {
         // The search goes through all tasks, and a copy may stay in staging for long.
-        if (Now - _searchedAt < Seconds(5))
+        if (Now - _searchedAt < SearchInterval)
         {
             return;
         }
 
         Dictionary<string, SeenTask[]>? byName = null;
         Dictionary<string, SeenTask[]>? byId = null;
-        foreach (var (old, back) in _back)
+        foreach (var (old, back) in _returned)
         {
             if (Framework.Since(back.At) <= Repeats.Minute)
             {
@@ -48,17 +50,32 @@ internal sealed class TaskTwoCopies : FrameworkRule
             }
 
             _searchedAt = Now;
-            var copy = Runs(old)
-                ? FindReplacement(old, back, old.Name, byName ??= FindPairs(task => task.Name))
-                    ?? FindReplacement(old, back, old.Work, byId ??= FindPairs(task => task.Work))
-                : null;
-            var isYoung = copy is not null
-                && (!Runs(copy) || Framework.Since(copy.StateSince) <= Repeats.Minute);
-            if (isYoung || !_back.Remove(old) || copy is null)
+            if (!Runs(old))
+            {
+                _returned.Remove(old);
+                continue;
+            }
+
+            byName ??= FindPairs(task => task.Name);
+            var copy = FindReplacement(old, back, old.Name, byName);
+            if (copy is null)
+            {
+                byId ??= FindPairs(task => task.Work);
+                copy = FindReplacement(old, back, old.Work, byId);
+            }
+
+            if (copy is null)
+            {
+                _returned.Remove(old);
+                continue;
+            }
+
+            if (!Runs(copy) || Framework.Since(copy.StateSince) <= Repeats.Minute)
             {
                 continue;
             }
 
+            _returned.Remove(old);
             Report(
                 old.Id.Value,
                 $"{old.Id.Value} came back {Text(Now - back.At)} ago, and {copy.Id.Value}, which "
@@ -69,10 +86,13 @@ internal sealed class TaskTwoCopies : FrameworkRule
         }
     }
 
+    private static bool HasTwoLiveTasks(IEnumerable<SeenTask> tasks) =>
+        tasks.Count(task => task.IsLive) == 2;
+
     /// <summary>Only keys with two live tasks, so that many tasks of one key cost little.</summary>
     private Dictionary<string, SeenTask[]> FindPairs(Func<SeenTask, string?> keyOf) =>
         Framework.Tasks.All.GroupBy(task => keyOf(task) ?? "")
-            .Where(tasks => tasks.Count(task => task.IsLive) == 2)
+            .Where(HasTwoLiveTasks)
             .ToDictionary(tasks => tasks.Key, tasks => tasks.ToArray());
 
     /// <summary>The one other live task of a key, if no two ever shared the key.</summary>
@@ -80,17 +100,30 @@ internal sealed class TaskTwoCopies : FrameworkRule
         SeenTask old, Return back, string? key, Dictionary<string, SeenTask[]> pairs)
     {
         var others = pairs.GetValueOrDefault(key ?? "", []).Where(task => task != old).ToArray();
-        var isShared = others.Any(task => task.LaunchedAt < back.LostAt
-            && (task.IsLive || task.StateSince > old.LaunchedAt));
-        return !isShared && others.Where(task => task.IsLive).ToArray() is [var copy]
-            && copy is { IsKillAsked: false } && copy.LaunchedAt <= back.At && IsSameJob(old, copy)
-            ? copy
-            : null;
+        var earlier = others.Where(task => task.LaunchedAt < back.LostAt);
+        var isKeyShared = earlier.Any(task => task.IsLive || task.StateSince > old.LaunchedAt);
+        var live = Array.FindAll(others, task => task.IsLive);
+        if (isKeyShared || live.Length != 1)
+        {
+            return null;
+        }
+
+        var copy = live[0];
+        var isReplacement = !copy.IsKillAsked && copy.LaunchedAt <= back.At && IsSameJob(old, copy);
+        return isReplacement ? copy : null;
     }
 
-    private bool IsSameJob(SeenTask old, SeenTask copy) =>
-        (copy.Work == old.Work && !WorkKey.StemOf(old.Id.Value).IsEmpty)
-        || SeenTasks.AreSame(Framework.Tasks.FindCommand(old), Framework.Tasks.FindCommand(copy));
+    private bool IsSameJob(SeenTask old, SeenTask copy)
+    {
+        var hasStem = !WorkKey.StemOf(old.Id.Value).IsEmpty;
+        if (hasStem && copy.Work == old.Work)
+        {
+            return true;
+        }
+
+        var tasks = Framework.Tasks;
+        return SeenTasks.AreSame(tasks.FindCommand(old), tasks.FindCommand(copy));
+    }
 
     private bool Runs(SeenTask task) => task is { State: TaskState.Running, IsKillAsked: false }
         && Framework.Tasks.FindRunning(task) is not null;

@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class VolumeAbandoned : FrameworkRule
 {
-    // So many volumes, and so many pieces of work, are remembered. Further ones are not judged.
+    // This many volumes, and this many pieces of work, are remembered. Further ones are not judged.
     private const int RememberedMax = 10_000;
 
     // A framework that moves on purpose needs an offer before it can destroy the old volume.
@@ -15,7 +15,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
     private readonly Dictionary<(AgentId Agent, string Id), SeenVolume> _volumes = [];
 
     // Null for replicas that cannot be told apart.
-    private readonly Dictionary<string, Home?> _homes = [];
+    private readonly Dictionary<string, Placement?> _placements = [];
     private readonly List<Move> _moves = [];
 
     public override LintRuleInfo Info => field ??= new()
@@ -33,11 +33,16 @@ internal sealed class VolumeAbandoned : FrameworkRule
         Source = "docs/persistent-volume.md",
     };
 
-    public override Traffic Watches => Traffic.Use;
+    public override Traffic Watches => Traffic.Accept;
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen.Use is not { } accept || (_homes.Count == 0 && !HasVolume(accept)))
+        if (seen.Accept is not { } accept)
+        {
+            return;
+        }
+
+        if (_placements.Count == 0 && !HasVolume(accept))
         {
             return;
         }
@@ -47,7 +52,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
         {
             if (agent is { } id)
             {
-                OnOperation(operation, id, seen.IsTaken);
+                OnOperation(operation, id, seen.IsAccepted);
             }
 
             foreach (var task in LaunchedTasks.Of(operation))
@@ -57,12 +62,17 @@ internal sealed class VolumeAbandoned : FrameworkRule
         }
     }
 
-    public override Owed? FindOwed(SeenStream stream) => _moves
-        .Where(move => IsLeft(move.From, move.Volume))
-        .Select(move => new Owed(
-            move.Entry,
-            $"no DESTROY of {move.Volume.Id} yet, {Progress(Framework.Since(move.At), Limit)}"))
-        .FirstOrDefault();
+    public override Owed? FindOwed(SeenStream stream)
+    {
+        var move = _moves.Find(move => IsLeftBehind(move.From, move.Volume));
+        if (move is null)
+        {
+            return null;
+        }
+
+        var progress = Progress(Framework.Since(move.At), Limit);
+        return new Owed(move.Entry, $"no DESTROY of {move.Volume.Id} yet, {progress}");
+    }
 
     public override void OnTick(SeenStream stream)
     {
@@ -70,7 +80,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
         while (_moves is [var move, ..] && Framework.Since(move.At) > Limit)
         {
             _moves.RemoveAt(0);
-            if (IsLeft(move.From, move.Volume))
+            if (IsLeftBehind(move.From, move.Volume))
             {
                 Report(move.Claim);
             }
@@ -112,7 +122,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
         return false;
     }
 
-    private void OnOperation(OfferOperation operation, AgentId agent, bool isTaken)
+    private void OnOperation(OfferOperation operation, AgentId agent, bool isAccepted)
     {
         // A DESTROY shows what the framework wants, even if it is refused or lost.
         foreach (var key in VolumesOf(ResourceSet.FromWire(operation.Destroy?.Volumes ?? [])))
@@ -125,21 +135,21 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
         foreach (var key in VolumesOf(ResourceSet.FromWire(operation.Create?.Volumes ?? [])))
         {
-            _ = FindOrAdd(agent, key, isEmpty: isTaken);
+            FindOrAdd(agent, key, isEmpty: isAccepted);
         }
     }
 
     private void OnLaunch(TaskInfo info, in SeenCall seen)
     {
         var work = WorkKey.OfLaunch(info.Name, info.TaskId);
-        var isKnown = _homes.TryGetValue(work, out var old);
+        var isKnown = _placements.TryGetValue(work, out var old);
         if (seen.IsIntercepted && old is not null)
         {
             // A fault may carry the launch out later, unseen.
-            _homes.Remove(work);
+            _placements.Remove(work);
         }
 
-        if (!seen.IsTaken || Framework.Record.Tasks.Find(info.TaskId) is not { } task
+        if (!seen.IsAccepted || Framework.Record.Tasks.Find(info.TaskId) is not { } task
             || task.LaunchedAt != Simulator.Now)
         {
             return;
@@ -150,49 +160,68 @@ internal sealed class VolumeAbandoned : FrameworkRule
             [.. VolumesOf(resources).Select(key => FindOrAdd(task.Agent.Id, key, isEmpty: false))];
         var isEmpty = Array.TrueForAll(volumes, volume => volume.IsEmpty);
         var hadRun = old is not null && (old.HadRun || HasRun(old.Task));
-        var stays = old is not null && volumes.Intersect(old.Volumes).Any();
-        var home = new Home(task, volumes, seen.Entry, hadRun && stays);
-        Array.ForEach(volumes, volume => (volume.User, volume.IsEmpty) = (task, false));
-        if (!isKnown && volumes.Length > 0 && _homes.Count < RememberedMax)
+        var keepsVolume = old is not null && volumes.Intersect(old.Volumes).Any();
+        var placement = new Placement(task, volumes, seen.Entry, hadRun && keepsVolume);
+        foreach (var volume in volumes)
         {
-            _homes[work] = HasReplica(task, work) ? null : home;
+            volume.User = task;
+            volume.IsEmpty = false;
+        }
+
+        if (!isKnown && volumes.Length > 0 && _placements.Count < RememberedMax)
+        {
+            _placements[work] = HasReplica(task, work) ? null : placement;
         }
         else if (old is not null)
         {
-            var told = old.Entry == seen.Entry ? null : Framework.Tasks.Find(old.Task.Id);
-            _homes[work] = told is { IsLive: false } ? home : null;
-            if (told is { IsLive: false } && hadRun && isEmpty && !stays)
+            var isSameCall = old.Entry == seen.Entry;
+            var predecessor = Framework.Tasks.Find(old.Task.Id);
+            if (isSameCall || predecessor is null || predecessor.IsLive)
             {
-                OnMove(old, home, told);
+                // The new task may be a second replica.
+                _placements[work] = null;
+                return;
+            }
+
+            _placements[work] = placement;
+            if (hadRun && isEmpty && !keepsVolume)
+            {
+                OnMove(old, placement, predecessor);
             }
         }
     }
 
-    private void OnMove(Home old, Home home, SeenTask told)
+    private void OnMove(Placement old, Placement placement, SeenTask predecessor)
     {
-        if (told.IsKillAsked || told.IsDisturbed
-            || told.State is TaskState.Finished or TaskState.GoneByOperator
-            || Array.Find(old.Volumes, volume => IsLeft(old.Task, volume)) is not { } left)
+        var hasEndedOnPurpose = predecessor.IsKillAsked
+            || predecessor.State is TaskState.Finished or TaskState.GoneByOperator;
+        if (hasEndedOnPurpose || predecessor.IsDisturbed)
         {
             return;
         }
 
+        var left = Array.Find(old.Volumes, volume => IsLeftBehind(old.Task, volume));
+        if (left is null)
+        {
+            return;
+        }
+
+        var storage = placement.Volumes.Length > 0 ? "on an empty volume" : "without a volume";
         var claim = new Claim(
             old.Task.Info.Name,
-            $"{Name} launched {home.Task.Id.Value} "
-                + (home.Volumes.Length > 0 ? "on an empty volume" : "without a volume")
+            $"{Name} launched {placement.Task.Id.Value} {storage}"
                 + $", but the data of {old.Task.Id.Value} is still in the volume {left.Id} on "
                 + Short(old.Task.Agent.Id.Value),
             old.Entry,
-            told.StateEntry,
-            home.Entry);
+            predecessor.StateEntry,
+            placement.Entry);
         if (!old.Task.Agent.IsOfferable)
         {
             Report(claim);
         }
         else if (_moves.Count < RememberedMax)
         {
-            _moves.Add(new(old.Task, left, claim, Now, home.Entry));
+            _moves.Add(new Move(old.Task, left, claim, Now, placement.Entry));
         }
     }
 
@@ -217,7 +246,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
     }
 
     /// <summary>Whether a task was the last to use a volume that can still be had.</summary>
-    private static bool IsLeft(ClusterTask task, SeenVolume volume) =>
+    private static bool IsLeftBehind(ClusterTask task, SeenVolume volume) =>
         volume.IsJudged && volume.User == task
         && task.Agent is { IsPresent: true, IsReplaced: false, Drain: not { MarkGone: true } }
         && VolumesOf(task.Agent.Total).Contains(volume.Key);
@@ -250,7 +279,8 @@ internal sealed class VolumeAbandoned : FrameworkRule
     /// <param name="Volumes">Its volumes, and those of its executor.</param>
     /// <param name="Entry">Its number in the journal.</param>
     /// <param name="HadRun">Whether an earlier task of the work ran on these volumes.</param>
-    private sealed record Home(ClusterTask Task, SeenVolume[] Volumes, long Entry, bool HadRun);
+    private sealed record Placement(
+        ClusterTask Task, SeenVolume[] Volumes, long Entry, bool HadRun);
 
     private sealed record Move(
         ClusterTask From, SeenVolume Volume, Claim Claim, TimeSpan At, long Entry);

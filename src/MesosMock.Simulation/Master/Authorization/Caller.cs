@@ -18,8 +18,11 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
     /// A framework is judged by the principal that it names, authenticated or not
     /// (src/master/framework.cpp, Framework::createObjectApprovers). The mock's own are not judged.
     /// </summary>
-    public static Caller Of(Framework framework, Simulator simulator) => new(
-        simulator, framework.IsPhantom ? null : simulator.Authorizer, framework.Info.Principal);
+    public static Caller Of(Framework framework, Simulator simulator)
+    {
+        var authorizer = framework.IsPhantom ? null : simulator.Authorizer;
+        return new Caller(simulator, authorizer, framework.Info.Principal);
+    }
 
     /// <summary>Decides what is shown; what is left out is not logged.</summary>
     public bool Sees(AclAction action, string? value = null) =>
@@ -53,7 +56,7 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
     // The methods below return the messages of src/master/authorization.cpp, or null.
 
     /// <summary>Decides SUBSCRIBE and UPDATE_FRAMEWORK.</summary>
-    public string? RefuseRegistration(FrameworkInfo info)
+    public MasterRefusal? RefuseRegistration(FrameworkInfo info)
     {
         if (authorizer is null)
         {
@@ -65,10 +68,15 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
         var isAllowed = roles.Count == 0
             ? authorizer.IsPermissive
             : MayAll(AclAction.RegisterFrameworks, roles);
-        return isAllowed
-            ? null
-            : $"Not authorized to register framework {info.Id?.Value} with roles "
-                + SetText.Print(roles);
+        if (isAllowed)
+        {
+            return null;
+        }
+
+        return new MasterRefusal(
+            RefusalKind.NotAuthorized,
+            $"Not authorized to register framework {info.Id?.Value} with roles "
+                + SetText.Print(roles));
     }
 
     /// <summary>Decides a task of a LAUNCH.</summary>

@@ -14,23 +14,24 @@ internal static class AcceptHandler
     {
         CountLaunches(call.Operations, simulator);
         var offers = new List<Offer>(call.OfferIds.Count);
-        if ((OfferList.Read(call.OfferIds, framework, simulator, offers)
-            ?? OfferList.FindLost(call.Operations, offers, simulator)) is { } invalid)
+        var invalid = OfferList.Read(call.OfferIds, framework, simulator, offers)
+            ?? OfferList.FindLost(call.Operations, offers, simulator);
+        if (invalid is not null)
         {
             InvalidOffers.Handle(call, invalid, framework, simulator);
             return;
         }
 
         var grant = Consume(offers, framework, simulator);
-        foreach (var operation in WellFormed(call.Operations, grant, simulator))
+        foreach (var operation in DropMalformed(call.Operations, grant, simulator))
         {
             Apply(operation, grant, simulator);
         }
 
-        GiveBack(offers, grant, RefusalPeriod.Of(call.Filters), simulator);
+        RecoverUnused(offers, grant, RefusalPeriod.Of(call.Filters), simulator);
 
         // The agent's reports arrive after everything that the master reports itself.
-        foreach (var operation in grant.Carried)
+        foreach (var operation in grant.Applied)
         {
             simulator.Operations.Finish(framework, grant.Agent, operation);
         }
@@ -68,7 +69,7 @@ internal static class AcceptHandler
     }
 
     /// <summary>Refuses all malformed operations before the first one is carried out.</summary>
-    private static List<OfferOperation> WellFormed(
+    private static List<OfferOperation> DropMalformed(
         Repeated<OfferOperation> operations, OfferedResources grant, Simulator simulator)
     {
         var wellFormed = new List<OfferOperation>(operations.Count);
@@ -96,7 +97,7 @@ internal static class AcceptHandler
         OfferOperation operation, string malformed, OfferedResources grant, Simulator simulator)
     {
         var tasks = LaunchedTasks.Of(operation);
-        TaskErrors.NoteInvalid(tasks.AsSpan(), malformed, simulator);
+        TaskErrors.NoteInvalid(tasks.AsSpan(), MasterRefusal.FromError(malformed), simulator);
         if (operation.Type is OfferOperationType.Launch or OfferOperationType.LaunchGroup)
         {
             var reason = operation.Type == OfferOperationType.Launch
@@ -130,7 +131,7 @@ internal static class AcceptHandler
     /// Unused resources are filtered for some time, except those that this call converted: these
     /// are offered again at once.
     /// </summary>
-    private static void GiveBack(
+    private static void RecoverUnused(
         List<Offer> offers, OfferedResources grant, TimeSpan refusal, Simulator simulator)
     {
         simulator.Allocator.Recover(offers[0], grant.Converted);
@@ -159,11 +160,11 @@ internal static class OfferList
             return "No offers specified";
         }
 
-        return (ids.Count > 1 ? Duplicate(ids) : null)
+        return ValidateUniqueIds(ids)
             ?? Resolve(ids, simulator, offers)
-            ?? OtherFramework(offers, framework)
-            ?? OtherRole(offers)
-            ?? OtherAgent(offers);
+            ?? ValidateFramework(offers, framework)
+            ?? ValidateSingleRole(offers)
+            ?? ValidateSingleAgent(offers);
     }
 
     /// <summary>
@@ -186,19 +187,32 @@ internal static class OfferList
         return null;
     }
 
-    private static IEnumerable<ResourceSet> Wanted(IEnumerable<OfferOperation> operations) =>
-        operations.SelectMany(operation => ResourceConversions.Of(operation)
-            .Select(conversion => conversion.Consumed)
-            .Concat(LaunchedTasks.Of(operation).SelectMany(task => new[]
+    private static IEnumerable<ResourceSet> Wanted(IEnumerable<OfferOperation> operations)
+    {
+        foreach (var operation in operations)
+        {
+            foreach (var conversion in ResourceConversions.Of(operation))
             {
-                ResourceSet.FromWire(task.Resources),
-                ResourceSet.FromWire(task.Executor?.Resources ?? []),
-            })));
+                yield return conversion.Consumed;
+            }
+
+            foreach (var task in LaunchedTasks.Of(operation).ToArray())
+            {
+                yield return ResourceSet.FromWire(task.Resources);
+                yield return ResourceSet.FromWire(task.Executor?.Resources ?? []);
+            }
+        }
+    }
 
     private static string NoLongerValid(OfferId id) => $"Offer {id.Value} is no longer valid";
 
-    private static string? Duplicate(Repeated<OfferId> ids)
+    private static string? ValidateUniqueIds(Repeated<OfferId> ids)
     {
+        if (ids.Count == 1)
+        {
+            return null;
+        }
+
         var seen = new HashSet<OfferId>();
         foreach (var id in ids)
         {
@@ -226,21 +240,21 @@ internal static class OfferList
         return null;
     }
 
-    private static string? OtherFramework(List<Offer> offers, Framework framework) =>
+    private static string? ValidateFramework(List<Offer> offers, Framework framework) =>
         offers.Find(offer => offer.Framework != framework) is { } other
             ? $"Offer {other.Id.Value} has invalid framework {other.Framework.Id.Value} "
                 + $"while framework {framework.Id.Value} is expected"
             : null;
 
     // Mesos does not close these quotes either.
-    private static string? OtherRole(List<Offer> offers) =>
+    private static string? ValidateSingleRole(List<Offer> offers) =>
         offers.Find(offer => offer.Role != offers[0].Role) is { } other
             ? "Aggregated offers must be allocated to the same role. Offer "
                 + $"{other.Id.Value} uses role '{other.Role} but another is using role "
                 + $"'{offers[0].Role}"
             : null;
 
-    private static string? OtherAgent(List<Offer> offers) =>
+    private static string? ValidateSingleAgent(List<Offer> offers) =>
         offers.Find(offer => offer.Agent != offers[0].Agent) is { } other
             ? "Aggregated offers must belong to one single agent. Offer "
                 + $"{other.Id.Value} uses agent {other.Agent.Id.Value} and agent "
@@ -255,7 +269,7 @@ internal static class OfferList
 internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocator allocator)
 {
     private readonly ResourceSet _offered = offered;
-    private readonly List<OfferOperation> _carried = [];
+    private readonly List<OfferOperation> _applied = [];
 
     // Results of operations that this call may not use.
     private ResourceSet _forLater = ResourceSet.Empty;
@@ -275,7 +289,7 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     public ResourceSet RemainingForTask => Remaining.NonShared.Add(_shared);
 
     /// <summary>Unused results of the operations, without those that were undone again.</summary>
-    public ResourceSet Converted => Left.Subtract(_offered);
+    public ResourceSet Converted => Unused.Subtract(_offered);
 
     /// <summary>
     /// What was offered and not used. Differs from Mesos: a master subtracts the converted
@@ -283,12 +297,12 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     /// loses as much disk space as the latter frees if the offer holds more of the same
     /// (src/master/master.cpp, Master::_accept).
     /// </summary>
-    public ResourceSet Declined => Left.Subtract(Converted);
+    public ResourceSet Declined => Unused.Subtract(Converted);
 
     /// <summary>The operations that the agent carries out, other than launches.</summary>
-    public IReadOnlyList<OfferOperation> Carried => _carried;
+    public IReadOnlyList<OfferOperation> Applied => _applied;
 
-    private ResourceSet Left => Remaining.Add(_forLater);
+    private ResourceSet Unused => Remaining.Add(_forLater);
 
     public void Use(ResourceSet used)
     {
@@ -312,9 +326,9 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     }
 
     /// <summary>The master's part of an operation is done.</summary>
-    public void Carry(OfferOperation operation)
+    public void AddApplied(OfferOperation operation)
     {
-        _carried.Add(operation);
+        _applied.Add(operation);
         if (operation.Type is OfferOperationType.Create or OfferOperationType.Destroy)
         {
             _shared = Remaining.Shared;

@@ -13,11 +13,11 @@ internal sealed class LastLaunch
 
     /// <summary>Makes a valid task the last one.</summary>
     /// <returns>An equal description, and its resources.</returns>
-    public (TaskInfo Info, ResourcesView Resources) Take(TaskInfo info, Agent agent)
+    public (TaskInfo Info, ResourcesView Resources) Deduplicate(TaskInfo info, Agent agent)
     {
         var last = _info ?? info;
-        var isSame = _info?.Resources == info.Resources;
-        if (isSame)
+        var hasSameResources = _info?.Resources == info.Resources;
+        if (hasSameResources)
         {
             _resources.IsShared = true;
         }
@@ -28,17 +28,17 @@ internal sealed class LastLaunch
 
         _info = info with
         {
-            AgentId = Same(agent.Id, info.AgentId),
-            Name = Same(last.Name, info.Name),
-            Resources = isSame ? last.Resources : info.Resources,
-            Command = Same(last.Command, info.Command),
-            Container = Same(last.Container, info.Container),
-            HealthCheck = Same(last.HealthCheck, info.HealthCheck),
-            Labels = Same(last.Labels, info.Labels),
+            AgentId = ReuseIfEqual(agent.Id, info.AgentId),
+            Name = ReuseIfEqual(last.Name, info.Name),
+            Resources = hasSameResources ? last.Resources : info.Resources,
+            Command = ReuseIfEqual(last.Command, info.Command),
+            Container = ReuseIfEqual(last.Container, info.Container),
+            HealthCheck = ReuseIfEqual(last.HealthCheck, info.HealthCheck),
+            Labels = ReuseIfEqual(last.Labels, info.Labels),
         };
         return (_info, _resources);
     }
 
-    private static T Same<T>(T known, T given) =>
+    private static T ReuseIfEqual<T>(T known, T given) =>
         EqualityComparer<T>.Default.Equals(known, given) ? known : given;
 }

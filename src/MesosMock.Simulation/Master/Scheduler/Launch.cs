@@ -15,7 +15,7 @@ internal static class LaunchOperation
         var context = new LaunchContext(grant, isGroup: false);
         foreach (var task in launch.TaskInfos)
         {
-            Launch(Complete(task, grant), context, grant, simulator);
+            Launch(WithDefaults(task, grant), context, grant, simulator);
         }
     }
 
@@ -30,12 +30,15 @@ internal static class LaunchOperation
             return;
         }
 
-        var invalid = TaskValidation.Validate(task, context);
+        var invalid = TaskValidation.FindRefusal(task, context);
         TaskErrors.NoteInvalid([task], invalid, simulator);
-        var refusal = invalid
-            ?? FaultInjector.Refuse(simulator.Faults.Launches, grant.Framework, task)
-            ?? (EmulatedErrors.IsDrawn(task, grant.Framework, simulator) ? "Emulated task error"
-                : null);
+        var refusal = invalid?.Message
+            ?? FaultInjector.Refuse(simulator.Faults.Launches, framework, task);
+        if (refusal is null && EmulatedErrors.IsDrawn(task, framework, simulator))
+        {
+            refusal = "Emulated task error";
+        }
+
         if (refusal is not null)
         {
             TaskErrors.Send(
@@ -43,11 +46,13 @@ internal static class LaunchOperation
             return;
         }
 
-        if (simulator.Faults.Launches is { } faults
-            && FaultInjector.DropsLaunch(faults, TaskLauncher.RecordOf(
-                task, null, grant, simulator.Now)))
+        if (simulator.Faults.Launches is { } faults)
         {
-            return;
+            var record = TaskLauncher.RecordOf(task, executor: null, grant, simulator.Now);
+            if (FaultInjector.DropsLaunch(faults, record))
+            {
+                return;
+            }
         }
 
         var executor = task.Executor is { } info
@@ -65,7 +70,7 @@ internal static class LaunchOperation
     /// Fills in what a master fills in: the framework id of an executor, and the type of a health
     /// check if only one is possible (src/master/master.cpp, Master::accept).
     /// </summary>
-    private static TaskInfo Complete(TaskInfo task, OfferedResources grant)
+    private static TaskInfo WithDefaults(TaskInfo task, OfferedResources grant)
     {
         if (task.Executor is { FrameworkId: null } executor)
         {
@@ -73,11 +78,11 @@ internal static class LaunchOperation
         }
 
         return task.HealthCheck is { Type: null } check
-            ? task with { HealthCheck = Complete(check) }
+            ? task with { HealthCheck = WithDefaults(check) }
             : task;
     }
 
-    private static HealthCheck Complete(HealthCheck check) => (check.Command, check.Http) switch
+    private static HealthCheck WithDefaults(HealthCheck check) => (check.Command, check.Http) switch
     {
         (not null, null) => check with { Type = HealthCheckType.Command },
         (null, not null) => check with { Type = HealthCheckType.Http },
@@ -93,9 +98,9 @@ internal static class LaunchGroupOperation
     public static void Apply(
         OfferOperationLaunchGroup launch, OfferedResources grant, Simulator simulator)
     {
-        var group = Complete(launch);
-        if (Caller.Of(grant.Framework, simulator).RefuseLaunch(group.TaskGroup, grant.Framework)
-            is { } unauthorized)
+        var group = WithDefaults(launch);
+        var caller = Caller.Of(grant.Framework, simulator);
+        if (caller.RefuseLaunch(group.TaskGroup, grant.Framework) is { } unauthorized)
         {
             TaskErrors.Send(
                 group.TaskGroup.Tasks, TaskStatusReason.TaskGroupUnauthorized, unauthorized, grant,
@@ -104,9 +109,9 @@ internal static class LaunchGroupOperation
         }
 
         var context = new LaunchContext(grant, isGroup: true);
-        var invalid = TaskGroupValidation.Validate(group.TaskGroup, group.Executor, context);
+        var invalid = TaskGroupValidation.FindRefusal(group.TaskGroup, group.Executor, context);
         TaskErrors.NoteInvalid(group.TaskGroup.Tasks.AsSpan(), invalid, simulator);
-        var refusal = invalid ?? Draw(group, grant, simulator);
+        var refusal = invalid?.Message ?? DrawEmulatedError(group, grant, simulator);
         if (refusal is null)
         {
             Launch(group, grant, simulator);
@@ -119,7 +124,7 @@ internal static class LaunchGroupOperation
         }
     }
 
-    private static string? Draw(
+    private static string? DrawEmulatedError(
         OfferOperationLaunchGroup launch, OfferedResources grant, Simulator simulator)
     {
         foreach (var task in launch.TaskGroup.Tasks)
@@ -166,15 +171,18 @@ internal static class LaunchGroupOperation
         OfferedResources grant,
         Simulator simulator) =>
         launch.TaskGroup.Tasks.Any(task => FaultInjector.DropsLaunch(
-            faults, TaskLauncher.RecordOf(task, null, grant, simulator.Now)));
+            faults, TaskLauncher.RecordOf(task, executor: null, grant, simulator.Now)));
 
     /// <summary>A task without its own executor gets the group's.</summary>
-    private static OfferOperationLaunchGroup Complete(OfferOperationLaunchGroup launch)
+    private static OfferOperationLaunchGroup WithDefaults(OfferOperationLaunchGroup launch)
     {
         var tasks = launch.TaskGroup.Tasks.AsSpan().ToArray();
         foreach (ref var task in tasks.AsSpan())
         {
-            task = task.Executor is null ? task with { Executor = launch.Executor } : task;
+            if (task.Executor is null)
+            {
+                task = task with { Executor = launch.Executor };
+            }
         }
 
         return launch with { TaskGroup = launch.TaskGroup with { Tasks = [.. tasks] } };
@@ -242,10 +250,10 @@ internal static class TaskLauncher
     public static ClusterTask RecordOf(
         TaskInfo info, Executor? executor, OfferedResources grant, Instant now)
     {
-        (info, var resources) = grant.Framework.LastLaunch.Take(info, grant.Agent);
+        var (sharedInfo, resources) = grant.Framework.LastLaunch.Deduplicate(info, grant.Agent);
         return new()
         {
-            Info = info,
+            Info = sharedInfo,
             Framework = grant.Framework,
             Agent = grant.Agent,
             Role = grant.Role,
@@ -276,7 +284,7 @@ internal static class TaskLauncher
         };
         grant.Use(executor.Resources);
         Executors.Add(executor);
-        simulator.Metrics.Use(executor.Role, executor.Resources, 1);
+        simulator.Metrics.Use(executor.Role, executor.Resources, sign: 1);
         return executor;
     }
 
@@ -300,16 +308,17 @@ internal static class TaskLauncher
 internal static class TaskErrors
 {
     /// <summary>Tells the linter of a refusal that no fault and no draw has caused.</summary>
-    public static void NoteInvalid(ReadOnlySpan<TaskInfo> tasks, string? why, Simulator simulator)
+    public static void NoteInvalid(
+        ReadOnlySpan<TaskInfo> tasks, MasterRefusal? refusal, Simulator simulator)
     {
-        if (why is null)
+        if (refusal is null)
         {
             return;
         }
 
         foreach (var task in tasks)
         {
-            simulator.Linter?.Turn.OnInvalid(task, why);
+            simulator.Linter?.Turn.OnInvalid(task, refusal);
         }
     }
 
@@ -359,8 +368,8 @@ internal static class EmulatedErrors
         // Tasks are numbered only when they are launched. Refused launches are counted separately,
         // or every retry would get the same random draw.
         var subject = DeterministicRandom.Subject(framework.Info.Name, task.TaskId.Value);
-        return simulator.Random.Uniform(
-            "error", subject, simulator.LaunchErrorCounts.Next(subject)) < ratio;
+        var attempt = simulator.LaunchErrorCounts.Next(subject);
+        return simulator.Random.Uniform("error", subject, attempt) < ratio;
     }
 }
 
@@ -379,8 +388,8 @@ internal static class ResourceOperation
             return;
         }
 
-        if (Caller.Of(grant.Framework, simulator).RefuseOperation(operation, grant.Role)
-            is { } unauthorized)
+        var caller = Caller.Of(grant.Framework, simulator);
+        if (caller.RefuseOperation(operation, grant.Role) is { } unauthorized)
         {
             simulator.Operations.RefuseInvalid(grant.Framework, operation, unauthorized);
             return;
@@ -398,7 +407,7 @@ internal static class ResourceOperation
         }
 
         Convert(operation, grant, simulator);
-        grant.Carry(WireResources.Upgrade(operation, grant.Role));
+        grant.AddApplied(WireResources.Upgrade(operation, grant.Role));
     }
 
     private static OperationValidationContext ContextOf(OfferedResources grant) => new()

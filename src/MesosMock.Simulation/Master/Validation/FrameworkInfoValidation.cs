@@ -13,12 +13,22 @@ internal static class FrameworkInfoValidation
     private const double NanosecondsPerSecond = 1e9;
     private const double NanosecondsLimit = 9223372036854775808.0;
 
+    /// <summary>The message of <see cref="FindRefusal"/>; null for a valid info.</summary>
+    public static string? Validate(FrameworkInfo info) => FindRefusal(info)?.Message;
+
     /// <summary>Checks roles, id, offer filters and failover timeout, in this order.</summary>
-    public static string? Validate(FrameworkInfo info) =>
-        ValidateRoles(info)
-        ?? (info.Id is { Value.Length: > 0 } id ? IdValidation.Validate(id.Value) : null)
-        ?? Errors.First(info.OfferFilters, entry => ValidateFilters(entry.Value))
-        ?? ValidateFailoverTimeout(info.FailoverTimeout);
+    public static MasterRefusal? FindRefusal(FrameworkInfo info)
+    {
+        if (ValidateRoles(info) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var error = ValidateId(info)
+            ?? Errors.First(info.OfferFilters, entry => ValidateFilters(entry.Value))
+            ?? ValidateFailoverTimeout(info.FailoverTimeout);
+        return MasterRefusal.FromError(error);
+    }
 
     /// <summary>The roles a framework subscribes to; exactly one without MULTI_ROLE.</summary>
     public static IReadOnlyList<string> RolesOf(FrameworkInfo info) =>
@@ -52,27 +62,34 @@ internal static class FrameworkInfoValidation
                 + "not contained in the set of roles";
     }
 
-    private static string? ValidateRoles(FrameworkInfo info)
+    private static string? ValidateId(FrameworkInfo info) =>
+        info.Id is { Value.Length: > 0 } id ? IdValidation.Validate(id.Value) : null;
+
+    private static MasterRefusal? ValidateRoles(FrameworkInfo info)
     {
         if (!HasCapability(info, FrameworkInfoCapabilityType.MultiRole))
         {
             if (!info.Roles.IsEmpty)
             {
-                return "'FrameworkInfo.roles' must not be set when the framework is not"
-                    + " MULTI_ROLE capable";
+                return new MasterRefusal(
+                    RefusalKind.RolesWithoutMultiRole,
+                    "'FrameworkInfo.roles' must not be set when the framework is not"
+                        + " MULTI_ROLE capable");
             }
 
             return RoleValidation.Validate(info.Role ?? RoleNames.Star) is { } why
-                ? $"'FrameworkInfo.role' is not a valid role: {why}"
+                ? MasterRefusal.FromError($"'FrameworkInfo.role' is not a valid role: {why}")
                 : null;
         }
 
         if (info.Role is not null)
         {
-            return "'FrameworkInfo.role' must not be set when the framework is MULTI_ROLE capable";
+            return new MasterRefusal(
+                RefusalKind.RoleWithMultiRole,
+                "'FrameworkInfo.role' must not be set when the framework is MULTI_ROLE capable");
         }
 
-        return ValidateRoleList(info.Roles);
+        return MasterRefusal.FromError(ValidateRoleList(info.Roles));
     }
 
     private static string? ValidateRoleList(Repeated<string> roles)
@@ -92,11 +109,13 @@ internal static class FrameworkInfoValidation
     }
 
     // src/common/validation.cpp, validateOfferFilters.
-    private static string? ValidateFilters(OfferFilters filters) => Errors.First(
-        filters.MinAllocatableResources?.Quantities ?? [],
-        alternative => alternative.Quantities.IsEmpty
+    private static string? ValidateFilters(OfferFilters filters) =>
+        Errors.First(filters.MinAllocatableResources?.Quantities ?? [], ValidateQuantities);
+
+    private static string? ValidateQuantities(OfferFiltersResourceQuantities alternative) =>
+        alternative.Quantities.IsEmpty
             ? "Resource quantities must contain at least one quantity"
-            : Errors.First(alternative.Quantities, ValidateQuantity));
+            : Errors.First(alternative.Quantities, ValidateQuantity);
 
     private static string? ValidateQuantity(OfferFiltersResourceQuantitiesQuantitiesEntry entry) =>
         ResourceRules.ValidateAmount(entry.Value.Value) is { } why
@@ -156,14 +175,26 @@ internal static class FrameworkUpdateValidation
     /// Whether an update changes nothing; roles and capabilities may come in another order
     /// (src/common/type_utils_differencers.hpp, createFrameworkInfoDifferencer).
     /// </summary>
-    public static bool AreSame(FrameworkInfo current, FrameworkInfo wanted) =>
-        current == wanted
-        || (current with { Roles = [], Capabilities = [] }
-                == wanted with { Roles = [], Capabilities = [] }
-            && current.Roles.Order(StringComparer.Ordinal)
-                .SequenceEqual(wanted.Roles.Order(StringComparer.Ordinal))
-            && current.Capabilities.Select(capability => capability.Type).Order()
-                .SequenceEqual(wanted.Capabilities.Select(capability => capability.Type).Order()));
+    public static bool AreSame(FrameworkInfo current, FrameworkInfo wanted)
+    {
+        if (current == wanted)
+        {
+            return true;
+        }
+
+        return WithoutUnorderedLists(current) == WithoutUnorderedLists(wanted)
+            && SortedRoles(current).SequenceEqual(SortedRoles(wanted))
+            && SortedCapabilities(current).SequenceEqual(SortedCapabilities(wanted));
+    }
+
+    private static FrameworkInfo WithoutUnorderedLists(FrameworkInfo info) =>
+        info with { Roles = [], Capabilities = [] };
+
+    private static string[] SortedRoles(FrameworkInfo info) =>
+        [.. info.Roles.Order(StringComparer.Ordinal)];
+
+    private static List<FrameworkInfoCapabilityType?> SortedCapabilities(FrameworkInfo info) =>
+        [.. info.Capabilities.Select(capability => capability.Type).Order()];
 
     private static string Print(bool value) => value ? "true" : "false";
 }

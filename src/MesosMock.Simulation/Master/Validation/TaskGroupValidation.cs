@@ -12,36 +12,56 @@ internal static class TaskGroupValidation
     private const long CpusMin = 10;
     private const long MemMin = 32;
 
+    /// <summary>The message of <see cref="FindRefusal"/>; null for a valid group.</summary>
+    public static string? Validate(
+        TaskGroupInfo group, ExecutorInfo executor, ITaskValidationContext context) =>
+        FindRefusal(group, executor, context)?.Message;
+
     /// <summary>Checks each task, then the executor, then all together.</summary>
     /// <returns>
-    /// The message of every task's TASK_ERROR, or null if the group can be launched.
+    /// The cause of every task's TASK_ERROR, or null if the group can be launched.
     /// </returns>
     /// <param name="group">The tasks; those without an executor already have the group's.</param>
     /// <param name="executor">The group's executor.</param>
     /// <param name="context">What the simulator knows.</param>
-    public static string? Validate(
+    public static MasterRefusal? FindRefusal(
         TaskGroupInfo group, ExecutorInfo executor, ITaskValidationContext context)
     {
         var ids = new HashSet<TaskId>();
         foreach (var task in group.Tasks)
         {
-            // Differs from Mesos, whose master aborts on a group that uses one id twice.
-            var error = TaskValidation.ValidateTask(task, context)
-                ?? ValidateTask(task)
-                ?? (ids.Add(task.TaskId) ? null : $"Task has duplicate ID: {task.TaskId.Value}");
-            if (error is not null)
+            var refusal = TaskValidation.ValidateTask(task, context)
+                ?? MasterRefusal.FromError(ValidateTask(task));
+            if (refusal is null && !ids.Add(task.TaskId))
             {
-                return $"Task '{task.TaskId.Value}' is invalid: {error}";
+                // Differs from Mesos, whose master aborts on a group that uses one id twice.
+                refusal = MasterRefusal.DuplicateTaskId(task.TaskId);
+            }
+
+            if (refusal is not null)
+            {
+                var message = $"Task '{task.TaskId.Value}' is invalid: {refusal.Message}";
+                return refusal with { Message = message };
             }
         }
 
-        return ExecutorValidation.Validate(executor, context)
+        var executorError = ExecutorValidation.Validate(executor, context)
             ?? ValidateExecutor(group, executor)
             ?? ValidateExecutorResources(executor)
-            ?? ValidateTogether(group, executor, context.Role)
-            ?? ValidateAvailable(group, executor, context)
-            ?? ExecutorValidation.ValidateShareCgroups(executor)
+            ?? ValidateTogether(group, executor, context.Role);
+        if (executorError is not null)
+        {
+            return MasterRefusal.FromError(executorError);
+        }
+
+        if (ValidateAvailable(group, executor, context) is { } resourceError)
+        {
+            return new MasterRefusal(RefusalKind.InsufficientResources, resourceError);
+        }
+
+        var cgroupsError = ExecutorValidation.ValidateShareCgroups(executor)
             ?? ValidateShareCgroups(group, executor, context);
+        return MasterRefusal.FromError(cgroupsError);
     }
 
     private static string? ValidateTask(TaskInfo task) => task switch
@@ -54,7 +74,7 @@ internal static class TaskGroupValidation
             + " joining parent's network",
         { Container.Type: ContainerInfoType.Docker } =>
             "Docker ContainerInfo is not supported on the task",
-        { Limits.IsEmpty: false } and not { Container.LinuxInfo.ShareCgroups: false } =>
+        { Limits.IsEmpty: false } when SharesCgroups(task.Container) =>
             "Resource limits may only be set for tasks within a task group when the"
                 + " 'share_cgroups' field is set to 'false'.",
         _ => null,
@@ -67,12 +87,19 @@ internal static class TaskGroupValidation
             { Type: ExecutorInfoType.Unknown } => "Unknown executor type",
             { Container.Type: ContainerInfoType.Docker } =>
                 "Docker ContainerInfo is not supported on the executor",
-            _ => Errors.First(group.Tasks, task =>
-                task.Executor is { } own && !ExecutorEquality.AreSame(own, executor)
-                    ? $"The `ExecutorInfo` of task '{task.TaskId.Value}' is different from"
-                        + $" executor '{executor.ExecutorId.Value}'"
-                    : null),
+            _ => Errors.First(group.Tasks, task => ValidateSameExecutor(task, executor)),
         };
+
+    private static string? ValidateSameExecutor(TaskInfo task, ExecutorInfo executor)
+    {
+        if (task.Executor is null || ExecutorEquality.AreSame(task.Executor, executor))
+        {
+            return null;
+        }
+
+        return $"The `ExecutorInfo` of task '{task.TaskId.Value}' is different from"
+            + $" executor '{executor.ExecutorId.Value}'";
+    }
 
     private static string? ValidateExecutorResources(ExecutorInfo executor)
     {
@@ -116,12 +143,16 @@ internal static class TaskGroupValidation
             return problem;
         }
 
+        if (!ResourceRules.HaveOverlap([.. tasks, executorResources]))
+        {
+            return null;
+        }
+
         // Differs from Mesos: it prints the executor's resources as JSON here.
-        return ResourceRules.HaveOverlap([.. tasks, executorResources])
-            ? "There are overlapping resources in the task group's task resources"
-                + $" [ {string.Join(", ", tasks.Select(set => set.Print(role)))} ]"
-                + $" and/or executor resources {executorResources.Print(role)}"
-            : null;
+        var taskResources = string.Join(", ", tasks.Select(set => set.Print(role)));
+        return "There are overlapping resources in the task group's task resources"
+            + $" [ {taskResources} ]"
+            + $" and/or executor resources {executorResources.Print(role)}";
     }
 
     private static string? ValidateAvailable(
@@ -149,7 +180,8 @@ internal static class TaskGroupValidation
     {
         var containers = group.Tasks.Select(task => task.Container);
         var existing = group.Tasks.IsEmpty ? [] : context.ContainersUnder(executor.ExecutorId);
-        return containers.Concat(existing).Select(SharesCgroups).Distinct().Count() > 1
+        var distinctValues = containers.Concat(existing).Select(SharesCgroups).Distinct();
+        return distinctValues.Count() > 1
             ? "If set, the value of 'share_cgroups' must be the same for all tasks in each task"
                 + " group and under a single executor"
             : null;

@@ -8,45 +8,68 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal static class TaskValidation
 {
-    /// <summary>Checks the task, its executor and both against what is available.</summary>
+    /// <summary>The message of <see cref="FindRefusal"/>; null for a valid task.</summary>
     public static string? Validate(TaskInfo task, ITaskValidationContext context) =>
+        FindRefusal(task, context)?.Message;
+
+    /// <summary>Checks the task, its executor and both against what is available.</summary>
+    public static MasterRefusal? FindRefusal(TaskInfo task, ITaskValidationContext context) =>
         ValidateTask(task, context)
         ?? ValidateExecutor(task, context)
-        ?? (task.Container?.LinuxInfo is { ShareCgroups: false }
-            ? "Only tasks in a task group may have 'share_cgroups' set to 'false'"
-            : null);
+        ?? ValidateAvailable(task, context)
+        ?? ValidateShareCgroups(task);
 
     /// <summary>Checks everything except the executor; for tasks of groups, too.</summary>
-    public static string? ValidateTask(TaskInfo task, ITaskValidationContext context) =>
-        ValidateIds(task, context)
-        ?? ValidateTimesAndChecks(task)
-        ?? (task.Resources.IsEmpty ? "Task uses no resources" : null)
-        ?? ResourceRules.ValidateUse(task.Resources, context.Role, "Task")
-        ?? CommandValidation.Validate(task.Command, "Task's")
-        ?? ContainerValidation.Validate(task.Container, "Task's")
-        ?? TaskLimitsValidation.Validate(task);
+    public static MasterRefusal? ValidateTask(TaskInfo task, ITaskValidationContext context)
+    {
+        if (ValidateIds(task, context) is { } refusal)
+        {
+            return refusal;
+        }
 
-    private static string? ValidateIds(TaskInfo task, ITaskValidationContext context)
+        if (ValidateTimesAndChecks(task) is { } checkError)
+        {
+            return MasterRefusal.FromError(checkError);
+        }
+
+        if (task.Resources.IsEmpty)
+        {
+            return new MasterRefusal(RefusalKind.NoResources, "Task uses no resources");
+        }
+
+        var error = ResourceRules.ValidateUse(task.Resources, context.Role, "Task")
+            ?? CommandValidation.Validate(task.Command, "Task's")
+            ?? ContainerValidation.Validate(task.Container, "Task's")
+            ?? TaskLimitsValidation.Validate(task);
+        return MasterRefusal.FromError(error);
+    }
+
+    private static MasterRefusal? ValidateIds(TaskInfo task, ITaskValidationContext context)
     {
         if (IdValidation.Validate(task.TaskId.Value) is { } error)
         {
-            return error;
+            return MasterRefusal.FromError(error);
         }
 
         if (context.HasTask(task.TaskId))
         {
-            return $"Task has duplicate ID: {task.TaskId.Value}";
+            return MasterRefusal.DuplicateTaskId(task.TaskId);
         }
 
         if (context.HasUnreachableTask(task.TaskId))
         {
-            return $"Task reuses the ID of an unreachable task: {task.TaskId.Value}";
+            return MasterRefusal.UnreachableTaskId(task.TaskId);
         }
 
-        return task.AgentId == context.AgentId
-            ? null
-            : $"Task uses invalid agent {task.AgentId.Value} while agent"
-                + $" {context.AgentId.Value} is expected";
+        if (task.AgentId == context.AgentId)
+        {
+            return null;
+        }
+
+        return new MasterRefusal(
+            RefusalKind.WrongAgent,
+            $"Task uses invalid agent {task.AgentId.Value} while agent"
+                + $" {context.AgentId.Value} is expected");
     }
 
     private static string? ValidateTimesAndChecks(TaskInfo task) => task switch
@@ -62,22 +85,27 @@ internal static class TaskValidation
         _ => null,
     };
 
-    private static string? ValidateExecutor(TaskInfo task, ITaskValidationContext context)
+    private static MasterRefusal? ValidateExecutor(TaskInfo task, ITaskValidationContext context)
     {
-        if (task.Executor is null == task.Command is null)
+        var hasExecutor = task.Executor is not null;
+        var hasCommand = task.Command is not null;
+        if (hasExecutor == hasCommand)
         {
-            return "Task should have at least one (but not both) of CommandInfo or ExecutorInfo"
-                + " present";
+            return new MasterRefusal(
+                RefusalKind.NeedsEitherCommandOrExecutor,
+                "Task should have at least one (but not both) of CommandInfo or ExecutorInfo"
+                    + " present");
         }
 
-        if (task.Executor is { } executor
-            && (ExecutorValidation.Validate(executor, context)
-                ?? ValidateCustomExecutor(executor, context.Role)) is { } error)
+        if (task.Executor is not { } executor)
         {
-            return error;
+            return null;
         }
 
-        return ValidateTogether(task, context) ?? ValidateAvailable(task, context);
+        var error = ExecutorValidation.Validate(executor, context)
+            ?? ValidateCustomExecutor(executor, context.Role)
+            ?? ValidateTogether(task, executor, context);
+        return MasterRefusal.FromError(error);
     }
 
     private static string? ValidateCustomExecutor(ExecutorInfo executor, string role)
@@ -98,14 +126,9 @@ internal static class TaskValidation
             : $"Executor resources {resources.Print(role)} should not contain any shared resources";
     }
 
-    private static string? ValidateTogether(TaskInfo task, ITaskValidationContext context)
+    private static string? ValidateTogether(
+        TaskInfo task, ExecutorInfo executor, ITaskValidationContext context)
     {
-        if (task.Executor is not { } executor)
-        {
-            // A task without an executor has been checked already.
-            return null;
-        }
-
         var taskResources = ResourceSet.FromWire(task.Resources);
         var executorResources = ResourceSet.FromWire(executor.Resources);
         if (ResourceRules.HaveOverlap([taskResources, executorResources]))
@@ -120,7 +143,18 @@ internal static class TaskValidation
             taskResources.Add(executorResources), "Task and its executor");
     }
 
-    private static string? ValidateAvailable(TaskInfo task, ITaskValidationContext context)
+    private static MasterRefusal? ValidateShareCgroups(TaskInfo task)
+    {
+        if (task.Container?.LinuxInfo is { ShareCgroups: false })
+        {
+            return MasterRefusal.FromError(
+                "Only tasks in a task group may have 'share_cgroups' set to 'false'");
+        }
+
+        return null;
+    }
+
+    private static MasterRefusal? ValidateAvailable(TaskInfo task, ITaskValidationContext context)
     {
         var needed = new NeededResources(context).Add(task.Resources);
         if (task.Executor is { } executor && context.FindExecutor(executor.ExecutorId) is null)
@@ -128,10 +162,15 @@ internal static class TaskValidation
             needed.Add(executor.Resources);
         }
 
-        return needed.IsAvailable
-            ? null
-            : $"Total resources {needed} required by task and its executor is more than available"
-                + $" {context.Available.Print(context.Role)}";
+        if (needed.IsAvailable)
+        {
+            return null;
+        }
+
+        return new MasterRefusal(
+            RefusalKind.InsufficientResources,
+            $"Total resources {needed} required by task and its executor is more than available"
+                + $" {context.Available.Print(context.Role)}");
     }
 }
 
@@ -163,33 +202,50 @@ internal static class TaskLimitsValidation
         double? limit = null;
         foreach (var entry in task.Limits)
         {
-            limit = entry.Key == name ? entry.Value.Value : limit;
+            if (entry.Key == name)
+            {
+                limit = entry.Value.Value;
+            }
         }
 
         return limit;
     }
 
-    private static string? ValidateCpus(double? limit, ResourceSet resources) =>
-        (limit, resources.Scalar(ResourceKey.CpusName)) switch
+    private static string? ValidateCpus(double? limit, ResourceSet resources)
+    {
+        if (limit is not { } cpus)
         {
-            (not null, null) =>
-                "When a CPU limit is specified, a CPU request must also be specified",
-            ({ } cpus, { } requested) when cpus < FixedPoint.ToDouble(requested) =>
-                "The cpu limit must be greater than or equal to the cpu request",
-            _ => null,
-        };
+            return null;
+        }
 
-    // Mesos compares whole megabytes without a sign, so a limit of -1 or less is a huge one.
-    private static string? ValidateMem(double? limit, ResourceSet resources) =>
-        (limit, resources.Scalar(ResourceKey.MemName)) switch
+        if (resources.Scalar(ResourceKey.CpusName) is not { } requested)
         {
-            (not null, null) =>
-                "When a memory limit is specified, a memory request must also be specified",
-            ({ } mem and > -1, { } requested)
-                when Math.Truncate(mem) < requested / FixedPoint.One =>
-                "The memory limit must be greater than or equal to the memory request",
-            _ => null,
-        };
+            return "When a CPU limit is specified, a CPU request must also be specified";
+        }
+
+        return cpus < FixedPoint.ToDouble(requested)
+            ? "The cpu limit must be greater than or equal to the cpu request"
+            : null;
+    }
+
+    private static string? ValidateMem(double? limit, ResourceSet resources)
+    {
+        if (limit is not { } mem)
+        {
+            return null;
+        }
+
+        if (resources.Scalar(ResourceKey.MemName) is not { } requested)
+        {
+            return "When a memory limit is specified, a memory request must also be specified";
+        }
+
+        // Mesos compares whole megabytes without a sign, so a limit of -1 or less is a huge one.
+        var isBelowRequest = mem > -1 && Math.Truncate(mem) < requested / FixedPoint.One;
+        return isBelowRequest
+            ? "The memory limit must be greater than or equal to the memory request"
+            : null;
+    }
 }
 
 /// <summary>What the simulator knows when a task is launched on accepted offers.</summary>

@@ -1,0 +1,47 @@
+using System.Diagnostics.CodeAnalysis;
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Master;
+
+/// <summary>Why the master refuses a launch or a subscription.</summary>
+/// <param name="Kind">The cause. Code decides by it; it is never sent or recorded.</param>
+/// <param name="Message">Mesos's error text.</param>
+internal sealed record MasterRefusal(RefusalKind Kind, string Message)
+{
+    /// <summary>The id for <see cref="RefusalKind.TaskIdInUse"/>; null for other kinds.</summary>
+    public TaskId? IdInUse { get; private init; }
+
+    /// <summary>Wraps an error that has no kind of its own; null if there is no error.</summary>
+    [return: NotNullIfNotNull(nameof(error))]
+    public static MasterRefusal? FromError(string? error) =>
+        error is null ? null : new(RefusalKind.Other, error);
+
+    public static MasterRefusal DuplicateTaskId(TaskId id) =>
+        new(RefusalKind.TaskIdInUse, $"Task has duplicate ID: {id.Value}") { IdInUse = id };
+
+    public static MasterRefusal UnreachableTaskId(TaskId id) =>
+        new(RefusalKind.TaskIdInUse, $"Task reuses the ID of an unreachable task: {id.Value}")
+        {
+            IdInUse = id,
+        };
+}
+
+/// <summary>The causes of a refusal that the linter tells apart.</summary>
+internal enum RefusalKind
+{
+    Other,
+
+    // Causes for a launch.
+    TaskIdInUse,
+    WrongAgent,
+    NoResources,
+    InsufficientResources,
+    NeedsEitherCommandOrExecutor,
+
+    // Causes for a subscription.
+    NotAuthorized,
+    RolesWithoutMultiRole,
+    RoleWithMultiRole,
+    RoleNotSubscribed,
+    PrincipalChanged,
+}
