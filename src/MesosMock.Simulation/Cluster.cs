@@ -70,7 +70,11 @@ public sealed class Cluster
     internal ClusterFigures Figures => ClusterFigures.Of(_simulator);
 
     /// <summary>Starts a linter. Call it before the first command.</summary>
-    public Linter StartLinter(LintOptions options) => _simulator.Linter = new(_simulator, options);
+    public Linter StartLinter(LintOptions options)
+    {
+        _simulator.Linter = new Linter(_simulator, options);
+        return _simulator.Linter;
+    }
 
     /// <summary>Advances the time and fires all timers that are due on the way, in order.</summary>
     /// <param name="instant">The new time; one before <see cref="Now"/> changes nothing.</param>
@@ -104,7 +108,7 @@ public sealed class Cluster
     /// <returns>The answer; <see cref="CallReply.Accepted"/> for a command without one.</returns>
     public CallReply Apply(Command command)
     {
-        _simulator.Journal.Enter(command);
+        _simulator.Journal.OnCommand(command);
         var turn = _simulator.Linter?.Turn;
         var entry = turn?.Begin(command) ?? 0;
         var reply = Handle(command);
@@ -133,6 +137,8 @@ public sealed class Cluster
     internal IReadOnlyList<string?> Predict(IReadOnlyList<string> lines) =>
         _simulator.Actions.Foretell(lines);
 
+    private static CallReply Ok(ReplyContent content) => CallReply.Done with { Content = content };
+
     private CallReply Handle(Command command)
     {
         switch (command)
@@ -157,11 +163,11 @@ public sealed class Cluster
             case Command.AtDeposed deposed:
                 return _simulator.Masters.Handle(deposed);
             case Command.ViewMaster { Master: var number }:
-                return new(200, "", ViewMaster(number));
+                return Ok(ViewMaster(number));
             case Command.Read { Wanted: Reading.Metrics }:
-                return new(200, "", new ReplyContent.Metrics(Metrics));
+                return Ok(new ReplyContent.Metrics(Metrics));
             case Command.Read:
-                return new(200, "", new ReplyContent.Figures(Figures));
+                return Ok(new ReplyContent.Figures(Figures));
             case Command.Reconfigure { Options: var options }:
                 Reconfiguration.Apply(options, _simulator);
                 break;
@@ -177,18 +183,19 @@ public sealed class Cluster
                 _simulator.OperatorSubscribers.Add(watch.StreamId);
                 break;
             case Command.View:
-                return new(200, "", new ReplyContent.View(View));
+                return Ok(new ReplyContent.View(View));
             case Command.PrepareView prepare:
                 prepare.Progress ??= new(_simulator);
-                return prepare.Progress.Step() ? CallReply.Done : CallReply.Accepted;
+                var isComplete = prepare.Progress.Step();
+                return isComplete ? CallReply.Done : CallReply.Accepted;
             case Command.ViewAgent { AgentId: var id }:
                 return ViewAgent(id) is { } agent
-                    ? new(200, "", new ReplyContent.Agent(agent))
+                    ? Ok(new ReplyContent.Agent(agent))
                     : CallReply.NotFound("");
             case Command.Check { Lines: var lines }:
-                return new(200, "", new ReplyContent.Checks(Check(lines)));
+                return Ok(new ReplyContent.Checks(Check(lines)));
             case Command.Foretell { Lines: var lines }:
-                return new(200, "", new ReplyContent.Forecasts(Predict(lines)));
+                return Ok(new ReplyContent.Forecasts(Predict(lines)));
             case Command.Act act:
                 return _simulator.Actions.Act(act.Line);
             default:

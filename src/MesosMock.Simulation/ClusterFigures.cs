@@ -64,8 +64,8 @@ public sealed record ClusterFigures
         {
             UnixSeconds = simulator.Now.UnixSeconds,
             Speed = simulator.Clock.IsPaused ? 0 : simulator.Clock.Speed,
-            Calls = By<CallType>(type => simulator.Metrics.Calls(type), CallType.Unknown),
-            Events = By<EventType>(type => simulator.Metrics.Events(type), EventType.Unknown),
+            Calls = CountByType(simulator.Metrics.Calls, except: CallType.Unknown),
+            Events = CountByType(simulator.Metrics.Events, except: EventType.Unknown),
             AcknowledgementLatency = simulator.Metrics.AcknowledgementLatency.Take(),
             Tasks = TasksOf(simulator),
             TaskEnds =
@@ -89,27 +89,27 @@ public sealed record ClusterFigures
         };
     }
 
-    private static KeyValuePair<T, long>[] By<T>(Func<T, long> count, T left)
+    private static KeyValuePair<T, long>[] CountByType<T>(Func<T, long> count, T except)
         where T : struct, Enum =>
         [
             .. Enum.GetValues<T>()
-                .Where(type => !EqualityComparer<T>.Default.Equals(type, left))
+                .Where(type => !EqualityComparer<T>.Default.Equals(type, except))
                 .Select(type => KeyValuePair.Create(type, count(type))),
         ];
 
     private static KeyValuePair<TaskState, long>[] TasksOf(Simulator simulator)
     {
-        var known = simulator.FrameworkTable.Known;
-        return
-        [
-            .. TaskStates.Active
-                .Where(state => state != TaskState.Unknown)
-                .Select(state => KeyValuePair.Create(
-                    state, known.Sum(framework => (long)framework.TaskCounts.Tracked(state)))),
-            KeyValuePair.Create(
-                TaskState.Unreachable,
-                known.Sum(framework => (long)framework.TaskCounts.Unreachable)),
-        ];
+        var frameworks = simulator.FrameworkTable.Known;
+        var counts = new List<KeyValuePair<TaskState, long>>();
+        foreach (var state in TaskStates.Active.Where(state => state != TaskState.Unknown))
+        {
+            var count = frameworks.Sum(framework => (long)framework.TaskCounts.Tracked(state));
+            counts.Add(KeyValuePair.Create(state, count));
+        }
+
+        var unreachable = frameworks.Sum(framework => (long)framework.TaskCounts.Unreachable);
+        counts.Add(KeyValuePair.Create(TaskState.Unreachable, unreachable));
+        return [.. counts];
     }
 
     private static KeyValuePair<string, long>[] AgentsOf(Simulator simulator)

@@ -156,7 +156,10 @@ public abstract record Command
     /// <param name="Message">What happened.</param>
     /// <param name="Cause">The last entry of its evidence; 0 for none.</param>
     public sealed record Report(
-        string Rule, Severity Severity, string Framework, string Message, long Cause) : Command;
+        string Rule, Severity Severity, string Framework, string Message, long Cause) : Command
+    {
+        internal string SeverityName => Severities.NameOf(Severity);
+    }
 
     /// <summary>A real executor made a call to its agent.</summary>
     /// <param name="AgentId">The agent.</param>
@@ -189,8 +192,16 @@ public abstract record Command
         string LastError = "") : Command
     {
         /// <summary>Such as <c>exited with status 127: sh: x: not found</c>.</summary>
-        internal string Describe() => Failure is not null ? "did not start"
-            : WaitStatus.Describe(Status) + (LastError.Length > 0 ? $": {LastError}" : "");
+        internal string Describe()
+        {
+            if (Failure is not null)
+            {
+                return "did not start";
+            }
+
+            var status = WaitStatus.Describe(Status);
+            return LastError.Length > 0 ? $"{status}: {LastError}" : status;
+        }
     }
 
     /// <summary>The host has carried out an <see cref="Effect.RunCheck"/>.</summary>

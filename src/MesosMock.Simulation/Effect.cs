@@ -122,5 +122,8 @@ public abstract record Effect
 
         /// <summary>Whether the line reports which master leads.</summary>
         public bool IsOfMaster { get; init; }
+
+        /// <summary>What a line about an action or an agent says; null for other lines.</summary>
+        internal NoteContent? Content { get; init; }
     }
 }

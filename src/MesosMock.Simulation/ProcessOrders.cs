@@ -56,7 +56,10 @@ internal static class WaitStatus
 {
     public const int Killed = 9;
 
+    private const int SignalMask = 0x7F;
     private const int CoreFlag = 0x80;
+    private const int ExitCodeShift = 8;
+    private const int ExitCodeMask = 0xFF;
 
     // What strsignal of the GNU C library calls the signals 1 to 31.
     private static readonly string[] Signals =
@@ -71,17 +74,25 @@ internal static class WaitStatus
         "Bad system call",
     ];
 
-    public static int OfExitCode(int code) => code << 8;
+    public static int OfExitCode(int code) => code << ExitCodeShift;
 
     /// <summary>The exit code; null if a signal ended the process.</summary>
-    public static int? ExitCodeOf(int status) => SignalOf(status) == 0 ? (status >> 8) & 255 : null;
+    public static int? ExitCodeOf(int status) =>
+        SignalOf(status) == 0 ? (status >> ExitCodeShift) & ExitCodeMask : null;
 
     /// <summary>Mesos src/common/status_utils.hpp, WSTRINGIFY.</summary>
-    public static string Describe(int status) => ExitCodeOf(status) is { } code
-        ? $"exited with status {code}"
-        : "terminated with signal "
-            + (Signals.ElementAtOrDefault(SignalOf(status) - 1) ?? $"{SignalOf(status)}")
-            + ((status & CoreFlag) == 0 ? "" : " (core dumped)");
+    public static string Describe(int status)
+    {
+        if (ExitCodeOf(status) is { } code)
+        {
+            return $"exited with status {code}";
+        }
 
-    private static int SignalOf(int status) => status & (CoreFlag - 1);
+        var signal = SignalOf(status);
+        var name = Signals.ElementAtOrDefault(signal - 1) ?? $"{signal}";
+        var coreDump = (status & CoreFlag) == 0 ? "" : " (core dumped)";
+        return $"terminated with signal {name}{coreDump}";
+    }
+
+    private static int SignalOf(int status) => status & SignalMask;
 }

@@ -60,7 +60,11 @@ internal sealed class Simulator
         Faults = new(this);
         Messages = new(this);
         RealTime = new(this);
-        Stories = new(this);
+
+        var judges = new Judges(this);
+        Stories = new(this, judges);
+        WaitJudge = new(this, judges);
+        judges.Listener = WaitJudge;
     }
 
     /// <summary>The settings of the cluster; some may change at runtime.</summary>
@@ -182,6 +186,8 @@ internal sealed class Simulator
 
     public StoryRecorder Stories { get; }
 
+    public WaitJudge WaitJudge { get; }
+
     public RealTime RealTime { get; }
 
     /// <summary>
@@ -213,7 +219,7 @@ internal sealed class Simulator
     public OperatorSubscribers OperatorSubscribers { get; }
 
     /// <summary>What readers of the cluster see now, to be shown later.</summary>
-    public ReplyContent.Older Snapshot => new(new(this), MetricsSnapshot.Of(this));
+    public ReplyContent.Older Snapshot => new(new ClusterView(this), MetricsSnapshot.Of(this));
 
     /// <summary>
     /// Publishes events to operators; null while nobody reads them, so that none are created.
@@ -275,7 +281,11 @@ internal sealed class Simulator
     public ActionRefusal? RecordJournal(string? file)
     {
         var refusal = Write(new Effect.RecordJournal(file));
-        JournalRecord = refusal is null || file is null ? file : JournalRecord;
+        if (refusal is null || file is null)
+        {
+            JournalRecord = file;
+        }
+
         return refusal;
     }
 
@@ -300,7 +310,7 @@ internal sealed class Simulator
 
     public void Emit(Effect effect)
     {
-        Journal.Leave(effect);
+        Journal.OnEffect(effect);
         Linter?.Turn.OnEffect(effect);
         _effects.Add(effect);
     }
@@ -314,22 +324,31 @@ internal sealed class Simulator
     }
 
     public void SendSnapshot(string streamId) =>
-        _effects.Add(new Effect.Snapshot(streamId, new(this)));
+        _effects.Add(new Effect.Snapshot(streamId, new ClusterView(this)));
 
     public void Note(string text) => Emit(new Effect.Note(NoteLevel.Information, text));
 
     public void Note(Framework framework, string text) =>
         Emit(new Effect.Note(NoteLevel.Information, text) { Framework = framework.Info.Name });
 
-    /// <summary>Logs what happened to an agent.</summary>
-    /// <param name="agent">The agent; the line begins with its id and hostname.</param>
-    /// <param name="words">What happened to it.</param>
-    public void Note(Agent agent, string words) =>
-        Emit(new Effect.Note(
-            NoteLevel.Information, $"Agent {agent.Id.Value} ({agent.Hostname}) {words}")
-        {
-            Agent = agent.Id.Value,
-        });
+    /// <summary>Logs what an action did, or why it was refused.</summary>
+    public void Note(ActionSummary action) =>
+        Emit(new Effect.Note(NoteLevel.Information, action.ToNoteText()) { Content = action });
+
+    /// <summary>Logs what happened to an agent, after its id and hostname.</summary>
+    public void Note(Agent agent, AgentChange change)
+    {
+        var id = agent.Id.Value;
+        var text = $"Agent {id} ({agent.Hostname}) {change.Text}";
+        Emit(new Effect.Note(NoteLevel.Information, text) { Agent = id, Content = change });
+    }
+
+    public void Note(Agent agent, string words)
+    {
+        var summary = words.Split(':')[0];
+        var isState = summary.StartsWith("is ", StringComparison.Ordinal);
+        Note(agent, new AgentChange(words, summary, isState ? $"are {summary[3..]}" : summary));
+    }
 
     /// <summary>Logs what Mesos drops silently.</summary>
     public void Warn(string text) => Emit(new Effect.Note(NoteLevel.Warning, text));

@@ -28,7 +28,7 @@ public static class ActionCatalogue
         .. FaultShortcut.All(),
         .. MessageActions.All,
         .. ClusterActions.All,
-        new PanicAction(),
+        new HealAllAction(),
         new UndoAction(),
     ];
 
@@ -45,14 +45,22 @@ public static class ActionCatalogue
     /// <returns>The entry of its action; null if the line is invalid.</returns>
     public static ActionInfo? Read(string line, out bool hitsMany)
     {
-        _ = ActionLineParser.Parse(line, out var parsed);
-        var info = parsed?.Action.Info;
-        hitsMany = info?.Targets is { } kind
-            && !(parsed!.Selectors is [var only] && only.NamesOne(kind)); // has an entry
-        return info;
+        ActionLineParser.Parse(line, out var parsed);
+        hitsMany = parsed is not null && MayHitMany(parsed);
+        return parsed?.Action.Info;
     }
 
     internal static ClusterAction? Find(string name) => ByName.GetValueOrDefault(name);
+
+    private static bool MayHitMany(ParsedAction parsed)
+    {
+        if (parsed.Action.Info.Targets is not { } kind)
+        {
+            return false;
+        }
+
+        return parsed.Selectors.Count != 1 || !parsed.Selectors[0].NamesOne(kind);
+    }
 }
 
 /// <summary>Describes an action: one entry of the catalogue.</summary>
@@ -97,6 +105,9 @@ public sealed record ActionInfo(string Name, string Title, string Help)
 
     /// <summary>The action's key in the console's chaos menu; null for none.</summary>
     public char? Key { get; init; }
+
+    /// <summary>The first word of the name, such as <c>agents</c> or <c>undo</c>.</summary>
+    internal string Noun => Name.Split(' ')[0];
 
     /// <summary>Whether the action accepts targets of a kind.</summary>
     public bool Takes(TargetKind? kind) =>
@@ -196,18 +207,26 @@ internal abstract class TargetedAction<T>(
             return missing;
         }
 
-        var fit = found.Where(target => Refuse(target, context) is null).ToArray();
-        if (fit.Length == 0)
+        var eligible = found.Where(target => Refuse(target, context) is null).ToArray();
+        if (eligible.Length == 0)
         {
             return ActionRefusal.Impossible(Refuse(found[0], context)!); // none fits: has a reason
         }
 
-        var targets = context.Take(fit, DrawKeyOf);
-        var effect = $"{Counts.Of(targets, nameOf, SelectorParser.WordOf(Kind))} "
-            + (ActOnAll ?? ActOnEach)(targets, context);
-        var left = found.Count - fit.Length;
-        return ActionOutcome.Done(left > 0 ? $"{effect}; {left} left out" : effect) with
+        var targets = context.Pick(eligible, DrawKeyOf);
+        var facts = CollectFacts(targets);
+        var subject = Counts.Of(targets, nameOf, SelectorParser.WordOf(Kind));
+        var act = ActOnAll ?? ActOnEach;
+        var effect = act(targets, context);
+        var skipped = found.Count - eligible.Length;
+        if (skipped > 0)
         {
+            effect += $"; {skipped} left out";
+        }
+
+        return ActionOutcome.Done($"{subject} {effect}") with
+        {
+            Facts = facts,
             Touched = [.. targets.Select(target => new TouchedTarget(Kind, idOf(target)))],
             UndoAction = UndoneBy(context) is { } undo
                 ? $"{undo} {SelectorWriter.Write(Kind, targets.Select(SelectorNameOf))}"
@@ -215,10 +234,16 @@ internal abstract class TargetedAction<T>(
         };
     }
 
-    public sealed override string? WhyNot(ActionContext context) =>
-        context.Find(Kind, out IReadOnlyList<T> found) is { } missing ? missing.Message
-            : found.Any(target => Refuse(target, context) is null) ? null
-            : Refuse(found[0], context);
+    public sealed override string? WhyNot(ActionContext context)
+    {
+        if (context.Find(Kind, out IReadOnlyList<T> found) is { } missing)
+        {
+            return missing.Message;
+        }
+
+        var appliesToAny = found.Any(target => Refuse(target, context) is null);
+        return appliesToAny ? null : Refuse(found[0], context);
+    }
 
     public sealed override string? Foretell(ActionContext context)
     {
@@ -227,11 +252,13 @@ internal abstract class TargetedAction<T>(
             return null;
         }
 
-        var fit = found.Where(target => Refuse(target, context) is null).ToArray();
-        return fit.Length > 0 && context.Line.Mode.TakesAll(fit.Length) && CanForecast(fit)
-            ? Forecast(fit, context)
-            : null;
+        var eligible = found.Where(target => Refuse(target, context) is null).ToArray();
+        var areTargetsCertain = eligible.Length > 0 && context.Line.Mode.TakesAll(eligible.Length);
+        return areTargetsCertain && CanForecast(eligible) ? Forecast(eligible, context) : null;
     }
+
+    /// <summary>Collects the facts about the targets, before the action changes them.</summary>
+    protected virtual ActionFacts CollectFacts(IReadOnlyList<T> targets) => ActionFacts.None;
 
     /// <summary>The target's name in lines of actions.</summary>
     protected virtual string SelectorNameOf(T target) => nameOf(target);

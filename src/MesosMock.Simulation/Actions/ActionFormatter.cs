@@ -5,26 +5,28 @@ namespace MesosMock.Simulation.Actions;
 /// <summary>Writes an action as a user would type it.</summary>
 internal static class ActionFormatter
 {
-    public static string Of(ParsedAction parsed)
+    public static string Of(ParsedAction parsed) =>
+        WithSelectors(parsed, parsed.Selectors.Select(selector => selector.ToString()));
+
+    /// <summary>Writes an action with the given selectors in place of its own.</summary>
+    public static string WithSelectors(ParsedAction parsed, IEnumerable<string> selectors)
     {
         var info = parsed.Action.Info;
         var line = new StringBuilder(info.Name);
-        foreach (var selector in parsed.Selectors)
+        foreach (var selector in selectors)
         {
             line.Append(' ').Append(selector);
         }
 
-        Append(line, parsed, info.Parameters.Where(
-            parameter => parameter.IsPositional && !parameter.IsRest));
+        var positional = info.Parameters.Where(parameter => parameter.IsPositional);
+        Append(line, parsed, positional.Where(parameter => !parameter.IsRest));
         foreach (var (key, value) in parsed.Pairs)
         {
             line.Append(' ').Append(key).Append('=').Append(ActionLexer.Quote(value));
         }
 
-        Append(
-            line,
-            parsed,
-            info.Parameters.Where(parameter => !parameter.IsPositional).Append(ActionNames.Mode));
+        var named = info.Parameters.Where(parameter => !parameter.IsPositional);
+        Append(line, parsed, named.Append(ActionNames.Mode));
         Append(line, parsed, info.Parameters.Where(parameter => parameter.IsRest));
         return line.ToString();
     }
@@ -47,9 +49,17 @@ internal static class ActionFormatter
         var value = parameter.Type == ParameterType.Json && given.StartsWith('{')
             ? string.Concat(given.Split('\n').Select(line => line.Trim()))
             : ActionLexer.Quote(given);
-        return parameter.IsPositional ? value
-            : parameter.Type != ParameterType.Flag ? $"--{parameter.Name} {value}"
-            : arguments.Flag(parameter.Name) ? $"--{parameter.Name}"
-            : $"--{parameter.Name}=false";
+        if (parameter.IsPositional)
+        {
+            return value;
+        }
+
+        var option = $"--{parameter.Name}";
+        if (parameter.Type == ParameterType.Flag)
+        {
+            return arguments.Flag(parameter.Name) ? option : $"{option}=false";
+        }
+
+        return $"{option} {value}";
     }
 }

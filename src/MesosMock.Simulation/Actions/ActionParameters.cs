@@ -94,9 +94,9 @@ internal static class ParameterValues
     private static readonly TextType<string> Text = TextTypes.Text(
         "a text that is not empty", text => text.Length > 0 ? null : "is empty");
 
-    // Above 0.
+    // A rate must be above 0.
     private static readonly TextType<double> Rate =
-        Before(PerSecond, TextTypes.Number(double.Epsilon, 1e6)) with
+        WithUnit(PerSecond, TextTypes.Number(double.Epsilon, 1e6)) with
         {
             Allowed = "a number per second such as 500/s",
         };
@@ -108,27 +108,34 @@ internal static class ParameterValues
     public static ActionRefusal? Check(ActionParameter parameter, string text)
     {
         var type = TypeOf(parameter);
-        return type.Check(text) is null || (parameter.TakesNever && DurationText.IsNone(text))
-            ? null
-            : ActionRefusal.Bad(
-                $"{parameter.Name}: {type.Explain($"\"{text}\" is not allowed", text)}",
-                type.Nearest(text));
+        var isNever = parameter.TakesNever && DurationText.IsNone(text);
+        if (isNever || type.Check(text) is null)
+        {
+            return null;
+        }
+
+        var explanation = type.Explain($"\"{text}\" is not allowed", text);
+        return ActionRefusal.Bad($"{parameter.Name}: {explanation}", type.Nearest(text));
     }
 
     /// <summary>The number in a number, a rate or a factor.</summary>
     public static double Number(string text)
     {
-        var digits = Without(PerSecond, Without(Times, text));
+        var digits = TrimSuffix(PerSecond, TrimSuffix(Times, text));
         Invariant.Holds(RatioText.TryParseNumber(digits, out var number));
         return number;
     }
 
     private static TextType TypeOf(ActionParameter parameter)
     {
-        var (least, most) = parameter.Range?.Split("..") is [var low, var high]
-            ? (double.Parse(low, CultureInfo.InvariantCulture),
-                double.Parse(high, CultureInfo.InvariantCulture))
-            : (0, int.MaxValue);
+        double least = 0;
+        double most = int.MaxValue;
+        if (parameter.Range?.Split("..") is [var low, var high])
+        {
+            least = double.Parse(low, CultureInfo.InvariantCulture);
+            most = double.Parse(high, CultureInfo.InvariantCulture);
+        }
+
         return parameter.Type switch
         {
             ParameterType.Duration => TextTypes.Duration,
@@ -136,7 +143,7 @@ internal static class ParameterValues
             ParameterType.Distribution => TextTypes.Distribution,
             ParameterType.Integer => TextTypes.Integer((int)least, (int)most),
             ParameterType.Number => TextTypes.Number(least, most),
-            ParameterType.Factor => Before(Times, TextTypes.Number(least, most)),
+            ParameterType.Factor => WithUnit(Times, TextTypes.Number(least, most)),
             ParameterType.Rate => Rate,
             ParameterType.Flag => TextTypes.Boolean,
             ParameterType.Mode => TextTypes.Mode,
@@ -149,12 +156,12 @@ internal static class ParameterValues
     }
 
     /// <summary>A number that may have a unit after it.</summary>
-    private static TextType<double> Before(string unit, TextType<double> type) => type with
+    private static TextType<double> WithUnit(string unit, TextType<double> type) => type with
     {
-        Read = (string text, out double value) => type.Read(Without(unit, text), out value),
+        Read = (string text, out double value) => type.Read(TrimSuffix(unit, text), out value),
     };
 
-    private static string Without(string suffix, string text) =>
+    private static string TrimSuffix(string suffix, string text) =>
         text.EndsWith(suffix, StringComparison.Ordinal) ? text[..^suffix.Length] : text;
 }
 

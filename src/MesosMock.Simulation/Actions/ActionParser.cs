@@ -14,7 +14,7 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
     private readonly List<Selector> _selectors = [];
     private readonly ActionArguments _arguments = new();
     private readonly List<KeyValuePair<string, string>> _pairs = [];
-    private int _at = start;
+    private int _position = start;
     private int _positionals;
 
     private ActionInfo Info => action.Info;
@@ -42,9 +42,10 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
 
     private ActionRefusal? ReadWords()
     {
-        while (_at < words.Count)
+        while (_position < words.Count)
         {
-            if (ReadWord(words[_at++]) is { } refusal)
+            var word = NextWord();
+            if (ReadWord(word) is { } refusal)
             {
                 return refusal;
             }
@@ -53,6 +54,8 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
         return null;
     }
 
+    private string NextWord() => words[_position++];
+
     private ActionRefusal? ReadWord(string word)
     {
         if (word.StartsWith(Option, StringComparison.Ordinal) && word.Length > Option.Length)
@@ -60,9 +63,10 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
             return ReadOption(word[Option.Length..]);
         }
 
-        if (Find(word) is { Name: "for" } && _at < words.Count)
+        // "for 30s" needs no dashes.
+        if (Find(word) is { Name: "for" } && _position < words.Count)
         {
-            return Set(word, words[_at++]);
+            return Set(word, NextWord());
         }
 
         if (Info.Targets is not null && SelectorParser.IsMeant(word))
@@ -71,9 +75,13 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
         }
 
         var equals = IndexOfEquals(word);
-        if (equals > 0 && (Info.TakesPairs || Find(word[..equals]) is not null))
+        if (equals > 0)
         {
-            return Set(word[..equals], word[(equals + 1)..]);
+            var name = word[..equals];
+            if (Info.TakesPairs || Find(name) is not null)
+            {
+                return Set(name, word[(equals + 1)..]);
+            }
         }
 
         return ReadPositional(word, equals);
@@ -98,8 +106,8 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
             return UnknownParameter(word);
         }
 
-        return _at < words.Count
-            ? Set(word, words[_at++])
+        return _position < words.Count
+            ? Set(word, NextWord())
             : ActionRefusal.Bad($"--{word} needs a value");
     }
 
@@ -116,10 +124,10 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
 
     private ActionRefusal? ReadPositional(string word, int equals)
     {
-        var open = Info.Parameters.Where(parameter => parameter.IsPositional)
+        var next = Info.Parameters.Where(parameter => parameter.IsPositional)
             .Skip(_positionals)
             .FirstOrDefault(parameter => !_arguments.Has(parameter.Name));
-        if (open is null)
+        if (next is null)
         {
             return equals < 0 || IsField(word[..equals])
                 ? Unexpected(word)
@@ -127,14 +135,14 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
         }
 
         _positionals++;
-        if (!open.IsRest)
+        if (!next.IsRest)
         {
-            return Set(open.Name, word);
+            return Set(next.Name, word);
         }
 
-        var rest = string.Join(' ', words.Skip(_at - 1));
-        _at = words.Count;
-        return Set(open.Name, rest);
+        var rest = string.Join(' ', words.Skip(_position - 1));
+        _position = words.Count;
+        return Set(next.Name, rest);
     }
 
     private ActionRefusal Unexpected(string word)
@@ -231,14 +239,19 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
 
     private ActionRefusal UnknownParameter(string written)
     {
-        var known = Info.Parameters.Select(parameter => parameter.Name)
-            .Concat(Info.Targets is null ? [] : [ActionNames.Mode.Name])
-            .ToArray();
-        return ActionRefusal.Unknown(
-            $"\"{written}\" is no parameter of {Info.Name}"
-                + (known.Length > 0 ? $"; allowed: {string.Join(", ", known)}" : ""),
-            written.Replace('_', '-'),
-            known);
+        var known = Info.Parameters.Select(parameter => parameter.Name).ToList();
+        if (Info.Targets is not null)
+        {
+            known.Add(ActionNames.Mode.Name);
+        }
+
+        var message = $"\"{written}\" is no parameter of {Info.Name}";
+        if (known.Count > 0)
+        {
+            message += $"; allowed: {string.Join(", ", known)}";
+        }
+
+        return ActionRefusal.Unknown(message, written.Replace('_', '-'), known);
     }
 
     /// <summary>The first equals sign before any quote or parenthesis; negative for none.</summary>
@@ -274,13 +287,14 @@ internal static class ActionLexer
                 return words;
             }
 
-            if (char.IsWhiteSpace(character) && !isQuoted && depth == 0)
+            var isTopLevel = !isQuoted && depth == 0;
+            if (isTopLevel && char.IsWhiteSpace(character))
             {
                 Finish(word, words);
                 continue;
             }
 
-            if (character == '\'' && !isQuoted && depth == 0 && EndOfSingle(line, i) is { } end)
+            if (isTopLevel && character == '\'' && FindClosingSingleQuote(line, i) is { } end)
             {
                 // If the whole line is in double quotes, single ones are easier to type.
                 word.Append(QuotedText.Of(line[(i + 1)..end]));
@@ -293,9 +307,13 @@ internal static class ActionLexer
             {
                 isQuoted = !isQuoted;
             }
-            else if (!isQuoted)
+            else if (!isQuoted && character == '(')
             {
-                depth += character == '(' ? 1 : character == ')' && depth > 0 ? -1 : 0;
+                depth++;
+            }
+            else if (!isQuoted && character == ')' && depth > 0)
+            {
+                depth--;
             }
         }
 
@@ -321,7 +339,8 @@ internal static class ActionLexer
             }
             else if (isQuoted && i + 1 < word.Length && word[i + 1] == '"')
             {
-                text.Append(word[i++]);
+                text.Append('"');
+                i++;
             }
             else
             {
@@ -337,17 +356,36 @@ internal static class ActionLexer
         QuotedText.IsWord(text, Special) && text[0] != '-' ? text : QuotedText.Of(text);
 
     /// <summary>The end of a value in single quotes; null if this is an apostrophe.</summary>
-    private static int? EndOfSingle(string line, int start)
+    private static int? FindClosingSingleQuote(string line, int start)
     {
         var isStart = start == 0 || line[start - 1] is '=' || char.IsWhiteSpace(line[start - 1]);
-        var end = isStart ? line.IndexOf('\'', start + 1) : -1;
-        return end > 0 && (end + 1 == line.Length || char.IsWhiteSpace(line[end + 1])) ? end : null;
+        if (!isStart)
+        {
+            return null;
+        }
+
+        var end = line.IndexOf('\'', start + 1);
+        if (end < 0)
+        {
+            return null;
+        }
+
+        var endsWord = end + 1 == line.Length || char.IsWhiteSpace(line[end + 1]);
+        return endsWord ? end : null;
     }
 
     /// <summary>Whether the line may end in a JSON object.</summary>
-    private static bool TakesJson(List<string> words) => words is [var noun, var verb, ..]
-        && ActionCatalogue.Find($"{noun} {verb}")?.Info.Parameters
-            .Any(parameter => parameter.Type == ParameterType.Json) == true;
+    private static bool TakesJson(List<string> words)
+    {
+        if (words is not [var noun, var verb, ..])
+        {
+            return false;
+        }
+
+        var action = ActionCatalogue.Find($"{noun} {verb}");
+        return action is not null
+            && action.Info.Parameters.Any(parameter => parameter.Type == ParameterType.Json);
+    }
 
     private static void Finish(StringBuilder word, List<string> words)
     {
@@ -380,6 +418,7 @@ internal static class ActionNames
             return ActionRefusal.Bad("an action is missing; for example: agents kill agent(S2)");
         }
 
+        // A name has two words or one, and the longer name wins.
         for (used = Math.Min(2, words.Count); used > 0; used--)
         {
             if (ActionCatalogue.Find(string.Join(' ', words.Take(used))) is { } found)
@@ -412,9 +451,12 @@ internal static class ActionNames
     private static string UsageOf(ActionParameter parameter)
     {
         var value = parameter.Name.ToUpperInvariant();
-        var form = parameter.IsPositional ? value
-            : parameter.Type == ParameterType.Flag ? $"--{parameter.Name}"
-            : $"--{parameter.Name} {parameter.Default ?? value}";
+        var form = parameter switch
+        {
+            { IsPositional: true } => value,
+            { Type: ParameterType.Flag } => $"--{parameter.Name}",
+            _ => $"--{parameter.Name} {parameter.Default ?? value}",
+        };
         return parameter.IsRequired ? form : $"[{form}]";
     }
 
@@ -429,14 +471,15 @@ internal static class ActionNames
         {
             var verb = words.Count > 1 ? words[1] : "";
             var nearest = NearestName.FindAll(verb, verbs).Select(similar => noun + similar);
-            return ActionRefusal.Bad(
-                (verb.Length > 0 ? $"\"{verb}\" is no action of {words[0]}" : $"{noun}needs a verb")
-                    + $"; allowed: {string.Join(", ", verbs)}" + NearestName.Suggest(verb, verbs),
-                [.. nearest]);
+            var problem = verb.Length > 0
+                ? $"\"{verb}\" is no action of {words[0]}"
+                : $"{words[0]} needs a verb";
+            var allowed = string.Join(", ", verbs);
+            var suggestion = NearestName.Suggest(verb, verbs);
+            return ActionRefusal.Bad($"{problem}; allowed: {allowed}{suggestion}", [.. nearest]);
         }
 
-        var nouns = ActionCatalogue.Infos.Select(info => info.Name.Split(' ')[0]).Distinct()
-            .ToArray();
+        var nouns = ActionCatalogue.Infos.Select(info => info.Noun).Distinct().ToArray();
         return ActionRefusal.Unknown(
             $"\"{words[0]}\" is no action; allowed: {string.Join(", ", nouns)}", words[0], nouns);
     }

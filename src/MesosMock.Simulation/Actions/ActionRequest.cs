@@ -71,7 +71,8 @@ public static class ActionRequest
     private static string RequoteName(string word)
     {
         var space = word.AsSpan().IndexOfAny(" \t");
-        var equals = word.AsSpan(0, space < 0 ? word.Length : space).IndexOf('=');
+        var beforeSpace = space < 0 ? word : word[..space];
+        var equals = beforeSpace.IndexOf('=');
         return equals < 0
             ? ActionLexer.Quote(word)
             : word[..(equals + 1)] + ActionLexer.Quote(word[(equals + 1)..]);

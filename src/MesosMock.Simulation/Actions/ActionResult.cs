@@ -14,7 +14,11 @@ public sealed record ActionResult(
     string Effect,
     IReadOnlyList<TouchedTarget> Touched,
     UndoKind Undo,
-    string? UndoAction);
+    string? UndoAction)
+{
+    /// <summary>What the action did, for code.</summary>
+    internal ActionFacts Facts { get; init; } = ActionFacts.None;
+}
 
 /// <summary>The outcome of an action: it was done, or it was refused.</summary>
 internal sealed record ActionOutcome
@@ -22,6 +26,8 @@ internal sealed record ActionOutcome
     public ActionRefusal? Refusal { get; private init; }
 
     public string Effect { get; init; } = "";
+
+    public ActionFacts Facts { get; init; } = ActionFacts.None;
 
     public IReadOnlyList<TouchedTarget> Touched { get; init; } = [];
 

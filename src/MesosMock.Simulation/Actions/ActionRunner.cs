@@ -25,18 +25,17 @@ internal sealed class ActionRunner(Simulator simulator)
         var outcome = Run(parsed, sequence);
         if (outcome.Refusal is { } refusal)
         {
-            simulator.Note(new ActionNote(refusal.Message, IsRefusal: true).For(line));
-            simulator.Stories.AfterAction(parsed, null);
+            simulator.Note(
+                new ActionSummary(line, refusal.Message, IsRefusal: true, ActionFacts.None));
+            simulator.Stories.AfterAction(parsed, result: null);
             return Refuse(refusal);
         }
 
         var result = new ActionResult(
-            sequence,
-            line,
-            outcome.Effect,
-            outcome.Touched,
-            outcome.Undo,
-            outcome.UndoAction);
+            sequence, line, outcome.Effect, outcome.Touched, outcome.Undo, outcome.UndoAction)
+        {
+            Facts = outcome.Facts,
+        };
         if (!parsed.Action.Info.IsQuestion)
         {
             History.Add(new(parsed.Action.Info, result)
@@ -46,7 +45,7 @@ internal sealed class ActionRunner(Simulator simulator)
             });
         }
 
-        simulator.Note(new ActionNote(result.Effect, IsRefusal: false).For(line));
+        simulator.Note(new ActionSummary(line, result.Effect, IsRefusal: false, result.Facts));
         simulator.Stories.AfterAction(parsed, result);
         return new(200, result.Effect, new ReplyContent.Action(result));
     }
@@ -68,13 +67,22 @@ internal sealed class ActionRunner(Simulator simulator)
             ? invalid
             : Run(parsed!, sequence); // not refused, so parsed
 
-    private IReadOnlyList<string?> Ask(
+    private string?[] Ask(
         IReadOnlyList<string> lines, Func<ClusterAction, ActionContext, string?> ask)
     {
-        var known = new TargetCache();
-        return [.. lines.Select(line => ActionLineParser.Parse(line, out var parsed) is null
-            ? ask(parsed!.Action, new(simulator, parsed, 0, known)) // not refused, so parsed
-            : null)];
+        var cache = new TargetCache();
+        var answers = new string?[lines.Count];
+        for (var i = 0; i < lines.Count; i++)
+        {
+            ActionLineParser.Parse(lines[i], out var parsed);
+            if (parsed is not null)
+            {
+                var context = new ActionContext(simulator, parsed, sequence: 0, cache);
+                answers[i] = ask(parsed.Action, context);
+            }
+        }
+
+        return answers;
     }
 
     private ActionOutcome Run(ParsedAction parsed, long sequence)
@@ -86,10 +94,14 @@ internal sealed class ActionRunner(Simulator simulator)
         {
             Occurrence = (long)DeterministicRandom.Subject(name) ^ count,
         });
-        _successes[name] = outcome.Refusal is null ? count + 1 : count;
-        return outcome is { Refusal: null, UndoAction: not null, Undo: UndoKind.None }
-            ? outcome with { Undo = parsed.Action.Info.Undo }
-            : outcome;
+        if (outcome.Refusal is not null)
+        {
+            return outcome;
+        }
+
+        _successes[name] = count + 1;
+        var needsUndoKind = outcome.UndoAction is not null && outcome.Undo == UndoKind.None;
+        return needsUndoKind ? outcome with { Undo = parsed.Action.Info.Undo } : outcome;
     }
 
     private static CallReply Refuse(ActionRefusal refusal) =>
@@ -100,9 +112,9 @@ internal sealed class ActionRunner(Simulator simulator)
 /// <param name="simulator">The simulator.</param>
 /// <param name="line">The parsed line.</param>
 /// <param name="sequence">Its number in the journal; 0 if it is only checked.</param>
-/// <param name="known">Where found targets are kept; null if something may change.</param>
+/// <param name="cache">Where found targets are kept; null if something may change.</param>
 internal sealed class ActionContext(
-    Simulator simulator, ParsedAction line, long sequence, TargetCache? known = null)
+    Simulator simulator, ParsedAction line, long sequence, TargetCache? cache = null)
 {
     public Simulator Simulator => simulator;
 
@@ -121,14 +133,12 @@ internal sealed class ActionContext(
         where T : class
     {
         var key = (kind, string.Join(' ', line.Selectors));
-        if (known is null || !known.TryGetValue(key, out var result))
+        if (cache is null || !cache.TryGetValue(key, out var result))
         {
-            IReadOnlyList<object> Select(Selector one) => simulator.Targets.Find(kind, one);
-            var all = line.Selectors.Count == 1
-                ? (IReadOnlyList<T>)Select(line.Selectors[0])
-                : [.. line.Selectors.SelectMany(Select).Distinct().Cast<T>()];
-            result = (all, all.Count > 0 ? null : NothingFound(kind));
-            known?.Add(key, result);
+            var targets = SelectTargets<T>(kind);
+            result.Found = targets;
+            result.Missing = targets.Count > 0 ? null : NothingFound(kind);
+            cache?.Add(key, result);
         }
 
         found = (IReadOnlyList<T>)result.Found;
@@ -136,31 +146,50 @@ internal sealed class ActionContext(
     }
 
     /// <summary>Reduces the found targets to as many as the line asks for.</summary>
-    public IReadOnlyList<T> Take<T>(IReadOnlyList<T> found, Func<T, string> keyOf) =>
+    public IReadOnlyList<T> Pick<T>(IReadOnlyList<T> found, Func<T, string> keyOf) =>
         line.Mode.Pick(found, keyOf, simulator.Random, Occurrence);
+
+    private IReadOnlyList<T> SelectTargets<T>(TargetKind kind)
+    {
+        if (line.Selectors is [var only])
+        {
+            return (IReadOnlyList<T>)simulator.Targets.Find(kind, only);
+        }
+
+        var targets = line.Selectors.SelectMany(selector => simulator.Targets.Find(kind, selector));
+        return [.. targets.Distinct().Cast<T>()];
+    }
 
     private ActionRefusal NothingFound(TargetKind wanted)
     {
+        var noun = SelectorParser.WordOf(wanted);
         var selector = line.Selectors[0];
         if (selector.Kind is null)
         {
-            return ActionRefusal.Missing($"there is no {SelectorParser.WordOf(wanted)}");
+            return ActionRefusal.Missing($"there is no {noun}");
         }
 
-        var kind = selector.Kind.Value;
-        var names = selector.Names.Select(name => name.Text).FirstOrDefault() ?? "";
-        IReadOnlyList<string> nearest = kind != wanted ? []
-            : SelectorParser.Guess(kind, names) is { } meant ? [meant]
-            :
-            [
-                .. Words.NearestName.FindAll(names, simulator.Targets.NamesOf(kind))
-                    .Select(name =>
-                        $"{SelectorParser.WordOf(kind)}:{SelectorWriter.Quote(name)}"),
-            ];
-        return ActionRefusal.Missing(
-            $"{string.Join(' ', line.Selectors)} matches no {SelectorParser.WordOf(wanted)}"
-                + (nearest.Count > 0 ? $"; did you mean \"{nearest[0]}\"?" : ""),
-            nearest);
+        var nearest = selector.Kind == wanted ? SuggestSelectors(selector, wanted) : [];
+        var message = $"{string.Join(' ', line.Selectors)} matches no {noun}";
+        if (nearest.Count > 0)
+        {
+            message += $"; did you mean \"{nearest[0]}\"?";
+        }
+
+        return ActionRefusal.Missing(message, nearest);
+    }
+
+    private IReadOnlyList<string> SuggestSelectors(Selector selector, TargetKind kind)
+    {
+        var written = selector.Names.Select(name => name.Text).FirstOrDefault() ?? "";
+        if (SelectorParser.Guess(kind, written) is { } meant)
+        {
+            return [meant];
+        }
+
+        var noun = SelectorParser.WordOf(kind);
+        var similar = NearestName.FindAll(written, simulator.Targets.NamesOf(kind));
+        return [.. similar.Select(name => $"{noun}:{SelectorWriter.Quote(name)}")];
     }
 }
 
@@ -194,9 +223,13 @@ internal sealed class ActionHistory
     public ActionRefusal? Find(long sequence, out PastAction? found)
     {
         found = _actions.FirstOrDefault(past => past.Result.Sequence == sequence);
-        return found is null ? ActionRefusal.Missing($"there is no action {sequence} to undo")
-            : found.IsDone
-                ? ActionRefusal.Impossible($"action {sequence} is undone, or an undo itself")
+        if (found is null)
+        {
+            return ActionRefusal.Missing($"there is no action {sequence} to undo");
+        }
+
+        return found.IsDone
+            ? ActionRefusal.Impossible($"action {sequence} is undone, or an undo itself")
             : null;
     }
 }

@@ -20,6 +20,7 @@ internal static class CommandEntries
         {
             Kind = JournalKind.Stream,
             Type = "attempt to subscribe",
+            StreamChange = StreamChange.SubscribeAttempted,
             Framework = knock.Call.Subscribe?.FrameworkInfo.Name,
         },
         Command.Ask ask => new() { Kind = JournalKind.Operator, Type = $"read {ask.Endpoint}" },
@@ -31,6 +32,7 @@ internal static class CommandEntries
         {
             Kind = JournalKind.Stream,
             Type = $"{EnumNames<CallType>.Name(call.Type ?? CallType.Unknown)} without effect",
+            StreamChange = StreamChange.CallAtDeposedMaster,
             Framework = call.Subscribe?.FrameworkInfo.Name ?? NameOf(call.FrameworkId, simulator),
             Detail = $"at the deposed master {master}",
         },
@@ -38,6 +40,7 @@ internal static class CommandEntries
         {
             Kind = JournalKind.Stream,
             Type = "closed by client",
+            StreamChange = StreamChange.ClosedByClient,
             Framework = simulator.FrameworkTable.FindByStream(closed.StreamId)?.Info.Name,
         },
         Command.Report report => new()
@@ -45,12 +48,10 @@ internal static class CommandEntries
             Kind = JournalKind.Lint,
             Type = report.Rule,
             Framework = report.Framework,
-            State = Severities.NameOf(report.Severity),
+            State = report.SeverityName,
             Detail = report.Message,
         },
-        _ when simulator.RealTasks is { } real && ProcessEntries.Of(command, real) is { } entry =>
-            entry,
-        _ => new() { Kind = JournalKind.Operator, Type = command.GetType().Name },
+        _ => OfOtherCommand(command, simulator),
     };
 
     /// <summary>A refused scheduler call, with its status and the reason.</summary>
@@ -103,11 +104,24 @@ internal static class CommandEntries
         };
     }
 
+    private static JournalEntry OfOtherCommand(Command command, Simulator simulator)
+    {
+        if (simulator.RealTasks is { } real && ProcessEntries.OfCommand(command, real) is { } entry)
+        {
+            return entry;
+        }
+
+        return new() { Kind = JournalKind.Operator, Type = command.GetType().Name };
+    }
+
+    /// <summary>The name of a framework, or its id if the master does not know it.</summary>
     private static string? NameOf(FrameworkId? frameworkId, Simulator simulator)
     {
-        var id = frameworkId ?? default;
-        return id.Value is not null && simulator.FrameworkTable.TryFind(id, out var known)
-            ? known.Info.Name
-            : id.Value;
+        if (frameworkId is not { } id || id.Value is null)
+        {
+            return null;
+        }
+
+        return simulator.FrameworkTable.TryFind(id, out var known) ? known.Info.Name : id.Value;
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 
 namespace MesosMock.Simulation.Journal;
 
@@ -59,6 +60,22 @@ public readonly record struct JournalEntry
 
     /// <summary>The operations of an ACCEPT. Only waits read them; no text has them.</summary>
     internal OperationTypes Operations { get; init; }
+
+    /// <summary>What has happened to a stream, if the entry is of that kind.</summary>
+    internal StreamChange StreamChange { get; init; }
+
+    /// <summary>What a note about an action or an agent says; null for other entries.</summary>
+    internal NoteContent? Content { get; init; }
+}
+
+/// <summary>Snapshots have the numbers of these values, so a new one goes to the end.</summary>
+internal enum StreamChange
+{
+    /// <summary>The entry is of another kind, or from an older mock.</summary>
+    None,
+    SubscribeAttempted,
+    CallAtDeposedMaster,
+    ClosedByClient,
 }
 
 /// <summary>The kinds of journal entries.</summary>
@@ -114,30 +131,15 @@ public enum JournalKind
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ActionNote(string Text, bool IsRefusal)
 {
-    private const string Refused = "refused: ";
-
-    /// <summary>Parses a note.</summary>
+    /// <summary>Reads a note.</summary>
     /// <param name="action">The entry of the action.</param>
     /// <param name="note">A later entry.</param>
     /// <returns>Null if it is not a note about this action.</returns>
     public static ActionNote? Read(in JournalEntry action, in JournalEntry note)
     {
-        var start = $"{action.Detail}: ";
-        if (note.Kind != JournalKind.Note
-            || note.Detail?.StartsWith(start, StringComparison.Ordinal) != true)
-        {
-            return null;
-        }
-
-        var text = note.Detail[start.Length..];
-        return text.StartsWith(Refused, StringComparison.Ordinal)
-            ? new(text[Refused.Length..], IsRefusal: true)
-            : new(text, IsRefusal: false);
+        var summary = ActionSummary.Find(action, note);
+        return summary is null ? null : new ActionNote(summary.Text, summary.IsRefusal);
     }
-
-    /// <summary>The text of the note for an action.</summary>
-    /// <param name="line">The line of the action.</param>
-    internal string For(string line) => $"{line}: {(IsRefusal ? Refused : "")}{Text}";
 }
 
 /// <summary>Stores the journal.</summary>
@@ -167,26 +169,31 @@ internal static class JournalTexts
     /// <summary>A timer's name in words: <c>offer timeout</c> for <c>OfferTimeout</c>.</summary>
     private static string WordsOf(string type)
     {
-        var name = type.EndsWith("Timer", StringComparison.Ordinal) ? type[..^5] : type;
-        return string.Concat(name.Select((character, place) =>
-            char.IsUpper(character) && place > 0 ? $" {character}" : $"{character}"))
-                .ToLowerInvariant();
+        const string Suffix = "Timer";
+        var name = type.EndsWith(Suffix, StringComparison.Ordinal) ? type[..^Suffix.Length] : type;
+        var words = new StringBuilder();
+        foreach (var character in name)
+        {
+            if (char.IsUpper(character) && words.Length > 0)
+            {
+                words.Append(' ');
+            }
+
+            words.Append(char.ToLowerInvariant(character));
+        }
+
+        return words.ToString();
     }
 
     /// <summary>What the entry is about, with a space before each part.</summary>
     private static string SubjectsOf(in JournalEntry entry)
     {
         var preposition = entry.Kind == JournalKind.Call ? "by" : "of";
+        var count = entry.Count > 0 ? $"({entry.Count})" : null;
+        var agent = entry.Agent is null ? null : $"on {entry.Agent}";
+        var framework = entry.Framework is null ? null : $"{preposition} {entry.Framework}";
         string?[] parts =
-        [
-            entry.Count > 0 ? $"({entry.Count})" : null,
-            entry.Task,
-            entry.State,
-            entry.Reason,
-            entry.Detail,
-            entry.Agent is { } agent ? $"on {agent}" : null,
-            entry.Framework is { } framework ? $"{preposition} {framework}" : null,
-        ];
+            [count, entry.Task, entry.State, entry.Reason, entry.Detail, agent, framework];
         return string.Concat(parts.Select(part => string.IsNullOrEmpty(part) ? "" : $" {part}"));
     }
 }

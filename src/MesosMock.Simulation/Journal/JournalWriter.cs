@@ -30,11 +30,10 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
     }
 
     /// <summary>A command arrives; it is the cause of what follows.</summary>
-    public void Enter(Command command)
+    public void OnCommand(Command command)
     {
         _fired = null;
-        Cause = (command as Command.Report)?.Cause
-            ?? (simulator.RealTasks is { } real ? ProcessEntries.CauseOf(command, real) : 0);
+        Cause = CauseOf(command);
         if (journal is not null && command is not Command.Act && !command.OnlyReads())
         {
             Cause = Add(CommandEntries.Of(command, simulator));
@@ -54,12 +53,8 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
     public long Act(string line)
     {
         Cause = 0;
-        return Cause = Add(new JournalEntry
-        {
-            Kind = JournalKind.Action,
-            Type = "action",
-            Detail = line,
-        });
+        Cause = Add(new JournalEntry { Kind = JournalKind.Action, Type = "action", Detail = line });
+        return Cause;
     }
 
     /// <summary>A random draw decided about a task.</summary>
@@ -88,7 +83,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         }
     }
 
-    public void Leave(Effect effect)
+    public void OnEffect(Effect effect)
     {
         if (journal is null)
         {
@@ -98,12 +93,10 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         switch (effect)
         {
             case Effect.Send send:
-                Add(EventEntries.Of(send.Event, simulator.FrameworkTable.FindByStream(
-                    send.StreamId)));
+                AddEvent(send.Event, send.StreamId);
                 break;
             case Effect.SendDamaged sent:
-                Add(EventEntries.Of(sent.Event, simulator.FrameworkTable.FindByStream(
-                    sent.StreamId)));
+                AddEvent(sent.Event, sent.StreamId);
                 break;
             case Effect.Fault fault:
                 // This entry is the cause of what the fault does now.
@@ -129,15 +122,38 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
                 Add(new JournalEntry
                 {
                     Kind = JournalKind.Note,
-                    Type = note.IsOfMaster ? JournalEntry.OfMaster
-                        : note.Level == NoteLevel.Warning ? "warning"
-                        : "note",
+                    Type = TypeOf(note),
                     Framework = note.Framework,
                     Agent = note.Agent,
                     Detail = note.Text,
+                    Content = note.Content,
                 });
                 break;
         }
+    }
+
+    private static string TypeOf(Effect.Note note) => note switch
+    {
+        { IsOfMaster: true } => JournalEntry.OfMaster,
+        { Level: NoteLevel.Warning } => "warning",
+        _ => "note",
+    };
+
+    /// <summary>The entry that has led to a command; 0 for none.</summary>
+    private long CauseOf(Command command)
+    {
+        if (command is Command.Report report)
+        {
+            return report.Cause;
+        }
+
+        return simulator.RealTasks is { } real ? ProcessEntries.CauseOf(command, real) : 0;
+    }
+
+    private void AddEvent(Event message, string streamId)
+    {
+        var framework = simulator.FrameworkTable.FindByStream(streamId);
+        Add(EventEntries.Of(message, framework));
     }
 
     private JournalEntry EndOf(string streamId, string type) => new()

@@ -6,6 +6,8 @@ namespace MesosMock.Simulation.Journal;
 /// <summary>The types of the operations of an ACCEPT, as one bit for each type.</summary>
 internal readonly record struct OperationTypes(uint Bits)
 {
+    private const int BitCount = 32;
+
     private static readonly OfferOperationType[] All = Enum.GetValues<OfferOperationType>();
 
     public static OperationTypes Of(AcceptCall accept)
@@ -21,10 +23,18 @@ internal readonly record struct OperationTypes(uint Bits)
 
     public bool Matches(Glob glob)
     {
-        var bits = Bits;
-        return Array.Exists(All, type => (bits & BitOf(type)) != 0
-            && glob.Matches(EnumNames<OfferOperationType>.Name(type), ignoreCase: true));
+        foreach (var type in All)
+        {
+            var isSet = (Bits & BitOf(type)) != 0;
+            if (isSet && glob.Matches(EnumNames<OfferOperationType>.Name(type), ignoreCase: true))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
-    private static uint BitOf(OfferOperationType type) => (uint)type < 32 ? 1u << (int)type : 0;
+    private static uint BitOf(OfferOperationType type) =>
+        (uint)type < BitCount ? 1u << (int)type : 0;
 }

@@ -21,55 +21,69 @@ internal static class ProcessEntries
     };
 
     /// <returns>Null if the command is about something else.</returns>
-    public static JournalEntry? Of(Command command, RealTasks real) => command switch
+    public static JournalEntry? OfCommand(Command command, RealTasks real) => command switch
     {
-        Command.ProcessStarted started => Of(real, started.Process, $"runs as pid {started.Id}"),
-        Command.ProcessEnded ended => Of(real, ended.Process, ended.Describe()),
-        Command.CheckDone done => Of(real.Host.FindChecked(done.Number)?.Process, done.Result),
+        Command.ProcessStarted started =>
+            OfChange(real.Host.Find(started.Process), $"runs as pid {started.Id}"),
+        Command.ProcessEnded ended => OfChange(real.Host.Find(ended.Process), ended.Describe()),
+        Command.CheckDone done => OfCheck(real.Host.FindChecked(done.Number)?.Process, done.Result),
         Command.Executor { Call: var call, AgentId: var agent } =>
-            Of(real.Calls.Find(agent, call)?.Executor.Process, call),
+            OfCall(real.Calls.Find(agent, call)?.Executor.Process, call),
         Command.ExecutorStreamClosed closed =>
-            real.Calls.FindByStream(closed.StreamId)?.Executor.Process is { } process
-                ? Of(process, $"{process.Name} closed its stream")
-                : Of(null, "the stream of an executor is closed"),
+            OfClosedStream(real.Calls.FindByStream(closed.StreamId)?.Executor.Process),
         _ => null,
     };
 
     /// <summary>The entry that has made a process act as the command says; 0 for none.</summary>
     public static long CauseOf(Command command, RealTasks real) => command switch
     {
-        Command.ProcessEnded ended => real.Host.Find(ended.Process)?.Cause,
-        Command.CheckDone done => real.Host.FindChecked(done.Number)?.Process?.Cause,
-        Command.Executor { Call: { Update.Status.TaskId: var task } call, AgentId: var agent } =>
-            real.Calls.Find(agent, call)?.CauseOf(task),
-        _ => null,
-    } ?? 0;
+        Command.ProcessEnded ended => real.Host.Find(ended.Process)?.Cause ?? 0,
+        Command.CheckDone done => real.Host.FindChecked(done.Number)?.Process?.Cause ?? 0,
+        Command.Executor executor when executor.Call.Update?.Status is { } status =>
+            real.Calls.Find(executor.AgentId, executor.Call)?.CauseOf(status.TaskId) ?? 0,
+        _ => 0,
+    };
 
-    public static string Describe(RealProcess process, Event message) =>
-        $"{process.Name} gets {EnumNames<EventType>.Name(message.Type ?? EventType.Unknown)}"
-        + ((message.Launch?.Task.TaskId ?? message.Kill?.TaskId ?? message.Acknowledged?.TaskId)
-            is { } task
-                ? $" {task.Value}"
-                : "");
-
-    private static JournalEntry Of(RealProcess? process, int? checkResult) => Of(
-        process,
-        $"a check of {process?.Name ?? "an ended task"} "
-            + (checkResult is null ? "timed out or got no answer" : $"gave {checkResult}"));
-
-    private static JournalEntry Of(RealProcess? process, Call call)
+    public static string Describe(RealProcess process, Event message)
     {
+        var type = EnumNames<EventType>.Name(message.Type ?? EventType.Unknown);
+        var text = $"{process.Name} gets {type}";
+        var taskId =
+            message.Launch?.Task.TaskId ?? message.Kill?.TaskId ?? message.Acknowledged?.TaskId;
+        return taskId is { } id ? $"{text} {id.Value}" : text;
+    }
+
+    private static JournalEntry OfChange(RealProcess? process, string change)
+    {
+        var name = process?.Name ?? "a process";
+        return Of(process, $"{name} {change}");
+    }
+
+    private static JournalEntry OfCheck(RealProcess? process, int? result)
+    {
+        var name = process?.Name ?? "an ended task";
+        var outcome = result is null ? "timed out or got no answer" : $"gave {result}";
+        return Of(process, $"a check of {name} {outcome}");
+    }
+
+    private static JournalEntry OfCall(RealProcess? process, Call call)
+    {
+        var name = process?.Name ?? $"executor {call.ExecutorId.Value}";
+        var text = $"{name} sends {EnumNames<CallType>.Name(call.Type ?? CallType.Unknown)}";
         var status = call.Update?.Status;
-        var text = $"{process?.Name ?? $"executor {call.ExecutorId.Value}"} sends "
-            + EnumNames<CallType>.Name(call.Type ?? CallType.Unknown)
-            + (status is null
-                ? ""
-                : $" {status.TaskId.Value} {EnumNames<TaskState>.Name(status.State)}");
+        if (status is not null)
+        {
+            text += $" {status.TaskId.Value} {EnumNames<TaskState>.Name(status.State)}";
+        }
+
         return Of(process, text) with { Task = status?.TaskId.Value };
     }
 
-    private static JournalEntry Of(RealTasks real, long number, string words) =>
-        real.Host.Find(number) is { } process
-            ? Of(process, $"{process.Name} {words}")
-            : Of(null, $"a process {words}");
+    private static JournalEntry OfClosedStream(RealProcess? process)
+    {
+        var text = process is null
+            ? "the stream of an executor is closed"
+            : $"{process.Name} closed its stream";
+        return Of(process, text);
+    }
 }

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Journal;
 
 /// <summary>
 /// Sorts tasks into pieces of work: what a task is for, whatever its id. That is its name, else the
-/// stem of its id (<see cref="WorkKey"/>). Tasks that ran side by side under one such key have no
+/// stem of its id (<see cref="WorkKey"/>). Tasks that ran in parallel under one such key have no
 /// piece, and only their numbers are compared. Made on request from what the master remembers.
 /// </summary>
 internal sealed class WorkCensus
@@ -18,26 +18,47 @@ internal sealed class WorkCensus
 
     /// <param name="simulator">The cluster.</param>
     /// <param name="isMeant">Selects the tasks.</param>
-    /// <param name="known">What was learned at a time without trouble; null for nothing.</param>
+    /// <param name="known">What was learned at a time without faults; null for nothing.</param>
     public WorkCensus(Simulator simulator, Func<ClusterTask, bool> isMeant, KnownWork? known = null)
     {
         _known = known;
         var byName = TasksOf(simulator).Where(isMeant).OrderBy(task => task.LaunchedAt)
             .GroupBy(WorkKey.ByName);
-        foreach (var named in byName.Where(named => !TryAddPiece(named)))
+        foreach (var sameName in byName)
         {
-            foreach (var tasks in named.GroupBy(WorkKey.ById).Where(tasks => !TryAddPiece(tasks)))
+            if (TryAddPiece(sameName))
             {
-                _nameless.AddRange(tasks);
+                continue;
+            }
+
+            foreach (var sameStem in sameName.GroupBy(WorkKey.ById))
+            {
+                if (!TryAddPiece(sameStem))
+                {
+                    _nameless.AddRange(sameStem);
+                }
             }
         }
     }
 
     /// <summary>Describes how tasks were grouped into work; null without tasks.</summary>
-    public string? Naming => _nameless.Count > 0 ? NumbersOnly
-        : _pieces.Count == 0 ? null
-        : IsByNames ? "task names"
-        : "task ids";
+    public string? Naming
+    {
+        get
+        {
+            if (HasNameless)
+            {
+                return NumbersOnly;
+            }
+
+            if (_pieces.Count == 0)
+            {
+                return null;
+            }
+
+            return IsByNames ? "task names" : "task ids";
+        }
+    }
 
     /// <summary>Whether there are tasks, and each of their names is one piece of work.</summary>
     public bool IsByNames =>
@@ -67,31 +88,28 @@ internal sealed class WorkCensus
     /// <summary>The ids of the most tasks that run for one piece of work.</summary>
     public IReadOnlyList<string> FindCopies()
     {
-        // Two frameworks may have the same name and nothing else in common.
-        var most = _pieces
-            .SelectMany(piece => piece.Tasks.Where(Runs).GroupBy(task => task.Framework))
-            .Append(FindNamelessCopies())
-            .MaxBy(tasks => tasks.Count())!; // there is one at least
+        var groups = new List<IEnumerable<ClusterTask>>();
+        foreach (var piece in _pieces)
+        {
+            // Two frameworks may have the same name and nothing else in common.
+            groups.AddRange(piece.Tasks.Where(Runs).GroupBy(task => task.Framework));
+        }
+
+        groups.Add(FindNamelessCopies());
+        var most = groups.MaxBy(tasks => tasks.Count())!; // there is one group at least
         return [.. most.Select(task => task.Id.Value)];
     }
 
     /// <summary>The work that ran, was not meant to end, and has no live task.</summary>
     public IReadOnlyList<string> FindMissing()
     {
-        var losses = _pieces.Where(piece => IsLost(piece.Tasks))
-            .Select(piece => (At: EndOf(piece.Tasks[^1]), Lost: (string?)piece.Key.Text))
-            .Concat(_nameless.Where(task => IsLost([task]))
-                .Select(task => (At: EndOf(task), Lost: (string?)task.Id.Value)));
-
-        // Some frameworks give each launch a new name, so new work may replace lost work.
-        var arrivals = _pieces.Where(piece => piece.Tasks.Any(Counts))
-            .Select(piece => piece.Tasks[0]).Concat(_nameless.Where(Counts))
-            .Select(task => (At: task.LaunchedAt, Lost: (string?)null));
+        var changes = FindLosses().Concat(FindArrivals()).OrderBy(change => change.At);
         var missing = new Queue<string>();
-        foreach (var (_, lost) in losses.Concat(arrivals).OrderBy(change => change.At))
+        foreach (var (_, lost) in changes)
         {
             if (lost is null)
             {
+                // Some frameworks give each launch a new name, so new work may replace lost work.
                 missing.TryDequeue(out _);
             }
             else
@@ -103,13 +121,42 @@ internal sealed class WorkCensus
         return [.. missing];
     }
 
-    private static IEnumerable<ClusterTask> TasksOf(Simulator simulator) =>
-        simulator.FrameworkTable.Known.Concat(simulator.FrameworkTable.Completed)
-            .SelectMany(
-                owner => owner.Tasks.Concat(owner.UnreachableTasks).Concat(owner.CompletedTasks))
-            .Concat(simulator.AgentTable.All.Where(agent => agent.Status == AgentStatus.Awaited)
-                .SelectMany(agent => agent.Tasks))
-            .Distinct();
+    private static IEnumerable<ClusterTask> TasksOf(Simulator simulator)
+    {
+        var frameworks = simulator.FrameworkTable.Known.Concat(simulator.FrameworkTable.Completed);
+        var knownToMaster = frameworks.SelectMany(
+            owner => owner.Tasks.Concat(owner.UnreachableTasks).Concat(owner.CompletedTasks));
+        var onAwaitedAgents = simulator.AgentTable.All
+            .Where(agent => agent.Status == AgentStatus.Awaited)
+            .SelectMany(agent => agent.Tasks);
+        return knownToMaster.Union(onAwaitedAgents);
+    }
+
+    private IEnumerable<WorkChange> FindLosses()
+    {
+        foreach (var piece in _pieces.Where(piece => IsLost(piece.Tasks)))
+        {
+            yield return new(EndOf(piece.Tasks[^1]), piece.Key.Text);
+        }
+
+        foreach (var task in _nameless.Where(task => IsLost([task])))
+        {
+            yield return new(EndOf(task), task.Id.Value);
+        }
+    }
+
+    private IEnumerable<WorkChange> FindArrivals()
+    {
+        foreach (var piece in _pieces.Where(piece => piece.Tasks.Any(IsLiveOrHasRun)))
+        {
+            yield return new(piece.Tasks[0].LaunchedAt, LostWork: null);
+        }
+
+        foreach (var task in _nameless.Where(IsLiveOrHasRun))
+        {
+            yield return new(task.LaunchedAt, LostWork: null);
+        }
+    }
 
     /// <summary>
     /// If more run than were learned, two of them do the same: a task that came back and the next
@@ -123,17 +170,26 @@ internal sealed class WorkCensus
             return running.TakeLast(1);
         }
 
-        var back = running.Where(task => task.OverAt is not null).MaxBy(EndOf);
-        var replacement = back is null ? null : running.Find(task => task != back
-            && WorkKey.ByName(task) == WorkKey.ByName(back) && task.LaunchedAt >= back.OverAt);
-        return back is null || replacement is null ? running.TakeLast(2) : [back, replacement];
+        var returned = running.Where(task => task.OverAt is not null).MaxBy(EndOf);
+        if (returned is null)
+        {
+            return running.TakeLast(2);
+        }
+
+        var replacement = running.Find(task => task != returned
+            && WorkKey.ByName(task) == WorkKey.ByName(returned)
+            && task.LaunchedAt >= returned.OverAt);
+        return replacement is null ? running.TakeLast(2) : [returned, replacement];
     }
 
     private bool TryAddPiece(IGrouping<WorkKey, ClusterTask> tasks)
     {
-        var isPiece = _keys[tasks.Key] = _known?.Keys.TryGetValue(tasks.Key, out var was) == true
-            ? was
-            : !RunConcurrently(tasks);
+        if (_known is null || !_known.Keys.TryGetValue(tasks.Key, out var isPiece))
+        {
+            isPiece = !RunConcurrently(tasks);
+        }
+
+        _keys[tasks.Key] = isPiece;
         if (isPiece)
         {
             _pieces.Add(new(tasks.Key, [.. tasks]));
@@ -143,43 +199,77 @@ internal sealed class WorkCensus
     }
 
     /// <summary>Whether a task was launched although the one before was known to run.</summary>
-    private static bool RunConcurrently(IEnumerable<ClusterTask> tasks) =>
-        tasks.Zip(tasks.Skip(1)).Any(pair => pair is var (old, next)
-            && !old.IsKillAsked
-            && (old.OverAt is { } over ? over > next.LaunchedAt : !old.State.IsTerminal())
-            && !(old.LaunchedAt < old.Framework.ReregisteredAt
-                && old.Framework.ReregisteredAt <= next.LaunchedAt));
+    private static bool RunConcurrently(IEnumerable<ClusterTask> tasks)
+    {
+        var neighbours = tasks.Zip(tasks.Skip(1));
+        return neighbours.Any(pair => WasKnownToRun(pair.First, pair.Second.LaunchedAt));
+    }
 
-    private static bool IsLost(IReadOnlyList<ClusterTask> tasks) =>
-        !tasks.Any(IsLive) && tasks.Any(HasRun)
-        && !IsSettled(tasks[^1])
-        && !tasks.Any(task => IsSettled(task) && LastStatusTime(task) >= LastStatusTime(tasks[^1]));
+    private static bool WasKnownToRun(ClusterTask task, Instant time)
+    {
+        var wasOver = task.OverAt is { } overAt ? overAt <= time : task.State.IsTerminal();
+        if (wasOver || task.IsKillAsked)
+        {
+            return false;
+        }
+
+        // A framework that has subscribed again in between may have forgotten the task.
+        var hasResubscribed = task.Framework.ReregisteredAt is { } resubscribedAt
+            && task.LaunchedAt < resubscribedAt
+            && resubscribedAt <= time;
+        return !hasResubscribed;
+    }
+
+    private static bool IsLost(IReadOnlyList<ClusterTask> tasks)
+    {
+        var newest = tasks[^1];
+        if (tasks.Any(IsLive) || !tasks.Any(HasRun) || IsSettled(newest))
+        {
+            return false;
+        }
+
+        var lostAt = LastStatusTime(newest);
+        var isSettledLater = tasks.Any(task => IsSettled(task) && LastStatusTime(task) >= lostAt);
+        return !isSettledLater;
+    }
 
     /// <summary>
     /// Whether a task ended as its framework meant it to. A framework that leaves takes its tasks
     /// along.
     /// </summary>
-    private static bool IsSettled(ClusterTask task) =>
-        task.State == TaskState.Finished || task.IsKillAsked
-        || (task.State == TaskState.Killed && task.Framework.HasLeft);
+    private static bool IsSettled(ClusterTask task)
+    {
+        var isKilledByTeardown = task.State == TaskState.Killed && task.Framework.HasLeft;
+        return task.State == TaskState.Finished || task.IsKillAsked || isKilledByTeardown;
+    }
 
     private static bool Runs(ClusterTask task) =>
         task is { Place: TaskPlace.Tracked, State: TaskState.Running, Kill: null };
 
-    private static bool IsLive(ClusterTask task) =>
-        !task.State.IsTerminal() && task.State != TaskState.Unreachable
-        && (task.Place == TaskPlace.Tracked || task.Agent.Status == AgentStatus.Awaited);
+    private static bool IsLive(ClusterTask task)
+    {
+        if (task.State.IsTerminal() || task.State == TaskState.Unreachable)
+        {
+            return false;
+        }
+
+        return task.Place == TaskPlace.Tracked || task.Agent.Status == AgentStatus.Awaited;
+    }
 
     private static bool HasRun(ClusterTask task) =>
         task.Statuses.Any(status => status.State == TaskState.Running);
 
-    private static bool Counts(ClusterTask task) =>
+    private static bool IsLiveOrHasRun(ClusterTask task) =>
         IsLive(task) || HasRun(task) || task.State == TaskState.Finished;
 
     private static Instant EndOf(ClusterTask task) => task.OverAt ?? task.LaunchedAt;
 
     private static double LastStatusTime(ClusterTask task) =>
-        task.Statuses is [.., { Timestamp: { } time }] ? time : 0;
+        task.Statuses is [.., var last] ? last.Timestamp.GetValueOrDefault() : 0;
+
+    /// <param name="At">When work was lost, or new work arrived.</param>
+    /// <param name="LostWork">The name of the lost work; null for an arrival.</param>
+    private readonly record struct WorkChange(Instant At, string? LostWork);
 
     /// <param name="Key">What its tasks share.</param>
     /// <param name="Tasks">Its tasks, in the order of their launches.</param>

@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Journal;
 
 /// <summary>
-/// What the tasks of a piece of work share: their name, or, if tasks of that name ran side by side,
+/// What the tasks of a piece of work share: their name, or, if tasks of that name ran in parallel,
 /// the stem of their ids. Waits, scenarios, the linter and faults all go by this.
 /// </summary>
 /// <param name="Framework">The name of their framework.</param>
@@ -26,7 +26,8 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
     /// </summary>
     public static ReadOnlySpan<char> StemOf(string id)
     {
-        if (WithoutCounter(id) is var start && start.Length < id.Length)
+        var start = WithoutCounter(id);
+        if (start.Length < id.Length)
         {
             return start;
         }
@@ -39,10 +40,12 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
     /// The same for all launches of a piece of work, without a look at other tasks: the name, and
     /// the stem of the id. An id without a known form may be new each time, and does not count.
     /// </summary>
-    public static string OfLaunch(string name, TaskId id) =>
-        StemOf(id.Value) is var stem && stem.Length < id.Value.Length
-            ? string.Concat(name, "\n", stem)
-            : name;
+    public static string OfLaunch(string name, TaskId id)
+    {
+        var stem = StemOf(id.Value);
+        var hasKnownForm = stem.Length < id.Value.Length;
+        return hasKnownForm ? string.Concat(name, "\n", stem) : name;
+    }
 
     /// <summary>An id without its trailing counter.</summary>
     public static ReadOnlySpan<char> WithoutCounter(string id)
@@ -51,9 +54,11 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
         return counters.MoveNext() ? id.AsSpan(0, counters.Current.Index) : id;
     }
 
+    // A number, a hash or a UUID at the end, with the separator before it.
     [GeneratedRegex($"([._:-]([0-9]+|[0-9a-fA-F]{{6,}})|(^|[._:-]){Uuid})$")]
     private static partial Regex Counter();
 
+    // An id that is only a number, or a UUID or a hash at the start with the separator after it.
     [GeneratedRegex($"^([0-9]+$|({Uuid}|[0-9a-fA-F]{{8,}})([._:-]|$))")]
     private static partial Regex UniquePrefix();
 }

@@ -101,25 +101,20 @@ internal sealed class Judge
 
     /// <summary>Takes the present state as the steady one, without having watched it.</summary>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
-    /// <param name="earlierLevel">A level that it may want to reach again.</param>
-    public void Presume(bool learnsWork, int earlierLevel)
+    /// <param name="earlierReplicas">A number of replicas that it may want to reach again.</param>
+    public void Presume(bool learnsWork, int earlierReplicas)
     {
         Survey(HostFacts.Unknown);
-        _healthy.Look(_presence, []);
+        _healthy.Look(_presence, copies: []);
         var before = Steady;
         var steady = Adopt(learnsWork);
-        var speed = _simulator.Clock.Speed;
-        var age = (_simulator.Now - Framework.RegisteredAt) / speed;
-        var recently = Steadiness.LearningTime * speed;
-
-        // A recent launch that has only restored the level is no sign of more to come.
-        var isGrowing = (before is null || before.MayGrow || steady.Level > before.Level)
-            && _tasks.Services.Exists(task => _simulator.Now - task.LaunchedAt < recently);
-        steady.MayGrow = steady.Level < Math.Max(1, earlierLevel) || age < Steadiness.LearningTime
-            || isGrowing
-            || new Obstacles(Framework, _simulator).FindLackOfOffers([_tasks.Services[0]])
-                is not null;
-        _calls.Usual = (Framework.Metrics.AllCalls / Math.Max(1, age.TotalSeconds)) + steady.Level;
+        var age = (_simulator.Now - Framework.RegisteredAt) / _simulator.Clock.Speed;
+        steady.MayGrow = steady.Level < Math.Max(1, earlierReplicas)
+            || age < Steadiness.LearningTime
+            || IsGrowing(before, steady)
+            || LacksOffersFor(_tasks.Services[0]);
+        var averageCallRate = Framework.Metrics.AllCalls / Math.Max(1, age.TotalSeconds);
+        _calls.Usual = averageCallRate + steady.Level;
         Problem = FindRecentChange(Steadiness.CalmTime);
         Doubt = null;
         NoteUndone();
@@ -150,6 +145,21 @@ internal sealed class Judge
         }
     }
 
+    private bool IsGrowing(WorkComparison? before, WorkComparison now)
+    {
+        // A recent launch that has only restored the replicas is no sign of more to come.
+        if (before is { MayGrow: false } && now.Level <= before.Level)
+        {
+            return false;
+        }
+
+        var recently = Steadiness.LearningTime * _simulator.Clock.Speed;
+        return _tasks.Services.Exists(task => _simulator.Now - task.LaunchedAt < recently);
+    }
+
+    private bool LacksOffersFor(ClusterTask task) =>
+        new Obstacles(Framework, _simulator).FindLackOfOffers([task]) is not null;
+
     /// <returns>Why the framework is not there; null if it is.</returns>
     private Problem? Survey(HostFacts host)
     {
@@ -163,13 +173,13 @@ internal sealed class Judge
 
         // A first SUBSCRIBE may time out before the framework has read its id.
         var isUnused = Steady is null && Framework is { Launches: 0, Tasks.Count: 0 };
-        var absence =
-            _presence.Look(Expected.Kind != FrameworkKind.Service || HasNoWork || isUnused);
+        var mayChangeId = Expected.Kind != FrameworkKind.Service || HasNoWork || isUnused;
+        var absence = _presence.Look(mayChangeId);
         _tasks = new(Framework, _simulator, _countsJobs);
         HasJobs |= _tasks.Jobs.Count > 0;
         _calls.Look(Now, Framework.Metrics.AllCalls);
-        if (absence is not null || host.IsStopped || stream != _presence.Stream
-            || running != _tasks.RunningFingerprint)
+        var hasChanged = stream != _presence.Stream || running != _tasks.RunningFingerprint;
+        if (hasChanged || absence is not null || host.IsStopped)
         {
             _calmSince = Now;
         }
@@ -180,8 +190,11 @@ internal sealed class Judge
     private WorkComparison Adopt(bool learnsWork)
     {
         // Before the first action, nothing has given it a reason to kill a task.
-        _healthy.KillsByDesign |= _simulator.Stories.IsEmpty
-            && Framework.CompletedTasks.Any(task => task.IsKillAsked);
+        if (_simulator.Stories.IsEmpty && Framework.CompletedTasks.Any(task => task.IsKillAsked))
+        {
+            _healthy.KillsByDesign = true;
+        }
+
         Steady = new(_presence, _simulator, _tasks, _countsJobs, learnsWork);
         OnSteady();
         return Steady;
@@ -208,23 +221,25 @@ internal sealed class Judge
             return absence ?? ExamineStart();
         }
 
-        var ofWork = absence is null && Expected.Kind != FrameworkKind.Idle
+        var workProblem = absence is null && Expected.Kind != FrameworkKind.Idle
             ? steady.Compare(_tasks, Expected.IgnoresJobs)
             : null;
         var harm = Expected.MayReplaceTasks ? null : _healthy.Look(_presence, steady.Copies);
-        if (absence is { Kind: ProblemKind.Left } && steady.Level == 0
-            && (HasJobs || Expected.Kind != FrameworkKind.Idle))
+        var runsTasks = HasJobs || Expected.Kind != FrameworkKind.Idle;
+        var hasOnlyJobs = runsTasks && steady.Level == 0;
+        if (hasOnlyJobs && absence is { Kind: ProblemKind.Left })
         {
             // A framework that has only jobs may leave when they are done.
             return HasNoWork ? null : absence with { Tasks = [.. Undone] };
         }
 
-        if (ofWork is null or { EndsByItself: true })
+        if (workProblem is null or { EndsByItself: true })
         {
-            ofWork = FindAgentAway() ?? ofWork;
+            workProblem = FindAgentAway() ?? workProblem;
         }
 
-        if ((absence ?? harm ?? ofWork) is { } problem)
+        var problem = absence ?? harm ?? workProblem;
+        if (problem is not null)
         {
             _calmSince = Now;
             return problem;
@@ -236,12 +251,12 @@ internal sealed class Judge
     /// <summary>Why the steady state cannot be learned yet; null if it can.</summary>
     private Problem? ExamineStart()
     {
-        // Jobs are only told apart beside services. Otherwise the level is that of all tasks.
+        // Jobs are only told apart beside services. Otherwise all tasks count as replicas.
+        var allTasks = Framework.Tasks.Concat(Framework.CompletedTasks);
         var isMixed = Framework.Tasks.Any(task => task.IsService(_simulator))
-            && Framework.Tasks.Concat(Framework.CompletedTasks).Any(
-                task => task.Plan is not null && !task.IsService(_simulator));
+            && allTasks.Any(task => task.Plan is not null && !task.IsService(_simulator));
         _countsJobs = !Expected.IgnoresJobs && !isMixed;
-        if (Expected.Kind != FrameworkKind.Idle && FindWrongLevel() is { } wrong)
+        if (Expected.Kind != FrameworkKind.Idle && FindWrongReplicas() is { } wrong)
         {
             return wrong;
         }
@@ -255,20 +270,23 @@ internal sealed class Judge
         return FindRecentChange(calm) ?? FindLateAcknowledgement();
     }
 
-    private Problem? FindWrongLevel()
+    private Problem? FindWrongReplicas()
     {
-        if (Expected.Level is not { } level)
+        if (Expected.Level is not { } replicas)
         {
             return _tasks.Running == 0 ? new(ProblemKind.NoTask, Name) : null;
         }
 
-        var kind = _tasks.Running < level ? ProblemKind.WorkMissing : ProblemKind.TooManyTasks;
-        return _tasks.Running == level
-            ? null
-            : new(kind, Name) { Found = _tasks.Running, Expected = level };
+        if (_tasks.Running == replicas)
+        {
+            return null;
+        }
+
+        var kind = _tasks.Running < replicas ? ProblemKind.WorkMissing : ProblemKind.TooManyTasks;
+        return new(kind, Name) { Found = _tasks.Running, Expected = replicas };
     }
 
-    /// <summary>A batch job is steady when it is over, and has done what it does without trouble.
+    /// <summary>A batch job is steady when it is over, and has done what it does without faults.
     /// </summary>
     private Problem? ExamineJob(Problem? absence, HostFacts host)
     {
@@ -287,16 +305,21 @@ internal sealed class Judge
         }
 
         // A job that has left can do no more work, but its process may yet report that.
-        if (absence is { Kind: ProblemKind.Left } && difference is not null
-            && (!host.HasProcess || _presence.AbsentFor > Steadiness.JobEndTime))
+        var mayYetReport = host.HasProcess && _presence.AbsentFor <= Steadiness.JobEndTime;
+        if (absence is { Kind: ProblemKind.Left } && difference is not null && !mayYetReport)
         {
             return difference with { IsFinal = true };
         }
 
         // A job may leave before its process exits.
-        if (((Framework.HasLeft ? null : absence) ?? difference) is { } found)
+        if (absence is not null && !Framework.HasLeft)
         {
-            return found;
+            return absence;
+        }
+
+        if (difference is not null)
+        {
+            return difference;
         }
 
         if (usual?.ExitCode is not null)
@@ -331,10 +354,13 @@ internal sealed class Judge
         var late = _simulator.PendingStatuses.Views
             .TakeWhile(wait => _simulator.Now - wait.Since > limit)
             .FirstOrDefault(wait => wait.FrameworkId == Framework.Id);
-        return late is null ? null : new(ProblemKind.UpdateUnacknowledged, Name)
+        if (late is null)
         {
-            Tasks = [late.TaskId?.Value ?? "an operation"],
-        };
+            return null;
+        }
+
+        var subject = late.TaskId?.Value ?? "an operation";
+        return new(ProblemKind.UpdateUnacknowledged, Name) { Tasks = [subject] };
     }
 
     private Problem? FindFlood() => _calls.IsFlood

@@ -32,11 +32,18 @@ internal sealed class FailureCount
     public void OnEffect(in JournalEntry entry)
     {
         var isOfStream = entry.Kind == JournalKind.End;
-        var isOfTask = entry is { Kind: JournalKind.Event, Task: not null, State: not null }
-            and { State: not ("TASK_STAGING" or "TASK_STARTING" or "TASK_RUNNING") }
-            and { State: not ("TASK_KILLING" or "TASK_FINISHED") };
-        var failure = new Failure(entry.Framework, isOfTask ? entry.Task : null, entry.Time);
-        if (!(isOfStream || isOfTask) || _open.Exists(failure.IsSame))
+        var isUpdate = entry is { Kind: JournalKind.Event, Task: not null, State: not null };
+        var isUsualState = entry.State is "TASK_STAGING" or "TASK_STARTING" or "TASK_RUNNING"
+            or "TASK_KILLING" or "TASK_FINISHED";
+        var isOfTask = isUpdate && !isUsualState;
+        if (!isOfStream && !isOfTask)
+        {
+            return;
+        }
+
+        var task = isOfTask ? entry.Task : null;
+        var failure = new Failure(entry.Framework, task, entry.Time);
+        if (_open.Exists(failure.IsSame))
         {
             return;
         }
@@ -52,8 +59,8 @@ internal sealed class FailureCount
     /// <summary>Takes any entry: a stream or a lost task may be back.</summary>
     public void Observe(in JournalEntry entry)
     {
-        if (_open.Count > 0 && entry is { Kind: JournalKind.Event }
-            and ({ Type: "SUBSCRIBED" } or { State: "TASK_RUNNING" }))
+        var isBack = entry.Type == "SUBSCRIBED" || entry.State == "TASK_RUNNING";
+        if (_open.Count > 0 && entry.Kind == JournalKind.Event && isBack)
         {
             var back = new Failure(entry.Framework, entry.Task, entry.Time);
             Mend(_open.FindIndex(back.IsSame), entry.Time);
@@ -71,10 +78,10 @@ internal sealed class FailureCount
 
         var name = task.Framework.Info.Name;
         var stem = WorkKey.StemOf(task.Id.Value).ToString();
-        var index = _open.FindIndex(one => one.Framework == name && one.Stem == stem);
+        var index = _open.FindIndex(open => open.Framework == name && open.Stem == stem);
         if (index < 0 && isService && stem == task.Id.Value)
         {
-            index = _open.FindIndex(one => one.Framework == name && one.Task is not null);
+            index = _open.FindIndex(open => open.Framework == name && open.Task is not null);
         }
 
         Mend(index, task.LaunchedAt);
@@ -93,8 +100,15 @@ internal sealed class FailureCount
         var delay = time - _open[index].Time;
         _open.RemoveAt(index);
         _mended++;
-        _shortest = delay < _shortest ? delay : _shortest;
-        _longest = delay > _longest ? delay : _longest;
+        if (delay < _shortest)
+        {
+            _shortest = delay;
+        }
+
+        if (delay > _longest)
+        {
+            _longest = delay;
+        }
     }
 
     /// <param name="Framework">The name of its framework.</param>

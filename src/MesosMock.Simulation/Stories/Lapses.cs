@@ -15,7 +15,9 @@ internal static class Lapses
     /// <summary>Whether a rule has just sent a framework something unusual but valid.</summary>
     public static bool ForbidsClosing(FaultRule rule, Framework framework, Instant now) =>
         rule.Definition.Id is "wire.unknown" or "wire.fragment"
-        && now - rule.LastFiredAt <= ReactionTime && rule.Concerns(FaultSubject.Of(framework));
+        && rule.LastFiredAt is { } firedAt
+        && now - firedAt <= ReactionTime
+        && rule.Concerns(FaultSubject.Of(framework));
 
     public static Lapse OfClosing(TimeSpan after) => new(
         after,

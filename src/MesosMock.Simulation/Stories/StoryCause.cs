@@ -21,9 +21,7 @@ internal sealed class StoryCause(Simulator simulator)
     public bool HasReachedTask { get; set; }
 
     /// <summary>Whether it can fail something more than once.</summary>
-    public bool MayRepeat => Ratios.Count > 0
-        || Rules.Any(rule => rule.Options.Every is not null
-            || rule.Fault is AgentBlackHole or not IActiveFault);
+    public bool MayRepeat => Ratios.Count > 0 || Rules.Any(MayHitAgain);
 
     public bool IsUnfired =>
         Rules.Count > 0 && Rules.All(rule => rule.Fired == 0 || rule.Options.DryRun);
@@ -33,6 +31,27 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>Whether a ratio still has the value that the action gave it.</summary>
     public bool IsInEffect(SettingValue ratio) =>
         ratio.Key.Read(simulator.SettingOverrides.InForce) == ratio.Value;
+
+    public bool HasActiveRatio(Func<EmulationSetting, bool> isMeant)
+    {
+        foreach (var ratio in Ratios)
+        {
+            if (isMeant(ratio.Key) && IsInEffect(ratio))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Whether an earlier action has set ratios, and this one sets all of them again.
+    /// </summary>
+    public bool OverwritesRatiosOf(StoryCause earlier)
+    {
+        var keys = Ratios.Select(ratio => ratio.Key).ToList();
+        return earlier.Ratios.Count > 0 && earlier.Ratios.All(ratio => keys.Contains(ratio.Key));
+    }
 
     /// <summary>Whether it ends a task that has just been launched. The journal gives the launch
     /// as the cause of that.</summary>
@@ -68,4 +87,11 @@ internal sealed class StoryCause(Simulator simulator)
     public string? FindPlannedEffect() => Partitioned is { IsPartitioned: true } agent
         ? $"{SelectorMatcher.ShortIdOf(agent)} has yet to return"
         : null;
+
+    private static bool MayHitAgain(FaultRule rule)
+    {
+        var waitsForOpportunities = rule.Fault is not IActiveFault;
+        var isPeriodic = rule.Options.Every is not null;
+        return waitsForOpportunities || isPeriodic || rule.Fault is AgentBlackHole;
+    }
 }

@@ -19,7 +19,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private Finding? _worst;
     private Lapse? _lapse;
     private Suggestion? _suggestion = head.Suggestion;
-    private (ActionStory Story, string? Owed, string? Delay, string? Planned)? _view;
+    private CachedView? _view;
 
     public ActionStory Head => head;
 
@@ -69,10 +69,17 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public void Add(Finding finding, Instant now)
     {
-        if (_lintRules.Add($"{finding.Rule} {finding.Severity}"))
+        if (!_lintRules.Add($"{finding.Rule} {finding.Severity}"))
         {
-            Add(now, new(StoryStepKind.Finding, $"{TitleOf(finding)}: {finding.Message}"), false);
-            _worst = finding.Severity > (_worst?.Severity ?? Severity.Hint) ? finding : _worst;
+            return;
+        }
+
+        var step = new StepText(StoryStepKind.Finding, $"{TitleOf(finding)}: {finding.Message}");
+        Add(now, step, isCaused: false);
+        var worstSoFar = _worst?.Severity ?? Severity.Hint;
+        if (finding.Severity > worstSoFar)
+        {
+            _worst = finding;
         }
     }
 
@@ -86,9 +93,16 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public bool Knows(string task) => _states.ContainsKey(task);
 
     /// <summary>Whether a new task may replace one that the story has named.</summary>
-    public bool MayBeReplacedBy(ClusterTask task) => _states.Count > 0
-        && _states.Keys.Take(ReplacedMax).Select(WorkCensus.WithoutCounter)
-            .Contains(WorkCensus.WithoutCounter(task.Id.Value));
+    public bool MayBeReplacedBy(ClusterTask task)
+    {
+        if (_states.Count == 0)
+        {
+            return false;
+        }
+
+        var knownStems = _states.Keys.Take(ReplacedMax).Select(WorkCensus.WithoutCounter);
+        return knownStems.Contains(WorkCensus.WithoutCounter(task.Id.Value));
+    }
 
     /// <summary>Remembers the state of a task; false if that is the one it had.</summary>
     public bool TryChange(string task, string? state)
@@ -111,14 +125,16 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <param name="changedAt">When tasks or streams last changed.</param>
     /// <param name="running">The end of a sentence that counts the tasks.</param>
     /// <param name="followed">The newest stories that see this judgement.</param>
-    public void See(
+    public void OnJudgement(
         Judgement judgement, Instant changedAt, string? running, IEnumerable<StoryDraft> followed)
     {
         var recovery = End.FirmRecovery;
-        End.See(judgement, changedAt, running);
+        End.OnJudgement(judgement, changedAt, running);
         if (recovery is { } time && End.FirmRecovery is null)
         {
-            Steps.Add(time, new(StoryStepKind.Recovered, $"recovered{End.Running}"), false);
+            // A new problem has ended the recovery, which stays in the story as a step.
+            var step = new StepText(StoryStepKind.Recovered, $"recovered{End.Running}");
+            Steps.Add(time, step, isCaused: false);
         }
 
         if (End.Problem is not null && followed.Contains(this))
@@ -133,10 +149,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     {
         var delay = cause.FindDelay();
         var planned = cause.FindPlannedEffect();
-        if (_view is { } known && !IsFollowed
-            && (known.Owed, known.Delay, known.Planned) == (owed, delay, planned))
+        if (!IsFollowed && _view is not null && _view.IsFor(owed, delay, planned))
         {
-            return known.Story;
+            return _view.Story;
         }
 
         var ofJudge = End.Conclude(IsFollowed);
@@ -154,7 +169,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Lapse = _lapse,
             Judgement = Shorten(line.Judgement),
         };
-        _view = (story, owed, delay, planned);
+        _view = new CachedView(story, owed, delay, planned);
         return story;
     }
 
@@ -180,25 +195,37 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <returns>Null if there is neither.</returns>
     private LastLine? WithMistake(LastLine line)
     {
-        var mistake = (_worst, _lapse) switch
-        {
-            ({ } worst, _) => $"{TitleOf(worst)} after {SpanText.Rough(worst.Last - head.Time)}",
-            (_, { } lapse) => $"{lapse.Text} after {SpanText.Rough(lapse.After)}",
-            _ => null,
-        };
-        if (mistake is null)
+        if (DescribeMistake() is not { } mistake)
         {
             return null;
         }
 
-        var hasFailed = line.Judgement.Verdict == Verdict.Fail || _lapse is not null
+        var hasFailed = line.Judgement.Verdict == Verdict.Fail
+            || _lapse is not null
             || _worst is { Severity: Severity.Error };
+        var verdict = hasFailed ? Verdict.Fail : Verdict.Weak;
         var problem = line.Judgement.Doubt is null ? line.Judgement.Problem : null;
         var addsNothing = line.Outcome is StoryOutcome.Open or StoryOutcome.Unharmed
             && End.Failures.Count == 0;
-        return new(
-            StoryOutcome.Failed,
-            addsNothing ? mistake : $"{mistake}; {line.Text}",
-            new(hasFailed ? Verdict.Fail : Verdict.Weak, problem));
+        var text = addsNothing ? mistake : $"{mistake}; {line.Text}";
+        return new(StoryOutcome.Failed, text, new Judgement(verdict, problem));
+    }
+
+    private string? DescribeMistake()
+    {
+        if (_worst is not null)
+        {
+            return $"{TitleOf(_worst)} after {SpanText.Rough(_worst.Last - head.Time)}";
+        }
+
+        return _lapse is null ? null : $"{_lapse.Text} after {SpanText.Rough(_lapse.After)}";
+    }
+
+    /// <summary>A view of the story, with the texts that it was made from.</summary>
+    private sealed record CachedView(
+        ActionStory Story, string? Owed, string? Delay, string? Planned)
+    {
+        public bool IsFor(string? owed, string? delay, string? planned) =>
+            Owed == owed && Delay == delay && Planned == planned;
     }
 }

@@ -57,7 +57,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <param name="judgement">The judgement of a look.</param>
     /// <param name="changedAt">When tasks or streams last changed.</param>
     /// <param name="running">The end of a sentence that counts the tasks.</param>
-    public void See(Judgement judgement, Instant changedAt, string? running)
+    public void OnJudgement(Judgement judgement, Instant changedAt, string? running)
     {
         if (Judgement.Verdict == Verdict.Fail)
         {
@@ -69,7 +69,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _wasLate |= judgement.Verdict == Verdict.Weak;
         if (Problem is { } problem)
         {
-            SeeProblem(problem);
+            OnProblem(problem);
             return;
         }
 
@@ -88,20 +88,22 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public LastLine Conclude(bool isFollowed)
     {
         // Even the loss of an empty agent may end a framework.
-        var isDead = Problem is { Damage: Damage.Dead } or { IsFinal: true }
-            && Judgement.Doubt is null;
-        if (cause.HasHitNothing && (cause.IsUnfired || !isDead))
+        var isFatal = Problem is { Damage: Damage.Dead } or { IsFinal: true };
+        var isDead = isFatal && Judgement.Doubt is null;
+        var wasHarmless = cause.HasHitNothing && !isDead;
+        if (cause.IsUnfired || wasHarmless)
         {
-            var miss = Unclear(new(DoubtKind.NotInjected));
+            var miss = Unclear(new Doubt(DoubtKind.NotInjected));
             return miss with { Text = cause.FindDelay() ?? miss.Text };
         }
 
         var lasting = cause.FindLasting();
         var isLasting = _blamedFor >= LastingTrouble.LengthMin;
-        if (lasting is not null && Failures.Count > 0 && Judgement.Verdict != Verdict.Fail
-            && !(isDead && isLasting))
+        var staysDead = isDead && isLasting;
+        var hasFailed = Judgement.Verdict == Verdict.Fail || staysDead;
+        if (lasting is not null && Failures.Count > 0 && !hasFailed)
         {
-            return Count(lasting, isLasting);
+            return DescribeFailures(lasting, isLasting);
         }
 
         if (Problem is { } problem)
@@ -111,7 +113,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         if (Running is null)
         {
-            return Unclear(new(DoubtKind.NoFramework));
+            return Unclear(new Doubt(DoubtKind.NoFramework));
         }
 
         var line = DescribeSteady(isFollowed);
@@ -123,16 +125,29 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private static LastLine Unclear(Doubt doubt, Problem? problem = null) =>
         new(StoryOutcome.Open, $"unclear: {doubt.Text}", new(Verdict.Unclear, problem, doubt));
 
-    private void SeeProblem(Problem problem)
+    private void OnProblem(Problem problem)
     {
         var now = simulator.RealTime.Now;
         _problemSeenAt = simulator.Now;
-        _blamedSince = Judgement.Doubt is null ? _blamedSince ?? (simulator.Now, now) : null;
-        _blamedFor = now - (_blamedSince?.RealTime ?? now);
+        if (Judgement.Doubt is null)
+        {
+            _blamedSince ??= (simulator.Now, now);
+            _blamedFor = now - _blamedSince.Value.RealTime;
+        }
+        else
+        {
+            _blamedSince = null;
+            _blamedFor = TimeSpan.Zero;
+        }
+
         if (problem.Kind == ProblemKind.AgentAway)
         {
             // The agent may be back before a task has suffered.
-            cause.HasReachedTask |= cause.Rules.Count > 0 && !cause.IsUnfired;
+            if (cause.Rules.Count > 0 && !cause.IsUnfired)
+            {
+                cause.HasReachedTask = true;
+            }
+
             return;
         }
 
@@ -153,8 +168,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         return new(since.At - start, length * simulator.Clock.Speed, JudgementText.Still(problem));
     }
 
-    /// <summary>While a cause lasts, the moment says little, so the sign stays the same.</summary>
-    private LastLine Count(Doubt lasting, bool isProblemLasting)
+    /// <summary>While a cause lasts, one look says little, so the outcome stays open.</summary>
+    private LastLine DescribeFailures(Doubt lasting, bool isProblemLasting)
     {
         if (Problem is { } problem && isProblemLasting)
         {
@@ -176,8 +191,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         }
 
         var hasFailed = Judgement.Verdict == Verdict.Fail;
-        var span = (hasFailed ? _problemSeenAt : simulator.Now) - start;
-        var text = JudgementText.Still(problem, $" after {SpanText.Rough(span)}");
+        var end = hasFailed ? _problemSeenAt : simulator.Now;
+        var text = JudgementText.Still(problem, $" after {SpanText.Rough(end - start)}");
         if (hasFailed)
         {
             return new(StoryOutcome.Failed, text, Judgement);
@@ -211,10 +226,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         // The next action may have ended what the framework had left as it was.
         if (Unmended is { } left && left.Length >= Limits.Usual.Prompt * simulator.Clock.Speed)
         {
-            return Unclear(new(DoubtKind.OtherAction, "the next action")) with
-            {
-                Text = $"when the next action came, {left.Text}; {end}",
-            };
+            var unclear = Unclear(new Doubt(DoubtKind.OtherAction, "the next action"));
+            return unclear with { Text = $"when the next action came, {left.Text}; {end}" };
         }
 
         var note = isCounted ? Failures.Text : cause.FindPlannedEffect();

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Stories;
 /// the linter it only observes: it sets no timer and writes no entry, so a run is the same without
 /// it. It does nothing before the first action.
 /// </summary>
-internal sealed class StoryRecorder(Simulator simulator)
+internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 {
     /// <summary>Stories that are kept; older ones are dropped.</summary>
     public const int StoriesMax = 200;
@@ -19,7 +19,6 @@ internal sealed class StoryRecorder(Simulator simulator)
     // The pause between two looks while no task and no stream changes.
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(500);
 
-    private readonly Judges _judges = new(simulator);
     private readonly List<StoryDraft> _stories = [];
     private readonly List<StoryDraft> _followed = [];
     private readonly List<StoryDraft> _undecided = [];
@@ -40,7 +39,8 @@ internal sealed class StoryRecorder(Simulator simulator)
     private TimeSpan _lookedAt;
 
     // The story that was followed last, and until when.
-    private (StoryDraft Story, TimeSpan Until)? _last;
+    private StoryDraft? _lastFollowed;
+    private TimeSpan _lastFollowedUntil;
 
     public bool IsEmpty => _stories.Count == 0;
 
@@ -66,21 +66,13 @@ internal sealed class StoryRecorder(Simulator simulator)
                 Look();
             }
 
-            var owed = (simulator.Linter?.FindOwed() ?? [])
-                .ToLookup(owed => FindByEntry(owed.Entry), owed => owed.Text);
-            return _stories.ConvertAll(story => story.View(owed[story].FirstOrDefault()));
+            var allOwed = simulator.Linter?.FindOwed() ?? [];
+            var owedByStory = allOwed.ToLookup(owed => FindByEntry(owed.Entry), owed => owed.Text);
+            return _stories.ConvertAll(story => story.View(owedByStory[story].FirstOrDefault()));
         }
     }
 
     private TimeSpan Now => simulator.RealTime.Now;
-
-    /// <summary>Answers a wait for <c>steady</c>.</summary>
-    /// <param name="began">The real time at which the wait began.</param>
-    public Judgement JudgeWait(TimeSpan began)
-    {
-        EndTurn();
-        return _judges.JudgeWait(IsFollowing, began);
-    }
 
     /// <summary>Whether failures were injected after an entry, and none has hit anything.</summary>
     public bool HasOnlyMissed(long entry)
@@ -108,7 +100,7 @@ internal sealed class StoryRecorder(Simulator simulator)
             .ForEach(StopFollowing);
         if (!_followed.Exists(story => story.End.Problem is not null))
         {
-            _judges.Presume(learnsWork: true);
+            judges.Presume(learnsWork: true);
         }
 
         _ofAction = [];
@@ -130,16 +122,23 @@ internal sealed class StoryRecorder(Simulator simulator)
         var story = new StoryStart(action, result, simulator).Begin(rules);
         var earlier = _followed.Find(followed => followed.End.Problem is not null)?.End.Judgement;
         Add(story);
-        Array.ForEach(rules, rule => _rules[rule.Number] = story);
+        foreach (var rule in rules)
+        {
+            _rules[rule.Number] = story;
+        }
+
         Remember(result.Sequence, story);
         Follow(story);
         if (earlier is not null)
         {
             // If this action ends an earlier problem at once, its story also shows a recovery.
-            _followed.ForEach(followed => followed.See(earlier, simulator.Now, null, _followed));
+            foreach (var followed in _followed)
+            {
+                followed.OnJudgement(earlier, simulator.Now, running: null, _followed);
+            }
         }
 
-        _judges.OnAction();
+        judges.OnAction();
         entries.ForEach(entry => Observe(entry));
         Look();
     }
@@ -152,8 +151,7 @@ internal sealed class StoryRecorder(Simulator simulator)
             return;
         }
 
-        if (entry is { Kind: JournalKind.Stream or JournalKind.End or JournalKind.Note }
-            or { Kind: JournalKind.Event, Type: "UPDATE" or "SUBSCRIBED" })
+        if (IsChange(entry))
         {
             NoteChange(entry.Time);
             foreach (var story in _followed)
@@ -164,16 +162,24 @@ internal sealed class StoryRecorder(Simulator simulator)
 
         WatchForLapses(entry);
         var cause = FindCause(entry);
-        if (cause is not null
-            && entry is { Kind: JournalKind.Timer or JournalKind.Fault or JournalKind.Draw }
-                or { Kind: JournalKind.Note, Type: ProcessEntries.Type })
+        if (cause is not null && PassesCauseOn(entry))
         {
             Remember(entry.Sequence, cause);
         }
 
-        if ((cause is not null || MayBeRelevant(entry)) && StepOf(entry) is { } text)
+        var isRelevant = cause is not null || MayBeRelevant(entry);
+        if (!isRelevant || StepOf(entry) is not { } text)
         {
-            Tell(entry, text, cause);
+            return;
+        }
+
+        if (cause is null)
+        {
+            AddUncausedStep(entry, text);
+        }
+        else
+        {
+            AddCausedStep(entry, text, cause);
         }
     }
 
@@ -196,7 +202,8 @@ internal sealed class StoryRecorder(Simulator simulator)
     {
         if (!finding.IsIgnored)
         {
-            FindByEntry(entry > 0 ? entry : simulator.Journal.Last)?.Add(finding, simulator.Now);
+            var evidence = entry > 0 ? entry : simulator.Journal.Last;
+            FindByEntry(evidence)?.Add(finding, simulator.Now);
         }
     }
 
@@ -209,17 +216,16 @@ internal sealed class StoryRecorder(Simulator simulator)
         }
 
         RecordLaunches();
-        if (!_judges.MayLook || (!_hasChanged && Now - _lookedAt < IdlePause))
+        var isLookDue = _hasChanged || Now - _lookedAt >= IdlePause;
+        if (!isLookDue || !judges.MayLook)
         {
             return;
         }
 
         // A job has only recovered if it does not give up soon afterwards.
-        if (!IsFollowing && _hasChanged && _last is var (story, until)
-            && Now - until < Steadiness.Patience
-            && _judges.All.Any(judge => !judge.Framework.IsConnected && judge.HasWorkUndone))
+        if (!IsFollowing && _hasChanged && _lastFollowed is not null && HasJobGivenUp())
         {
-            Follow(story);
+            Follow(_lastFollowed);
         }
 
         if (IsFollowing)
@@ -229,16 +235,36 @@ internal sealed class StoryRecorder(Simulator simulator)
         else if (_hasChanged)
         {
             // An action may take effect much later, so what it is compared with stays current.
-            _judges.Presume(learnsWork: false);
+            judges.Presume(learnsWork: false);
             _hasChanged = false;
         }
     }
 
+    /// <summary>Whether an entry may mean that tasks or streams have changed.</summary>
+    private static bool IsChange(in JournalEntry entry) => entry.Kind switch
+    {
+        JournalKind.Stream or JournalKind.End or JournalKind.Note => true,
+        JournalKind.Event => entry.Type is "UPDATE" or "SUBSCRIBED",
+        _ => false,
+    };
+
+    /// <summary>Whether the effects of an entry count as effects of its own cause.</summary>
+    private static bool PassesCauseOn(in JournalEntry entry) => entry.Kind switch
+    {
+        JournalKind.Timer or JournalKind.Fault or JournalKind.Draw => true,
+        JournalKind.Note => entry.Type == ProcessEntries.Type,
+        _ => false,
+    };
+
+    private bool HasJobGivenUp() =>
+        Now - _lastFollowedUntil < Steadiness.Patience
+        && judges.All.Any(judge => !judge.Framework.IsConnected && judge.HasWorkUndone);
+
     private void Add(StoryDraft story)
     {
         // Each step of a slider is an action, and only the last one matters.
-        if (_stories is [.., { Cause.Ratios.Count: > 0, Steps.Count: 0 } last]
-            && last.Cause.Ratios.All(old => story.Cause.Ratios.Any(ratio => ratio.Key == old.Key)))
+        var last = _stories.LastOrDefault();
+        if (last is not null && last.Steps.Count == 0 && story.Cause.OverwritesRatiosOf(last.Cause))
         {
             Drop(last);
         }
@@ -298,45 +324,70 @@ internal sealed class StoryRecorder(Simulator simulator)
     private void StopFollowing(StoryDraft story)
     {
         story.StopFollowing();
-        _last = (story, Now);
+        _lastFollowed = story;
+        _lastFollowedUntil = Now;
         _followed.Remove(story);
         _undecided.Remove(story);
     }
 
     private void WatchForLapses(in JournalEntry entry)
     {
-        if (entry is { Kind: JournalKind.Stream, Type: "closed by client" }
-            && entry.Framework is { } name
-            && simulator.FrameworkTable.Known.FirstOrDefault(known => known.Info.Name == name)
-                is { } framework)
+        if (entry.StreamChange != StreamChange.ClosedByClient || entry.Framework is not { } name)
         {
-            var now = simulator.Now;
-            foreach (var rule in simulator.Faults.Rules)
+            return;
+        }
+
+        var frameworks = simulator.FrameworkTable.Known;
+        var framework = frameworks.FirstOrDefault(known => known.Info.Name == name);
+        if (framework is null)
+        {
+            return;
+        }
+
+        var now = simulator.Now;
+        foreach (var rule in simulator.Faults.Rules)
+        {
+            if (Lapses.ForbidsClosing(rule, framework, now)
+                && _rules.TryGetValue(rule.Number, out var story))
             {
-                if (Lapses.ForbidsClosing(rule, framework, now)
-                    && _rules.TryGetValue(rule.Number, out var story))
-                {
-                    story.Add(Lapses.OfClosing(now - story.Head.Time));
-                }
+                story.Add(Lapses.OfClosing(now - story.Head.Time));
             }
         }
     }
 
     /// <summary>The action that the journal gives as an entry's cause; null for none.</summary>
-    private StoryDraft? FindCause(in JournalEntry entry) => entry switch
+    private StoryDraft? FindCause(in JournalEntry entry)
     {
-        { Kind: JournalKind.Call or JournalKind.Lint } => null,
-        { Task: { } task, State: "TASK_FAILED" or "TASK_GONE" or "TASK_LOST" }
-            when _doomed.Remove(task, out var doom) => doom,
-        { Kind: JournalKind.Fault } when _rules.TryGetValue(entry.Count, out var adder)
-            && !_causes.ContainsKey(entry.Cause) => adder,
-        { Kind: JournalKind.Draw, State: { } state and not "TASK_FINISHED" } =>
-            FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase))
-                ?? FindCauseOf(entry.Cause),
-        { Kind: JournalKind.Timer, Type: nameof(AgentEmulation) } =>
-            FindByRatio(key => key.IsOfAgents),
-        _ => FindCauseOf(entry.Cause),
-    };
+        if (entry.Kind is JournalKind.Call or JournalKind.Lint)
+        {
+            return null;
+        }
+
+        var isFailure = entry.State is "TASK_FAILED" or "TASK_GONE" or "TASK_LOST";
+        if (isFailure && entry.Task is { } task && _doomed.Remove(task, out var story))
+        {
+            return story;
+        }
+
+        if (entry.Kind == JournalKind.Fault && !_causes.ContainsKey(entry.Cause))
+        {
+            var ruleNumber = entry.Count;
+            return _rules.GetValueOrDefault(ruleNumber);
+        }
+
+        if (entry.Kind == JournalKind.Draw && entry.State is { } state && state != "TASK_FINISHED")
+        {
+            return FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase))
+                ?? FindCauseOf(entry.Cause);
+        }
+
+        if (entry is { Kind: JournalKind.Timer, Type: nameof(AgentEmulation) })
+        {
+            return FindByRatio(key => key.IsOfAgents);
+        }
+
+        return FindCauseOf(entry.Cause);
+    }
 
     private StoryDraft? FindCauseOf(long entry) => _causes.TryGetValue(entry, out var action)
         ? FindStory(action)
@@ -345,9 +396,8 @@ internal sealed class StoryRecorder(Simulator simulator)
     private StoryDraft? FindStory(long action) =>
         _stories.FindLast(story => story.Head.Sequence == action);
 
-    private StoryDraft? FindByRatio(Func<EmulationSetting, bool> isMeant) => _stories.FindLast(
-        story => story.Cause.Ratios.Count > 0 && story.Cause.Ratios
-            .Any(ratio => isMeant(ratio.Key) && story.Cause.IsInEffect(ratio)));
+    private StoryDraft? FindByRatio(Func<EmulationSetting, bool> isMeant) =>
+        _stories.FindLast(story => story.Cause.HasActiveRatio(isMeant));
 
     /// <summary>The action that caused an entry, else the newest that was followed then.</summary>
     private StoryDraft? FindByEntry(long entry) => FindCauseOf(entry)
@@ -379,42 +429,61 @@ internal sealed class StoryRecorder(Simulator simulator)
         return StepText.Of(entry, arrives: !isSilent);
     }
 
-    private void Tell(in JournalEntry entry, StepText text, StoryDraft? cause)
+    private void AddCausedStep(in JournalEntry entry, StepText text, StoryDraft story)
     {
-        var task = entry.Kind == JournalKind.Event ? entry.Task : null;
-        if (cause is not null)
+        if (entry is { Kind: JournalKind.Event, Task: { } task })
         {
-            if (task is null || cause.TryChange(task, entry.State))
+            if (!story.TryChange(task, entry.State))
             {
-                Follow(cause);
-                _judges.OnEffect();
-                cause.Cause.HasReachedTask |= task is not null;
-                if (cause.Cause.MayRepeat)
-                {
-                    cause.End.Failures.OnEffect(entry);
-                }
-
-                cause.Add(entry.Time, text, isCaused: true);
+                return;
             }
 
+            story.Cause.HasReachedTask = true;
+        }
+
+        Follow(story);
+        judges.OnEffect();
+        if (story.Cause.MayRepeat)
+        {
+            story.End.Failures.OnEffect(entry);
+        }
+
+        story.Add(entry.Time, text, isCaused: true);
+    }
+
+    private void AddUncausedStep(in JournalEntry entry, StepText text)
+    {
+        if (entry is { Kind: JournalKind.Event, Task: { } task })
+        {
+            AddUncausedUpdate(entry, text, task);
             return;
         }
 
-        // A repeated update belongs to the story that has the first copy.
-        var isOfOne = task is not null
-            && _stories.TakeLast(FollowedMax).Any(recent => recent.Knows(task));
-        foreach (var story in _followed.Where(story => !isOfOne || story.Knows(task ?? "")))
+        if (text.Kind == StoryStepKind.Cluster || entry.Type == "RESCIND")
         {
-            var isNews = task is null
-                ? text.Kind != StoryStepKind.Cluster && entry.Type != "RESCIND"
-                : IsRelevant(entry, story.Knows(task)) && story.TryChange(task, entry.State);
-            if (isNews)
+            return;
+        }
+
+        foreach (var story in _followed)
+        {
+            story.Add(entry.Time, text, isCaused: false);
+            if (entry is { Type: "KILL", Task: { } killed })
             {
-                story.Add(entry.Time, text, isCaused: false);
-                if (entry is { Type: "KILL", Task: { } killed })
-                {
-                    story.TryChange(killed, null);
-                }
+                story.TryChange(killed, state: null);
+            }
+        }
+    }
+
+    private void AddUncausedUpdate(in JournalEntry update, StepText text, string task)
+    {
+        // A repeated update belongs to the story that has the first copy.
+        var isKnown = _stories.TakeLast(FollowedMax).Any(recent => recent.Knows(task));
+        var stories = isKnown ? _followed.Where(story => story.Knows(task)) : _followed;
+        foreach (var story in stories)
+        {
+            if (IsRelevant(update, story.Knows(task)) && story.TryChange(task, update.State))
+            {
+                story.Add(update.Time, text, isCaused: false);
             }
         }
     }
@@ -451,7 +520,7 @@ internal sealed class StoryRecorder(Simulator simulator)
                 story.End.Failures.OnLaunch(task, isService);
                 if (isService || story.MayBeReplacedBy(task))
                 {
-                    story.TryChange(task.Id.Value, null);
+                    story.TryChange(task.Id.Value, state: null);
                     story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);
                 }
             }
@@ -471,10 +540,10 @@ internal sealed class StoryRecorder(Simulator simulator)
     /// <summary>Tells the followed stories what the judges say.</summary>
     private void Look()
     {
-        var judgement = _judges.Look();
+        var judgement = judges.Look();
         var changedAt = _hasChanged ? _changedAt : simulator.Now;
         var running = DescribeRunning();
-        _undecided.ForEach(story => story.See(judgement, changedAt, running, _followed));
+        _undecided.ForEach(story => story.OnJudgement(judgement, changedAt, running, _followed));
         _hasChanged = false;
         _lookedAt = Now;
 
@@ -487,19 +556,19 @@ internal sealed class StoryRecorder(Simulator simulator)
         _undecided.FindAll(story => Now - story.LastEffect >= quiet).ForEach(StopFollowing);
         if (!IsFollowing)
         {
-            _judges.Presume(learnsWork: false);
+            judges.Presume(learnsWork: false);
         }
     }
 
     /// <returns>Null without a framework.</returns>
     private string? DescribeRunning()
     {
-        var judges = _judges.All.ToList();
-        var level = judges.Sum(judge => judge.Steady?.Level ?? 0);
-        var kind = judges.Exists(judge => judge.HasJobs) ? " services" : "";
-        var count = level == 0 ? "" : $", {level:N0} of {level:N0}{kind} running";
-        var isByNumber = judges.Exists(judge => judge.Steady is { IsByNumber: true });
+        var all = judges.All.ToList();
+        var replicas = all.Sum(judge => judge.Steady?.Level ?? 0);
+        var kind = all.Exists(judge => judge.HasJobs) ? " services" : "";
+        var count = replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
+        var isByNumber = all.Exists(judge => judge.Steady is { IsByNumber: true });
         var method = isByNumber ? $", {JudgementText.ByNumber}" : "";
-        return judges is [] ? null : count + method;
+        return all.Count == 0 ? null : count + method;
     }
 }

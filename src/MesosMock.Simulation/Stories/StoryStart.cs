@@ -6,8 +6,6 @@ namespace MesosMock.Simulation.Stories;
 /// another action if this one will hit nothing.</summary>
 internal sealed class StoryStart(ParsedAction action, ActionResult result, Simulator simulator)
 {
-    private const string NextLaunch = "for the next launch of ";
-
     // These actions affect a framework only if the agent has tasks.
     private static readonly string[] AgentFailures =
     [
@@ -22,8 +20,8 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     ];
 
     /// <summary>Whether an action can disturb a framework, or help it.</summary>
-    public static bool HasStory(ActionInfo info) => !info.IsQuestion
-        && info.Name != "ratio save" && info.Name.Split(' ')[0] is not ("time" or "record");
+    public static bool HasStory(ActionInfo info) =>
+        !info.IsQuestion && info.Name != "ratio save" && info.Noun is not ("time" or "record");
 
     /// <param name="rules">The fault rules that the action has added.</param>
     public StoryDraft Begin(IReadOnlyList<FaultRule> rules)
@@ -53,15 +51,21 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         return new(head, cause, simulator);
     }
 
-    private SettingValue[] FindRatios() => action.Action is SetRatios
-        ?
-        [
-            .. action.Pairs.Select(pair => EmulationSettings.Find(pair.Key))
-                .OfType<EmulationSetting>()
-                .Select(key => new SettingValue(key, key.Read(simulator.SettingOverrides.InForce)))
-                .Where(ratio => ratio.Value is RatioValue.Share { Value: > 0 }),
-        ]
-        : [];
+    /// <summary>The ratios that the action has set to more than 0.</summary>
+    private SettingValue[] FindRatios()
+    {
+        if (action.Action is not SetRatios)
+        {
+            return [];
+        }
+
+        var active = simulator.SettingOverrides.InForce;
+        var keys = action.Pairs
+            .Select(pair => EmulationSettings.Find(pair.Key))
+            .OfType<EmulationSetting>();
+        var settings = keys.Select(key => new SettingValue(key, key.Read(active)));
+        return [.. settings.Where(setting => setting.Value is RatioValue.Share { Value: > 0 })];
+    }
 
     private List<Agent> FindAgents()
     {
@@ -81,9 +85,11 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     private Suggestion? SuggestForRatio(SettingValue[] ratios)
     {
         var values = simulator.SettingOverrides.InForce;
-        if (ratios.Select(ratio => ratio.Key)
-            .Where(key => key is { IsShare: true, IsOfAgents: false })
-            .MaxBy(key => key.Share(values)) is not { } key)
+        var taskRatios = ratios
+            .Select(ratio => ratio.Key)
+            .Where(key => key.IsShare && !key.IsOfAgents);
+        var highest = taskRatios.MaxBy(key => key.Share(values));
+        if (highest is null)
         {
             return null;
         }
@@ -91,9 +97,14 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         var services = simulator.FrameworkTable.Known.SelectMany(framework => framework.Tasks)
             .Where(task => task.State == TaskState.Running)
             .Count(task => task.IsService(simulator));
-        var percent = (int)Math.Clamp(Math.Round(key.Share(values) * 100), 1, 100);
-        var state = key.Name["task_".Length..].ToUpperInvariant();
-        return services == 0 ? null : new(
+        if (services == 0)
+        {
+            return null;
+        }
+
+        var percent = (int)Math.Clamp(Math.Round(highest.Share(values) * 100), 1, 100);
+        var state = highest.Name["task_".Length..].ToUpperInvariant();
+        return new(
             $"the ratio does not affect {Counts.Of(services, "service")}",
             $"makes {percent}% {state} now",
             $"tasks force task(state=RUNNING) {state} --mode {percent}%");
@@ -102,28 +113,36 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     private Suggestion? SuggestForAgent(List<Agent> agents)
     {
         var name = action.Action.Info.Name;
-        if (!AgentFailures.Contains(name) || agents is not [var agent]
-            || !result.Effect.Contains("; 0 tasks", StringComparison.Ordinal)
-            || simulator.AgentTable.All.Where(agent => agent.IsReachable)
-                .MaxBy(agent => agent.Tasks.Count)
-                    is not { Tasks.Count: > 0 and var count } busiest)
+        if (!AgentFailures.Contains(name) || agents.Count != 1 || result.Facts.TasksHit != 0)
+        {
+            return null;
+        }
+
+        var busiest = simulator.AgentTable.All
+            .Where(agent => agent.IsReachable)
+            .MaxBy(agent => agent.Tasks.Count);
+        if (busiest is null || busiest.Tasks.Count == 0)
         {
             return null;
         }
 
         var other = SelectorMatcher.ShortIdOf(busiest);
         return new(
-            $"no task runs on {SelectorMatcher.ShortIdOf(agent)}",
-            $"hits {other} instead, which has {Counts.Of(count, "task")}",
-            result.Line.Replace(
-                string.Join(' ', action.Selectors), $"agent({other})", StringComparison.Ordinal));
+            $"no task runs on {SelectorMatcher.ShortIdOf(agents[0])}",
+            $"hits {other} instead, which has {Counts.Of(busiest.Tasks.Count, "task")}",
+            ActionFormatter.WithSelectors(action, [$"agent({other})"]));
     }
 
-    private Suggestion? SuggestForLaunch() =>
-        result.Effect.StartsWith(NextLaunch, StringComparison.Ordinal)
-            ? new(
-                "the fault waits for the next launch",
-                "fails the task, so that it is launched again",
-                $"tasks force {string.Join(' ', action.Selectors)} FAILED")
-            : null;
+    private Suggestion? SuggestForLaunch()
+    {
+        if (!result.Facts.WaitsForLaunch)
+        {
+            return null;
+        }
+
+        return new(
+            "the fault waits for the next launch",
+            "fails the task, so that it is launched again",
+            $"tasks force {string.Join(' ', action.Selectors)} FAILED");
+    }
 }

@@ -13,6 +13,9 @@ internal sealed class StorySteps(Instant start)
     private const int NamesMax = 3;
     private const int CharactersMax = 200;
 
+    // A text may shrink much when its ids are shortened, so more of it is read than is shown.
+    private const int ReadCharactersMax = 8 * CharactersMax;
+
     private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(3);
 
     // A line whose steps lie further apart says so.
@@ -26,22 +29,27 @@ internal sealed class StorySteps(Instant start)
     /// <summary>Makes a text of a user or a framework short enough for a line.</summary>
     public static string Clip(string text)
     {
-        var cut = text.Length <= 8 * CharactersMax ? text : text[..(8 * CharactersMax)];
-        var words = ShortId.Words(cut);
-        return words.Length <= CharactersMax && cut.Length == text.Length
-            ? words
-            : $"{string.Concat(words.EnumerateRunes().Take(CharactersMax - 1))}…";
+        var beginning = text[..Math.Min(text.Length, ReadCharactersMax)];
+        var shortened = ShortId.Words(beginning);
+        if (text.Length <= ReadCharactersMax && shortened.Length <= CharactersMax)
+        {
+            return shortened;
+        }
+
+        var kept = shortened.EnumerateRunes().Take(CharactersMax - 1);
+        return $"{string.Concat(kept)}…";
     }
 
     public void Add(Instant time, StepText text, bool isCaused)
     {
-        var line = _lines.FindLast(kept => kept.Text with { Name = text.Name } == text
-            && kept.IsCaused == isCaused && time - kept.Last <= FoldTime);
+        var line = _lines.FindLast(kept => kept.Text.EqualsExceptForName(text)
+            && kept.IsCaused == isCaused
+            && time - kept.Last <= FoldTime);
         if (line is null)
         {
-            _lines.Insert(
-                _lines.FindLastIndex(kept => kept.First <= time) + 1,
-                line = new(time, text, isCaused));
+            line = new Line(time, text, isCaused);
+            var previous = _lines.FindLastIndex(kept => kept.First <= time);
+            _lines.Insert(previous + 1, line);
         }
 
         line.Add(time, text.Name);
@@ -62,9 +70,9 @@ internal sealed class StorySteps(Instant start)
         if (_dropped > 0)
         {
             var text = $"… {Counts.Of(_dropped, "more step")}; the journal has them";
-            steps.Insert(
-                FirstLinesKept,
-                new(steps[FirstLinesKept - 1].After, StoryStepKind.Cluster, text, false));
+            var after = steps[FirstLinesKept - 1].After;
+            var gap = new StoryStep(after, StoryStepKind.Cluster, text, IsCaused: false);
+            steps.Insert(FirstLinesKept, gap);
         }
 
         return steps;
@@ -85,7 +93,8 @@ internal sealed class StorySteps(Instant start)
 
         public void Add(Instant time, string name)
         {
-            (Last, _count) = (time, _count + 1);
+            Last = time;
+            _count++;
             if (name.Length > 0 && _names.Count < NamesMax)
             {
                 _names.Add(ShortId.Words(name));
@@ -94,13 +103,13 @@ internal sealed class StorySteps(Instant start)
 
         public string ToText()
         {
-            var names = string.Join(", ", _names)
-                + (_count > _names.Count && _names.Count > 0
-                    ? $" and {_count - _names.Count:N0} more"
-                    : "");
-            var after = _count > 1 && text.After.StartsWith("is ", StringComparison.Ordinal)
-                ? $"are {text.After[3..]}"
-                : text.After;
+            var names = string.Join(", ", _names);
+            if (_names.Count > 0 && _count > _names.Count)
+            {
+                names += $" and {_count - _names.Count:N0} more";
+            }
+
+            var after = _count > 1 ? text.PluralAfter : text.After;
             var times = _names.Count == 0 && _count > 1 ? $"({_count:N0} times)" : "";
             var length = Last - first >= LengthMin ? $"within {SpanText.Rough(Last - first)}" : "";
             string[] parts = [text.Before, names, after, times, length];
@@ -123,9 +132,17 @@ internal sealed partial record StepText(
     /// <summary>
     /// Whether the step says less than the states of tasks and the calls of frameworks.
     /// </summary>
-    public bool IsMinor => Kind == StoryStepKind.Cluster
-        || (Kind == StoryStepKind.Told && After.Length == 0)
-        || Before.EndsWith("RECONCILE", StringComparison.Ordinal);
+    public bool IsMinor => Kind switch
+    {
+        StoryStepKind.Cluster => true,
+        StoryStepKind.Told => After.Length == 0,
+        _ => IsReconciliation,
+    };
+
+    /// <summary>The words after several names.</summary>
+    public string PluralAfter { get; private init; } = After;
+
+    private bool IsReconciliation { get; init; }
 
     /// <summary>The step for an entry of the journal; null for routine.</summary>
     /// <param name="entry">The entry.</param>
@@ -136,49 +153,56 @@ internal sealed partial record StepText(
         return entry switch
         {
             { Kind: JournalKind.Event } => OfEvent(entry, arrives ? $"told {who}:" : "not told:"),
-            { Kind: JournalKind.Call, Type: "KILL" } => Did($"{who} killed", entry.Task ?? ""),
-            { Kind: JournalKind.Call, Type: "RECONCILE" or "TEARDOWN" or "SHUTDOWN" or "SUBSCRIBE" }
-                => Did($"{who} sent {entry.Type}"),
+            { Kind: JournalKind.Call, Type: "KILL" } => OfCall($"{who} killed", entry.Task ?? ""),
+            { Kind: JournalKind.Call, Type: "RECONCILE" } =>
+                OfCall($"{who} sent RECONCILE") with { IsReconciliation = true },
+            { Kind: JournalKind.Call, Type: "TEARDOWN" or "SHUTDOWN" or "SUBSCRIBE" } =>
+                OfCall($"{who} sent {entry.Type}"),
             { Kind: JournalKind.Refusal } =>
-                Did($"{who} sent {entry.Type}, and got {entry.Detail}"),
-            { Kind: JournalKind.Stream, Type: "closed by client", Framework: not null } =>
-                Did($"{who} closed its stream"),
+                OfCall($"{who} sent {entry.Type}, and got {entry.Detail}"),
+            { StreamChange: StreamChange.ClosedByClient, Framework: not null } =>
+                OfCall($"{who} closed its stream"),
             { Kind: JournalKind.End } => new(StoryStepKind.Told, $"the stream of {who} ended"),
             { Kind: JournalKind.Fault, State: "FIRED", Type: not Failover } =>
                 new(StoryStepKind.Cluster, $"fault {entry.Count} {entry.Type} fired"),
             { Kind: JournalKind.Fault, State: "EXPIRED", Type: not Failover } =>
                 new(StoryStepKind.Cluster, $"fault {entry.Count} {entry.Type} is over"),
-            { Kind: JournalKind.Note, Agent: { } agent, Detail: { } text } =>
-                new(StoryStepKind.Cluster, "", agent, WordsAfterAgent(text)),
+            { Agent: { } agent, Content: AgentChange change } => OfAgent(agent, change),
             { Kind: JournalKind.Note, Type: JournalEntry.OfMaster, Detail: { } text } =>
                 new(StoryStepKind.Cluster, MasterId().Replace(text, "$1")),
             _ => null,
         };
     }
 
-    public static StepText OfLaunch(ClusterTask task) => Did(
+    public static StepText OfLaunch(ClusterTask task) => OfCall(
         $"{task.Framework.Info.Name} launched",
         $"{task.Id.Value} on {SelectorMatcher.ShortIdOf(task.Agent)}");
 
-    private static StepText Did(string words, string name = "") =>
+    public bool EqualsExceptForName(StepText other) => Equals(other with { Name = Name });
+
+    private static StepText OfCall(string words, string name = "") =>
         new(StoryStepKind.Did, words, name);
 
-    private static StepText? OfEvent(in JournalEntry entry, string told) => entry switch
+    private static StepText? OfEvent(in JournalEntry entry, string prefix) => entry switch
     {
         { Task: { } task, State: { } state } =>
-            new(StoryStepKind.Told, told, task, state["TASK_".Length..]),
-        { Type: "RESCIND" } => new(StoryStepKind.Told, $"{told} RESCIND of", entry.Detail ?? ""),
+            new(StoryStepKind.Told, prefix, task, state["TASK_".Length..]),
+        { Type: "RESCIND" } => new(StoryStepKind.Told, $"{prefix} RESCIND of", entry.Detail ?? ""),
         { Type: "FAILURE" } =>
-            new(StoryStepKind.Told, $"{told} FAILURE of", entry.Detail ?? entry.Agent ?? ""),
-        { Type: "ERROR" } => new(StoryStepKind.Told, $"{told} ERROR {entry.Detail}"),
-        { Type: "MESSAGE" or "INVERSE_OFFERS" } => new(StoryStepKind.Told, $"{told} {entry.Type}"),
+            new(StoryStepKind.Told, $"{prefix} FAILURE of", entry.Detail ?? entry.Agent ?? ""),
+        { Type: "ERROR" } => new(StoryStepKind.Told, $"{prefix} ERROR {entry.Detail}"),
+        { Type: "MESSAGE" or "INVERSE_OFFERS" } =>
+            new(StoryStepKind.Told, $"{prefix} {entry.Type}"),
         _ => null,
     };
 
-    /// <summary><c>is marked unreachable</c> of a note with the agent and the reason.</summary>
-    private static string WordsAfterAgent(string note) =>
-        note[(note.IndexOf(") ", StringComparison.Ordinal) + 2)..].Split(':')[0];
+    private static StepText OfAgent(string agent, AgentChange change) =>
+        new(StoryStepKind.Cluster, Before: "", agent, change.Summary)
+        {
+            PluralAfter = change.PluralSummary,
+        };
 
+    // A UUID, whose first part is kept as the master's short id.
     [GeneratedRegex("([0-9a-f]{8})(-[0-9a-f]{4}){3}-[0-9a-f]{12}")]
     private static partial Regex MasterId();
 }

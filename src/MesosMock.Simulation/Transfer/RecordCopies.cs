@@ -26,7 +26,7 @@ internal static class RecordCopies
         codec.Flag(source.IsPaused));
 
     public static LintView Of(ViewCodec codec, LintView? source) => new(
-        codec.List(source?.Findings, (part, one) => part.Shared(Shapes.Finding, one, "finding")),
+        codec.List(source?.Findings, (part, item) => part.Shared(Shapes.Finding, item, "finding")),
         codec.Number(source?.Dropped),
         codec.Flag(source?.IsEnabled));
 
@@ -44,7 +44,7 @@ internal static class RecordCopies
         First = codec.Number(source?.First),
         Last = codec.Number(source?.Last),
         LastEntry = codec.Number(source?.LastEntry),
-        Evidence = codec.List(source?.Evidence, (part, one) => part.Number<long>(one, "entry")),
+        Evidence = codec.List(source?.Evidence, (part, item) => part.Number<long>(item, "entry")),
         IsIgnored = codec.Flag(source?.IsIgnored),
     };
 
@@ -133,18 +133,34 @@ internal static class RecordCopies
         var quotas = codec.List(
             source?.Quotas.Select(one => one.Value.ToConfig(one.Key)).ToArray(),
             (_, config) => codec.Message(config));
-        var settings = weights.Aggregate(
-            RoleSettings.None, (sum, weight) => sum.With(weight.Key, weight.Value));
-        return quotas.Aggregate(
-            settings, (sum, quota) => sum.With(quota.Role, Quota.Of(quota)));
+        var settings = RoleSettings.None;
+        foreach (var (role, weight) in weights)
+        {
+            settings = settings.With(role, weight);
+        }
+
+        foreach (var quota in quotas)
+        {
+            settings = settings.With(quota.Role, Quota.Of(quota));
+        }
+
+        return settings;
     }
 
     public static Selector Of(ViewCodec codec, Selector? source)
     {
         var text = codec.Text(source?.ToString());
-        return source ?? (Selector.TryParse(text, out var selector, out var error)
-            ? selector! // set without an error
-            : throw new FormatException(error));
+        if (source is not null)
+        {
+            return source;
+        }
+
+        if (!Selector.TryParse(text, out var selector, out var error))
+        {
+            throw new FormatException(error);
+        }
+
+        return selector!; // set without an error
     }
 
     /// <summary>Tasks by framework and name.</summary>
@@ -171,5 +187,36 @@ internal static class RecordCopies
         Detail = codec.TextOrNull(source.Detail),
         Count = codec.Number<int>(source.Count),
         Value = codec.Real(source.Value),
+        StreamChange = codec.Number<StreamChange>(source.StreamChange),
+        Content = Of(codec, source.Content),
     };
+
+    /// <summary>Each type of content has its own place, and at most one place is filled.</summary>
+    private static NoteContent? Of(ViewCodec codec, NoteContent? source)
+    {
+        NoteContent? action = codec.PartOrNull(source as ActionSummary, Of, "action");
+        NoteContent? agent = codec.PartOrNull(source as AgentChange, Of, "agent");
+        return action ?? agent;
+    }
+
+    private static ActionSummary Of(ViewCodec codec, ActionSummary? source) => new(
+        codec.Text(source?.Line),
+        codec.Text(source?.Text),
+        codec.Flag(source?.IsRefusal),
+        codec.Part(source?.Facts, Of));
+
+    private static ActionFacts Of(ViewCodec codec, ActionFacts? source) => new()
+    {
+        TasksHit = codec.NumberOrNull(source?.TasksHit),
+        WaitsForLaunch = codec.Flag(source?.WaitsForLaunch),
+        UndoneLine = codec.TextOrNull(source?.UndoneLine),
+        RuleAdded = codec.NumberOrNull(source?.RuleAdded),
+        TimeJump = codec.Number(source?.TimeJump),
+        Agent = codec.TextOrNull(source?.Agent),
+    };
+
+    private static AgentChange Of(ViewCodec codec, AgentChange? source) => new(
+        codec.Text(source?.Text),
+        codec.Text(source?.Summary),
+        codec.Text(source?.PluralSummary));
 }

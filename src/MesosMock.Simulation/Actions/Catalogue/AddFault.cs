@@ -21,19 +21,14 @@ internal sealed class AddFault : ClusterAction
 
     public override ActionOutcome Run(ActionContext context)
     {
-        var (given, simulator) = (context.Arguments, context.Simulator);
-        var common = FaultSettings.InFiles
-            .Where(setting => given.Has(setting.Parameter.Name))
-            .Select(setting => KeyValuePair.Create(
-                setting.Key, given.Required(setting.Parameter.Name)));
-        var (options, problem) = FaultText.Read(
-            given.Required(Id), common.Concat(context.Line.Pairs));
+        var simulator = context.Simulator;
+        var (options, problem) = FaultText.Read(context.Arguments.Required(Id), PairsOf(context));
         FaultRule? rule = null;
         if (options is not null)
         {
             // For a rule that is added now, the time counts from now.
-            (rule, problem) = simulator.Faults.Add(
-                options with { At = options.At + (simulator.Now - simulator.Started) });
+            var elapsed = simulator.Now - simulator.Started;
+            (rule, problem) = simulator.Faults.Add(options with { At = options.At + elapsed });
         }
 
         if (problem is not null)
@@ -42,17 +37,44 @@ internal sealed class AddFault : ClusterAction
                 $"{problem.Key}: {problem.Message}", problem.Given ?? "", problem.Known ?? []);
         }
 
-        var hint = simulator.Options.Capacity == CapacityMode.Infinite
-            && rule!.Definition.NeedsFiniteCapacity is { } part
-                ? $"; {part} {FiniteCapacity.Hint}"
-                : "";
-        hint += rule!.Definition.FindMissingRequirement(simulator.Options) is { } lack
-            ? $"; {lack}"
-            : "";
-        return ActionOutcome.Done(
-            $"fault {rule.Number} added: {rule.Definition.Title}{hint}") with
+        var number = rule!.Number; // without a problem, the rule was added
+        return ActionOutcome.Done(Describe(rule, simulator.Options)) with
         {
-            UndoAction = $"fault heal {rule.Number}",
+            Facts = new ActionFacts { RuleAdded = number },
+            UndoAction = $"fault heal {number}",
         };
+    }
+
+    /// <summary>The settings of the rule and of its fault, with the keys of a file.</summary>
+    private static List<KeyValuePair<string, string>> PairsOf(ActionContext context)
+    {
+        var pairs = new List<KeyValuePair<string, string>>();
+        foreach (var setting in FaultSettings.InFiles)
+        {
+            if (context.Arguments.Text(setting.Parameter.Name) is { } value)
+            {
+                pairs.Add(KeyValuePair.Create(setting.Key, value));
+            }
+        }
+
+        pairs.AddRange(context.Line.Pairs);
+        return pairs;
+    }
+
+    private static string Describe(FaultRule rule, ClusterOptions options)
+    {
+        var fault = rule.Definition;
+        var text = $"fault {rule.Number} added: {fault.Title}";
+        if (options.Capacity == CapacityMode.Infinite && fault.NeedsFiniteCapacity is { } part)
+        {
+            text += $"; {part} {FiniteCapacity.Hint}";
+        }
+
+        if (fault.FindMissingRequirement(options) is { } requirement)
+        {
+            text += $"; {requirement}";
+        }
+
+        return text;
     }
 }

@@ -17,7 +17,7 @@ internal static class ClusterActions
     private const double LatestAgent = 0.9999;
     private static readonly TimeSpan FailoverMargin = TimeSpan.FromSeconds(1);
 
-    public static readonly PlainAction FailOverMaster = new(new(
+    public static readonly PlainAction FailOverMaster = new(new ActionInfo(
         "master failover",
         "failover",
         "Fails the master over: streams break, offers become invalid, and agents reregister with "
@@ -45,7 +45,7 @@ internal static class ClusterActions
 
     public static readonly PlainAction[] All =
     [
-        new(new(
+        new(new ActionInfo(
             "record start",
             "start a record",
             "Writes the journal from now on to a new file in the mock's working directory. Only a "
@@ -61,7 +61,7 @@ internal static class ClusterActions
         {
             Act = StartRecord,
         },
-        new(new(
+        new(new ActionInfo(
             "record stop",
             "stop the record",
             "Stops writing the journal, and completes the file.")
@@ -72,7 +72,8 @@ internal static class ClusterActions
             Act = context =>
                 context.Simulator.RecordJournal(null) ?? ActionOutcome.Done("the record is over"),
         },
-        new(new("time pause", "pause", "Pauses simulated time, but not heartbeats or calls.")
+        new(new ActionInfo(
+            "time pause", "pause", "Pauses simulated time, but not heartbeats or calls.")
         {
             Undo = UndoKind.Exact,
             Key = 'p',
@@ -85,7 +86,7 @@ internal static class ClusterActions
                 return ActionOutcome.Done("time is paused") with { UndoAction = "time resume" };
             },
         },
-        new(new("time resume", "resume", "Resumes simulated time at its previous speed.")
+        new(new ActionInfo("time resume", "resume", "Resumes simulated time at its previous speed.")
         {
             Danger = Danger.None,
             Undo = UndoKind.Exact,
@@ -99,7 +100,7 @@ internal static class ClusterActions
                 return ActionOutcome.Done("time goes on") with { UndoAction = "time pause" };
             },
         },
-        new(new(
+        new(new ActionInfo(
             "time step",
             "step…",
             "Advances simulated time; all timers that are due fire in order.")
@@ -111,7 +112,7 @@ internal static class ClusterActions
         {
             Act = context => Jump(context.Arguments.Duration(Span), context),
         },
-        new(new(
+        new(new ActionInfo(
             "time next",
             "next event",
             "Advances simulated time to the next timer, such as the next state of a task.")
@@ -128,7 +129,7 @@ internal static class ClusterActions
                 return outcome with { Effect = $"{outcome.Effect} to the next event" };
             },
         },
-        new(new(
+        new(new ActionInfo(
             "time speed",
             "speed…",
             "Sets the speed of simulated time; heartbeats stay in real time.")
@@ -154,10 +155,10 @@ internal static class ClusterActions
         var given = context.Arguments;
         var gap = given.Words(Gap);
         var back = given.Required(AgentsBack);
-        var life = given.Duration(Gap) + FailoverMargin
-            + (given.OptionalDistribution(AgentsBack)?.Sample(LatestAgent) ?? TimeSpan.Zero);
+        var lastAgent = given.OptionalDistribution(AgentsBack)?.Sample(LatestAgent);
+        var ruleDuration = given.Duration(Gap) + FailoverMargin + lastAgent.GetValueOrDefault();
         var group = context.Simulator.Masters.Group;
-        var next = given.Has(To) ? given.Required(To) : null;
+        var next = given.Text(To);
         string[] candidates = [.. group.Candidates.Select(master => $"{master.Number}")];
         if (next is not null && !candidates.Contains(next))
         {
@@ -169,14 +170,16 @@ internal static class ClusterActions
         if (group.All.Count > 1)
         {
             parameters += $" down={given.Words(Down)} to={next ?? "0"}";
-            life = given.Duration(Down) > life ? given.Duration(Down) : life;
+            if (given.Duration(Down) > ruleDuration)
+            {
+                ruleDuration = given.Duration(Down);
+            }
         }
 
-        var outcome = context.Simulator.Actions.Run(
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"fault add master.failover --for {life.TotalSeconds:0.###}s {parameters}"),
-            context.Sequence);
+        var line = string.Create(
+            CultureInfo.InvariantCulture,
+            $"fault add master.failover --for {ruleDuration.TotalSeconds:0.###}s {parameters}");
+        var outcome = context.Simulator.Actions.Run(line, context.Sequence);
         var who = candidates.Length > 0 ? $"master {next ?? candidates[0]}" : "another master";
         return outcome.Refusal is null
             ? outcome with { Effect = $"{who} leads in {gap}" }
@@ -206,20 +209,25 @@ internal static class ClusterActions
         };
     }
 
-    private static string? WhyNoNextEvent(Simulator simulator) =>
-        (simulator.Timers.FindNextEvent() - simulator.Now) switch
+    private static string? WhyNoNextEvent(Simulator simulator)
+    {
+        if (simulator.Timers.FindNextEvent() is not { } next)
         {
-            null => "nothing is due: a framework has to do something first",
+            return "nothing is due: a framework has to do something first";
+        }
 
-            // Long-running tasks end in a year, and simulating that year would block the cluster.
-            { TotalDays: > 1 } => "nothing is due within a day; time step goes further",
-            _ => null,
-        };
+        // Long-running tasks end in a year, and simulating that year would block the cluster.
+        var isTooFar = next - simulator.Now > TimeSpan.FromDays(1);
+        return isTooFar ? "nothing is due within a day; time step goes further" : null;
+    }
 
     private static ActionOutcome Jump(TimeSpan span, ActionContext context)
     {
         context.Simulator.Emit(new Effect.SkipTime(span));
-        return ActionOutcome.Done($"time jumps by {DurationText.Format(span)}");
+        return ActionOutcome.Done($"time jumps by {DurationText.Format(span)}") with
+        {
+            Facts = new ActionFacts { TimeJump = span },
+        };
     }
 
     private static ActionOutcome ChangeSpeed(ActionContext context)

@@ -8,7 +8,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
     [
         new("fault arm", "arm", "Arms the rule: it fires at its times or opportunities.")
         {
-            Fits = rule => rule.State != FaultState.Armed,
+            AppliesTo = rule => rule.State != FaultState.Armed,
             Act = rule =>
             {
                 rule.Arm();
@@ -21,14 +21,18 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
             "fire",
             "Fires the rule now, or at its next opportunity, whatever its probability.")
         {
-            Act = rule => rule.Fire() is > 0 and var taken
-                ? $"fired on {Counts.Of(taken, "target")}"
-                : "fires at its next opportunity",
+            Act = rule =>
+            {
+                var targetCount = rule.Fire();
+                return targetCount > 0
+                    ? $"fired on {Counts.Of(targetCount, "target")}"
+                    : "fires at its next opportunity";
+            },
             UndoneBy = "fault heal",
         },
         new("fault disarm", "disarm", "Stops the rule from firing; its effects stay.")
         {
-            Fits = rule => rule.State != FaultState.Disarmed,
+            AppliesTo = rule => rule.State != FaultState.Disarmed,
             Act = rule =>
             {
                 rule.Disarm();
@@ -49,7 +53,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
         },
     ];
 
-    public static readonly PlainAction List = new(new(
+    public static readonly PlainAction List = new(new ActionInfo(
         "fault list", "list", "Lists the rules that are neither healed nor expired.")
     {
         Danger = Danger.None,
@@ -73,7 +77,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
     };
 
     /// <summary>Whether it applies to a rule that is not over.</summary>
-    public Func<FaultRule, bool> Fits { get; init; } = _ => true;
+    public Func<FaultRule, bool> AppliesTo { get; init; } = _ => true;
 
     /// <summary>Acts, and returns what it did in words that follow the rule's number.</summary>
     public required Func<FaultRule, string> Act { get; init; }
@@ -110,7 +114,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
                 NearestName.FindAll($"{number}", known));
         }
 
-        return !rule.IsOver && Fits(rule)
+        return !rule.IsOver && AppliesTo(rule)
             ? null
             : ActionRefusal.Impossible(
                 $"fault {number} is {rule.State.ToString().ToLowerInvariant()}");
@@ -122,7 +126,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
 /// <param name="kind">Agents or frameworks.</param>
 internal sealed class TargetFaults(Simulator simulator, FaultTargetKind kind)
 {
-    public bool Affects(FaultSubject subject) => Living.Any(rule => rule.Concerns(subject));
+    public bool Affects(FaultSubject subject) => ActiveRules.Any(rule => rule.Concerns(subject));
 
     /// <summary>Heals the rules that affect no other target.</summary>
     /// <returns>A text about the rules that go on, since they affect others, too.</returns>
@@ -130,28 +134,32 @@ internal sealed class TargetFaults(Simulator simulator, FaultTargetKind kind)
     {
         var healed = subjects.ToArray();
         var names = healed.Select(subject => subject.Text).ToHashSet(StringComparer.Ordinal);
-        var left = new List<int>();
-        foreach (var rule in Living.Where(rule => healed.Any(subject => rule.Concerns(subject)))
-            .ToArray())
+        var remaining = new List<int>();
+        foreach (var rule in ActiveRules.Where(ConcernsHealed).ToArray())
         {
-            if (FaultTargets.All(kind, simulator)
-                .All(subject => names.Contains(subject.Text) || !rule.Concerns(subject)))
+            var concernsOthers = FaultTargets.All(kind, simulator)
+                .Any(subject => !names.Contains(subject.Text) && rule.Concerns(subject));
+            if (concernsOthers)
             {
-                rule.Heal();
+                remaining.Add(rule.Number);
             }
             else
             {
-                left.Add(rule.Number);
+                rule.Heal();
             }
         }
 
-        return left.Count == 0
-            ? ""
-            : $"; {Counts.Of(left, number => $"{number}", "fault")} "
-                + Counts.Verb(left, "concerns others and goes on", "concern others and go on");
+        return remaining.Count switch
+        {
+            0 => "",
+            1 => $"; fault {remaining[0]} concerns others and goes on",
+            _ => $"; {remaining.Count} faults concern others and go on",
+        };
+
+        bool ConcernsHealed(FaultRule rule) => healed.Any(subject => rule.Concerns(subject));
     }
 
-    private IEnumerable<FaultRule> Living => simulator.Faults.Rules.Where(
+    private IEnumerable<FaultRule> ActiveRules => simulator.Faults.Rules.Where(
         rule => rule.Definition.Target == kind && !rule.IsOver);
 }
 
@@ -182,18 +190,18 @@ internal sealed class FaultShortcut(
             new(For, ParameterType.Duration, "time until the rule heals by itself"),
             new(Max, ParameterType.Integer, "maximum number of firings")
             {
-                Default = info.Parameters.Count > 0 ? "1" : null,
+                Default = HasNext(info) ? "1" : null,
             },
         ],
         TakesPairs = true,
         Undo = UndoKind.Healing,
-        Help = $"{info.Help} Further keys go to the fault "
-            + (info.Parameters.Count > 0 ? string.Join(" or ", ByNext.Values) : fault) + ".",
+        Help = $"{info.Help} Further keys go to the fault {DescribeFaults(info, fault)}.",
     };
 
     public override ActionOutcome Run(ActionContext context)
     {
-        if ((RefuseLaunched(context, out var aim) ?? RefuseUnknown(context)) is { } refusal)
+        var refusal = RefuseLaunched(context, out var successorNames) ?? RefuseUnknown(context);
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -206,16 +214,17 @@ internal sealed class FaultShortcut(
         }
 
         // The fault's own duration and that of its rule end together.
-        if (context.Arguments.Text(For) is { } time && HasTime(id))
+        if (context.Arguments.Text(For) is { } time && HasOwnDuration(id))
         {
             line += $" parameters.{For}={ActionLexer.Quote(time)}";
         }
 
         foreach (var name in Info.Parameters.Select(parameter => parameter.Name).Except([Next]))
         {
-            line += context.Arguments.Text(name) is { } value
-                ? $" {name}={ActionLexer.Quote(value)}"
-                : "";
+            if (context.Arguments.Text(name) is { } value)
+            {
+                line += $" {name}={ActionLexer.Quote(value)}";
+            }
         }
 
         foreach (var (name, value) in context.Line.Pairs)
@@ -224,7 +233,16 @@ internal sealed class FaultShortcut(
         }
 
         var outcome = context.Simulator.Actions.Run(line, context.Sequence);
-        return outcome with { Effect = aim + outcome.Effect };
+        if (successorNames is null)
+        {
+            return outcome;
+        }
+
+        return outcome with
+        {
+            Effect = $"for the next launch of {successorNames}: {outcome.Effect}",
+            Facts = outcome.Facts with { WaitsForLaunch = true },
+        };
     }
 
     public override string? WhyNot(ActionContext context) =>
@@ -232,12 +250,12 @@ internal sealed class FaultShortcut(
 
     public static IEnumerable<FaultShortcut> All() =>
     [
-        Of("tasks duplicate", "duplicate updates", TargetKind.Task, 'u', "update.duplicate",
+        Create("tasks duplicate", "duplicate updates", TargetKind.Task, 'u', "update.duplicate",
             "Sends the task's updates more than once."),
-        Of("tasks stick", "stuck in staging", TargetKind.Task, 's', "task.stuck-staging",
+        Create("tasks stick", "stuck in staging", TargetKind.Task, 's', "task.stuck-staging",
             "Keeps the task in TASK_STAGING."),
         new(
-            new(
+            new ActionInfo(
                 "tasks drop",
                 "drop the next…",
                 "Drops the task's next launch, KILL or update.")
@@ -254,22 +272,22 @@ internal sealed class FaultShortcut(
                 ],
             },
             ByNext["launch"]),
-        Of("tasks ignore-kill", "ignore KILL", TargetKind.Task, 'z', "kill.lost",
+        Create("tasks ignore-kill", "ignore KILL", TargetKind.Task, 'z', "kill.lost",
             "Drops the framework's KILL for the task."),
-        Of("tasks hold", "hold back", TargetKind.Task, 'o', "update.reorder",
+        Create("tasks hold", "hold back", TargetKind.Task, 'o', "update.reorder",
             "Holds the task's updates until later updates have overtaken them."),
-        Of("tasks crash-loop", "crash loop", TargetKind.Task, 'c', "task.crash-loop",
+        Create("tasks crash-loop", "crash loop", TargetKind.Task, 'c', "task.crash-loop",
             "Makes the task fail soon after each start."),
-        Of("tasks flap-health", "flap health", TargetKind.Task, 'h', "task.health-flap",
+        Create("tasks flap-health", "flap health", TargetKind.Task, 'h', "task.health-flap",
             "Makes the task alternate between healthy and unhealthy."),
-        Of("agents black-hole", "black hole", TargetKind.Agent, 'b', "agent.black-hole",
+        Create("agents black-hole", "black hole", TargetKind.Agent, 'b', "agent.black-hole",
             "Makes every launch on the agent fail at once."),
-        Of("frameworks throttle", "throttle", TargetKind.Framework, 't', "conn.slow",
+        Create("frameworks throttle", "throttle", TargetKind.Framework, 't', "conn.slow",
             "Slows the framework's stream down."),
-        Of("frameworks silence", "silence (half-open)", TargetKind.Framework, 's', "conn.silent",
-            "Keeps the framework's stream open, but sends nothing on it."),
+        Create("frameworks silence", "silence (half-open)", TargetKind.Framework, 's',
+            "conn.silent", "Keeps the framework's stream open, but sends nothing on it."),
         new(
-            new(
+            new ActionInfo(
                 "messages hold",
                 "hold messages…",
                 "Holds the framework's events and calls.")
@@ -297,36 +315,56 @@ internal sealed class FaultShortcut(
     /// A fault that must begin before a task runs is aimed at its replacement task, if the name
     /// shows which that is.
     /// </summary>
-    private ActionRefusal? RefuseLaunched(ActionContext context, out string aim)
+    private ActionRefusal? RefuseLaunched(ActionContext context, out string? successorNames)
     {
-        aim = "";
+        successorNames = null;
+        var selectsExistingTasks = info.Targets == TargetKind.Task
+            && context.Line.Selectors.All(selector => selector.SelectsExistingTasks);
+        if (!selectsExistingTasks)
+        {
+            return null;
+        }
+
+        if (context.Find(TargetKind.Task, out IReadOnlyList<ClusterTask> found) is not null)
+        {
+            return null;
+        }
+
         var definition = FaultCatalogue.Find(IdOf(context))!; // every action here has a fault
-        if (info.Targets != TargetKind.Task
-            || context.Line.Selectors.Any(selector => !selector.SelectsExistingTasks)
-            || context.Find(TargetKind.Task, out IReadOnlyList<ClusterTask> found) is not null
-            || found.Any(task => task.Stage == TaskStage.Ended || definition.CanStillAffect(task)))
+        if (found.Any(task => task.Stage == TaskStage.Ended || definition.CanStillAffect(task)))
         {
             return null;
         }
 
         var successors = new ReplacementTasks();
         successors.Add(found);
-        var names = successors.Names;
-        aim = $"for the next launch of {string.Join(", ", names)}: ";
-        return names.Count > 0 ? null : ActionRefusal.Impossible(
-            $"task {found[0].Id.Value} is launched already, and its name tells nothing of its "
-                + "successor: it is its id, or other tasks have it, too; a selector such as "
-                + "task(web-*) names later ones");
+        if (successors.Names.Count == 0)
+        {
+            return ActionRefusal.Impossible(
+                $"task {found[0].Id.Value} is launched already, and its name tells nothing of its "
+                    + "successor: it is its id, or other tasks have it, too; a selector such as "
+                    + "task(web-*) names later ones");
+        }
+
+        successorNames = string.Join(", ", successors.Names);
+        return null;
     }
 
     private string IdOf(ActionContext context) =>
         context.Arguments.Text(Next) is { } next ? ByNext[next] : fault;
 
-    private static bool HasTime(string id) =>
+    /// <summary>Whether <c>--next</c> chooses the action's fault.</summary>
+    private static bool HasNext(ActionInfo info) =>
+        info.Parameters.Any(parameter => parameter.Name == Next);
+
+    private static string DescribeFaults(ActionInfo info, string fault) =>
+        HasNext(info) ? string.Join(" or ", ByNext.Values) : fault;
+
+    private static bool HasOwnDuration(string id) =>
         FaultCatalogue.Find(id) is { } definition
         && definition.Parameters.Any(parameter => parameter.Name == For);
 
-    private static FaultShortcut Of(
+    private static FaultShortcut Create(
         string name, string title, TargetKind kind, char key, string fault, string help) =>
-        new(new(name, title, help) { Targets = kind, Key = key }, fault);
+        new(new ActionInfo(name, title, help) { Targets = kind, Key = key }, fault);
 }

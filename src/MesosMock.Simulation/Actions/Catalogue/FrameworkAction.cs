@@ -12,7 +12,7 @@ internal sealed class FrameworkAction(ActionInfo info)
 
     public static readonly FrameworkAction[] All =
     [
-        new(new(
+        new(new ActionInfo(
             "frameworks disconnect",
             "disconnect (FIN)",
             "Closes the event stream; the failover timeout starts.")
@@ -26,7 +26,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             Describe = (_, _) => "disconnected",
             Act = (framework, context) => context.Simulator.Frameworks.CutOff(framework),
         },
-        new(new(
+        new(new ActionInfo(
             "frameworks reset",
             "reset (RST)",
             "Resets the event stream's connection; the failover timeout starts.")
@@ -41,7 +41,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             Act = (framework, context) =>
                 context.Simulator.Frameworks.Cut(framework, StreamCut.Rst),
         },
-        new(new(
+        new(new ActionInfo(
             "frameworks no-offers",
             "no offers…",
             "Stops making offers to the framework; outstanding offers stay.")
@@ -61,7 +61,8 @@ internal sealed class FrameworkAction(ActionInfo info)
                 : $"offered nothing new for {context.Arguments.Words(For)}",
             Act = (framework, context) =>
             {
-                var end = framework.OfferPause = new StarvationEnd(framework);
+                var end = new StarvationEnd(framework);
+                framework.OfferPause = end;
                 if (context.Arguments.OptionalDuration(For) is { } span)
                 {
                     context.Simulator.Timers.Set(end, context.Simulator.Now + span);
@@ -69,7 +70,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             },
             UndoneBy = _ => "frameworks heal",
         },
-        new(new(
+        new(new ActionInfo(
             "frameworks error",
             "ERROR event…",
             "Sends an ERROR event and closes the stream, as a master does.")
@@ -86,7 +87,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             Act = (framework, context) =>
                 context.Simulator.Frameworks.Fail(framework, context.Arguments.Required(Text)),
         },
-        new(new(
+        new(new ActionInfo(
             "frameworks expire",
             "expire failover",
             "Disconnects the framework and ends its failover timeout at once. It is removed, its "
@@ -105,7 +106,7 @@ internal sealed class FrameworkAction(ActionInfo info)
                 context.Simulator.Frameworks.Remove(framework);
             },
         },
-        new(new(
+        new(new ActionInfo(
             "frameworks remove",
             "remove now",
             "Acts like an operator's TEARDOWN: closes the stream and kills the tasks. The "
@@ -120,7 +121,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             Describe = (frameworks, _) => $"removed; {Ended(frameworks)}",
             Act = (framework, context) => context.Simulator.Frameworks.Remove(framework),
         },
-        new(new(
+        new(new ActionInfo(
             "frameworks heal",
             "heal",
             "Resumes offers to the framework, and heals the faults that affect no other framework.")
@@ -135,13 +136,13 @@ internal sealed class FrameworkAction(ActionInfo info)
                     : $"framework {NameOf(framework)} is well already",
             ActOnAll = (frameworks, context) =>
             {
-                var left = FaultsOf(context).Heal(frameworks.Select(FaultSubject.Of));
+                var remark = FaultsOf(context).Heal(frameworks.Select(FaultSubject.Of));
                 foreach (var framework in frameworks)
                 {
                     ResumeOffers(framework, context.Simulator);
                 }
 
-                return $"healed{left}";
+                return $"healed{remark}";
             },
         },
     ];
@@ -167,16 +168,21 @@ internal sealed class FrameworkAction(ActionInfo info)
     private static string ForecastDisconnect(
         IReadOnlyList<Framework> frameworks, ActionContext context)
     {
-        var times = frameworks.Select(framework => framework.Info.FailoverTimeout)
-            .Distinct().ToArray();
-        return times switch
+        var names = Names(frameworks);
+        var seconds = frameworks[0].Info.FailoverTimeout;
+        var isSameForAll = frameworks.All(framework => framework.Info.FailoverTimeout == seconds);
+        if (!isSameForAll || seconds >= LongestTimeout)
         {
-            [<= 0] => $"disconnects and removes {Names(frameworks)}: {Killed(frameworks)}",
-            [var seconds and < LongestTimeout] =>
-                $"disconnects {Names(frameworks)}: {Killed(frameworks)} "
-                    + $"unless back in {SpanText.Exact(TimeSpan.FromSeconds(seconds))}",
-            _ => $"disconnects {Names(frameworks)}",
-        };
+            return $"disconnects {names}";
+        }
+
+        if (seconds <= 0)
+        {
+            return $"disconnects and removes {names}: {Killed(frameworks)}";
+        }
+
+        var timeout = SpanText.Exact(TimeSpan.FromSeconds(seconds));
+        return $"disconnects {names}: {Killed(frameworks)} unless back in {timeout}";
     }
 
     private static string ForecastRemoval(

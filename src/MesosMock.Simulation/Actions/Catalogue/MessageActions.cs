@@ -14,7 +14,7 @@ internal static class MessageActions
 
     public static readonly PlainAction[] All =
     [
-        new(new(
+        new(new ActionInfo(
             "messages list",
             "list held messages",
             "Lists the held messages, the oldest first.")
@@ -25,7 +25,7 @@ internal static class MessageActions
         {
             Act = List,
         },
-        new(new(
+        new(new ActionInfo(
             "messages send",
             "send on",
             "Delivers a held message, or the given JSON instead.")
@@ -45,7 +45,7 @@ internal static class MessageActions
             Refuse = RefuseMissing,
             Act = Send,
         },
-        new(new(
+        new(new ActionInfo(
             "messages drop",
             "drop",
             "Drops a held message. The agent's retry of an update still arrives, unless --for-good "
@@ -72,11 +72,16 @@ internal static class MessageActions
             return ActionOutcome.Done("no messages are held");
         }
 
-        var told = held.Take(ListedMax).Select(message =>
+        var lines = held.Take(ListedMax).Select(message =>
             $"{message.Number} {message.Text} {message.Way}, held "
             + SpanText.Rough(context.Simulator.Now - message.Since));
-        return ActionOutcome.Done(string.Join("; ", told)
-            + (held.Count > ListedMax ? $"; and {held.Count - ListedMax} more" : ""));
+        var text = string.Join("; ", lines);
+        if (held.Count > ListedMax)
+        {
+            text += $"; and {held.Count - ListedMax} more";
+        }
+
+        return ActionOutcome.Done(text);
     }
 
     private static ActionOutcome Send(ActionContext context)
@@ -90,10 +95,13 @@ internal static class MessageActions
         }
 
         var reply = context.Simulator.Messages.Send(held, changed);
-        return Done(
-            held,
-            $"sent on{(changed is null ? "" : ", changed")}"
-                + (reply.IsSuccess ? "" : $"; the master refuses it: {reply.Status} {reply.Body}"));
+        var effect = changed is null ? "sent on" : "sent on, changed";
+        if (!reply.IsSuccess)
+        {
+            effect += $"; the master refuses it: {reply.Status} {reply.Body}";
+        }
+
+        return Done(held, effect);
     }
 
     private static ActionOutcome Drop(ActionContext context)
@@ -107,8 +115,8 @@ internal static class MessageActions
             held.Holder.Lose(lost);
         }
 
-        return Done(
-            held, $"dropped{(uuid is null || isForGood ? "" : "; its agent sends it again")}");
+        var isRetried = uuid is not null && !isForGood;
+        return Done(held, isRetried ? "dropped; its agent sends it again" : "dropped");
     }
 
     /// <summary>The outcome, with the message's framework as the target.</summary>

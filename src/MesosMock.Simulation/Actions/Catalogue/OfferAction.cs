@@ -11,7 +11,7 @@ internal sealed class OfferAction(ActionInfo info)
 
     public static readonly OfferAction[] All =
     [
-        new(new(
+        new(new ActionInfo(
             "offers rescind",
             "rescind",
             "Rescinds the offer; its resources are offered again.")
@@ -21,8 +21,9 @@ internal sealed class OfferAction(ActionInfo info)
             WhyNoUndo = "the offer is gone",
         })
         {
-            Forecast = (offers, context) => TakeBack(offers)
-                + (context.Arguments.Flag(Silent) ? " without a word" : " and says so"),
+            Forecast = (offers, context) => context.Arguments.Flag(Silent)
+                ? $"{TakeBack(offers)} without a word"
+                : $"{TakeBack(offers)} and says so",
             Describe = (_, context) =>
                 context.Arguments.Flag(Silent) ? "rescinded without a word" : "rescinded",
             Act = (offer, context) =>
@@ -37,7 +38,7 @@ internal sealed class OfferAction(ActionInfo info)
                 }
             },
         },
-        new(new(
+        new(new ActionInfo(
             "offers expire",
             "expire",
             "Rescinds the offer after a time unless it is used first, as --offer_timeout does.")
@@ -48,10 +49,13 @@ internal sealed class OfferAction(ActionInfo info)
             WhyNoUndo = "the offer has its time",
         })
         {
-            Forecast = (offers, context) => $"{TakeBack(offers)} "
-                + (context.Arguments.Duration(After) is var after && after > TimeSpan.Zero
-                    ? $"{TaskForecast.After(after)} unless answered"
-                    : "at once"),
+            Forecast = (offers, context) =>
+            {
+                var after = context.Arguments.Duration(After);
+                return after > TimeSpan.Zero
+                    ? $"{TakeBack(offers)} {TaskForecast.After(after)} unless answered"
+                    : $"{TakeBack(offers)} at once";
+            },
             Describe = (_, context) => context.Arguments.Duration(After) > TimeSpan.Zero
                 ? $"to expire in {context.Arguments.Words(After)}"
                 : "expired",

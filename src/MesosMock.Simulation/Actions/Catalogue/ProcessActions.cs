@@ -9,7 +9,7 @@ internal static class ProcessActions
 
     public static readonly TaskAction[] All =
     [
-        new(new(
+        new(new ActionInfo(
             "tasks crash",
             "crash the process",
             "Sends SIGKILL to the task's process, or to that of its custom executor. A simulated "
@@ -20,14 +20,11 @@ internal static class ProcessActions
             WhyNoUndo = "the process is gone",
         })
         {
-            Refuse = (task, context) =>
-                task.Process is not null ? RefuseUnlessRunning(task, context)
-                : task.Stage is TaskStage.Starting or TaskStage.Running ? null
-                : $"task {task.Id.Value} has no process",
+            Refuse = RefuseCrash,
             Describe = (_, _) => "crashed",
             Act = (task, context) => Crash(task, context.Simulator),
         },
-        new(new(
+        new(new ActionInfo(
             "tasks pause",
             "pause the process",
             "Sends SIGSTOP to the processes of a real task, or of its custom executor.")
@@ -37,26 +34,24 @@ internal static class ProcessActions
             Undo = UndoKind.Healing,
         })
         {
-            Refuse = (task, context) => RefuseUnlessRunning(task, context)
-                ?? (task.Process is { IsPaused: true } ? $"task {task.Id.Value} is paused" : null),
+            Refuse = (task, context) => RefuseUnlessRunning(task, context) ?? RefuseIfPaused(task),
             ActOnAll = (tasks, context) => ForEach(tasks, context, "paused", (host, process) =>
                 host.Pause(process, context.Arguments.OptionalDuration(For))),
             UndoneBy = _ => "tasks resume",
         },
-        new(new("tasks resume", "resume the process", "Sends SIGCONT to paused processes.")
+        new(new ActionInfo(
+            "tasks resume", "resume the process", "Sends SIGCONT to paused processes.")
         {
             Danger = Danger.None,
             Key = 'r',
         })
         {
-            Refuse = (task, context) => RefuseUnlessRunning(task, context)
-                ?? (task.Process is { IsPaused: true }
-                    ? null
-                    : $"task {task.Id.Value} is not paused"),
+            Refuse = (task, context) =>
+                RefuseUnlessRunning(task, context) ?? RefuseUnlessPaused(task),
             ActOnAll = (tasks, context) =>
                 ForEach(tasks, context, "resumed", (host, process) => host.Resume(process)),
         },
-        new(new(
+        new(new ActionInfo(
             "tasks disconnect",
             "end the executor's stream",
             "Ends the stream of a real custom executor. Its events are lost until it subscribes "
@@ -67,10 +62,8 @@ internal static class ProcessActions
             WhyNoUndo = "the executor has to subscribe again",
         })
         {
-            Refuse = (task, context) => RefuseUnlessRunning(task, context)
-                ?? (task.Process?.Connection is { StreamId: not null }
-                    ? null
-                    : $"task {task.Id.Value} has no custom executor that is subscribed"),
+            Refuse = (task, context) =>
+                RefuseUnlessRunning(task, context) ?? RefuseUnlessSubscribed(task),
             ActOnAll = (tasks, context) => ForEach(
                 tasks,
                 context,
@@ -78,6 +71,28 @@ internal static class ProcessActions
                 (_, process) => Disconnect(process, context.Arguments.Text(Error))),
         },
     ];
+
+    private static string? RefuseCrash(ClusterTask task, ActionContext context)
+    {
+        if (task.Process is not null)
+        {
+            return RefuseUnlessRunning(task, context);
+        }
+
+        var hasSimulatedProcess = task.Stage is TaskStage.Starting or TaskStage.Running;
+        return hasSimulatedProcess ? null : $"task {task.Id.Value} has no process";
+    }
+
+    private static string? RefuseIfPaused(ClusterTask task) =>
+        task.Process is { IsPaused: true } ? $"task {task.Id.Value} is paused" : null;
+
+    private static string? RefuseUnlessPaused(ClusterTask task) =>
+        task.Process is { IsPaused: true } ? null : $"task {task.Id.Value} is not paused";
+
+    private static string? RefuseUnlessSubscribed(ClusterTask task) =>
+        task.Process?.Connection?.StreamId is null
+            ? $"task {task.Id.Value} has no custom executor that is subscribed"
+            : null;
 
     private static string? RefuseUnlessRunning(ClusterTask task, ActionContext context) =>
         task.Process switch

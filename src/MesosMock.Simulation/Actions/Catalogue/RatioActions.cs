@@ -7,7 +7,7 @@ internal static class RatioLines
 {
     public static readonly PlainAction[] Actions =
     [
-        new(new(
+        new(new ActionInfo(
             "ratio reset",
             "reset ratios",
             "Resets all ratios, delays and switches to the configuration, including temporary "
@@ -19,7 +19,7 @@ internal static class RatioLines
         {
             Act = Reset,
         },
-        new(new(
+        new(new ActionInfo(
             "ratio save",
             "save ratios",
             "Writes the permanent values, and nothing else, into the configuration file.")
@@ -40,28 +40,32 @@ internal static class RatioLines
     private static ActionOutcome Reset(ActionContext context)
     {
         var overrides = context.Simulator.SettingOverrides;
-        var (before, inForce) = (overrides.Lasting, overrides.InForce);
+        var before = overrides.Lasting;
+        var active = overrides.InForce;
         overrides.Reset();
         var configured = overrides.Lasting;
         var changed = EmulationSettings.All
             .Where(key => key.Read(before) != key.Read(configured)
-                || key.Read(inForce) != key.Read(configured))
+                || key.Read(active) != key.Read(configured))
             .ToArray();
-        return changed.Length == 0
-            ? ActionOutcome.Done("all ratios are as configured already")
-            : ActionOutcome.Done($"{Of(changed, configured)} as configured") with
-            {
-                UndoAction = "ratio set " + Of(changed, before),
-            };
+        if (changed.Length == 0)
+        {
+            return ActionOutcome.Done("all ratios are as configured already");
+        }
+
+        return ActionOutcome.Done($"{Of(changed, configured)} as configured") with
+        {
+            UndoAction = "ratio set " + Of(changed, before),
+        };
     }
 
     private static ActionOutcome Save(ActionContext context)
     {
         var lasting = context.Simulator.SettingOverrides.Lasting;
-        var defaults = new EmulationValues(new(), new());
-        var refusal = context.Simulator.Write(new Effect.SaveRatios(
-            [.. EmulationSettings.All.Select(key => new SavedRatio(
-                key.FullKey, key.Read(lasting), key.Read(defaults)))]));
+        var defaults = new EmulationValues(new TaskStateOptions(), new AgentEmulationOptions());
+        var ratios = EmulationSettings.All
+            .Select(key => new SavedRatio(key.FullKey, key.Read(lasting), key.Read(defaults)));
+        var refusal = context.Simulator.Write(new Effect.SaveRatios([.. ratios]));
         return refusal ?? ActionOutcome.Done("the lasting ratios are in the configuration file");
     }
 }
@@ -99,43 +103,56 @@ internal sealed class SetRatios : ClusterAction
 
         var overrides = context.Simulator.SettingOverrides;
         var span = context.Arguments.OptionalDuration(For);
-        if ((ReadThen(context, changes, out var then) ?? Check(overrides, changes, span))
-            is { } wrong)
+        var invalid = ReadThen(context, changes, out var then) ?? Check(overrides, changes, span);
+        if (invalid is not null)
         {
-            return wrong;
+            return invalid;
         }
 
-        var before = RatioLines.Of(changes.Select(change => change.Key), overrides.InForce);
+        var keys = changes.ConvertAll(change => change.Key);
+        var before = RatioLines.Of(keys, overrides.InForce);
         var former = Former(overrides.Lasting, changes, then);
         var interrupted = span is null ? FindInterrupted(changes, context.Simulator) : null;
         overrides.Set(then, null);
         overrides.Set(changes, span);
-        return ActionOutcome.Done(
-            string.Join(", ", changes.Select(change =>
-                $"{change.Key.Name}={change.Value}"))
-            + (span is null ? "" : $" for {context.Arguments.Words(For)}")
-            + $"; was {before}") with
+
+        var pairs = changes.Select(change => $"{change.Key.Name}={change.Value}");
+        var duration = span is null ? "" : $" for {context.Arguments.Words(For)}";
+        var undoArguments = interrupted ?? RatioLines.Of(keys, former);
+        return ActionOutcome.Done($"{string.Join(", ", pairs)}{duration}; was {before}") with
         {
-            UndoAction = "ratio set "
-                + (interrupted ?? RatioLines.Of(changes.Select(change => change.Key), former)),
-            IsInEffect = () => changes.Exists(
-                    change => change.Key.Read(overrides.InForce).Equals(change.Value))
-                || then.Exists(change => change.Key.Read(overrides.Lasting).Equals(change.Value)
-                    && !change.Key.Read(former).Equals(change.Value)),
+            UndoAction = $"ratio set {undoArguments}",
+            IsInEffect = () => changes.Exists(IsActive) || then.Exists(IsNewPermanentValue),
         };
+
+        bool IsActive(SettingValue change) => HasValue(overrides.InForce, change);
+
+        bool IsNewPermanentValue(SettingValue change) =>
+            HasValue(overrides.Lasting, change) && !HasValue(former, change);
     }
+
+    private static bool HasValue(EmulationValues values, SettingValue setting) =>
+        setting.Key.Read(values).Equals(setting.Value);
 
     /// <summary>If a line only ends a temporary value, that value with the time that it had left;
     /// else null.</summary>
     private static string? FindInterrupted(List<SettingValue> changes, Simulator simulator)
     {
         var overrides = simulator.SettingOverrides;
-        return changes is [var (key, value)] && key.Read(overrides.Lasting).Equals(value)
-            && overrides.Temporaries.Where(ratio => ratio.Key == key)
-                .Max(ratio => (Instant?)ratio.Until)
-                - simulator.Now is { } left
-            ? $"{RatioLines.Of([key], overrides.InForce)} for {DurationText.Format(left)}"
-            : null;
+        if (changes is not [var change] || !HasValue(overrides.Lasting, change))
+        {
+            return null;
+        }
+
+        var temporaries = overrides.Temporaries.Where(ratio => ratio.Key == change.Key).ToList();
+        if (temporaries.Count == 0)
+        {
+            return null;
+        }
+
+        var timeLeft = temporaries.Max(ratio => ratio.Until) - simulator.Now;
+        var pair = RatioLines.Of([change.Key], overrides.InForce);
+        return $"{pair} for {DurationText.Format(timeLeft)}";
     }
 
     /// <summary>
@@ -143,10 +160,19 @@ internal sealed class SetRatios : ClusterAction
     /// already permanent, to limit a trial in time, it restores the value after that time.
     /// </summary>
     private static EmulationValues Former(
-        EmulationValues lasting, List<SettingValue> changes, List<SettingValue> then) =>
-        lasting.With(changes.Zip(then)
-            .Where(pair => pair.First.Key.Read(lasting).Equals(pair.First.Value))
-            .Select(pair => pair.Second));
+        EmulationValues lasting, List<SettingValue> changes, List<SettingValue> then)
+    {
+        var restored = new List<SettingValue>();
+        foreach (var (change, afterwards) in changes.Zip(then))
+        {
+            if (HasValue(lasting, change))
+            {
+                restored.Add(afterwards);
+            }
+        }
+
+        return lasting.With(restored);
+    }
 
     /// <summary>The value to return to; the current one may only be a trial.</summary>
     private static ActionRefusal? ReadThen(
@@ -171,7 +197,7 @@ internal sealed class SetRatios : ClusterAction
             }
         }
 
-        return Check(context.Simulator.SettingOverrides, then, null);
+        return Check(context.Simulator.SettingOverrides, then, span: null);
     }
 
     private static ActionRefusal? Read(string written, string text, List<SettingValue> changes)
@@ -180,11 +206,10 @@ internal sealed class SetRatios : ClusterAction
         {
             // In a short line the end of a long list of names would be truncated.
             var near = NearestName.FindAll(written, EmulationSettings.Names);
-            return ActionRefusal.Bad(
-                $"\"{written}\" is not a ratio" + (near.Count > 0
-                    ? NearestName.Suggest(written, EmulationSettings.Names)
-                    : $"; allowed: {string.Join(", ", EmulationSettings.Names)}"),
-                near);
+            var hint = near.Count > 0
+                ? NearestName.Suggest(written, EmulationSettings.Names)
+                : $"; allowed: {string.Join(", ", EmulationSettings.Names)}";
+            return ActionRefusal.Bad($"\"{written}\" is not a ratio{hint}", near);
         }
 
         if (key.Parse(text) is not { } value)
@@ -211,7 +236,8 @@ internal sealed class SetRatios : ClusterAction
         }
 
         var preview = overrides.InForce.With(changes);
-        if (preview.IsValid && (span is not null || overrides.Lasting.With(changes).IsValid))
+        var staysValid = span is not null || overrides.Lasting.With(changes).IsValid;
+        if (preview.IsValid && staysValid)
         {
             return null;
         }

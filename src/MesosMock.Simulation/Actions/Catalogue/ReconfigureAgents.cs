@@ -15,7 +15,7 @@ internal static class ReconfigureAgents
     private const string Reboot = "reboot";
     private const string NewId = "new-id";
 
-    public static readonly AgentAction Action = new(new(
+    public static readonly AgentAction Action = new(new ActionInfo(
         "agents reconfigure",
         "reconfigure…",
         "Restarts the agent with other resources, attributes or host name. As in Mesos, it keeps "
@@ -83,13 +83,21 @@ internal static class ReconfigureAgents
             return null;
         }
 
-        return !keepsIds
-            ? $"brings {AgentAction.Names(agents)} back under a new id: " + AgentForecast.OfBreak(
-                agents, static _ => TaskState.Lost, TaskForecast.After(down))
-            : start.IsRebooted
-                ? $"reboots {AgentAction.Names(agents)}: " + AgentForecast.OfBreak(
-                    agents, static _ => TaskState.Failed, TaskForecast.After(down))
-                : $"restarts {AgentAction.Names(agents)}: {AgentForecast.OfRestart(agents)}";
+        var names = AgentAction.Names(agents);
+        var when = TaskForecast.After(down);
+        if (!keepsIds)
+        {
+            var losses = AgentForecast.OfBreak(agents, _ => TaskState.Lost, when);
+            return $"brings {names} back under a new id: {losses}";
+        }
+
+        if (start.IsRebooted)
+        {
+            var failures = AgentForecast.OfBreak(agents, _ => TaskState.Failed, when);
+            return $"reboots {names}: {failures}";
+        }
+
+        return $"restarts {names}: {AgentForecast.OfRestart(agents)}";
     }
 
     /// <summary>For example <c>back in 5s under a new id</c>.</summary>
@@ -107,17 +115,24 @@ internal static class ReconfigureAgents
         }
 
         var back = $"back in {context.Arguments.Words(AgentParameters.Down.Name)}";
-        return recoveries.All(recovery => recovery.KeepsId) ? $"{back} with the same id"
-            : recoveries.Any(recovery => recovery.KeepsId) ? back
-            : $"{back} under a new id";
+        if (recoveries.All(recovery => recovery.KeepsId))
+        {
+            return $"{back} with the same id";
+        }
+
+        return recoveries.Any(recovery => recovery.KeepsId) ? back : $"{back} under a new id";
     }
 
     /// <summary>Names the options that would let the agent start; empty for none.</summary>
     private static string StartHint(Agent agent, AgentStart start, ActionContext context)
     {
-        return !Starts(start with { ForgetsId = true }) ? ""
-            : Starts(start with { IsAdditive = true })
-                ? $" (--{Policy} {Additive}, --{Reboot} or --{NewId} lets it start)"
+        if (!Starts(start with { ForgetsId = true }))
+        {
+            return "";
+        }
+
+        return Starts(start with { IsAdditive = true })
+            ? $" (--{Policy} {Additive}, --{Reboot} or --{NewId} lets it start)"
             : $" (--{Reboot} or --{NewId} lets it start)";
 
         bool Starts(AgentStart other) =>
@@ -134,10 +149,11 @@ internal static class ReconfigureAgents
     private static AgentStart StartOf(ActionContext context)
     {
         var arguments = context.Arguments;
+        var format = new ResourceFormat(AllocationRole: null, HasRefinement: true);
         return new()
         {
             Resources = arguments.Text(Resources) is { } resources
-                ? ResourceSetText.Parse(resources).Resources.ToWire(new(null, HasRefinement: true))
+                ? ResourceSetText.Parse(resources).Resources.ToWire(format)
                 : null,
             Attributes = arguments.Text(Attributes) is { } attributes
                 ? AttributesText.Parse(attributes).Attributes

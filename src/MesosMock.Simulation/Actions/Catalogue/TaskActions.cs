@@ -16,7 +16,7 @@ internal sealed class TaskAction(ActionInfo info)
 
     public static readonly TaskAction[] All =
     [
-        new(new(
+        new(new ActionInfo(
             "tasks force",
             "force state…",
             "Sends a status update with exactly this state. A terminal state ends the task.")
@@ -40,17 +40,11 @@ internal sealed class TaskAction(ActionInfo info)
             WhyNoUndo = "the state is told",
         })
         {
-            Refuse = (task, context) =>
-                RefuseIfOver(task) is { } over && !context.Arguments.Flag(Illegal)
-                    ? $"{over}; another update breaks the protocol, which needs --illegal"
-                    : context.Simulator.ForcedStates.Refuse(task, context.Arguments.State(State))
-                        is { } reason
-                        ? $"task {NameOf(task)}: {reason}"
-                        : null,
+            Refuse = RefuseForce,
             Forecast = ForecastForce,
             ActOnAll = Force,
         },
-        new(new(
+        new(new ActionInfo(
             "tasks kill",
             "kill",
             "Kills the task like a KILL call: SIGTERM, then SIGKILL after the grace period.")
@@ -62,21 +56,13 @@ internal sealed class TaskAction(ActionInfo info)
             WhyNoUndo = "the task was told to end",
         })
         {
-            Refuse = (task, _) => RefuseIfOver(task)
-                ?? (!task.Agent.IsReachable ? $"the agent of task {NameOf(task)} is away"
-                    : task.Kill is not null ? $"task {NameOf(task)} is being killed already"
-                    : task.Stage is TaskStage.Ended or TaskStage.TemporarilyLost
-                        ? $"task {NameOf(task)} is not with its agent"
-                        : null),
-            Forecast = (tasks, _) => tasks.All(task => task.Plan?.KilledAs is null)
-                ? $"ends {Names(tasks)} as {EnumNames<TaskState>.Name(TaskState.Killed)}"
-                    + (Delay(tasks) is { Length: > 0 } delay ? $", told{delay}" : "")
-                : null,
+            Refuse = (task, _) => RefuseIfOver(task) ?? RefuseKill(task),
+            Forecast = (tasks, _) => ForecastKill(tasks),
             Describe = (_, _) => "killed",
             Act = (task, context) => context.Simulator.TaskKills.KillWithin(
                 task, context.Arguments.OptionalDuration(Grace) ?? KillGrace.Of(task, null)),
         },
-        new(new(
+        new(new ActionInfo(
             "tasks message",
             "message from the executor…",
             "Sends a MESSAGE event from the task's executor, which must be a custom executor.")
@@ -90,30 +76,41 @@ internal sealed class TaskAction(ActionInfo info)
             Refuse = (task, _) => Executors.WhyNoMessage(task),
             Forecast = (tasks, _) => $"sends a message in the name of {Names(tasks)}",
             Describe = (_, _) => "sent a message",
-            Act = (task, context) => context.Simulator.Executors.Deliver(new(
-                task.Framework.Id,
-                task.Agent.Id,
-                task.AgentExecutorId,
-                new(Encoding.UTF8.GetBytes(context.Arguments.Required(Text))))),
+            Act = SendMessage,
         },
     ];
+
+    private static string? RefuseForce(ClusterTask task, ActionContext context)
+    {
+        if (RefuseIfOver(task) is { } over && !context.Arguments.Flag(Illegal))
+        {
+            return $"{over}; another update breaks the protocol, which needs --illegal";
+        }
+
+        var reason = context.Simulator.ForcedStates.Refuse(task, context.Arguments.State(State));
+        return reason is null ? null : $"task {NameOf(task)}: {reason}";
+    }
 
     private static string? ForecastForce(IReadOnlyList<ClusterTask> tasks, ActionContext context)
     {
         var state = context.Arguments.State(State);
-        var isToldByAgent = !TaskReasons.ComesFromMaster(
-            state, context.Arguments.Reason(Reason));
-        return context.Arguments.Has(Rate)
-            || (isToldByAgent && tasks.Any(task => !task.Agent.IsReachable))
-                ? null
-                : $"tells that {Names(tasks)} {Counts.Verb(tasks, "is", "are")} "
-                    + EnumNames<TaskState>.Name(state) + (isToldByAgent ? Delay(tasks) : "");
+        var comesFromAgent = !TaskReasons.ComesFromMaster(state, context.Arguments.Reason(Reason));
+        var waitsForAgent = comesFromAgent && tasks.Any(task => !task.Agent.IsReachable);
+        if (context.Arguments.Has(Rate) || waitsForAgent)
+        {
+            return null;
+        }
+
+        var verb = Counts.Verb(tasks, "is", "are");
+        var delay = comesFromAgent ? Delay(tasks) : "";
+        return $"tells that {Names(tasks)} {verb} {EnumNames<TaskState>.Name(state)}{delay}";
     }
 
     private static string Force(IReadOnlyList<ClusterTask> tasks, ActionContext context)
     {
         var given = context.Arguments;
-        var (simulator, state) = (context.Simulator, given.State(State));
+        var simulator = context.Simulator;
+        var state = given.State(State);
         var gap = given.Has(Rate) ? TimeSpan.FromSeconds(1 / given.Number(Rate)) : TimeSpan.Zero;
         var due = simulator.Now;
         foreach (var task in tasks)
@@ -131,8 +128,44 @@ internal sealed class TaskAction(ActionInfo info)
             due += gap;
         }
 
-        return $"forced to {EnumNames<TaskState>.Name(state)}"
-            + (given.Text(Rate) is { } rate ? $" at {rate}" : "");
+        var effect = $"forced to {EnumNames<TaskState>.Name(state)}";
+        return given.Text(Rate) is { } rate ? $"{effect} at {rate}" : effect;
+    }
+
+    private static string? RefuseKill(ClusterTask task)
+    {
+        if (!task.Agent.IsReachable)
+        {
+            return $"the agent of task {NameOf(task)} is away";
+        }
+
+        if (task.Kill is not null)
+        {
+            return $"task {NameOf(task)} is being killed already";
+        }
+
+        return task.Stage is TaskStage.Ended or TaskStage.TemporarilyLost
+            ? $"task {NameOf(task)} is not with its agent"
+            : null;
+    }
+
+    private static string? ForecastKill(IReadOnlyList<ClusterTask> tasks)
+    {
+        if (tasks.Any(task => task.Plan?.KilledAs is not null))
+        {
+            return null;
+        }
+
+        var text = $"ends {Names(tasks)} as {EnumNames<TaskState>.Name(TaskState.Killed)}";
+        var delay = Delay(tasks);
+        return delay.Length > 0 ? $"{text}, told{delay}" : text;
+    }
+
+    private static void SendMessage(ClusterTask task, ActionContext context)
+    {
+        var data = new Protocol.Bytes(Encoding.UTF8.GetBytes(context.Arguments.Required(Text)));
+        context.Simulator.Executors.Deliver(new Command.ExecutorMessage(
+            task.Framework.Id, task.Agent.Id, task.AgentExecutorId, data));
     }
 
     private static string NameOf(ClusterTask task) => task.Id.Value;
@@ -141,20 +174,31 @@ internal sealed class TaskAction(ActionInfo info)
         Counts.Names(tasks, NameOf, "task");
 
     /// <summary>Why a task that is over is refused; null if it is not over.</summary>
-    private static string? RefuseIfOver(ClusterTask task) => ForcedStates.IsOver(task)
-        ? $"task {NameOf(task)} is over: "
-            + EnumNames<TaskState>.Name(task.State.IsTerminal() ? task.State : task.AgentState)
-        : null;
+    private static string? RefuseIfOver(ClusterTask task)
+    {
+        if (!ForcedStates.IsOver(task))
+        {
+            return null;
+        }
+
+        var state = task.State.IsTerminal() ? task.State : task.AgentState;
+        return $"task {NameOf(task)} is over: {EnumNames<TaskState>.Name(state)}";
+    }
 
     /// <summary>
     /// What an agent has to wait for before it can send an update: its framework has not
     /// acknowledged the last one. Empty if there is nothing, or more than one task.
     /// </summary>
-    private static string Delay(IReadOnlyList<ClusterTask> tasks) =>
-        tasks is [{ Updates.InFlight: { } pending } task]
-            ? $" once {task.Framework.Info.Name} has acknowledged "
-                + EnumNames<TaskState>.Name(pending.State)
-            : "";
+    private static string Delay(IReadOnlyList<ClusterTask> tasks)
+    {
+        if (tasks is not [var task] || task.Updates?.InFlight is not { } pending)
+        {
+            return "";
+        }
+
+        var state = EnumNames<TaskState>.Name(pending.State);
+        return $" once {task.Framework.Info.Name} has acknowledged {state}";
+    }
 
     /// <summary>One update, now or later; none if the task is over by then.</summary>
     private sealed class ForcedState(
@@ -189,24 +233,35 @@ internal static class TaskForecast
     /// For example <c>4 tasks of web become TASK_UNREACHABLE after 1 s</c>; null without tasks.
     /// </summary>
     /// <param name="tasks">Living tasks.</param>
-    /// <param name="fate">The next state of each.</param>
+    /// <param name="nextState">The next state of each.</param>
     /// <param name="when">When that happens, such as <c>at once</c>.</param>
     public static string? Of(
-        IEnumerable<ClusterTask> tasks, Func<ClusterTask, TaskState> fate, string when)
+        IEnumerable<ClusterTask> tasks, Func<ClusterTask, TaskState> nextState, string when)
     {
-        var fates = tasks.GroupBy(task => (task.Framework, State: fate(task))).ToArray();
-        if (fates.Length == 0)
+        var groups = tasks.GroupBy(task => (task.Framework, State: nextState(task))).ToArray();
+        if (groups.Length == 0)
         {
             return null;
         }
 
-        var parts = fates.Length <= GroupsMax
-            ? fates.Select(group =>
-                Part(group.Count(), $"of {group.Key.Framework.Info.Name}", group.Key.State))
-            : fates.GroupBy(group => group.Key.State).Select(groups => Part(
-                groups.Sum(group => group.Count()),
-                $"of {Counts.Of(groups.Count(), "framework")}",
-                groups.Key));
+        var parts = new List<string>();
+        if (groups.Length <= GroupsMax)
+        {
+            foreach (var group in groups)
+            {
+                parts.Add(Describe(group.Count(), group.Key.Framework.Info.Name, group.Key.State));
+            }
+        }
+        else
+        {
+            foreach (var sameState in groups.GroupBy(group => group.Key.State))
+            {
+                var taskCount = sameState.Sum(group => group.Count());
+                var frameworks = Counts.Of(sameState.Count(), "framework");
+                parts.Add(Describe(taskCount, frameworks, sameState.Key));
+            }
+        }
+
         return $"{string.Join(", ", parts)} {when}";
     }
 
@@ -214,7 +269,9 @@ internal static class TaskForecast
     public static string After(TimeSpan span) =>
         span == TimeSpan.Zero ? "at once" : $"after {SpanText.Exact(span)}";
 
-    private static string Part(int count, string whose, TaskState state) =>
-        $"{Counts.Of(count, "task")} {whose} {(count == 1 ? "becomes" : "become")} "
-            + EnumNames<TaskState>.Name(state);
+    private static string Describe(int count, string owner, TaskState state)
+    {
+        var verb = count == 1 ? "becomes" : "become";
+        return $"{Counts.Of(count, "task")} of {owner} {verb} {EnumNames<TaskState>.Name(state)}";
+    }
 }

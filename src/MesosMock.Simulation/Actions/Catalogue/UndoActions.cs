@@ -43,18 +43,25 @@ internal sealed class UndoAction : ClusterAction
             return NumberMissing;
         }
 
-        return context.Simulator.Actions.History.Undoable.Any(past => Refuse(past, context) is null)
-            ? null
-            : Nothing;
+        var candidates = context.Simulator.Actions.History.Undoable;
+        return candidates.Any(past => Refuse(past, context) is null) ? null : Nothing;
     }
 
-    public override ActionOutcome Run(ActionContext context) =>
-        context.Arguments.Text(Number) is { } text ? TakeBack(NumberIn(text), context)
-            : context.Arguments.Flag(IfLast) ? ActionRefusal.Bad(NumberMissing)
-            : TakeBackLast(context);
+    public override ActionOutcome Run(ActionContext context)
+    {
+        if (context.Arguments.Text(Number) is { } text)
+        {
+            var refusal = Find(NumberIn(text), context, out var found);
+            return refusal ?? Undo(found!, context); // not refused, so found
+        }
 
-    private static ActionOutcome TakeBack(long sequence, ActionContext context) =>
-        Find(sequence, context, out var found) ?? Try(found!, context); // not refused
+        if (context.Arguments.Flag(IfLast))
+        {
+            return ActionRefusal.Bad(NumberMissing);
+        }
+
+        return UndoLast(context);
+    }
 
     /// <summary>Finds the action; with <c>--if-last</c> only if none came after it.</summary>
     private static ActionRefusal? Find(
@@ -66,45 +73,49 @@ internal sealed class UndoAction : ClusterAction
             return refusal;
         }
 
-        return context.Arguments.Flag(IfLast) && history.FindNewer(sequence) is { } newer
-            ? ActionRefusal.Impossible(
+        if (context.Arguments.Flag(IfLast) && history.FindNewer(sequence) is { } newer)
+        {
+            return ActionRefusal.Impossible(
                 $"{newer.Result.Line} ({newer.Result.Sequence}) was done since "
-                    + $"{found!.Result.Line} ({sequence}); " // not refused, so there
-                    + $"undo {sequence} takes back that one all the same")
-            : null;
+                    + $"{found!.Result.Line} ({sequence}); " // not refused, so found
+                    + $"undo {sequence} takes back that one all the same");
+        }
+
+        return null;
     }
 
     /// <summary>
     /// An action that cannot be undone is only skipped after that was reported: a user who undoes a
     /// mistake does not expect an older action to change.
     /// </summary>
-    private static ActionOutcome TakeBackLast(ActionContext context)
+    private static ActionOutcome UndoLast(ActionContext context)
     {
-        var passed = new List<PastAction>();
-        var told = "";
+        var refused = new List<PastAction>();
+        string? firstRefusal = null;
         foreach (var past in context.Simulator.Actions.History.Undoable.ToArray())
         {
-            if (passed.Count > 0 && Refuse(past, context) is null)
+            if (refused.Count > 0 && Refuse(past, context) is null)
             {
-                passed.ForEach(action => action.IsSkipped = true);
+                refused.ForEach(action => action.IsSkipped = true);
                 return ActionRefusal.Impossible(
-                    $"{told}; undo again takes back {past.Result.Line}");
+                    $"{firstRefusal}; undo again takes back {past.Result.Line}");
             }
 
-            var outcome = Try(past, context);
+            var outcome = Undo(past, context);
             if (outcome.Refusal is not { } refusal)
             {
                 return outcome;
             }
 
-            told = passed.Count == 0 ? refusal.Message : told;
-            passed.Add(past);
+            firstRefusal ??= refusal.Message;
+            refused.Add(past);
         }
 
-        return ActionRefusal.Impossible(told.Length == 0 ? Nothing : $"{Nothing}: {told}");
+        var message = firstRefusal is null ? Nothing : $"{Nothing}: {firstRefusal}";
+        return ActionRefusal.Impossible(message);
     }
 
-    private static ActionOutcome Try(PastAction past, ActionContext context)
+    private static ActionOutcome Undo(PastAction past, ActionContext context)
     {
         if (Refuse(past, context) is { } reason)
         {
@@ -122,24 +133,35 @@ internal sealed class UndoAction : ClusterAction
         past.IsDone = true;
         return ActionOutcome.Done($"undid {past.Result.Line}: {outcome.Effect}") with
         {
+            Facts = new ActionFacts { UndoneLine = past.Result.Line },
             Touched = outcome.Touched,
         };
     }
 
     /// <summary>Why an action cannot be undone; null if only trying can tell.</summary>
-    private static string? Refuse(PastAction past, ActionContext context) =>
-        past.Result.UndoAction is not { } line
-            ? $"{past.Result.Line} cannot be undone"
-                + (past.Info.WhyNoUndo is { } why ? $": {why}" : "")
-        : past.IsInEffect?.Invoke() is false ? $"{past.Result.Line} is over already"
-        : context.Simulator.Actions.Check(line) is [{ } reason]
-            ? $"{past.Result.Line} cannot be undone now: {reason}"
-        : null;
+    private static string? Refuse(PastAction past, ActionContext context)
+    {
+        var line = past.Result.Line;
+        if (past.Result.UndoAction is not { } undoLine)
+        {
+            return past.Info.WhyNoUndo is { } why
+                ? $"{line} cannot be undone: {why}"
+                : $"{line} cannot be undone";
+        }
+
+        if (past.IsInEffect is not null && !past.IsInEffect())
+        {
+            return $"{line} is over already";
+        }
+
+        var reason = context.Simulator.Actions.Check(undoLine)[0];
+        return reason is null ? null : $"{line} cannot be undone now: {reason}";
+    }
 
     private static long NumberIn(string text) => long.Parse(text, CultureInfo.InvariantCulture);
 }
 
-internal sealed class PanicAction : ClusterAction
+internal sealed class HealAllAction : ClusterAction
 {
     public override ActionInfo Info { get; } = new(
         "panic",
@@ -169,7 +191,8 @@ internal sealed class PanicAction : ClusterAction
 
         HealAgents(context.Simulator, done, touched);
         HealFrameworks(context.Simulator, done, touched);
-        if (context.Simulator.RealTasks?.Host.ResumeAll() is > 0 and var resumed)
+        var resumed = context.Simulator.RealTasks?.Host.ResumeAll() ?? 0;
+        if (resumed > 0)
         {
             done.Add($"{Counts.Of(resumed, "paused program")} resumed");
         }
@@ -180,9 +203,9 @@ internal sealed class PanicAction : ClusterAction
             done.Add($"{Counts.Of(temporary, "temporary ratio")} ended");
         }
 
-        if (context.Simulator.Clock is { IsPaused: true } or { Speed: not 1 })
+        if (context.Simulator.Clock.IsPaused || context.Simulator.Clock.Speed != 1)
         {
-            context.Simulator.SetClock(new(1, IsPaused: false));
+            context.Simulator.SetClock(new ClockState(Speed: 1, IsPaused: false));
             done.Add("time runs at 1x");
         }
 
@@ -193,11 +216,8 @@ internal sealed class PanicAction : ClusterAction
             done.Add($"ratios stay as set: {ratios} (ratio reset)");
         }
 
-        return ActionOutcome.Done(
-            done.Count > 0 ? string.Join("; ", done) : "nothing was wrong") with
-        {
-            Touched = touched,
-        };
+        var effect = done.Count > 0 ? string.Join("; ", done) : "nothing was wrong";
+        return ActionOutcome.Done(effect) with { Touched = touched };
     }
 
     private static void HealAgents(
@@ -216,10 +236,10 @@ internal sealed class PanicAction : ClusterAction
             AgentAction.Release(agent, simulator);
         }
 
-        Tell(unreachable, "healed");
-        Tell(withheld, "released");
+        Report(unreachable, "healed");
+        Report(withheld, "released");
 
-        void Tell(Agent[] agents, string what)
+        void Report(Agent[] agents, string what)
         {
             if (agents.Length > 0)
             {

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 using MasterEventType = MesosMock.Protocol.V1.Master.EventType;
 
-namespace MesosMock.Simulation.Journal;
+namespace MesosMock.Simulation.Waits;
 
 /// <summary>Parses wait expressions; stops at the first error.</summary>
 internal sealed class WaitParser(string text, bool isOfScenario)
@@ -19,6 +19,8 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         + "fault(ID), copies(TASKS) OP N, missing(TASKS) OP N, joined by and, or, not";
 
     private const string NoComparison = "count(…) needs an operator and a number, such as == 6";
+
+    private const string EscapedQuote = "\"\"";
 
     private static readonly string[] Functions =
     [
@@ -38,7 +40,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         .. Enum.GetValues<TaskState>().Select(EnumNames<TaskState>.Name),
     ];
 
-    private int _at;
+    private int _position;
     private int _depth;
 
     public string Error { get; private set; } = "";
@@ -55,16 +57,17 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
         var node = ParseOr();
         SkipSpace();
-        return node is null || _at == text.Length
+        return node is null || _position == text.Length
             ? node
-            : Fail($"\"{text[_at..]}\" is not expected; {Form}");
+            : Fail($"\"{text[_position..]}\" is not expected; {Form}");
     }
 
-    private WaitNode? ParseOr() => ParseJoined("or", isAny: true, ParseAnd);
+    private WaitNode? ParseOr() => ParseJoined("or", ParseAnd, parts => new AnyOf(parts));
 
-    private WaitNode? ParseAnd() => ParseJoined("and", isAny: false, ParseUnary);
+    private WaitNode? ParseAnd() => ParseJoined("and", ParseUnary, parts => new AllOf(parts));
 
-    private WaitNode? ParseJoined(string word, bool isAny, Func<WaitNode?> parsePart)
+    private WaitNode? ParseJoined(
+        string word, Func<WaitNode?> parsePart, Func<WaitNode[], WaitNode> join)
     {
         var parts = new List<WaitNode>();
         do
@@ -76,9 +79,9 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
             parts.Add(part);
         }
-        while (TakeWord(word));
+        while (TryReadWord(word));
 
-        return parts.Count == 1 ? parts[0] : new AllOf([.. parts], isAny);
+        return parts.Count == 1 ? parts[0] : join([.. parts]);
     }
 
     private WaitNode? ParseUnary()
@@ -97,32 +100,30 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     private WaitNode? ParseNested()
     {
         SkipSpace();
-        var start = _at;
-        if (TakeWord("not"))
+        var start = _position;
+        if (TryReadWord("not"))
         {
-            return ParseUnary() is { } part ? new NotOf(part, text[start.._at].Trim()) : null;
+            var part = ParseUnary();
+            return part is null ? null : new NotOf(part, text[start.._position].Trim());
         }
 
-        if (_at < text.Length && text[_at] == '(')
+        if (!TryRead('('))
         {
-            _at++;
-            var inner = ParseOr();
-            SkipSpace();
-            if (inner is null || _at == text.Length || text[_at] != ')')
-            {
-                return inner is null ? null : Fail("a parenthesis is not closed");
-            }
-
-            _at++;
-            return inner;
+            return ParseFunction();
         }
 
-        return ParseFunction();
+        var inner = ParseOr();
+        if (inner is null)
+        {
+            return null;
+        }
+
+        return TryRead(')') ? inner : Fail("a parenthesis is not closed");
     }
 
     private WaitNode? ParseFunction()
     {
-        var name = TakeWhile(char.IsAsciiLetter);
+        var name = ReadWhile(char.IsAsciiLetter);
         if (!Functions.Contains(name))
         {
             return Fail(name.Length == 0
@@ -142,7 +143,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             return new SteadyCondition();
         }
 
-        if (TakeArguments() is not { } arguments)
+        if (ReadArguments() is not { } arguments)
         {
             return Fail($"{name} needs its arguments in parentheses; {Form}");
         }
@@ -152,18 +153,18 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             return null;
         }
 
-        var orOnce = comparison ?? new(">=", 1);
+        var times = comparison ?? new Comparison(">=", 1);
         return name switch
         {
-            "count" => CountOf(arguments, comparison),
-            WorkCondition.Copies or WorkCondition.Missing => WorkOf(name, arguments, comparison),
-            ProcessCondition.Word => ProcessOf(arguments, orOnce),
-            "fault" => FaultOf(arguments, orOnce),
-            _ => EntryOf(Enum.Parse<JournalKind>(name, ignoreCase: true), arguments, orOnce),
+            "count" => ParseCount(arguments, comparison),
+            WorkCondition.Copies or WorkCondition.Missing => ParseWork(name, arguments, comparison),
+            ProcessCondition.Word => ParseProcess(arguments, times),
+            "fault" => ParseFault(arguments, times),
+            _ => ParseEntry(Enum.Parse<JournalKind>(name, ignoreCase: true), arguments, times),
         };
     }
 
-    private WaitNode? WorkOf(string word, string arguments, Comparison? comparison)
+    private WaitNode? ParseWork(string word, string arguments, Comparison? comparison)
     {
         if (!Selector.TryParse(arguments, out var selector, out var error))
         {
@@ -174,18 +175,22 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         var isOfWork = selector!.Kind is TargetKind.Task or TargetKind.Framework
             && selector.Fields.All(term => term.Field is TargetField.Id or TargetField.Name
                 or TargetField.Framework or TargetField.Role or TargetField.Label);
-        return !isOfWork
-            ? Fail($"{word}(…) takes tasks by name, id, framework, role or label, "
-                + $"as in {word}(task(web-*))")
-            : comparison is { } given ? new WorkCondition(word, selector, given)
-            : Fail($"{word}(…) needs an operator and a number, such as == 1");
+        if (!isOfWork)
+        {
+            return Fail($"{word}(…) takes tasks by name, id, framework, role or label, "
+                + $"as in {word}(task(web-*))");
+        }
+
+        return comparison is null
+            ? Fail($"{word}(…) needs an operator and a number, such as == 1")
+            : new WorkCondition(word, selector, comparison.Value);
     }
 
-    private WaitNode? ProcessOf(string arguments, Comparison comparison) =>
+    private WaitNode? ParseProcess(string arguments, Comparison comparison) =>
         arguments.ToUpperInvariant().Split([',', '='], StringSplitOptions.TrimEntries) switch
         {
-            ["STARTED"] => new ProcessCondition(isExit: false, null, comparison),
-            ["EXITED"] => new ProcessCondition(isExit: true, null, comparison),
+            ["STARTED"] => new ProcessCondition(isExit: false, code: null, comparison),
+            ["EXITED"] => new ProcessCondition(isExit: true, code: null, comparison),
             ["EXITED", "CODE", var text] when int.TryParse(
                 text, CultureInfo.InvariantCulture, out var code) =>
                 new ProcessCondition(isExit: true, code, comparison),
@@ -193,20 +198,24 @@ internal sealed class WaitParser(string text, bool isOfScenario)
                 + "process(EXITED), process(EXITED, code=N)"),
         };
 
-    private WaitNode? FaultOf(string id, Comparison comparison) =>
+    private WaitNode? ParseFault(string id, Comparison comparison) =>
         id == EntryCondition.AnyType || FaultCatalogue.Find(id) is not null
             ? new EntryCondition(JournalKind.Fault, id, [], comparison)
             : Fail($"\"{id}\" is no fault"
                 + NearestName.Suggest(id, FaultCatalogue.All.Select(fault => fault.Id)));
 
-    private WaitNode? CountOf(string arguments, Comparison? comparison)
+    private WaitNode? ParseCount(string arguments, Comparison? comparison)
     {
         if (InventoryCondition.FindKind(arguments) is { } kind)
         {
-            return InventoryCondition.Parse(arguments, kind, out var fields) is { } problem
-                    ? Fail(problem)
-                : comparison is { } wanted ? new InventoryCondition(arguments, kind, fields, wanted)
-                : Fail(NoComparison);
+            if (InventoryCondition.Parse(arguments, kind, out var fields) is { } problem)
+            {
+                return Fail(problem);
+            }
+
+            return comparison is null
+                ? Fail(NoComparison)
+                : new InventoryCondition(arguments, kind, fields, comparison.Value);
         }
 
         if (!Selector.TryParse(arguments, out var selector, out var error))
@@ -214,12 +223,17 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             return Fail(error);
         }
 
-        return selector!.Kind is null ? Fail("count(all) needs a kind, as in count(task(*))")
-            : comparison is { } given ? new CountCondition(selector, given)
-            : Fail(NoComparison);
+        if (selector!.Kind is null) // it was parsed
+        {
+            return Fail("count(all) needs a kind, as in count(task(*))");
+        }
+
+        return comparison is null
+            ? Fail(NoComparison)
+            : new CountCondition(selector, comparison.Value);
     }
 
-    private WaitNode? EntryOf(JournalKind kind, string arguments, Comparison comparison)
+    private WaitNode? ParseEntry(JournalKind kind, string arguments, Comparison comparison)
     {
         var parts = SplitAtCommas(arguments);
         if (FindTypeProblem(kind, parts[0]) is { } problem)
@@ -229,44 +243,49 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
         var isSeverity = kind == JournalKind.Lint && Severities.Find(parts[0]) is not null;
         var type = isSeverity ? parts[0].ToLowerInvariant() : parts[0].ToUpperInvariant();
-        var known = kind == JournalKind.Lint ? EntryCondition.LintFields
-            : kind == JournalKind.Call && type == "ACCEPT" ? EntryCondition.AcceptFields
-            : EntryCondition.Fields;
+        var known = kind switch
+        {
+            JournalKind.Lint => EntryCondition.LintFields,
+            JournalKind.Call when type == "ACCEPT" => EntryCondition.AcceptFields,
+            _ => EntryCondition.Fields,
+        };
         var fields = new List<(string Field, Glob Glob)>();
         foreach (var part in parts.Skip(1))
         {
             var pair = part.Split('=', 2, StringSplitOptions.TrimEntries);
-            if (pair.Length < 2 || !known.Contains(pair[0]))
+            var field = pair[0];
+            if (pair.Length < 2 || !known.Contains(field))
             {
                 return Fail($"\"{part}\" is not FIELD=GLOB; allowed fields: "
-                    + string.Join(", ", known) + NearestName.Suggest(pair[0], known));
+                    + string.Join(", ", known) + NearestName.Suggest(field, known));
             }
 
+            var written = pair[1].ToUpperInvariant();
             var glob = new Glob(Unquote(pair[1]));
-            if (pair[0] == EntryCondition.State
+            if (field == EntryCondition.State
                 && !TaskStates.Any(state => EntryCondition.IsState(state, glob)))
             {
                 return Fail($"\"{glob}\" is no state of a task"
-                    + NearestName.Suggest(pair[1].ToUpperInvariant(), TaskStates));
+                    + NearestName.Suggest(written, TaskStates));
             }
 
             // A never with a misspelt reason would pass. Other waits have always taken any.
-            if (isOfScenario && pair[0] == EntryCondition.Reason
-                && !Reasons.Any(reason => glob.Matches(reason, true)))
+            if (isOfScenario && field == EntryCondition.Reason
+                && !Reasons.Any(reason => glob.Matches(reason, ignoreCase: true)))
             {
                 return Fail($"\"{glob}\" is no reason of an update"
-                    + NearestName.Suggest(pair[1].ToUpperInvariant(), Reasons));
+                    + NearestName.Suggest(written, Reasons));
             }
 
             var operations = EnumNames<OfferOperationType>.All;
-            if (pair[0] == EntryCondition.Operation
-                && !operations.Any(operation => glob.Matches(operation, true)))
+            if (field == EntryCondition.Operation
+                && !operations.Any(operation => glob.Matches(operation, ignoreCase: true)))
             {
                 return Fail($"\"{glob}\" is no type of operation"
-                    + NearestName.Suggest(pair[1].ToUpperInvariant(), operations));
+                    + NearestName.Suggest(written, operations));
             }
 
-            fields.Add((pair[0], glob));
+            fields.Add((field, glob));
         }
 
         return new EntryCondition(kind, type, fields, comparison);
@@ -276,19 +295,26 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     {
         if (kind == JournalKind.Lint)
         {
-            return Severities.Find(text) is not null ? null
-                : NearestName.Find(text, Severities.Names) is not null ? Severities.Explain(text)
-                : LintCatalogue.FindProblem(text);
+            if (Severities.Find(text) is not null)
+            {
+                return null;
+            }
+
+            var resemblesSeverity = NearestName.Find(text, Severities.Names) is not null;
+            return resemblesSeverity ? Severities.Explain(text) : LintCatalogue.FindProblem(text);
         }
 
         var types = kind == JournalKind.Event
             ? [.. EnumNames<EventType>.All, .. EnumNames<MasterEventType>.All]
             : EnumNames<CallType>.All;
         var type = text.ToUpperInvariant();
-        return type == EntryCondition.AnyType || types.Contains(type)
-            ? null
-            : $"\"{text}\" is no type of {(kind == JournalKind.Event ? "event" : "call")}"
-                + NearestName.Suggest(type, types);
+        if (type == EntryCondition.AnyType || types.Contains(type))
+        {
+            return null;
+        }
+
+        var noun = kind == JournalKind.Event ? "event" : "call";
+        return $"\"{text}\" is no type of {noun}" + NearestName.Suggest(type, types);
     }
 
     /// <summary>Parses an operator and a number; both may be missing.</summary>
@@ -296,17 +322,15 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     {
         comparison = null;
         SkipSpace();
-        var sign = Array.Find(
-            Comparison.Operators,
-            symbol => string.CompareOrdinal(text, _at, symbol, 0, symbol.Length) == 0);
+        var sign = Array.Find(Comparison.Operators, IsNext);
         if (sign is null)
         {
             return true;
         }
 
-        _at += sign.Length;
+        _position += sign.Length;
         SkipSpace();
-        var digits = TakeWhile(char.IsAsciiDigit);
+        var digits = ReadWhile(char.IsAsciiDigit);
         if (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
         {
             Fail($"{sign} needs a whole number");
@@ -318,23 +342,31 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     }
 
     /// <summary>The text between a pair of parentheses; it may contain others.</summary>
-    private string? TakeArguments()
+    private string? ReadArguments()
     {
-        SkipSpace();
-        if (_at == text.Length || text[_at] != '(')
+        if (!TryRead('('))
         {
             return null;
         }
 
-        var start = ++_at;
+        var start = _position;
         var depth = 1;
-        for (; _at < text.Length; _at++)
+        while (_position < text.Length)
         {
-            _at = EndOfQuote(text, _at);
-            depth += text[_at] == '(' ? 1 : text[_at] == ')' ? -1 : 0;
+            var current = EndOfQuote(text, _position);
+            _position = current + 1;
+            if (text[current] == '(')
+            {
+                depth++;
+            }
+            else if (text[current] == ')')
+            {
+                depth--;
+            }
+
             if (depth == 0)
             {
-                return text[start.._at++].Trim();
+                return text[start..current].Trim();
             }
         }
 
@@ -343,7 +375,8 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
     private static string[] SplitAtCommas(string arguments)
     {
-        var (parts, start) = (new List<string>(), 0);
+        var parts = new List<string>();
+        var start = 0;
         for (var at = 0; at < arguments.Length; at = EndOfQuote(arguments, at) + 1)
         {
             if (arguments[at] == ',')
@@ -367,43 +400,72 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     /// </returns>
     private static int EndOfQuote(string text, int start)
     {
-        if (text[start] != '"' || text.AsSpan(0, start).TrimEnd() is [.., not ('(' or ',' or '=')])
+        if (text[start] != '"')
         {
             return start;
         }
 
-        for (var at = text.IndexOf('"', start + 1); at >= 0; at = text.IndexOf('"', at + 2))
+        var before = text.AsSpan(0, start).TrimEnd();
+        var beginsValue = before.IsEmpty || before[^1] is '(' or ',' or '=';
+        if (!beginsValue)
         {
-            if (at + 1 == text.Length || text[at + 1] != '"')
+            return start;
+        }
+
+        var quote = text.IndexOf('"', start + 1);
+        while (quote >= 0)
+        {
+            if (!text.AsSpan(quote).StartsWith(EscapedQuote, StringComparison.Ordinal))
             {
-                return at;
+                return quote;
             }
+
+            quote = text.IndexOf('"', quote + EscapedQuote.Length);
         }
 
         return start;
     }
 
-    private bool TakeWord(string word)
+    private bool TryReadWord(string word)
     {
         SkipSpace();
-        var end = _at + word.Length;
-        var isThere = text.AsSpan(_at).StartsWith(word, StringComparison.Ordinal)
-            && (end == text.Length || !char.IsAsciiLetterOrDigit(text[end]));
-        _at = isThere ? end : _at;
-        return isThere;
-    }
-
-    private void SkipSpace() => TakeWhile(char.IsWhiteSpace);
-
-    private string TakeWhile(Func<char, bool> isWanted)
-    {
-        var start = _at;
-        while (_at < text.Length && isWanted(text[_at]))
+        var end = _position + word.Length;
+        var isLongerWord = end < text.Length && char.IsAsciiLetterOrDigit(text[end]);
+        if (!IsNext(word) || isLongerWord)
         {
-            _at++;
+            return false;
         }
 
-        return text[start.._at];
+        _position = end;
+        return true;
+    }
+
+    private bool TryRead(char expected)
+    {
+        SkipSpace();
+        if (_position == text.Length || text[_position] != expected)
+        {
+            return false;
+        }
+
+        _position++;
+        return true;
+    }
+
+    private bool IsNext(string expected) =>
+        text.AsSpan(_position).StartsWith(expected, StringComparison.Ordinal);
+
+    private void SkipSpace() => ReadWhile(char.IsWhiteSpace);
+
+    private string ReadWhile(Func<char, bool> isWanted)
+    {
+        var start = _position;
+        while (_position < text.Length && isWanted(text[_position]))
+        {
+            _position++;
+        }
+
+        return text[start.._position];
     }
 
     private WaitNode? Fail(string error)

@@ -1,4 +1,4 @@
-namespace MesosMock.Simulation.Journal;
+namespace MesosMock.Simulation.Waits;
 
 /// <summary>What an expression is evaluated on, besides the journal.</summary>
 /// <param name="Count">Counts the targets of a selector.</param>
@@ -53,16 +53,25 @@ internal sealed class WorkCondition(string word, Selector selector, Comparison c
 
         var census = new WorkCensus(simulator, selector.Matches, facts.Scenario?.KnownWork);
         var names = word == Copies ? census.FindCopies() : census.FindMissing();
-        Unmet = comparison.Holds(names.Count)
-            ? null
-            : $"{word}({selector}) is {names.Count}, not {comparison}" + List(names)
-                + (census.Naming is { } naming ? $" (work is compared by {naming})" : "");
+        Unmet = comparison.Holds(names.Count) ? null : Describe(names, census.Naming);
         return Unmet is null;
     }
 
-    private static string List(IReadOnlyList<string> names) => names.Count == 0
-        ? ""
-        : $": {string.Join(", ", names.Take(NamesMax))}{(names.Count > NamesMax ? ", …" : "")}";
+    private string Describe(IReadOnlyList<string> names, string? naming)
+    {
+        var text = $"{word}({selector}) is {names.Count}, not {comparison}";
+        if (names.Count > 0)
+        {
+            text += $": {string.Join(", ", names.Take(NamesMax))}";
+        }
+
+        if (names.Count > NamesMax)
+        {
+            text += ", …";
+        }
+
+        return naming is null ? text : $"{text} (work is compared by {naming})";
+    }
 }
 
 /// <summary><c>steady</c>.</summary>
@@ -91,7 +100,7 @@ internal sealed class SteadyCondition : StateCondition
         }
 
         _began ??= simulator.RealTime.Now;
-        var judgement = simulator.Stories.JudgeWait(_began.Value);
+        var judgement = simulator.WaitJudge.Decide(_began.Value);
         _doubt = judgement.Doubt;
         if (judgement.Problem is { } problem)
         {
@@ -116,12 +125,29 @@ internal sealed class ProcessCondition(bool isExit, int? code, Comparison compar
     public override bool? IsMet(in WaitFacts facts)
     {
         // Only the expression of a scenario has this word.
-        var (isStarted, exitCode) = (facts.Scenario!.IsStarted, facts.Scenario.ExitCode);
-        var hasHappened = isExit ? exitCode is { } given && (code ?? given) == given : isStarted;
-        Unmet = comparison.Holds(hasHappened ? 1 : 0) ? null
-            : exitCode is not null ? $"the process has exited with code {exitCode}"
-            : isStarted ? "the process runs"
-            : "the process was not started";
+        var scenario = facts.Scenario!;
+        var count = HasHappened(scenario) ? 1 : 0;
+        Unmet = comparison.Holds(count) ? null : DescribeProcess(scenario);
         return Unmet is null;
+    }
+
+    private bool HasHappened(IScenarioFacts scenario)
+    {
+        if (!isExit)
+        {
+            return scenario.IsStarted;
+        }
+
+        return code is null ? scenario.ExitCode is not null : scenario.ExitCode == code;
+    }
+
+    private static string DescribeProcess(IScenarioFacts scenario)
+    {
+        if (scenario.ExitCode is { } exitCode)
+        {
+            return $"the process has exited with code {exitCode}";
+        }
+
+        return scenario.IsStarted ? "the process runs" : "the process was not started";
     }
 }

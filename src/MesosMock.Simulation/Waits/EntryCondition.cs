@@ -1,4 +1,4 @@
-namespace MesosMock.Simulation.Journal;
+namespace MesosMock.Simulation.Waits;
 
 /// <summary>
 /// Counts events, calls, refusals, findings or the firings of a fault:
@@ -27,7 +27,10 @@ internal sealed class EntryCondition(
 
     private int _count;
     private bool _hasMissed;
-    private (int Fields, string? Text) _nearest;
+
+    // The entry that came closest to a match, and how many of its fields matched.
+    private string? _nearestText;
+    private int _nearestMatches;
 
     public override void Observe(in JournalEntry entry)
     {
@@ -39,16 +42,20 @@ internal sealed class EntryCondition(
         var matches = 0;
         foreach (var (field, glob) in fields)
         {
-            matches += Matches(entry, field, glob) ? 1 : 0;
+            if (Matches(entry, field, glob))
+            {
+                matches++;
+            }
         }
 
         if (matches == fields.Count)
         {
             _count++;
         }
-        else if (matches >= _nearest.Fields)
+        else if (matches >= _nearestMatches)
         {
-            _nearest = (matches, entry.Text);
+            _nearestMatches = matches;
+            _nearestText = entry.Text;
         }
     }
 
@@ -56,24 +63,27 @@ internal sealed class EntryCondition(
 
     public override bool? IsMet(in WaitFacts facts) => IsMet();
 
-    public override IEnumerable<string> DescribeUnmet() => IsMet() switch
+    public override IEnumerable<string> DescribeUnmet()
     {
-        true => [],
-        null =>
-        [
-            $"whether {this} came {comparison} times is not known: the journal has forgotten its "
-                + "first entries (wait with after, or let [journal] keep more)",
-        ],
-        _ =>
-        [
-            $"{this} came {_count} times, not {comparison}"
-                + (_nearest.Text is { } nearest ? $"; nearest: {nearest}" : ""),
-        ],
-    };
+        var isMet = IsMet();
+        if (isMet is null)
+        {
+            yield return $"whether {this} came {comparison} times is not known: the journal has "
+                + "forgotten its first entries (wait with after, or let [journal] keep more)";
+        }
+        else if (!isMet.Value)
+        {
+            var nearest = _nearestText is null ? "" : $"; nearest: {_nearestText}";
+            yield return $"{this} came {_count} times, not {comparison}{nearest}";
+        }
+    }
 
-    public override string ToString() =>
-        $"{kind.ToString().ToLowerInvariant()}({type}"
-        + string.Concat(fields.Select(condition => $", {condition.Field}={condition.Glob}")) + ")";
+    public override string ToString()
+    {
+        var function = kind.ToString().ToLowerInvariant();
+        var arguments = fields.Select(pair => $"{pair.Field}={pair.Glob}").Prepend(type);
+        return $"{function}({string.Join(", ", arguments)})";
+    }
 
     private bool IsKind(in JournalEntry entry) => kind switch
     {
@@ -84,10 +94,20 @@ internal sealed class EntryCondition(
     };
 
     /// <summary>Findings are named by their rule, or by a severity that they reach.</summary>
-    private bool IsType(in JournalEntry entry) =>
-        kind != JournalKind.Lint ? type == AnyType || entry.Type == type
-        : Severities.Find(type) is { } least ? Severities.Find(entry.State) >= least
-        : new Glob(type).Matches(entry.Type);
+    private bool IsType(in JournalEntry entry)
+    {
+        if (kind != JournalKind.Lint)
+        {
+            return type == AnyType || entry.Type == type;
+        }
+
+        if (Severities.Find(type) is { } least)
+        {
+            return Severities.Find(entry.State) is { } severity && severity >= least;
+        }
+
+        return new Glob(type).Matches(entry.Type);
+    }
 
     private bool? IsMet() =>
         _hasMissed ? comparison.HoldsFrom(_count) : comparison.Holds(_count);
@@ -99,8 +119,8 @@ internal sealed class EntryCondition(
         "task" => glob.Matches(entry.Task),
         State => IsState(entry.State, glob),
         Reason =>
-            glob.Matches(entry.Reason, true)
-            || glob.Matches(Without("REASON_", entry.Reason), true),
+            glob.Matches(entry.Reason, ignoreCase: true)
+            || glob.Matches(Without("REASON_", entry.Reason), ignoreCase: true),
         Operation => entry.Operations.Matches(glob),
         "subject" => glob.Matches(entry.Subject),
         _ => glob.Matches(entry.Detail),
@@ -108,7 +128,8 @@ internal sealed class EntryCondition(
 
     /// <summary>Whether a state matches a pattern, with or without <c>TASK_</c>.</summary>
     public static bool IsState(string? state, Glob glob) =>
-        glob.Matches(state, true) || glob.Matches(Without("TASK_", state), true);
+        glob.Matches(state, ignoreCase: true)
+        || glob.Matches(Without("TASK_", state), ignoreCase: true);
 
     private static string? ShortIdOf(string? id) => id is null ? null : SelectorMatcher.Suffix(id);
 

@@ -1,6 +1,6 @@
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Simulation.Journal;
+namespace MesosMock.Simulation.Waits;
 
 /// <summary>
 /// A number of reservations, volumes or operations: <c>count(volume(used=false)) == 0</c>. No
@@ -14,6 +14,8 @@ internal sealed class InventoryCondition(
     private const string Operation = "operation";
     private const string Label = "label.";
 
+    private static readonly string[] Kinds = [Reservation, Volume, Operation];
+
     private static readonly string[] Booleans = ["true", "false"];
 
     private static readonly string[] OperationStates =
@@ -23,26 +25,52 @@ internal sealed class InventoryCondition(
     ];
 
     /// <summary>The kind that a selector names; null if it is none of these.</summary>
-    public static string? FindKind(string text) =>
-        text.AsSpan().IndexOfAny("(:") is var end and > 0
-            ? Array.Find(
-                [Reservation, Volume, Operation],
-                kind => text[..end] == kind || text[..end] == $"{kind}s")
-            : null;
+    public static string? FindKind(string text)
+    {
+        var end = text.AsSpan().IndexOfAny("(:");
+        if (end <= 0)
+        {
+            return null;
+        }
+
+        var word = text[..end];
+        return Array.Find(Kinds, kind => word == kind || word == $"{kind}s");
+    }
 
     /// <summary>Parses a selector of a kind; returns the problem, or null.</summary>
     public static string? Parse(string text, string kind, out ILookup<string, Glob> fields)
     {
+        // A selector is written as KIND(LIST) or KIND:LIST.
         var start = text.AsSpan().IndexOfAny("(:");
-        var isClosed = text[start] == ':' || text[^1] == ')';
-        var list = text[start] == '(' && isClosed ? text[(start + 1)..^1] : text[(start + 1)..];
+        var list = text[(start + 1)..];
+        var hasParentheses = text[start] == '(' && list.EndsWith(')');
+        if (hasParentheses)
+        {
+            list = list[..^1];
+        }
+
         var matches = SelectorParser.Split(list);
+        var defaultField = FieldsOf(kind)[0];
         fields = matches.ToLookup(
-            match => match.Name ?? FieldsOf(kind)[0], match => new Glob(match.Value));
-        return !isClosed || matches.Exists(match => match.Value.Length == 0)
-            ? $"\"{text}\" is incomplete; write {kind}(*) or {kind}(FIELD=GLOB, …)"
-            : fields.SelectMany(field => field.Select(glob => FindProblem(kind, field.Key, glob)))
-                .FirstOrDefault(problem => problem is not null);
+            match => match.Name ?? defaultField, match => new Glob(match.Value));
+        var isClosed = hasParentheses || text[start] == ':';
+        if (!isClosed || matches.Exists(match => match.Value.Length == 0))
+        {
+            return $"\"{text}\" is incomplete; write {kind}(*) or {kind}(FIELD=GLOB, …)";
+        }
+
+        foreach (var field in fields)
+        {
+            foreach (var glob in field)
+            {
+                if (FindProblem(kind, field.Key, glob) is { } problem)
+                {
+                    return problem;
+                }
+            }
+        }
+
+        return null;
     }
 
     public override bool? IsMet(in WaitFacts facts)
@@ -60,7 +88,7 @@ internal sealed class InventoryCondition(
         return Unmet is null;
     }
 
-    /// <summary>A pattern without a field is for the first.</summary>
+    /// <summary>The fields of a kind. The first one is the default field.</summary>
     private static string[] FieldsOf(string kind) => kind switch
     {
         Reservation => ["name", "role", "principal", "agent", "used", $"{Label}KEY"],
@@ -71,7 +99,8 @@ internal sealed class InventoryCondition(
     private static string? FindProblem(string kind, string field, Glob glob)
     {
         var known = FieldsOf(kind);
-        if (!known.Contains(IsLabel(field) ? $"{Label}KEY" : field))
+        var listedName = IsLabel(field) ? $"{Label}KEY" : field;
+        if (!known.Contains(listedName))
         {
             return $"\"{field}\" is not a field of {kind}(…); allowed: {string.Join(", ", known)}"
                 + NearestName.Suggest(field, known);
@@ -84,17 +113,23 @@ internal sealed class InventoryCondition(
             "type" => EnumNames<OfferOperationType>.All,
             _ => null,
         };
-        return values is null || values.Any(value => glob.Matches(value, ignoreCase: true))
-            ? null
-            : $"\"{glob}\" is no value of {field}; allowed: " + string.Join(", ", values.Where(
-                value => !value.StartsWith("OPERATION_", StringComparison.Ordinal)));
+        if (values is null || values.Any(value => glob.Matches(value, ignoreCase: true)))
+        {
+            return null;
+        }
+
+        var shortNames =
+            values.Where(value => !value.StartsWith("OPERATION_", StringComparison.Ordinal));
+        return $"\"{glob}\" is no value of {field}; allowed: {string.Join(", ", shortNames)}";
     }
 
     private static bool IsLabel(string field) =>
         field.Length > Label.Length && field.StartsWith(Label, StringComparison.Ordinal);
 
-    private static bool IsAgent(Glob glob, Agent agent) => glob.Matches(agent.Id.Value)
-        || glob.Matches(SelectorMatcher.ShortIdOf(agent)) || glob.Matches(agent.Hostname, true);
+    private static bool IsAgent(Glob glob, Agent agent) =>
+        glob.Matches(agent.Id.Value)
+        || glob.Matches(SelectorMatcher.ShortIdOf(agent))
+        || glob.Matches(agent.Hostname, ignoreCase: true);
 
     private int CountOn(Agent agent)
     {
@@ -109,7 +144,10 @@ internal sealed class InventoryCondition(
         {
             var isOfKind =
                 kind == Volume ? item.Key.IsPersistentVolume : item.Key.IsDynamicallyReserved;
-            count += isOfKind && Matches(item.Key, agent) ? 1 : 0;
+            if (isOfKind && Matches(item.Key, agent))
+            {
+                count++;
+            }
         }
 
         return count;
@@ -119,36 +157,54 @@ internal sealed class InventoryCondition(
     {
         var volume = key.Disk?.Persistence;
         var reservation = key.IsUnreserved ? null : key.Reservations[^1];
-        return fields.All(field => field.Any(glob => field.Key switch
+        var principal = kind == Volume ? volume?.Principal : reservation?.Principal;
+        return MatchesAllFields((field, glob) => field switch
         {
             "name" => glob.Matches(key.Name),
             "id" => glob.Matches(volume?.Id),
             "role" => glob.Matches(key.ReservationRole),
-            "principal" =>
-                glob.Matches(kind == Volume ? volume?.Principal : reservation?.Principal),
+            "principal" => glob.Matches(principal),
             "agent" => IsAgent(glob, agent),
             "used" => glob.Matches(IsUsed(key, agent) ? "true" : "false", ignoreCase: true),
-            _ => (reservation?.Labels?.Items ?? []).Any(label =>
-                label.Key == field.Key[Label.Length..] && glob.Matches(label.Value ?? "")),
-        }));
+            _ => HasLabel(reservation?.Labels, field[Label.Length..], glob),
+        });
     }
 
+    /// <summary>Whether each field matches at least one of its patterns.</summary>
+    private bool MatchesAllFields(Func<string, Glob, bool> matches)
+    {
+        foreach (var field in fields)
+        {
+            if (!field.Any(glob => matches(field.Key, glob)))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    private static bool HasLabel(Labels? labels, string key, Glob value) =>
+        labels is not null
+        && labels.Items.Any(label => label.Key == key && value.Matches(label.Value ?? ""));
+
     private static bool IsUsed(ResourceKey key, Agent agent) =>
-        agent.Used.Any(used => used.Items.ToArray().Any(item => item.Key.Equals(key)));
+        agent.Used.SelectMany(used => used.Items.ToArray()).Any(item => item.Key.Equals(key));
 
     private bool Matches(ClusterOperation operation)
     {
-        var (framework, state) = (operation.Framework, operation.LatestStatus.State);
+        var framework = operation.Framework;
+        var state = operation.LatestStatus.State;
         var type = operation.Info.Type ?? OfferOperationType.Unknown;
-        return fields.All(field => field.Any(glob => field.Key switch
+        return MatchesAllFields((field, glob) => field switch
         {
             "id" => glob.Matches(operation.Info.Id?.Value),
-            "type" => glob.Matches(EnumNames<OfferOperationType>.Name(type), true),
-            "state" => glob.Matches(EnumNames<OperationState>.Name(state), true)
-                || glob.Matches(EnumNames<OperationState>.ShortName(state), true),
+            "type" => glob.Matches(EnumNames<OfferOperationType>.Name(type), ignoreCase: true),
+            "state" => glob.Matches(EnumNames<OperationState>.Name(state), ignoreCase: true)
+                || glob.Matches(EnumNames<OperationState>.ShortName(state), ignoreCase: true),
             "framework" => glob.Matches(framework.Info.Name) || glob.Matches(framework.Id.Value)
                 || glob.Matches(SelectorMatcher.ShortIdOf(framework)),
             _ => IsAgent(glob, operation.Agent),
-        }));
+        });
     }
 }

@@ -15,7 +15,7 @@ internal sealed class AgentAction(ActionInfo info)
     /// <summary>Failures of agents, and what operators do to them.</summary>
     public static readonly AgentAction[] All =
     [
-        new(new(
+        new(new ActionInfo(
             "agents kill",
             "kill for good",
             "Kills the agent's process. Its socket breaks at once, the master marks it unreachable "
@@ -30,16 +30,13 @@ internal sealed class AgentAction(ActionInfo info)
             Refuse = (agent, _) => agent.Trouble?.Kind == AgentOutageKind.Killed
                 ? $"agent {NameOf(agent)} is dead already"
                 : RefuseAbsent(agent),
-            Forecast = (agents, context) => agents.All(agent => agent.IsRegistered)
-                ? $"kills {Names(agents)} for good: " + AgentForecast.OfBreak(
-                    agents, AgentForecast.UnreachableState, AgentForecast.WhenUnreachable(context))
-                : null,
+            Forecast = ForecastKill,
             Describe = (agents, _) => $"killed; {Affected(agents)}",
             Act = (agent, context) =>
                 context.Simulator.AgentOutages.Kill(agent, AgentParameters.DetectionOf(context)),
             UndoneBy = _ => "agents heal",
         },
-        new(new(
+        new(new ActionInfo(
             "agents partition",
             "partition, return after…",
             "Drops the agent's packets. The master marks it unreachable when it misses its pings. "
@@ -66,15 +63,10 @@ internal sealed class AgentAction(ActionInfo info)
                     : "for good";
                 return $"partitioned, {end}; {Affected(agents)}";
             },
-            Act = (agent, context) => context.Simulator.AgentOutages.Partition(
-                agent,
-                AgentParameters.DetectionOf(context),
-                context.Arguments.OptionalDistribution(ReturnAfter)?.Sample(
-                    context.Simulator.Random.Uniform(
-                        "agent_returns", (ulong)agent.Index, context.Occurrence))),
+            Act = Partition,
             UndoneBy = _ => "agents heal",
         },
-        new(new(
+        new(new ActionInfo(
             "agents restart",
             "restart (tasks live)",
             "Restarts the agent's process. Frameworks without checkpointing lose their tasks at "
@@ -96,7 +88,7 @@ internal sealed class AgentAction(ActionInfo info)
                 context.Simulator.AgentOutages.Restart(agent, AgentParameters.DownOf(context)),
             UndoneBy = _ => "agents heal",
         },
-        new(new(
+        new(new ActionInfo(
             "agents new-id",
             "return with a new id",
             "Restarts the agent with a new id, but the same host, reservations and volumes. The "
@@ -109,18 +101,13 @@ internal sealed class AgentAction(ActionInfo info)
         })
         {
             Refuse = (agent, _) => RefuseAbsent(agent),
-            Forecast = (agents, context) => AgentParameters.DownOf(context) is var down
-                && down < context.Simulator.Options.AgentReregisterTimeout
-                && agents.All(agent => agent.IsRegistered)
-                    ? $"brings {Names(agents)} back under a new id: " + AgentForecast.OfBreak(
-                        agents, static _ => TaskState.Lost, TaskForecast.After(down))
-                    : null,
+            Forecast = ForecastNewId,
             Describe = (agents, context) => "gone, back under a new id in "
                 + $"{context.Arguments.Words(AgentParameters.Down.Name)}; {Affected(agents)}",
             Act = (agent, context) =>
                 context.Simulator.AgentOutages.LoseId(agent, AgentParameters.DownOf(context)),
         },
-        new(new(
+        new(new ActionInfo(
             "agents gone",
             "gone by operator",
             "Acts like MARK_AGENT_GONE: the agent's tasks are gone, and its id never returns.")
@@ -131,14 +118,11 @@ internal sealed class AgentAction(ActionInfo info)
         })
         {
             Refuse = (agent, _) => agent.IsPresent ? null : $"{DescribeState(agent)} already",
-            Forecast = (agents, _) => agents.All(agent => agent.IsRegistered)
-                ? $"marks {Names(agents)} gone: " + AgentForecast.OfLoss(
-                    agents, task => task.Framework.StateFor(TaskState.GoneByOperator), "at once")
-                : null,
+            Forecast = (agents, _) => ForecastGone(agents),
             Describe = (agents, _) => $"marked gone; {Affected(agents)}",
             Act = (agent, context) => context.Simulator.Agents.Losses.MarkGone(agent),
         },
-        new(new(
+        new(new ActionInfo(
             "agents drain",
             "drain…",
             "Acts like DRAIN_AGENT: rescinds the agent's offers and kills its tasks.")
@@ -155,10 +139,7 @@ internal sealed class AgentAction(ActionInfo info)
             Key = 'd',
         })
         {
-            Refuse = (agent, context) => RefuseAbsent(agent)
-                ?? (context.Simulator.Agents.MayDrain(agent)
-                    ? null
-                    : $"agent {NameOf(agent)} is part of a maintenance schedule"),
+            Refuse = (agent, context) => RefuseAbsent(agent) ?? RefuseScheduled(agent, context),
             Forecast = (agents, _) => agents.All(agent => agent.IsReachable)
                 ? $"drains {Names(agents)}: {Offers(agents)} taken back, "
                     + $"{Counts.Of(TaskForecast.Living(agents).Count(), "task")} killed"
@@ -170,7 +151,7 @@ internal sealed class AgentAction(ActionInfo info)
                 context.Arguments.Flag(MarkGone)),
             UndoneBy = context => context.Arguments.Flag(MarkGone) ? null : "agents reactivate",
         },
-        new(new(
+        new(new ActionInfo(
             "agents deactivate",
             "deactivate",
             "Acts like DEACTIVATE_AGENT: the agent is no longer offered, but its tasks keep "
@@ -190,7 +171,7 @@ internal sealed class AgentAction(ActionInfo info)
             Act = (agent, context) => context.Simulator.Agents.SetActive(agent, false),
             UndoneBy = _ => "agents reactivate",
         },
-        new(new(
+        new(new ActionInfo(
             "agents reactivate",
             "reactivate",
             "Acts like REACTIVATE_AGENT: a deactivated or drained agent is offered again.")
@@ -210,7 +191,7 @@ internal sealed class AgentAction(ActionInfo info)
             Act = (agent, context) => context.Simulator.Agents.SetActive(agent, true),
             UndoneBy = _ => "agents deactivate",
         },
-        new(new(
+        new(new ActionInfo(
             "agents remove",
             "remove",
             "Shuts the agent down, and it unregisters. Its tasks are TASK_LOST, even with "
@@ -230,7 +211,7 @@ internal sealed class AgentAction(ActionInfo info)
     ];
 
     /// <summary>Stands in for an agent's resource estimator and QoS controller.</summary>
-    public static readonly AgentAction Oversubscribe = new(new(
+    public static readonly AgentAction Oversubscribe = new(new ActionInfo(
         "agents oversubscribe",
         "revocable resources…",
         "Sets the agent's revocable resources. Offers with revocable resources are rescinded. "
@@ -241,11 +222,7 @@ internal sealed class AgentAction(ActionInfo info)
             ClusterAction.Required(
                 Revocable, ParameterType.Text, $"such as cpus:2;mem:1024, or {None}") with
             {
-                Meaning = TextTypes.Text(
-                    $"{ResourceText.Allowed}, or {None}",
-                    text => text == None || ResourceText.TryParse(text, out _, out var error)
-                        ? null
-                        : error),
+                Meaning = TextTypes.Text($"{ResourceText.Allowed}, or {None}", CheckRevocable),
             },
         ],
         Key = 'o',
@@ -255,18 +232,18 @@ internal sealed class AgentAction(ActionInfo info)
         Refuse = (agent, _) => agent.IsReachable ? null : DescribeState(agent),
         Forecast = (agents, context) =>
         {
-            var resources = ResourceSetText.Parse(RevocableOf(context)).Resources.ToRevocable();
+            var resources = RevocableOf(context);
             var tasks = agents.Sum(
                 agent => Oversubscription.FindSurplus(agent, resources).Sum(Enumerable.Count));
             return $"gives {Names(agents)} other revocable resources: "
                 + $"{Counts.Of(tasks, "task")} preempted";
         },
         Describe = (_, context) => $"revocable: {context.Arguments.Required(Revocable)}",
-        Act = (agent, context) => context.Simulator.Oversubscription.Change(
-            agent, ResourceSetText.Parse(RevocableOf(context)).Resources.ToRevocable()),
+        Act = (agent, context) =>
+            context.Simulator.Oversubscription.Change(agent, RevocableOf(context)),
     };
 
-    public static readonly AgentAction Heal = new(new(
+    public static readonly AgentAction Heal = new(new ActionInfo(
         "agents heal",
         "heal",
         "Brings the agent back with its id and tasks, and heals the faults that affect no other "
@@ -276,26 +253,23 @@ internal sealed class AgentAction(ActionInfo info)
         Key = 'h',
     })
     {
-        Refuse = (agent, context) => !agent.IsPresent ? $"{DescribeState(agent)} for good"
-            : agent.IsReachable && !FaultsOf(context).Affects(FaultSubject.Of(agent))
-                ? $"agent {NameOf(agent)} is well already"
-            : null,
+        Refuse = RefuseHeal,
         ActOnAll = (agents, context) =>
         {
-            var left = FaultsOf(context).Heal(agents.Select(FaultSubject.Of));
+            var remark = FaultsOf(context).Heal(agents.Select(FaultSubject.Of));
             foreach (var agent in agents.Where(agent => !agent.IsReachable))
             {
                 context.Simulator.Agents.Return(agent);
             }
 
-            return $"healed{left}";
+            return $"healed{remark}";
         },
     };
 
     /// <summary>Actions on offers that concern their agents.</summary>
     public static readonly AgentAction[] OnOffers =
     [
-        new(new(
+        new(new ActionInfo(
             "offers withhold",
             "withhold agent",
             "Stops offering the agent; outstanding offers stay. An offer selects its agent.")
@@ -314,7 +288,7 @@ internal sealed class AgentAction(ActionInfo info)
             Act = (agent, _) => agent.IsWithheld = true,
             UndoneBy = _ => "offers release",
         },
-        new(new(
+        new(new ActionInfo(
             "offers release",
             "release agent",
             "Offers a withheld agent again. An offer selects its agent.")
@@ -341,32 +315,121 @@ internal sealed class AgentAction(ActionInfo info)
         simulator.Allocator.Reconsider(agent);
     }
 
+    protected override ActionFacts CollectFacts(IReadOnlyList<Agent> targets) => new()
+    {
+        TasksHit = targets.Sum(agent => agent.Tasks.Count),
+        Agent = targets.Count == 1 ? NameOf(targets[0]) : null,
+    };
+
     protected override bool CanForecast(IReadOnlyList<Agent> targets) =>
         targets.Sum(agent => (long)agent.Tasks.Count) <= TaskForecast.TasksMax;
 
-    private static string? ForecastPartition(IReadOnlyList<Agent> agents, ActionContext context)
+    private static string? ForecastKill(IReadOnlyList<Agent> agents, ActionContext context)
     {
-        var detection = AgentParameters.DetectionIfCertain(context);
-        var time = context.Arguments.OptionalDistribution(ReturnAfter);
-        var back = time?.Sample(0);
-        if (time is not null && (detection is null || !time.IsConstant))
+        if (!agents.All(agent => agent.IsRegistered))
         {
             return null;
         }
 
-        if (back < detection)
+        var when = AgentForecast.WhenUnreachable(context);
+        var losses = AgentForecast.OfBreak(agents, AgentForecast.UnreachableState, when);
+        return $"kills {Names(agents)} for good: {losses}";
+    }
+
+    private static string? ForecastPartition(IReadOnlyList<Agent> agents, ActionContext context)
+    {
+        var when = AgentForecast.WhenUnreachable(context);
+        var losses = AgentForecast.OfLoss(agents, AgentForecast.UnreachableState, when);
+        var returnAfter = context.Arguments.OptionalDistribution(ReturnAfter);
+        if (returnAfter is null)
         {
-            return $"cuts {Names(agents)} off for {SpanText.Exact(back.Value)}: no task is lost";
+            return $"cuts {Names(agents)} off: {losses}";
+        }
+
+        var detection = AgentParameters.DetectionIfCertain(context);
+        if (detection is null || !returnAfter.IsConstant)
+        {
+            return null;
+        }
+
+        var duration = returnAfter.Sample(0);
+        return duration < detection
+            ? $"cuts {Names(agents)} off for {SpanText.Exact(duration)}: no task is lost"
+            : $"cuts {Names(agents)} off: {losses}; back {TaskForecast.After(duration)}";
+    }
+
+    private static void Partition(Agent agent, ActionContext context)
+    {
+        var simulator = context.Simulator;
+        var detection = AgentParameters.DetectionOf(context);
+        TimeSpan? duration = null;
+        if (context.Arguments.OptionalDistribution(ReturnAfter) is { } returnAfter)
+        {
+            var draw =
+                simulator.Random.Uniform("agent_returns", (ulong)agent.Index, context.Occurrence);
+            duration = returnAfter.Sample(draw);
+        }
+
+        simulator.AgentOutages.Partition(agent, detection, duration);
+    }
+
+    private static string? ForecastNewId(IReadOnlyList<Agent> agents, ActionContext context)
+    {
+        var down = AgentParameters.DownOf(context);
+        var isBackInTime = down < context.Simulator.Options.AgentReregisterTimeout;
+        if (!isBackInTime || !agents.All(agent => agent.IsRegistered))
+        {
+            return null;
+        }
+
+        var losses = AgentForecast.OfBreak(agents, _ => TaskState.Lost, TaskForecast.After(down));
+        return $"brings {Names(agents)} back under a new id: {losses}";
+    }
+
+    private static string? ForecastGone(IReadOnlyList<Agent> agents)
+    {
+        if (!agents.All(agent => agent.IsRegistered))
+        {
+            return null;
         }
 
         var losses = AgentForecast.OfLoss(
-            agents, AgentForecast.UnreachableState, AgentForecast.WhenUnreachable(context));
-        return $"cuts {Names(agents)} off: {losses}"
-            + (back is { } span ? $"; back {TaskForecast.After(span)}" : "");
+            agents, task => task.Framework.StateFor(TaskState.GoneByOperator), "at once");
+        return $"marks {Names(agents)} gone: {losses}";
     }
 
-    private static string RevocableOf(ActionContext context) =>
-        context.Arguments.Required(Revocable) is var text && text == None ? "" : text;
+    private static string? RefuseScheduled(Agent agent, ActionContext context) =>
+        context.Simulator.Agents.MayDrain(agent)
+            ? null
+            : $"agent {NameOf(agent)} is part of a maintenance schedule";
+
+    private static string? RefuseHeal(Agent agent, ActionContext context)
+    {
+        if (!agent.IsPresent)
+        {
+            return $"{DescribeState(agent)} for good";
+        }
+
+        var isWell = agent.IsReachable && !FaultsOf(context).Affects(FaultSubject.Of(agent));
+        return isWell ? $"agent {NameOf(agent)} is well already" : null;
+    }
+
+    private static string? CheckRevocable(string text)
+    {
+        if (text == None)
+        {
+            return null;
+        }
+
+        return ResourceText.TryParse(text, out _, out var error) ? null : error;
+    }
+
+    private static ResourceSet RevocableOf(ActionContext context)
+    {
+        var argument = context.Arguments.Required(Revocable);
+        var text = argument == None ? "" : argument;
+        return ResourceSetText.Parse(text).Resources.ToRevocable();
+    }
 
     private static string NameOf(Agent agent) => SelectorMatcher.ShortIdOf(agent);
 
@@ -390,138 +453,4 @@ internal sealed class AgentAction(ActionInfo info)
 
     private static TargetFaults FaultsOf(ActionContext context) =>
         new(context.Simulator, FaultTargetKind.Agent);
-}
-
-/// <summary>Parameters that several actions on agents share.</summary>
-internal static class AgentParameters
-{
-    /// <summary>Without it the configuration decides.</summary>
-    public static ActionParameter Detect { get; } =
-        new("detect", ParameterType.Duration, "time until the master marks it unreachable")
-        {
-            Range = "delay_agent_detected without it",
-        };
-
-    public static ActionParameter Down { get; } =
-        new("down", ParameterType.Duration, "time until the agent is back") { Default = "5s" };
-
-    public static TimeSpan DownOf(ActionContext context) => context.Arguments.Duration(Down.Name);
-
-    public static TimeSpan DetectionOf(ActionContext context) =>
-        context.Arguments.OptionalDuration(Detect.Name)
-        ?? context.Simulator.AgentRatios.DelayAgentDetected.Sample(
-            context.Simulator.Random.Uniform("agent_detected", 0, context.Occurrence));
-
-    /// <summary>The detection time, or null if it is random.</summary>
-    public static TimeSpan? DetectionIfCertain(ActionContext context) =>
-        context.Arguments.OptionalDuration(Detect.Name)
-        ?? (context.Simulator.AgentRatios.DelayAgentDetected is { IsConstant: true } always
-            ? always.Sample(0)
-            : null);
-}
-
-/// <summary>Describes what will happen to the tasks of failing agents.</summary>
-internal static class AgentForecast
-{
-    private const string NoTasks = "no task runs there";
-
-    /// <summary>
-    /// Sockets break: frameworks without checkpoints lose their tasks at once, the others later,
-    /// for example when the agent becomes unreachable.
-    /// </summary>
-    /// <param name="agents">The agents.</param>
-    /// <param name="late">The state of a task after that time.</param>
-    /// <param name="when">The time, in words.</param>
-    public static string OfBreak(
-        IReadOnlyList<Agent> agents, Func<ClusterTask, TaskState> late, string when)
-    {
-        var tasks = TaskForecast.Living(agents).ToLookup(LosesAtOnce);
-        return Join(
-            TaskForecast.Of(tasks[true], static _ => TaskState.Lost, "at once"),
-            TaskForecast.Of(tasks[false], late, when));
-    }
-
-    /// <summary>Processes restart: tasks run on, except those without checkpoints.</summary>
-    public static string OfRestart(IReadOnlyList<Agent> agents)
-    {
-        var tasks = TaskForecast.Living(agents).ToLookup(LosesAtOnce);
-        var others = tasks[false].Count();
-        return Join(
-            TaskForecast.Of(tasks[true], static _ => TaskState.Lost, "at once"),
-            others > 0 ? $"{Counts.Of(others, "task")} {(others == 1 ? "runs" : "run")} on" : null);
-    }
-
-    /// <summary>All tasks are lost at one time.</summary>
-    public static string OfLoss(
-        IReadOnlyList<Agent> agents, Func<ClusterTask, TaskState> fate, string when) =>
-        Join(TaskForecast.Of(TaskForecast.Living(agents), fate, when));
-
-    /// <summary>The state of a task when its agent becomes unreachable.</summary>
-    public static TaskState UnreachableState(ClusterTask task) =>
-        task.Framework.StateFor(TaskState.Unreachable);
-
-    /// <summary>When the master marks an agent unreachable, if that is certain.</summary>
-    public static string WhenUnreachable(ActionContext context) =>
-        AgentParameters.DetectionIfCertain(context) is { } span
-            ? TaskForecast.After(span)
-            : "when the master gives it up";
-
-    /// <summary>Whether its framework has no checkpoints, and the socket will break.</summary>
-    public static bool LosesAtOnce(ClusterTask task) =>
-        task.Agent.IsReachable && !task.Framework.Info.Checkpoint;
-
-    private static string Join(params string?[] fates) =>
-        string.Join("; ", fates.Where(fate => fate is not null)) is { Length: > 0 } text
-            ? text
-            : NoTasks;
-}
-
-internal sealed class AddAgents : ClusterAction
-{
-    private const string Number = "n";
-
-    public override ActionInfo Info { get; } = new(
-        "agents add",
-        "add…",
-        "Adds agents like those of the first group in the configuration.")
-    {
-        Parameters =
-        [
-            new(Number, ParameterType.Integer, "number of agents")
-            {
-                Default = "1",
-                Range = "1..10000",
-                IsPositional = true,
-            },
-        ],
-        Danger = Danger.None,
-        Undo = UndoKind.Healing,
-        Key = '+',
-    };
-
-    public override string? WhyNot(ActionContext context) =>
-        context.Simulator.AgentAddresses.RefuseMore(context.Arguments.Integer(Number));
-
-    public override ActionOutcome Run(ActionContext context)
-    {
-        if (WhyNot(context) is { } reason)
-        {
-            return ActionRefusal.Impossible(reason);
-        }
-
-        var added = new List<Agent>();
-        for (var i = 0; i < context.Arguments.Integer(Number); i++)
-        {
-            added.Add(context.Simulator.Agents.Add(context.Simulator.Options.Agents[0]));
-        }
-
-        var names = Counts.Of(added, SelectorMatcher.ShortIdOf, "agent");
-        return ActionOutcome.Done($"{names} added") with
-        {
-            Touched =
-                [.. added.Select(agent => new TouchedTarget(TargetKind.Agent, agent.Id.Value))],
-            UndoAction = "agents remove " + SelectorWriter.Write(
-                TargetKind.Agent, added.Select(SelectorMatcher.ShortIdOf)),
-        };
-    }
 }

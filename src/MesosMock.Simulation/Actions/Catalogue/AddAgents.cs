@@ -1,0 +1,51 @@
+namespace MesosMock.Simulation.Actions;
+
+internal sealed class AddAgents : ClusterAction
+{
+    private const string Number = "n";
+
+    public override ActionInfo Info { get; } = new(
+        "agents add",
+        "add…",
+        "Adds agents like those of the first group in the configuration.")
+    {
+        Parameters =
+        [
+            new(Number, ParameterType.Integer, "number of agents")
+            {
+                Default = "1",
+                Range = "1..10000",
+                IsPositional = true,
+            },
+        ],
+        Danger = Danger.None,
+        Undo = UndoKind.Healing,
+        Key = '+',
+    };
+
+    public override string? WhyNot(ActionContext context) =>
+        context.Simulator.AgentAddresses.RefuseMore(context.Arguments.Integer(Number));
+
+    public override ActionOutcome Run(ActionContext context)
+    {
+        if (WhyNot(context) is { } reason)
+        {
+            return ActionRefusal.Impossible(reason);
+        }
+
+        var added = new List<Agent>();
+        for (var i = 0; i < context.Arguments.Integer(Number); i++)
+        {
+            added.Add(context.Simulator.Agents.Add(context.Simulator.Options.Agents[0]));
+        }
+
+        var names = Counts.Of(added, SelectorMatcher.ShortIdOf, "agent");
+        return ActionOutcome.Done($"{names} added") with
+        {
+            Touched =
+                [.. added.Select(agent => new TouchedTarget(TargetKind.Agent, agent.Id.Value))],
+            UndoAction = "agents remove " + SelectorWriter.Write(
+                TargetKind.Agent, added.Select(SelectorMatcher.ShortIdOf)),
+        };
+    }
+}

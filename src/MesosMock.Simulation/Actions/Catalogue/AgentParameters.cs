@@ -1,0 +1,40 @@
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>Parameters that several actions on agents share.</summary>
+internal static class AgentParameters
+{
+    /// <summary>Without it the configuration decides.</summary>
+    public static ActionParameter Detect { get; } =
+        new("detect", ParameterType.Duration, "time until the master marks it unreachable")
+        {
+            Range = "delay_agent_detected without it",
+        };
+
+    public static ActionParameter Down { get; } =
+        new("down", ParameterType.Duration, "time until the agent is back") { Default = "5s" };
+
+    public static TimeSpan DownOf(ActionContext context) => context.Arguments.Duration(Down.Name);
+
+    public static TimeSpan DetectionOf(ActionContext context)
+    {
+        if (context.Arguments.OptionalDuration(Detect.Name) is { } given)
+        {
+            return given;
+        }
+
+        var draw = context.Simulator.Random.Uniform("agent_detected", 0, context.Occurrence);
+        return context.Simulator.AgentRatios.DelayAgentDetected.Sample(draw);
+    }
+
+    /// <summary>The detection time, or null if it is random.</summary>
+    public static TimeSpan? DetectionIfCertain(ActionContext context)
+    {
+        if (context.Arguments.OptionalDuration(Detect.Name) is { } given)
+        {
+            return given;
+        }
+
+        var configured = context.Simulator.AgentRatios.DelayAgentDetected;
+        return configured.IsConstant ? configured.Sample(0) : null;
+    }
+}

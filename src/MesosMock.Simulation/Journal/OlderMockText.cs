@@ -1,0 +1,81 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Simulation.Journal;
+
+/// <summary>
+/// Reads the notes that an older mock sends to a remote console. They have no
+/// <see cref="NoteContent"/>. The patterns are those of released texts, so they never change.
+/// </summary>
+internal static partial class OlderMockText
+{
+    private const string RefusalPrefix = "refused: ";
+    private const string EndOfAgentName = ") ";
+
+    /// <summary>Reads <c>LINE: EFFECT</c> or <c>LINE: refused: REASON</c>.</summary>
+    /// <returns>Null if the note is not about this line.</returns>
+    public static ActionSummary? ReadActionSummary(string line, string note)
+    {
+        var prefix = $"{line}: ";
+        if (!note.StartsWith(prefix, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var text = note[prefix.Length..];
+        if (text.StartsWith(RefusalPrefix, StringComparison.Ordinal))
+        {
+            return new(line, text[RefusalPrefix.Length..], IsRefusal: true, ActionFacts.None);
+        }
+
+        return new(line, text, IsRefusal: false, ReadFacts(text));
+    }
+
+    /// <summary>The last part of <c>Agent ID (HOSTNAME) CHANGE</c>.</summary>
+    public static string? ReadAgentChange(string? note) => note?.Split(EndOfAgentName, 2)[^1];
+
+    /// <summary>Reads the facts that the export needs. Only the mock uses the others.</summary>
+    private static ActionFacts ReadFacts(string effect) => new()
+    {
+        UndoneLine = Capture(UndoneLine(), effect),
+        RuleAdded = ReadRuleAdded(effect),
+        TimeJump = ReadTimeJump(effect),
+        Agent = Capture(SingleAgent(), effect),
+    };
+
+    private static int? ReadRuleAdded(string effect)
+    {
+        var number = Capture(RuleAdded(), effect);
+        return number is null ? null : int.Parse(number, CultureInfo.InvariantCulture);
+    }
+
+    private static TimeSpan ReadTimeJump(string effect)
+    {
+        var text = Capture(TimeJump(), effect);
+        if (text is not null && DurationText.TryParse(text, out TimeSpan jump, out _))
+        {
+            return jump;
+        }
+
+        return TimeSpan.Zero;
+    }
+
+    private static string? Capture(Regex pattern, string text)
+    {
+        var match = pattern.Match(text);
+        return match.Success ? match.Groups[1].Value : null;
+    }
+
+    // The line ends at the first colon and space that are not in quotes.
+    [GeneratedRegex("""^undid ((?:[^"]|"[^"]*")*?): """)]
+    private static partial Regex UndoneLine();
+
+    [GeneratedRegex(@"\bfault ([0-9]{1,9}) added: ", RegexOptions.RightToLeft)]
+    private static partial Regex RuleAdded();
+
+    [GeneratedRegex(@"^time jumps by (\S+)")]
+    private static partial Regex TimeJump();
+
+    [GeneratedRegex(@"^agent (\S+) ")]
+    private static partial Regex SingleAgent();
+}

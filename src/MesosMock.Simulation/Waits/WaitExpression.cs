@@ -1,0 +1,86 @@
+namespace MesosMock.Simulation.Waiting;
+
+/// <summary>
+/// A condition to wait for: <c>count(task(state=RUNNING)) == 6 and not event(ERROR)</c>. It
+/// observes the journal's entries one by one and is asked in between whether it holds.
+/// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed class WaitExpression
+{
+    private readonly WaitNode _root;
+
+    private WaitExpression(WaitNode root, IReadOnlySet<string> words)
+    {
+        _root = root;
+        Words = words;
+    }
+
+    /// <summary>The words that it uses, such as <c>count</c> and <c>steady</c>.</summary>
+    internal IReadOnlySet<string> Words { get; }
+
+    /// <summary>Why nobody is to blame that <c>steady</c> does not hold; null for no such reason.
+    /// </summary>
+    internal Doubt? Doubt => _root.Doubt;
+
+    /// <summary>Whether the expression asks for findings, and so needs a linter.</summary>
+    public bool NeedsLinter => Words.Contains("lint");
+
+    /// <summary>Parses an expression.</summary>
+    /// <param name="text">The text.</param>
+    /// <param name="expression">The expression; null on an error.</param>
+    /// <param name="error">What is wrong and what is allowed, or empty.</param>
+    /// <returns>Whether the text is valid.</returns>
+    public static bool TryParse(
+        string text, out WaitExpression? expression, out string error) =>
+        TryParse(text, isOfScenario: false, out expression, out error);
+
+    /// <summary>Parses an expression; that of a scenario may use more words.</summary>
+    internal static bool TryParse(
+        string text, bool isOfScenario, out WaitExpression? expression, out string error)
+    {
+        var parser = new WaitParser(text, isOfScenario);
+        var root = parser.Parse();
+        expression = root is null ? null : new(root, parser.Words);
+        error = parser.Error;
+        return expression is not null;
+    }
+
+    /// <summary>Counts an entry of the journal.</summary>
+    public void Observe(in JournalEntry entry) => _root.Observe(entry);
+
+    /// <summary>
+    /// Some entries are no longer in the journal: what depends on them does not hold.
+    /// </summary>
+    public void Miss() => _root.Miss();
+
+    /// <summary>Whether the expression holds now.</summary>
+    /// <param name="count">Counts the targets of a selector.</param>
+    public bool IsMet(Func<Selector, int> count) => IsMet(new WaitFacts(count));
+
+    /// <summary>Whether the expression holds now in a cluster.</summary>
+    public bool IsMet(Cluster cluster)
+    {
+        ArgumentNullException.ThrowIfNull(cluster);
+        return IsMet(new WaitFacts(cluster.Count, cluster.Simulator));
+    }
+
+    internal bool IsMet(in WaitFacts facts)
+    {
+        var isMet = _root.IsMet(facts);
+        IsForgotten = isMet is null;
+        return isMet == true;
+    }
+
+    /// <summary>
+    /// Whether the last result is unknown, because it depends on entries that are no longer in the
+    /// journal.
+    /// </summary>
+    public bool IsForgotten { get; private set; }
+
+    /// <summary>What is missing, as text.</summary>
+    public IReadOnlyList<string> DescribeUnmet() => [.. _root.DescribeUnmet()];
+
+    /// <summary>The old, released name of <see cref="DescribeUnmet"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public IReadOnlyList<string> Misses() => DescribeUnmet();
+}
