@@ -3,6 +3,10 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>The calls that a framework has made in the last few seconds.</summary>
 internal sealed class CallRate
 {
+    // A flood is this many times the usual rate, plus a margin in calls a second.
+    private const int FloodFactor = 5;
+    private const int FloodMargin = 5;
+
     private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Queue<(TimeSpan Time, long Calls)> _samples = new();
@@ -14,7 +18,7 @@ internal sealed class CallRate
     /// <summary>The same when the framework was steady.</summary>
     public double Usual { get; set; }
 
-    public bool IsFlood => Current > (5 * Usual) + 5;
+    public bool IsFlood => Current > (FloodFactor * Usual) + FloodMargin;
 
     public void Look(TimeSpan now, long calls)
     {

@@ -2,8 +2,8 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>How long something may take, in real time.</summary>
 /// <param name="Prompt">After this it is weak.</param>
-/// <param name="Patience">After this it has failed.</param>
-internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Patience)
+/// <param name="Timeout">After this it has failed.</param>
+internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
 {
     /// <summary>Those of <c>grade</c>, with the calm time that a recovery needs to show.</summary>
     public static Limits Usual => new(
@@ -27,12 +27,12 @@ internal sealed class Deadline(Limits limits, RealTime time)
     public TimeSpan Elapsed => time.Now - _start;
 
     /// <summary>Whether a wait has lasted so long that it ends, although it is unclear.</summary>
-    public bool IsOverdue => Elapsed >= 2 * limits.Patience;
+    public bool IsOverdue => Elapsed >= 2 * limits.Timeout;
 
     /// <summary>The verdict on what holds now.</summary>
     public Judgement DecideMet()
     {
-        Count(null);
+        TrackTime(doubt: null);
         return new(_wasLate ? Verdict.Weak : Verdict.Pass);
     }
 
@@ -41,7 +41,7 @@ internal sealed class Deadline(Limits limits, RealTime time)
     /// <param name="doubt">What excuses that; null for nothing.</param>
     public Judgement DecideUnmet(Problem? problem, Doubt? doubt)
     {
-        Count(doubt);
+        TrackTime(doubt);
         var counted = Elapsed - _excused - _starved;
         _wasLate = counted >= limits.Prompt;
         if (problem is { IsFinal: true })
@@ -55,23 +55,29 @@ internal sealed class Deadline(Limits limits, RealTime time)
         }
 
         // What recovers just before the last limit is late, and has not failed.
-        if (problem is { IsSettling: true } && limits.Patience > limits.Prompt
-            && counted < limits.Patience + (2 * Steadiness.CalmTime))
+        var allowsLate = limits.Timeout > limits.Prompt;
+        var settlingLimit = limits.Timeout + (2 * Steadiness.CalmTime);
+        if (problem is { IsSettling: true } && allowsLate && counted < settlingLimit)
         {
             return new(Verdict.Open, problem);
         }
 
-        if (counted >= limits.Patience)
+        if (counted >= limits.Timeout)
         {
             return new(Verdict.Fail, problem);
         }
 
-        return IsOverdue && _starved > _excused
-            ? new(Verdict.Unclear, problem, new(DoubtKind.TooSlow, SpanText.Rough(_starved)))
-            : new(Verdict.Open, problem);
+        if (IsOverdue && _starved > _excused)
+        {
+            var tooSlow = new Doubt(DoubtKind.TooSlow, SpanText.Rough(_starved));
+            return new(Verdict.Unclear, problem, tooSlow);
+        }
+
+        return new(Verdict.Open, problem);
     }
 
-    private void Count(Doubt? doubt)
+    /// <summary>Adds up the time since the last look that does not count.</summary>
+    private void TrackTime(Doubt? doubt)
     {
         if (_wasExcused)
         {

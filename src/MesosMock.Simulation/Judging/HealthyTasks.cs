@@ -16,13 +16,14 @@ internal sealed class HealthyTasks(Simulator simulator)
     private bool _isReleased;
     private Problem? _harm;
 
-    // The framework's launches at the last look, and how many of the tasks had ended by the last.
-    private long _launches;
+    private long _launchesAtLastLook;
+
+    // How many of the tasks had ended when the framework last launched a task.
     private int _endedAtLaunch;
 
     public IReadOnlyList<ClusterTask> Tasks { get; private set; } = [];
 
-    /// <summary>Whether the framework kills tasks without any trouble, as after a time limit.
+    /// <summary>Whether the framework kills tasks without any fault, as after a time limit.
     /// </summary>
     public bool KillsByDesign { get; set; }
 
@@ -30,7 +31,7 @@ internal sealed class HealthyTasks(Simulator simulator)
     {
         Tasks = tasks.Services;
         _stream = presence.Stream;
-        _launches = presence.Framework.Launches;
+        _launchesAtLastLook = presence.Framework.Launches;
         _ended.Clear();
         _endedAtLaunch = 0;
         _since = simulator.Now;
@@ -58,9 +59,11 @@ internal sealed class HealthyTasks(Simulator simulator)
         }
 
         var framework = presence.Framework;
-        _isInterrupted |= presence.Stream != _stream
-            || simulator.Faults.Rules.Any(
-                rule => rule.Fault is UpdateDuplicate && rule.LastFiredAt >= _since);
+        if (presence.Stream != _stream || simulator.Faults.Rules.Any(HasDuplicatedUpdate))
+        {
+            _isInterrupted = true;
+        }
+
         foreach (var task in Tasks)
         {
             NoteReasons(task);
@@ -79,20 +82,31 @@ internal sealed class HealthyTasks(Simulator simulator)
         }
 
         // A task that was lost before may come back beside its replacement.
-        _isReleased |=
-            framework.Tasks.Any(task => task.OverAt is not null && Steadiness.IsLive(task));
-        if (!_isReleased && (killed is not [] || copies is not []))
+        if (framework.Tasks.Any(task => task.OverAt is not null && Steadiness.IsLive(task)))
         {
-            var kind = killed is [] ? ProblemKind.HealthyTaskCopied : ProblemKind.HealthyTaskKilled;
-            _harm = new(kind, framework.Info.Name)
-            {
-                Tasks = killed is [] ? copies : killed,
-                IsFinal = true,
-            };
+            _isReleased = true;
+        }
+
+        if (_isReleased)
+        {
+            return null;
+        }
+
+        var name = framework.Info.Name;
+        if (killed.Length > 0)
+        {
+            _harm = new(ProblemKind.HealthyTaskKilled, name) { Tasks = killed, IsFinal = true };
+        }
+        else if (copies.Count > 0)
+        {
+            _harm = new(ProblemKind.HealthyTaskCopied, name) { Tasks = copies, IsFinal = true };
         }
 
         return _harm;
     }
+
+    private bool HasDuplicatedUpdate(FaultRule rule) =>
+        rule.Fault is UpdateDuplicate && rule.LastFiredAt is { } firedAt && firedAt >= _since;
 
     /// <summary>Whether a task has ended, and not by its framework's KILL.</summary>
     private bool HasEnded(ClusterTask task) => _ended.Contains(task);
@@ -105,31 +119,43 @@ internal sealed class HealthyTasks(Simulator simulator)
     {
         var ended = _ended.Count;
         var killed = Tasks.Where(task => task.IsKillAsked && !HasEnded(task))
-            .Where(task => task.Group?.Any(HasEnded) != true)
+            .Where(task => task.Group is null || !task.Group.Any(HasEnded))
             .Select(task => task.Id.Value).ToArray();
-        if (killed is [] && framework.Launches != _launches)
+        if (killed is [] && framework.Launches != _launchesAtLastLook)
         {
             _endedAtLaunch = ended;
         }
 
-        _launches = framework.Launches;
-        return ended > _endedAtLaunch || _isReleased ? [] : killed;
+        _launchesAtLastLook = framework.Launches;
+        var mayKill = ended > _endedAtLaunch || _isReleased;
+        return mayKill ? [] : killed;
     }
 
     private void NoteReasons(ClusterTask task)
     {
-        if (!Steadiness.IsLive(task) && (!task.IsKillAsked || task.State != TaskState.Killed))
+        var isKilledByFramework = task.IsKillAsked && task.State == TaskState.Killed;
+        if (!Steadiness.IsLive(task) && !isKilledByFramework)
         {
             _ended.Add(task);
         }
 
         var agent = task.Agent;
-        _isInterrupted |= agent.Trouble is { Kind: AgentOutageKind.Restarting };
-        var isInDanger = task.Healthy == false
-            || agent is { IsPartitioned: true } or { IsDeactivated: true }
-                or { Unavailability: not null } or { Trouble.Kind: not AgentOutageKind.Restarting };
-        _isReleased |= isInDanger || task.State
-            is TaskState.Unreachable or TaskState.Lost or TaskState.Unknown
+        var isRestarting = agent.Trouble is { Kind: AgentOutageKind.Restarting };
+        if (isRestarting)
+        {
+            _isInterrupted = true;
+        }
+
+        var hasOtherOutage = agent.Trouble is not null && !isRestarting;
+        var isAgentAtRisk = hasOtherOutage
+            || agent.IsPartitioned
+            || agent.IsDeactivated
+            || agent.Unavailability is not null;
+        var isLost = task.State is TaskState.Unreachable or TaskState.Lost or TaskState.Unknown
             or TaskState.GoneByOperator;
+        if (isAgentAtRisk || isLost || task.Healthy is false)
+        {
+            _isReleased = true;
+        }
     }
 }

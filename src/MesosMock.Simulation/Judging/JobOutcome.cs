@@ -7,7 +7,7 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
 {
     public JobNames Names { get; init; }
 
-    /// <summary>Whether only the numbers of tasks can be compared with a run without trouble.
+    /// <summary>Whether only the numbers of tasks can be compared with a run without faults.
     /// </summary>
     public bool IsByNumber(JobOutcome usual)
     {
@@ -26,21 +26,34 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
             return known.Count == 1 && usual.Finished.Count > 1;
         }
 
-        return unknown.Count == Finished.Count
-            || unknown.Exists(name => name.Any(char.IsAsciiDigit) || known.Any(name.Contains));
+        return unknown.Count == Finished.Count || unknown.Exists(LooksGenerated);
+
+        bool LooksGenerated(string name) => name.Any(char.IsAsciiDigit) || known.Any(name.Contains);
     }
 
-    /// <summary>Compares this run with one without trouble.</summary>
+    /// <summary>Compares this run with one without faults.</summary>
     /// <returns>Null if the same work has finished, each piece once.</returns>
     public Problem? CompareWith(JobOutcome usual, string framework)
     {
         var isByNumber = IsByNumber(usual);
-        var done = Finished.ToLookup(task => isByNumber ? "" : task.Name);
-        var due = usual.Finished.CountBy(task => isByNumber ? "" : task.Name).ToList();
-        var lost = due.FindAll(work => done[work.Key].Count() < work.Value);
+        string WorkOf(FinishedTask task) => isByNumber ? "" : task.Name;
+        var finished = Finished.ToLookup(WorkOf);
+        var lost = new List<string>();
+        var twice = new List<string>();
+        foreach (var (work, expected) in usual.Finished.CountBy(WorkOf))
+        {
+            if (finished[work].Count() < expected)
+            {
+                lost.Add(work);
+            }
 
-        // Who replaces a task that is out of reach cannot keep both from finishing.
-        var twice = due.FindAll(work => done[work.Key].Count(task => !task.WasLost) > work.Value);
+            // A framework that replaces an unreachable task cannot keep both from finishing.
+            if (finished[work].Count(task => !task.WasLost) > expected)
+            {
+                twice.Add(work);
+            }
+        }
+
         var isLost = lost.Count > 0;
         var wrong = isLost ? lost : twice;
         if (wrong.Count == 0)
@@ -48,9 +61,10 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
             return null;
         }
 
-        return new(isLost ? ProblemKind.WorkUnfinished : ProblemKind.WorkFinishedTwice, framework)
+        var kind = isLost ? ProblemKind.WorkUnfinished : ProblemKind.WorkFinishedTwice;
+        return new(kind, framework)
         {
-            Tasks = isByNumber ? [] : wrong.ConvertAll(work => work.Key),
+            Tasks = isByNumber ? [] : wrong,
             Found = Finished.Count,
             Expected = usual.Finished.Count,
             IsFinal = !isLost,

@@ -11,9 +11,11 @@ internal static class JudgementText
     private const int NamesMax = 5;
 
     /// <summary>The first few names, with commas between them.</summary>
-    public static string List(IReadOnlyList<string> names, int countMax = NamesMax) =>
-        string.Join(", ", names.Take(countMax))
-        + (names.Count > countMax ? $" and {names.Count - countMax} more" : "");
+    public static string List(IReadOnlyList<string> names, int countMax = NamesMax)
+    {
+        var listed = string.Join(", ", names.Take(countMax));
+        return names.Count > countMax ? $"{listed} and {names.Count - countMax} more" : listed;
+    }
 
     /// <summary>A problem as the reason of a verdict.</summary>
     public static string Of(Problem problem)

@@ -11,6 +11,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     // Below this speed, filters and offers take much of any limit.
     private const double SpeedMin = 0.2;
 
+    private const double Median = 0.5;
+
     // How long a fault that spares some attempts excuses a framework after each hit.
     private static readonly TimeSpan RetryTime = TimeSpan.FromSeconds(10);
 
@@ -44,18 +46,17 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return doubt;
         }
 
-        doubt ??= FindSlowClock(problem) ?? FindSlowStart(problem);
-        if (doubt is null && tasks.Away is { Agent: var agent }
-            && (problem.Kind != ProblemKind.WorkMissing || agent.Status == AgentStatus.Awaited))
-        {
-            var id = SelectorMatcher.ShortIdOf(agent);
-            var isPlanned = agent.Trouble is null or { ReturnsAt: not null };
-            return new(DoubtKind.NotDetected, id, isPlanned ? null : $"agents heal agent({id})");
-        }
-
+        doubt ??= FindSlowClock(problem);
+        doubt ??= FindSlowStart(problem);
+        doubt ??= FindUndetectedOutage(problem, tasks);
         var needsOffers = problem.Kind
             is ProblemKind.NoTask or ProblemKind.WorkMissing or ProblemKind.WorkUnfinished;
-        return doubt is null && needsOffers ? FindLackOfOffers(findUnplaced()) : doubt;
+        if (needsOffers)
+        {
+            doubt ??= FindLackOfOffers(findUnplaced());
+        }
+
+        return doubt;
     }
 
     /// <summary>Why no offer can have room for any of some tasks; null if one can.</summary>
@@ -73,8 +74,13 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var active = simulator.AgentTable.All
             .Where(agent => agent is { IsReachable: true, IsDeactivated: false });
         Doubt? doubt = null;
-        foreach (var agent in active.Where(agent => HasRoom(agent, sizes, _ => true)))
+        foreach (var agent in active)
         {
+            if (!HasRoom(agent, sizes, countsAsFree: _ => true))
+            {
+                continue;
+            }
+
             doubt = FindObstacleAt(agent, sizes);
             if (doubt is null)
             {
@@ -82,7 +88,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             }
         }
 
-        var subject = sizes is [var first, ..] && active.Any() ? Describe(first) : "";
+        var subject = sizes.Count > 0 && active.Any() ? Describe(sizes[0]) : "";
         return doubt ?? new(DoubtKind.NoRoom, subject, FindWayToRoom());
     }
 
@@ -98,6 +104,24 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         _ => Blocks.Events | Blocks.Launches | Blocks.Running | Blocks.Kills,
     };
 
+    private static Doubt? FindUndetectedOutage(Problem problem, TaskSurvey tasks)
+    {
+        if (tasks.Away?.Agent is not { } agent)
+        {
+            return null;
+        }
+
+        if (problem.Kind == ProblemKind.WorkMissing && agent.Status != AgentStatus.Awaited)
+        {
+            return null;
+        }
+
+        var id = SelectorMatcher.ShortIdOf(agent);
+        var staysAway = agent.Trouble is { ReturnsAt: null };
+        var endLine = staysAway ? $"agents heal agent({id})" : null;
+        return new(DoubtKind.NotDetected, id, endLine);
+    }
+
     private static string Describe(ClusterTask task) => HomeOf(task) is { } home
         ? $"{task.Info.Name}, whose volume is on {SelectorMatcher.ShortIdOf(home)}"
         : $"{task.Info.Name} ({SizeOf(task)})";
@@ -111,15 +135,19 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
 
     private static ResourceQuantities SizeOf(ClusterTask task)
     {
-        var size = (task.Group ?? [task]).Aggregate(
-            ResourceQuantities.None, (sum, member) => sum.Add(member.Resources.Quantities));
+        var size = ResourceQuantities.None;
+        foreach (var member in task.Group ?? [task])
+        {
+            size = size.Add(member.Resources.Quantities);
+        }
+
         return task.Executor is { } executor && task.Group is not null
             ? size.Add(executor.Resources.Quantities)
             : size;
     }
 
     private Doubt? FindNoLeader() =>
-        simulator.Masters is { IsRecovering: true } or { Group.OutagesOfElection: > 0 }
+        simulator.Masters.IsRecovering || simulator.Masters.Group.OutagesOfElection > 0
             ? new(DoubtKind.NoLeader, EndLine: Doubt.HealAll)
             : null;
 
@@ -151,21 +179,30 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         return isRecent || mayNotKnow ? blocked | rule.Fault.BlocksWhenFiring : blocked;
     }
 
-    private Doubt? FindSlowClock(Problem problem) => simulator.Clock switch
+    private Doubt? FindSlowClock(Problem problem)
     {
-        { IsPaused: true } => new(DoubtKind.ClockChanged, "paused", "time resume"),
-        { Speed: < 1 and var speed } when problem.EndsByItself || speed < SpeedMin => new(
-            DoubtKind.ClockChanged,
-            string.Create(CultureInfo.InvariantCulture, $"at {speed:0.###}x"),
-            "time speed 1"),
-        _ => null,
-    };
+        if (simulator.Clock.IsPaused)
+        {
+            return new(DoubtKind.ClockChanged, "paused", "time resume");
+        }
+
+        var speed = simulator.Clock.Speed;
+        var speedNeeded = problem.EndsByItself ? 1 : SpeedMin;
+        if (speed >= speedNeeded)
+        {
+            return null;
+        }
+
+        var subject = string.Create(CultureInfo.InvariantCulture, $"at {speed:0.###}x");
+        return new(DoubtKind.ClockChanged, subject, "time speed 1");
+    }
 
     private Doubt? FindSlowStart(Problem problem)
     {
         var ratios = simulator.Ratios;
-        var start = ratios.DelayTaskStaging.Sample(0.5) + ratios.DelayTaskStarting.Sample(0.5)
-            + ratios.DelayTaskNextState.Sample(0.5);
+        var start = ratios.DelayTaskStaging.Sample(Median)
+            + ratios.DelayTaskStarting.Sample(Median)
+            + ratios.DelayTaskNextState.Sample(Median);
         var isSlow = start > StartTimeMax * simulator.Clock.Speed;
         return problem.Kind == ProblemKind.TaskStarting && isSlow
             ? new(DoubtKind.FaultInForce, $"a delay of {SpanText.Rough(start)} for each start")
@@ -173,21 +210,34 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     }
 
     /// <param name="agent">The agent.</param>
-    /// <param name="tasks">One of them must fit; any room does for none.</param>
-    /// <param name="counts">Whether the resources of an offer count as free.</param>
-    private bool HasRoom(Agent agent, List<ClusterTask> tasks, Func<Offer, bool> counts)
+    /// <param name="tasks">One of them must fit. Without tasks, any free resource will do.</param>
+    /// <param name="countsAsFree">Whether the resources of an offer count as free.</param>
+    private bool HasRoom(Agent agent, List<ClusterTask> tasks, Func<Offer, bool> countsAsFree)
     {
-        var free = agent.Offers.Where(counts).Aggregate(
-            simulator.Allocator.FreeOf(agent), (sum, offer) => sum.Add(offer.Resources));
+        var free = simulator.Allocator.FreeOf(agent);
+        foreach (var offer in agent.Offers.Where(countsAsFree))
+        {
+            free = free.Add(offer.Resources);
+        }
+
         if (tasks is [])
         {
             return !free.IsEmpty;
         }
 
-        return tasks.Exists(task => (HomeOf(task) ?? agent) == agent
-            && (framework.FindRole(task.Role) is not { } role
-                || Eligibility.MaySee(role, agent, simulator.Options))
-            && free.AllocatableTo(task.Role).Contains(SizeOf(task)));
+        return tasks.Exists(
+            task => MayRunOn(agent, task) && free.AllocatableTo(task.Role).Contains(SizeOf(task)));
+    }
+
+    private bool MayRunOn(Agent agent, ClusterTask task)
+    {
+        if (HomeOf(task) is { } home && home != agent)
+        {
+            return false;
+        }
+
+        var role = framework.FindRole(task.Role);
+        return role is null || Eligibility.MaySee(role, agent, simulator.Options);
     }
 
     /// <summary>Why the room of an agent is of no use; null if it is.</summary>
@@ -217,8 +267,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     {
         foreach (var agent in simulator.AgentTable.All)
         {
-            if (agent is { IsPresent: true, IsReplaced: false }
-                and ({ IsReachable: false } or { IsDeactivated: true }))
+            var isOutOfService = !agent.IsReachable || agent.IsDeactivated;
+            if (isOutOfService && agent.IsPresent && !agent.IsReplaced)
             {
                 var verb = agent.IsReachable ? "reactivate" : "heal";
                 return $"agents {verb} agent({SelectorMatcher.ShortIdOf(agent)})";

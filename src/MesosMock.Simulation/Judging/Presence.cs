@@ -27,8 +27,10 @@ internal sealed class Presence(Framework framework, Simulator simulator)
 
     /// <summary>Whether it was removed whatever it did, so that it needs a new id: by an action,
     /// or because its failover timeout ran out while the mock stood still.</summary>
-    private bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft
-        && (!Framework.HasTimedOut || simulator.RealTime.Standstill > _standstill);
+    private bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft && !HasTimedOutByItself;
+
+    private bool HasTimedOutByItself =>
+        Framework.HasTimedOut && simulator.RealTime.Standstill <= _standstill;
 
     /// <param name="mayChangeId">Whether it loses nothing with its id.</param>
     /// <returns>Why it is not there with the id that it had; null if it is.</returns>
@@ -57,7 +59,8 @@ internal sealed class Presence(Framework framework, Simulator simulator)
         if (_frameworksSeen != simulator.FrameworkTable.Seen)
         {
             _frameworksSeen = simulator.FrameworkTable.Seen;
-            _namesakes = [.. simulator.FrameworkTable.Known.Where(one => one.Info.Name == Name)];
+            var known = simulator.FrameworkTable.Known;
+            _namesakes = [.. known.Where(other => other.Info.Name == Name)];
         }
 
         return null;
@@ -77,9 +80,19 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     private bool IsListening() => Stream is not null && !simulator.Faults.Shapes.IsSilent(Stream);
 
     /// <summary>A framework of its name that has subscribed since it went away.</summary>
-    private Framework? FindSuccessor() => simulator.FrameworkTable.Known.FirstOrDefault(
-        other => other.CanAnswer && other.Info.Name == Name && other.Id != Framework.Id
-            && (Framework.Launches == 0 || !Array.Exists(_namesakes, one => one.Id == other.Id)));
+    private Framework? FindSuccessor() =>
+        simulator.FrameworkTable.Known.FirstOrDefault(IsSuccessor);
+
+    private bool IsSuccessor(Framework other)
+    {
+        if (!other.CanAnswer || other.Info.Name != Name || other.Id == Framework.Id)
+        {
+            return false;
+        }
+
+        var isNew = !Array.Exists(_namesakes, namesake => namesake.Id == other.Id);
+        return isNew || Framework.Launches == 0;
+    }
 
     private Problem DescribeAbsence(bool mayChangeId)
     {
@@ -90,7 +103,8 @@ internal sealed class Presence(Framework framework, Simulator simulator)
             return new(ProblemKind.Left, Name) { IsFinal = isFinal };
         }
 
-        if (IsRemoved && !IsRemovedByOthers && !mayChangeId && !IsTakenOver)
+        var mayHaveNewId = mayChangeId || IsRemovedByOthers || IsTakenOver;
+        if (IsRemoved && !mayHaveNewId)
         {
             return new(ProblemKind.Removed, Name)
             {

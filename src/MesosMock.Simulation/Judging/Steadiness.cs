@@ -46,7 +46,7 @@ internal record Expectation
     /// <summary>The level that it must reach while it is learned; null for any.</summary>
     public int? Level { get; init; }
 
-    /// <summary>What a batch job does without trouble; null while that is learned.</summary>
+    /// <summary>What a batch job does without faults; null while that is learned.</summary>
     public JobOutcome? Job { get; init; }
 
     /// <summary>Whether the tasks that end by themselves are left out.</summary>

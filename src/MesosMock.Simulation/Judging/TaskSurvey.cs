@@ -44,18 +44,30 @@ internal sealed class TaskSurvey
     public long Fingerprint { get; }
 
     /// <summary>The tasks that run on agents which a new master has not heard from.</summary>
-    private static IEnumerable<ClusterTask> FindAwaited(Framework framework, Simulator simulator) =>
-        simulator.Masters is { IsAwaitingAgents: false, IsRecovering: false }
-            ? []
-            : simulator.AgentTable.All.Where(agent => agent.Status == AgentStatus.Awaited)
-                .SelectMany(agent => agent.Tasks)
-                .Where(task => task.Framework == framework && task.Place != TaskPlace.Tracked);
+    private static IEnumerable<ClusterTask> FindAwaited(Framework framework, Simulator simulator)
+    {
+        if (!simulator.Masters.IsAwaitingAgents && !simulator.Masters.IsRecovering)
+        {
+            return [];
+        }
+
+        return simulator.AgentTable.All
+            .Where(agent => agent.Status == AgentStatus.Awaited)
+            .SelectMany(agent => agent.Tasks)
+            .Where(task => task.Framework == framework && task.Place != TaskPlace.Tracked);
+    }
 
     /// <summary>Differs for each state, place and step of a kill, and is never 0.</summary>
     private static int NumberOfState(ClusterTask task)
     {
-        var kill = (task.IsKillAsked ? 1 : 0) + (task.Kill is null ? 0 : 2);
-        return 1 + kill + (4 * (int)task.Place) + (64 * (int)task.State);
+        // Each part has its own bits.
+        const int PlaceShift = 2;
+        const int StateShift = 6;
+        var killAsked = task.IsKillAsked ? 0b01 : 0;
+        var killBegun = task.Kill is not null ? 0b10 : 0;
+        var place = (int)task.Place << PlaceShift;
+        var state = (int)task.State << StateShift;
+        return 1 + killAsked + killBegun + place + state;
     }
 
     private void Add(ClusterTask task, bool isService)

@@ -68,9 +68,9 @@ internal sealed class WorkComparison
     /// <summary>The tasks that have ended against the framework's will since it was steady.
     /// </summary>
     public IEnumerable<ClusterTask> Lost => Framework.UnreachableTasks
-        .Concat(Framework.CompletedTasks).Concat(Framework.Tasks)
-        .Where(task => task.OverAt >= _since && !task.IsKillAsked
-            && task.State is not (TaskState.Finished or TaskState.Running));
+        .Concat(Framework.CompletedTasks)
+        .Concat(Framework.Tasks)
+        .Where(IsLost);
 
     private Framework Framework => _presence.Framework;
 
@@ -109,7 +109,8 @@ internal sealed class WorkComparison
         var census = TakesCensus ? TakeCensus(ofServices: true) : null;
         var hasNameless = census is { HasNameless: true };
         var mayBeNew = MayGrow && hasNameless;
-        Copies = !mayBeNew && census?.FindCopies() is { Count: > 1 } copies ? copies : [];
+        var copies = census is null || mayBeNew ? [] : census.FindCopies();
+        Copies = copies.Count > 1 ? copies : [];
         var counts = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
         {
             Found = tasks.Running,
@@ -143,7 +144,12 @@ internal sealed class WorkComparison
         }
 
         var pieces = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
-        IsByNumber |= hasNameless || _pieces?.IsSubsetOf(pieces) != true;
+        var runsSameWork = _pieces is not null && _pieces.IsSubsetOf(pieces);
+        if (hasNameless || !runsSameWork)
+        {
+            IsByNumber = true;
+        }
+
         return null;
     }
 
@@ -158,7 +164,8 @@ internal sealed class WorkComparison
 
         // The census leaves out the work that the framework has killed itself.
         var live = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
-        string[] absent = [.. (_pieces ?? []).Except(live).Order(StringComparer.Ordinal)];
+        var expected = _pieces ?? [];
+        var absent = expected.Except(live).Order(StringComparer.Ordinal).ToArray();
         return absent.Length == lack ? absent : [];
     }
 
@@ -170,24 +177,45 @@ internal sealed class WorkComparison
             return null;
         }
 
-        if (TakeCensus(ofServices: false).FindMissing() is { Count: > 0 } missing)
+        var missing = TakeCensus(ofServices: false).FindMissing();
+        if (missing.Count > 0)
         {
             return new(ProblemKind.WorkMissing, Framework.Info.Name) { Tasks = missing };
         }
 
         var names = lost.Select(task => task.Info.Name).ToHashSet();
         var launched = Framework.Tasks.Concat(Framework.CompletedTasks)
-            .Where(task => task.LaunchedAt >= _since).Except(lost).Select(task => task.Info.Name);
-        IsByNumber |= !names.IsSubsetOf(launched);
+            .Where(task => task.LaunchedAt >= _since)
+            .Except(lost);
+        if (!names.IsSubsetOf(launched.Select(task => task.Info.Name)))
+        {
+            IsByNumber = true;
+        }
+
         var busy = tasks.Jobs.Find(job => Steadiness.IsBusy(job) && names.Contains(job.Info.Name));
         return busy is null ? null : Changing(busy);
     }
 
     private bool IsService(ClusterTask task) => _countsJobs || task.IsService(_simulator);
 
-    private WorkCensus TakeCensus(bool ofServices) => new(
-        _simulator,
-        task => task.Framework.Id == Framework.Id && IsService(task) == ofServices
-            && (task.OverAt is not { } over || over >= _since || task.State == TaskState.Running),
-        ofServices ? Known : null);
+    private bool IsLost(ClusterTask task)
+    {
+        var hasEndedSince = task.OverAt is { } overAt && overAt >= _since;
+        var isWell = task.State is TaskState.Finished or TaskState.Running;
+        return hasEndedSince && !isWell && !task.IsKillAsked;
+    }
+
+    private bool EndedBeforeBaseline(ClusterTask task) =>
+        task.OverAt is { } overAt && overAt < _since && task.State != TaskState.Running;
+
+    private WorkCensus TakeCensus(bool ofServices)
+    {
+        var known = ofServices ? Known : null;
+        return new WorkCensus(_simulator, IsIncluded, known);
+
+        bool IsIncluded(ClusterTask task) =>
+            task.Framework.Id == Framework.Id
+            && IsService(task) == ofServices
+            && !EndedBeforeBaseline(task);
+    }
 }
