@@ -8,6 +8,7 @@ namespace MesosMock.Simulation.Transfer;
 internal sealed class ByteBuffer
 {
     private const int VarintSizeMax = 10;
+    private const int Utf8BytesPerCharMax = 3;
 
     private readonly ArrayBufferWriter<byte> _bytes = new();
 
@@ -23,11 +24,14 @@ internal sealed class ByteBuffer
     public void Add(long value)
     {
         var room = _bytes.GetSpan(VarintSizeMax);
+
+        // ZigZag encoding, as in protobuf, moves the sign to the lowest bit.
         var rest = (ulong)((value << 1) ^ (value >> 63));
         var count = 0;
-        for (; rest >= 0x80; rest >>= 7)
+        while (rest >= 0x80)
         {
             room[count++] = (byte)(rest | 0x80);
+            rest >>= 7;
         }
 
         room[count++] = (byte)rest;
@@ -52,6 +56,8 @@ internal sealed class ByteBuffer
     public void Add(string text)
     {
         Add((long)Encoding.UTF8.GetByteCount(text));
-        _bytes.Advance(Encoding.UTF8.GetBytes(text, _bytes.GetSpan(text.Length * 3)));
+        var room = _bytes.GetSpan(text.Length * Utf8BytesPerCharMax);
+        var written = Encoding.UTF8.GetBytes(text, room);
+        _bytes.Advance(written);
     }
 }

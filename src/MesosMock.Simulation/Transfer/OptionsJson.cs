@@ -12,12 +12,14 @@ namespace MesosMock.Simulation.Transfer;
 [JsonSerializable(typeof(ClusterOptions))]
 internal sealed partial class OptionsJson : JsonSerializerContext
 {
-    public static ClusterOptions Of(ViewCodec codec, ClusterOptions? source) =>
-        Copy(codec, source, ReleasedOptions.Of(codec, source), Default.ClusterOptions) with
-        {
-            ChangedKeys = codec.PartOrNull<IReadOnlyList<KeyValuePair<string, string>>>(
-                source?.ChangedKeys, (part, keys) => part.List(keys, RecordCopies.Of, "keys")),
-        };
+    public static ClusterOptions Of(ViewCodec codec, ClusterOptions? source)
+    {
+        var released = ReleasedOptions.Of(codec, source);
+        var options = Copy(codec, source, released, Default.ClusterOptions);
+        var changedKeys = codec.PartOrNull<IReadOnlyList<KeyValuePair<string, string>>>(
+            source?.ChangedKeys, (part, keys) => part.List(keys, RecordCopies.Of, "keys"));
+        return options with { ChangedKeys = changedKeys };
+    }
 
     public static TaskStateOptions Of(ViewCodec codec, TaskStateOptions? source) =>
         Copy(codec, source, ReleasedOptions.Of(codec, source), Default.TaskStateOptions);
@@ -27,9 +29,10 @@ internal sealed partial class OptionsJson : JsonSerializerContext
 
     private static T Copy<T>(ViewCodec codec, T? source, T released, JsonTypeInfo<T> type)
     {
-        var text = codec.TextOrNull(
-            source is null ? null : JsonSerializer.Serialize(source, type), "source.NewerOptions");
-        if (source is not null || text is null)
+        var isWriting = source is not null;
+        var json = source is null ? null : JsonSerializer.Serialize(source, type);
+        var text = codec.TextOrNull(json, "source.NewerOptions");
+        if (isWriting || text is null)
         {
             return released;
         }
@@ -42,7 +45,7 @@ internal sealed partial class OptionsJson : JsonSerializerContext
 
     private static void Complete(JsonNode? sent, JsonNode? defaults)
     {
-        if ((sent, defaults) is (JsonObject options, JsonObject known))
+        if (sent is JsonObject options && defaults is JsonObject known)
         {
             foreach (var (name, value) in known)
             {
@@ -50,7 +53,7 @@ internal sealed partial class OptionsJson : JsonSerializerContext
                 Complete(options[name], value);
             }
         }
-        else if ((sent, defaults) is (JsonArray items, JsonArray others))
+        else if (sent is JsonArray items && defaults is JsonArray others)
         {
             foreach (var (item, other) in items.Zip(others))
             {
@@ -67,10 +70,13 @@ internal sealed class DistributionConverter : JsonConverter<DurationDistribution
         ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
         var text = reader.GetString() ?? "";
-        return DurationText.TryParse(text, out DurationDistribution? value, out var error)
-            && value is not null
-            ? value
-            : throw new JsonException(error);
+        var isValid = DurationText.TryParse(text, out DurationDistribution? value, out var error);
+        if (!isValid || value is null)
+        {
+            throw new JsonException(error);
+        }
+
+        return value;
     }
 
     public override void Write(

@@ -13,11 +13,11 @@ internal static class ReleasedOptions
         Ip = codec.Text(source?.Ip),
         Port = codec.Number(source?.Port),
         FollowerPorts = codec.List(
-            source?.FollowerPorts, (part, one) => part.Number<int>(one, "port")),
+            source?.FollowerPorts, (part, item) => part.Number<int>(item, "port")),
         HostFlags = codec.List(source?.HostFlags, RecordCopies.Of),
         HasTls = codec.Flag(source?.HasTls),
         Acls = codec.TextOrNull(source?.Acls),
-        Roles = codec.List(source?.Roles, (part, one) => part.Text(one, "role")),
+        Roles = codec.List(source?.Roles, (part, item) => part.Text(item, "role")),
         AllowRootSubmissions = codec.Flag(source?.AllowRootSubmissions),
         AgentPort = codec.NumberOrNull(source?.AgentPort),
         AgentIp = codec.Text(source?.AgentIp),
@@ -48,7 +48,7 @@ internal static class ReleasedOptions
         Whitelist = codec.TextOrNull(source?.Whitelist),
         MinAllocatableResources = codec.Text(source?.MinAllocatableResources),
         FairSharingExcludedResourceNames = codec.List(
-            source?.FairSharingExcludedResourceNames, (part, one) => part.Text(one, "name")),
+            source?.FairSharingExcludedResourceNames, (part, item) => part.Text(item, "name")),
         AgentReregisterTimeout = codec.Number(source?.AgentReregisterTimeout),
         AllocatorAgentRecoveryFactor = codec.Real(source?.AllocatorAgentRecoveryFactor),
         AllocatorRecoveryTimeout = codec.Number(source?.AllocatorRecoveryTimeout),

@@ -27,6 +27,7 @@ internal static class ResourceParts
             }
         }
 
-        return WireResources.Write([.. parts], new(null, HasRefinement: true));
+        var format = new ResourceFormat(AllocationRole: null, HasRefinement: true);
+        return WireResources.Write([.. parts], format);
     }
 }

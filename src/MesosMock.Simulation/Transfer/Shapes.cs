@@ -16,22 +16,29 @@ internal static class Shapes
 
     public static readonly Shape<ClusterSnapshot> Snapshot = new(1, ClusterSnapshot.Copy);
 
-    public static readonly Shape<ClusterView> Cluster = new(2, (codec, one) => new(codec, one));
+    public static readonly Shape<ClusterView> Cluster =
+        new(2, (codec, view) => new ClusterView(codec, view));
 
-    public static readonly Shape<FrameworkView> Framework = new(3, (codec, one) => new(codec, one));
+    public static readonly Shape<FrameworkView> Framework =
+        new(3, (codec, view) => new FrameworkView(codec, view));
 
-    public static readonly Shape<AgentView> Agent = new(4, (codec, one) => new(codec, one));
+    public static readonly Shape<AgentView> Agent =
+        new(4, (codec, view) => new AgentView(codec, view));
 
-    public static readonly Shape<TaskView> Task = new(5, (codec, one) => new(codec, one));
+    public static readonly Shape<TaskView> Task =
+        new(5, (codec, view) => new TaskView(codec, view));
 
-    public static readonly Shape<OfferView> Offer = new(6, (codec, one) => new(codec, one));
+    public static readonly Shape<OfferView> Offer =
+        new(6, (codec, view) => new OfferView(codec, view));
 
-    public static readonly Shape<ExecutorView> Executor = new(7, (codec, one) => new(codec, one));
+    public static readonly Shape<ExecutorView> Executor =
+        new(7, (codec, view) => new ExecutorView(codec, view));
 
-    public static readonly Shape<OperationView> Operation = new(8, (codec, one) => new(codec, one));
+    public static readonly Shape<OperationView> Operation =
+        new(8, (codec, view) => new OperationView(codec, view));
 
     public static readonly Shape<InverseOfferView> InverseOffer =
-        new(9, (codec, one) => new(codec, one));
+        new(9, (codec, view) => new InverseOfferView(codec, view));
 
     public static readonly Shape<string> Name =
         new(10, (codec, one) => codec.Text(one));
@@ -126,9 +133,11 @@ internal static partial class PropertyNames
     /// <summary>Finds the name in the code that gives a property's value.</summary>
     /// <param name="expression">For example <c>source?.TaskEnds</c>.</param>
     /// <returns>For example <c>task ends</c>; empty if there is no property.</returns>
-    public static string Of(string expression) => JsonNamingPolicy.SnakeCaseLower
-        .ConvertName(AfterSource().Match(expression).Value)
-        .Replace('_', ' ');
+    public static string Of(string expression)
+    {
+        var property = AfterSource().Match(expression).Value;
+        return JsonNamingPolicy.SnakeCaseLower.ConvertName(property).Replace('_', ' ');
+    }
 
     [GeneratedRegex("(?<=source[^A-Za-z]*)[A-Za-z]+")]
     private static partial Regex AfterSource();

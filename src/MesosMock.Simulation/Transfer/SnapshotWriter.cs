@@ -61,9 +61,13 @@ public sealed class SnapshotWriter
                 continue;
             }
 
-            foreach (var page in (TaskView[][])
-                [.. framework.Tasks.Pages, .. framework.UnreachableTasks.Pages,
-                    .. framework.CompletedTasks.Pages])
+            TaskView[][] taskPages =
+            [
+                .. framework.Tasks.Pages,
+                .. framework.UnreachableTasks.Pages,
+                .. framework.CompletedTasks.Pages,
+            ];
+            foreach (var page in taskPages)
             {
                 yield return (Shapes.Tasks, page);
             }
@@ -76,7 +80,12 @@ public sealed class SnapshotWriter
 
         foreach (var page in view.AllAgents.Pages)
         {
-            foreach (var agent in _objects.Has(page) ? [] : page)
+            if (_objects.Has(page))
+            {
+                continue;
+            }
+
+            foreach (var agent in page)
             {
                 yield return (Shapes.Agent, agent);
             }
@@ -91,7 +100,7 @@ public sealed class SnapshotWriter
         }
 
         var releaser = new ViewReleaser(_objects);
-        _ = Shapes.Snapshot.Walk(releaser, snapshot);
+        Shapes.Snapshot.Walk(releaser, snapshot);
         if (releaser.Forgotten.Count == 0)
         {
             return;

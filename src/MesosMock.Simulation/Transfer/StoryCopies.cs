@@ -13,7 +13,7 @@ internal static class StoryCopies
         Outcome = codec.Number(source?.Outcome),
         End = codec.Text(source?.End),
         RecoveredAfter = codec.NumberOrNull(source?.RecoveredAfter),
-        Overlaps = codec.List(source?.Overlaps, (part, one) => part.Number<long>(one, "action")),
+        Overlaps = codec.List(source?.Overlaps, (part, item) => part.Number<long>(item, "action")),
         Suggestion = codec.PartOrNull(source?.Suggestion, Of),
         Unmended = codec.PartOrNull(source?.Unmended, Of),
         Lapse = codec.PartOrNull(source?.Lapse, Of),
@@ -29,7 +29,7 @@ internal static class StoryCopies
         codec.Number(source?.Kind),
         codec.Text(source?.Framework))
     {
-        Tasks = codec.List(source?.Tasks, (part, one) => part.Text(one, "task")),
+        Tasks = codec.List(source?.Tasks, (part, item) => part.Text(item, "task")),
         Found = codec.Real(source?.Found),
         Expected = codec.Real(source?.Expected),
         State = codec.Number(source?.State),

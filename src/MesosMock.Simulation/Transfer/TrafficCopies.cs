@@ -91,13 +91,16 @@ internal static class TrafficCopies
 /// <param name="Length">Bytes that follow.</param>
 internal readonly record struct TransferRecord(byte Kind, int Number, int Length)
 {
-    public const int HeadSize = 9;
+    public const int HeadSize = LengthOffset + sizeof(int);
 
     /// <summary>The names of a shape's properties in order; the number is the shape's.</summary>
     public const byte Names = 254;
 
     /// <summary>Numbers that are no longer in use.</summary>
     public const byte Forgotten = 255;
+
+    private const int NumberOffset = sizeof(byte);
+    private const int LengthOffset = NumberOffset + sizeof(int);
 
     // A task or a page is much smaller; a snapshot with many large messages is not.
     private const int LengthMax = 1 << 28;
@@ -113,10 +116,14 @@ internal readonly record struct TransferRecord(byte Kind, int Number, int Length
 
     public static TransferRecord Read(ReadOnlySpan<byte> head)
     {
-        var number = BinaryPrimitives.ReadInt32LittleEndian(head[1..]);
-        var length = BinaryPrimitives.ReadInt32LittleEndian(head[5..]);
-        return length is >= 0 and <= LengthMax && number >= 0
-            ? new(head[0], number, length)
-            : throw new FormatException("this is no record of a cluster");
+        var kind = head[0];
+        var number = BinaryPrimitives.ReadInt32LittleEndian(head[NumberOffset..]);
+        var length = BinaryPrimitives.ReadInt32LittleEndian(head[LengthOffset..]);
+        if (number < 0 || length < 0 || length > LengthMax)
+        {
+            throw new FormatException("this is no record of a cluster");
+        }
+
+        return new(kind, number, length);
     }
 }

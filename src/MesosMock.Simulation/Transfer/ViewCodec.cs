@@ -94,9 +94,12 @@ internal abstract class ViewCodec
             return value;
         }
 
-        return DurationText.TryParse(text, out DurationDistribution? read, out var error)
-            ? read
-            : throw new FormatException(error);
+        if (!DurationText.TryParse(text, out DurationDistribution? read, out var error))
+        {
+            throw new FormatException(error);
+        }
+
+        return read;
     }
 
     public double[]? RealsOrNull(
@@ -158,7 +161,7 @@ internal abstract class ViewCodec
         {
             for (var i = 0; i < count; i++)
             {
-                _ = CopyMessage(source[i]);
+                CopyMessage(source[i]);
             }
 
             return source;
@@ -206,10 +209,16 @@ internal abstract class ViewCodec
         var pages = new T[Size(source.Length)][];
         for (var i = 0; i < pages.Length; i++)
         {
-            pages[i] = (T[]?)Refer(shape, IsReading ? null : source[i]) ?? [];
+            var page = IsReading ? null : source[i];
+            pages[i] = (T[]?)Refer(shape, page) ?? [];
         }
 
-        return pages.Length == 0 ? default : IsReading ? new(pages) : value ?? default;
+        if (pages.Length == 0)
+        {
+            return default;
+        }
+
+        return IsReading ? new ViewList<T>(pages) : value.GetValueOrDefault();
     }
 
     /// <summary>A page of a list; its shape contains nothing else.</summary>
@@ -254,7 +263,8 @@ internal abstract class ViewCodec
         var items = ImmutableArray.CreateBuilder<T>();
         for (var i = 0; i < count; i++)
         {
-            items.Add(Within(IsReading ? default : value![i], copy)); // counted above
+            var item = IsReading ? default : value![i]; // counted above
+            items.Add(Within(item, copy));
         }
 
         return items.ToImmutable();
@@ -303,12 +313,14 @@ internal abstract class ViewCodec
 
     private bool Flag(bool value) => Bits(value ? 1 : 0) != 0;
 
+    /// <summary>Copies a value of four or eight bytes as the integer with the same bits.</summary>
     private T Whole<T>(T value)
         where T : struct
     {
         if (Unsafe.SizeOf<T>() == sizeof(long))
         {
-            return Unsafe.BitCast<long, T>(Bits(Unsafe.BitCast<T, long>(value)));
+            var bits = Bits(Unsafe.BitCast<T, long>(value));
+            return Unsafe.BitCast<long, T>(bits);
         }
 
         var number = (int)Bits(Unsafe.BitCast<T, int>(value));
@@ -320,16 +332,19 @@ internal abstract class ViewCodec
     {
         if (IsReading)
         {
-            return WireCodec.TryRead<T>(Block([]), WireFormat.Protobuf, out var read, out _)
-                ? read
-                : throw new FormatException($"this is no {typeof(T).Name}");
+            if (!WireCodec.TryRead<T>(Block([]), WireFormat.Protobuf, out var read, out _))
+            {
+                throw new FormatException($"this is no {typeof(T).Name}");
+            }
+
+            return read;
         }
 
         if (IsWriting)
         {
             _message.ResetWrittenCount();
             WireCodec.Write(value!, WireFormat.Protobuf, _message); // null only when reading
-            _ = Block(_message.WrittenSpan);
+            Block(_message.WrittenSpan);
         }
 
         return value!; // as above
@@ -352,13 +367,13 @@ internal sealed class SharedObjects
     public int Count => _objects.Count;
 
     /// <summary>Whether the reader has an object.</summary>
-    public bool Has(object one) => _objects.ContainsKey(one);
+    public bool Has(object value) => _objects.ContainsKey(value);
 
     /// <summary>Adds a reference to an object.</summary>
     /// <returns>Its number; 0 if the reader does not have it.</returns>
-    public int Refer(object one)
+    public int Refer(object value)
     {
-        ref var found = ref CollectionsMarshal.GetValueRefOrNullRef(_objects, one);
+        ref var found = ref CollectionsMarshal.GetValueRefOrNullRef(_objects, value);
         if (Unsafe.IsNullRef(ref found))
         {
             return 0;
@@ -370,26 +385,32 @@ internal sealed class SharedObjects
 
     /// <summary>Adds an object that is being sent and has no references yet.</summary>
     /// <returns>Its number.</returns>
-    public int Add(object one)
+    public int Add(object value)
     {
-        var number = _free.TryPop(out var free) ? free : ++_last;
-        _objects.Add(one, (number, 0));
+        if (!_free.TryPop(out var number))
+        {
+            _last++;
+            number = _last;
+        }
+
+        _objects.Add(value, (number, 0));
         return number;
     }
 
     /// <summary>Removes a reference to an object.</summary>
     /// <returns>Its number if there is none left; 0 otherwise.</returns>
-    public int Release(object one)
+    public int Release(object value)
     {
-        ref var found = ref CollectionsMarshal.GetValueRefOrNullRef(_objects, one);
+        ref var found = ref CollectionsMarshal.GetValueRefOrNullRef(_objects, value);
         Invariant.Holds(!Unsafe.IsNullRef(ref found));
-        if (--found.References > 0)
+        found.References--;
+        if (found.References > 0)
         {
             return 0;
         }
 
         var number = found.Number;
-        _objects.Remove(one);
+        _objects.Remove(value);
         _free.Push(number);
         return number;
     }
@@ -404,10 +425,16 @@ internal sealed class ViewReleaser(SharedObjects objects) : ViewCodec
 
     protected override object? Refer(Shape shape, object? value)
     {
-        if (value is not null && objects.Release(value) is > 0 and var number)
+        if (value is null)
+        {
+            return null;
+        }
+
+        var number = objects.Release(value);
+        if (number > 0)
         {
             Forgotten.Add(number);
-            _ = shape.Walk(this, value);
+            shape.Walk(this, value);
         }
 
         return value;

@@ -32,7 +32,9 @@ internal sealed class ViewReader : ViewCodec
         }
 
         content.CopyTo(_content);
-        (_position, _end, _properties) = (0, content.Length, 0);
+        _position = 0;
+        _end = content.Length;
+        _properties = 0;
         switch (record.Kind)
         {
             case TransferRecord.Names:
@@ -51,13 +53,13 @@ internal sealed class ViewReader : ViewCodec
         _properties++;
         if (_position == _end && _levels.Count == 0)
         {
-            _ = Untold.Add(PropertyNames.Of(expression));
+            Untold.Add(PropertyNames.Of(expression));
         }
     }
 
     protected override void Enter()
     {
-        var length = Size(0);
+        var length = ReadSize();
         _levels.Push((_end, _properties));
         _end = _position + length;
     }
@@ -68,41 +70,28 @@ internal sealed class ViewReader : ViewCodec
         (_end, _properties) = _levels.Pop();
     }
 
-    protected override long Bits(long value)
-    {
-        var bits = 0UL;
-        for (var shift = 0; _position < _end && shift < 64; shift += 7)
-        {
-            var next = _content[_position++];
-            bits |= (ulong)(next & 0x7F) << shift;
-            if (next < 0x80)
-            {
-                break;
-            }
-        }
+    protected override long Bits(long value) => ReadVarint();
 
-        return (long)(bits >> 1) ^ -(long)(bits & 1);
-    }
-
-    protected override int Size(int value) =>
-        Bits(0) is >= 0 and var size && size <= _end - _position
-            ? (int)size
-            : throw new FormatException("a record is too short");
+    protected override int Size(int value) => ReadSize();
 
     protected override double Fraction(double value) => _end - _position < sizeof(double)
         ? 0
-        : BinaryPrimitives.ReadDoubleLittleEndian(Take(sizeof(double)));
+        : BinaryPrimitives.ReadDoubleLittleEndian(ReadBytes(sizeof(double)));
 
-    protected override string Letters(string value) => Encoding.UTF8.GetString(Take(Size(0)));
+    protected override string Letters(string value) => ReadText();
 
-    protected override ReadOnlySpan<byte> Block(ReadOnlySpan<byte> value) => Take(Size(0));
+    protected override ReadOnlySpan<byte> Block(ReadOnlySpan<byte> value) => ReadBlock();
 
     protected override object? Refer(Shape shape, object? value)
     {
-        var number = Bits(0);
-        return number == 0 ? null
-            : number > 0 && number < _objects.Count && _objects[(int)number] is { } found ? found
-            : throw new FormatException($"there is no object {number}");
+        var number = ReadVarint();
+        if (number == 0)
+        {
+            return null;
+        }
+
+        var found = IsObjectNumber(number) ? _objects[(int)number] : null;
+        return found ?? throw new FormatException($"there is no object {number}");
     }
 
     protected override object Default(Shape shape)
@@ -118,11 +107,46 @@ internal sealed class ViewReader : ViewCodec
         return made;
     }
 
-    private ReadOnlySpan<byte> Take(int count)
+    private long ReadVarint()
     {
-        _position += count;
-        return _content.AsSpan(_position - count, count);
+        var bits = 0UL;
+        for (var shift = 0; _position < _end && shift < 64; shift += 7)
+        {
+            var next = _content[_position++];
+            bits |= (ulong)(next & 0x7F) << shift;
+            if (next < 0x80)
+            {
+                break;
+            }
+        }
+
+        // ZigZag encoding has the sign in the lowest bit.
+        return (long)(bits >> 1) ^ -(long)(bits & 1);
     }
+
+    private int ReadSize()
+    {
+        var size = ReadVarint();
+        if (size < 0 || size > _end - _position)
+        {
+            throw new FormatException("a record is too short");
+        }
+
+        return (int)size;
+    }
+
+    private ReadOnlySpan<byte> ReadBlock() => ReadBytes(ReadSize());
+
+    private string ReadText() => Encoding.UTF8.GetString(ReadBlock());
+
+    private ReadOnlySpan<byte> ReadBytes(int count)
+    {
+        var bytes = _content.AsSpan(_position, count);
+        _position += count;
+        return bytes;
+    }
+
+    private bool IsObjectNumber(long number) => number > 0 && number < _objects.Count;
 
     private ClusterSnapshot? Read(TransferRecord record)
     {
@@ -131,7 +155,8 @@ internal sealed class ViewReader : ViewCodec
         var made = shape?.Walk(this, null);
         if (shape is not null && _position < _end)
         {
-            Unknown.UnionWith((_names[record.Kind] ?? []).Skip(_properties));
+            var sentNames = _names[record.Kind] ?? [];
+            Unknown.UnionWith(sentNames.Skip(_properties));
         }
 
         if (made is ClusterSnapshot snapshot)
@@ -139,13 +164,13 @@ internal sealed class ViewReader : ViewCodec
             return snapshot;
         }
 
-        while (_objects.Count <= record.Number)
+        if (record.Number > _objects.Count)
         {
-            if (_objects.Count < record.Number)
-            {
-                throw new FormatException($"object {record.Number} comes too early");
-            }
+            throw new FormatException($"object {record.Number} comes too early");
+        }
 
+        if (record.Number == _objects.Count)
+        {
             _objects.Add(null);
         }
 
@@ -155,10 +180,10 @@ internal sealed class ViewReader : ViewCodec
 
     private void ReadNames(int shape)
     {
-        var names = new string[Size(0)];
+        var names = new string[ReadSize()];
         for (var i = 0; i < names.Length; i++)
         {
-            names[i] = Letters("");
+            names[i] = ReadText();
         }
 
         _names[(byte)shape] = names;
@@ -166,9 +191,10 @@ internal sealed class ViewReader : ViewCodec
 
     private void Forget()
     {
-        for (var left = Size(0); left > 0; left--)
+        for (var left = ReadSize(); left > 0; left--)
         {
-            if (Bits(0) is > 0 and var number && number < _objects.Count)
+            var number = ReadVarint();
+            if (IsObjectNumber(number))
             {
                 _objects[(int)number] = null;
             }

@@ -33,7 +33,8 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
 
     protected override void Enter()
     {
-        if (++_depth == _levels.Count)
+        _depth++;
+        if (_depth == _levels.Count)
         {
             _levels.Add(new());
         }
@@ -46,7 +47,7 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
     {
         var content = Content;
         _depth--;
-        _ = Block(content.Span);
+        Block(content.Span);
     }
 
     protected override long Bits(long value)
@@ -105,9 +106,12 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
     {
         Enter();
         var level = _levels[_depth];
-        var names = _isNamed[shape.Number] ? null : level.Names = [];
-        _ = shape.Walk(this, value);
+        List<string>? names = _isNamed[shape.Number] ? null : [];
+        level.Names = names;
+        shape.Walk(this, value);
         _depth--;
+
+        // An inner object of the same shape may have sent the names meanwhile.
         if (names is not null && !_isNamed[shape.Number])
         {
             _isNamed[shape.Number] = true;
