@@ -6,9 +6,11 @@ namespace MesosMock.Server.Control;
 /// <summary><c>actions</c> and <c>check</c>: lists, runs and checks actions.</summary>
 internal sealed class ActionHandlers(EndpointServices services)
 {
-    public static Task<ControlAnswer?> ListAsync(HttpContext context) =>
-        Task.FromResult<ControlAnswer?>(ControlAnswer.Of(json =>
-            json.WriteObjects("actions", ActionCatalogue.Infos, info => Write(info, json))));
+    public static Task<ControlAnswer?> ListAsync(HttpContext context)
+    {
+        var answer = ControlAnswer.Create(WriteCatalogue);
+        return Task.FromResult<ControlAnswer?>(answer);
+    }
 
     public async Task<ControlAnswer?> ActAsync(HttpContext context)
     {
@@ -33,13 +35,14 @@ internal sealed class ActionHandlers(EndpointServices services)
         if (reply.Content is ReplyContent.Action done
             && services.Options.Checks is { IsCompletedSuccessfully: true } checks)
         {
-            (await checks).NoteUserAction(done.Result.Sequence);
+            var checkHost = await checks;
+            checkHost.NoteUserAction(done.Result.Sequence);
         }
 
         return reply.Content switch
         {
             ReplyContent.Action { Result: var result } =>
-                ControlAnswer.Of(json => Write(result, json), reply.Status),
+                ControlAnswer.Create(json => Write(result, json), reply.Status),
             ReplyContent.Refusal { Reason: var refusal } =>
                 ControlAnswer.Refuse(refusal.Status, refusal.Message, refusal.Nearest),
             _ => ControlAnswer.Refuse(reply.Status, reply.Body),
@@ -67,15 +70,18 @@ internal sealed class ActionHandlers(EndpointServices services)
         string[] given = [.. lines.EnumerateArray().Select(line => line.GetString() ?? "")];
         var reasons = await services.Loop.ReadAsync(cluster => cluster.Check(given));
         var forecasts = await services.Loop.ReadAsync(cluster => cluster.Predict(given));
-        return ControlAnswer.Of(json =>
+        var refusals = reasons.Zip(given, (reason, line) => services.ForbidAction(line) ?? reason);
+        return ControlAnswer.Create(json =>
         {
-            json.WriteStrings(
-                "reasons",
-                reasons.Zip(given, (reason, line) => services.ForbidAction(line) ?? reason));
+            json.WriteStrings("reasons", refusals);
             json.WriteStrings("forecasts", forecasts);
         });
     }
 
+    private static void WriteCatalogue(Utf8JsonWriter json) =>
+        json.WriteObjects("actions", ActionCatalogue.Infos, info => Write(info, json));
+
+    /// <returns>What is wrong with the request; null if nothing is.</returns>
     private static string? ReadLine(JsonElement request, out string line)
     {
         line = "";
@@ -84,7 +90,8 @@ internal sealed class ActionHandlers(EndpointServices services)
             return "\"action\" must be a text such as \"agents kill agent(S2)\"";
         }
 
-        var (targets, values) = (request.Find("targets"), request.Find("parameters"));
+        var targets = request.Find("targets");
+        var values = request.Find("parameters");
         if (targets is { ValueKind: not JsonValueKind.String })
         {
             return "\"targets\" must be a selector such as \"agent(S2)\"";

@@ -36,7 +36,7 @@ internal sealed class CheckHandlers(EndpointServices services)
         }
 
         var runs = host?.Runs.Where(run => run.Number > after) ?? [];
-        return ControlAnswer.Of(json =>
+        return ControlAnswer.Create(json =>
         {
             json.WriteString("unavailable"u8, host is null ? Unavailable : null);
             json.WriteObjects("checks", checks, check => Write(check, json));
@@ -93,14 +93,15 @@ internal sealed class CheckHandlers(EndpointServices services)
         }
 
         var host = await FindHostAsync();
-        if (host?.Runs.FirstOrDefault(one => one.Number == number) is not { } run)
+        var run = host?.Runs.FirstOrDefault(run => run.Number == number);
+        if (host is null || run is null)
         {
             return ControlAnswer.Refuse(
                 StatusCodes.Status404NotFound, $"there is no run {number}; GET checks lists them");
         }
 
         host.Cancel(number);
-        return ControlAnswer.Of(json => Write(run, json));
+        return ControlAnswer.Create(json => Write(run, json));
     }
 
     /// <summary>The server listens a moment before its host can play checks.</summary>
@@ -109,10 +110,10 @@ internal sealed class CheckHandlers(EndpointServices services)
 
     private async Task<ControlAnswer> BeginAsync(ICheckHost host, string id, string name)
     {
-        // First, since that check may have disconnected the framework.
-        if (host.Runs is [.., { IsOver: false } other])
+        // This is tested first, since a running check may have disconnected the framework.
+        if (host.Runs is [.., var lastRun] && !lastRun.IsOver)
         {
-            return Conflict($"check {other.Entry.Id} still plays; wait for it, or cancel it");
+            return Conflict($"check {lastRun.Entry.Id} still plays; wait for it, or cancel it");
         }
 
         var view = await services.Loop.TakeViewAsync();
@@ -123,9 +124,9 @@ internal sealed class CheckHandlers(EndpointServices services)
         }
 
         var checks = await host.ListAsync(framework.Id);
-        if (checks.FirstOrDefault(one => one.Id == id) is not { } check)
+        if (checks.FirstOrDefault(entry => entry.Id == id) is not { } check)
         {
-            string[] ids = [.. checks.Select(one => one.Id)];
+            string[] ids = [.. checks.Select(entry => entry.Id)];
             return ControlAnswer.Refuse(
                 StatusCodes.Status404NotFound,
                 $"there is no check \"{id}\"{NearestName.Suggest(id, ids)}",
@@ -143,15 +144,23 @@ internal sealed class CheckHandlers(EndpointServices services)
         }
 
         return host.Begin(check, framework) is { } run
-            ? ControlAnswer.Of(json => Write(run, json))
+            ? ControlAnswer.Create(json => Write(run, json))
             : Conflict("another check has just begun, or the mock is stopping");
     }
 
     private static FrameworkView[] FindFrameworks(ClusterView view, string name) =>
-    [
-        .. view.Frameworks.Where(one => one is { IsPhantom: false }
-            && (one.Id.Value == name || (one.IsConnected && one.Info.Name == name))),
-    ];
+        [.. view.Frameworks.Where(framework => Matches(framework, name))];
+
+    private static bool Matches(FrameworkView framework, string idOrName)
+    {
+        if (framework.IsPhantom)
+        {
+            return false;
+        }
+
+        var isConnectedWithName = framework.IsConnected && framework.Info.Name == idOrName;
+        return framework.Id.Value == idOrName || isConnectedWithName;
+    }
 
     private static ControlAnswer RefuseChoice(FrameworkView[] found, string name) =>
         found.Length == 0

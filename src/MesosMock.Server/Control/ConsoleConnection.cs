@@ -18,19 +18,19 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
     private const int EntriesMax = 4_000;
     private const int TrafficBytesMax = 512 * 1024;
 
-    // Snapshots take a twentieth of a processor, unless the console would then see nothing new for
-    // longer than this.
-    private const int RestShare = 20;
-    private static readonly TimeSpan RestMax = TimeSpan.FromSeconds(2);
+    // The pause between two snapshots limits them to a twentieth of a processor. It is capped, so
+    // that the console of a large cluster still gets updates.
+    private const int PausePerCost = 20;
+    private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(2);
 
     private readonly SnapshotWriter _writer = new();
     private readonly TimeProvider _time = services.Streams.Time;
     private readonly ArrayBufferWriter<byte> _answer = new();
     private IEnumerator<ReadOnlyMemory<byte>>? _pieces;
     private TimeSpan _cost;
-    private long _ended;
-    private long _entry;
-    private long _message;
+    private long _lastAnswerAt;
+    private long _lastEntry;
+    private long _lastMessage;
     private int _part;
 
     /// <summary>Identifies the last answer: <see cref="SnapshotHeaders.Part"/>.</summary>
@@ -55,19 +55,24 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
             _answer.Write(_pieces.Current.Span);
         }
 
-        _ended = _time.GetTimestamp();
-        _cost += _time.GetElapsedTime(start, _ended);
+        _lastAnswerAt = _time.GetTimestamp();
+        _cost += _time.GetElapsedTime(start, _lastAnswerAt);
         return _answer.WrittenMemory;
     }
 
     private async Task<IEnumerator<ReadOnlyMemory<byte>>> BeginAsync(
         CancellationToken cancellation)
     {
-        var rest = _cost * RestShare < RestMax ? _cost * RestShare : RestMax;
-        rest -= _time.GetElapsedTime(_ended);
-        if (_part > 1 && rest > TimeSpan.Zero)
+        var pause = _cost * PausePerCost;
+        if (pause > PauseMax)
         {
-            await Task.Delay(rest, _time, cancellation);
+            pause = PauseMax;
+        }
+
+        pause -= _time.GetElapsedTime(_lastAnswerAt);
+        if (_part > 1 && pause > TimeSpan.Zero)
+        {
+            await Task.Delay(pause, _time, cancellation);
         }
 
         var start = _time.GetTimestamp();
@@ -93,10 +98,14 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
     private ArraySegment<JournalEntry> ReadJournal()
     {
         var last = services.Journal.Last;
-        _entry = Math.Max(_entry, last - EntriesBehindMax);
-        var entries = new JournalEntry[Math.Clamp(last - _entry, 0, EntriesMax)];
-        var count = services.Journal.Read(_entry, entries);
-        _entry = count > 0 ? entries[count - 1].Sequence : _entry;
+        _lastEntry = Math.Max(_lastEntry, last - EntriesBehindMax);
+        var entries = new JournalEntry[Math.Clamp(last - _lastEntry, 0, EntriesMax)];
+        var count = services.Journal.Read(_lastEntry, entries);
+        if (count > 0)
+        {
+            _lastEntry = entries[count - 1].Sequence;
+        }
+
         return new(entries, 0, count);
     }
 
@@ -104,7 +113,7 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
     {
         var records = new List<TrafficRecord>();
         var bytes = 0L;
-        foreach (var record in traffic.Read(_message))
+        foreach (var record in traffic.Read(_lastMessage))
         {
             // At least one record is sent, however large it is.
             bytes += record.Size;
@@ -114,7 +123,7 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
             }
 
             records.Add(record);
-            _message = record.Sequence;
+            _lastMessage = record.Sequence;
         }
 
         return records;

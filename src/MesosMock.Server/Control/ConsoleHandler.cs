@@ -13,8 +13,8 @@ internal sealed class ConsoleHandler(EndpointServices services)
     private static readonly object Key = new();
 
     private readonly string _run = $"{Guid.NewGuid():n}";
-    private int _count;
-    private int _connections;
+    private int _consoleCount;
+    private int _lastConnectionNumber;
 
     /// <summary>
     /// Sends the cluster and the events since the previous request on the same connection. The
@@ -59,14 +59,14 @@ internal sealed class ConsoleHandler(EndpointServices services)
         var items = context.Features.GetRequiredFeature<IConnectionItemsFeature>().Items;
         if (!items.TryGetValue(Key, out var found))
         {
-            if (Interlocked.Increment(ref _count) > ConsolesMax)
+            if (Interlocked.Increment(ref _consoleCount) > ConsolesMax)
             {
-                _ = Interlocked.Decrement(ref _count);
+                Interlocked.Decrement(ref _consoleCount);
                 return null;
             }
 
-            context.Features.GetRequiredFeature<IConnectionLifetimeFeature>().ConnectionClosed
-                .Register(() => Interlocked.Decrement(ref _count));
+            var lifetime = context.Features.GetRequiredFeature<IConnectionLifetimeFeature>();
+            lifetime.ConnectionClosed.Register(() => Interlocked.Decrement(ref _consoleCount));
             services.Traffic.Watch();
         }
 
@@ -77,7 +77,8 @@ internal sealed class ConsoleHandler(EndpointServices services)
             return connection;
         }
 
-        connection = new(services, Interlocked.Increment(ref _connections));
+        var number = Interlocked.Increment(ref _lastConnectionNumber);
+        connection = new ConsoleConnection(services, number);
         items[Key] = connection;
         return connection;
     }

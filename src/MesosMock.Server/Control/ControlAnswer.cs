@@ -8,7 +8,7 @@ namespace MesosMock.Server.Control;
 internal sealed record ControlAnswer(int Status, ReadOnlyMemory<byte> Body)
 {
     /// <summary>Makes an answer whose members a function writes.</summary>
-    public static ControlAnswer Of(
+    public static ControlAnswer Create(
         Action<Utf8JsonWriter> write, int status = StatusCodes.Status200OK)
     {
         var body = new ArrayBufferWriter<byte>(1024);
@@ -23,13 +23,16 @@ internal sealed record ControlAnswer(int Status, ReadOnlyMemory<byte> Body)
     }
 
     public static ControlAnswer Refuse(
-        int status, string error, IReadOnlyList<string>? nearest = null) => Of(
-        json =>
+        int status, string error, IReadOnlyList<string>? nearest = null)
+    {
+        return Create(WriteMembers, status);
+
+        void WriteMembers(Utf8JsonWriter json)
         {
             json.WriteString("error"u8, error);
             json.WriteStrings("nearest", nearest ?? []);
-        },
-        status);
+        }
+    }
 
     public static ControlAnswer BadRequest(string error, IReadOnlyList<string>? nearest = null) =>
         Refuse(StatusCodes.Status400BadRequest, error, nearest);

@@ -61,13 +61,14 @@ internal static class ControlBody
     {
         using var document = JsonDocument.Parse(json, Options);
 
-        // Reads all texts once, since JSON may have some that are none; that throws.
+        // Valid JSON may hold strings that are not Unicode. GetString throws for them.
         var reader = new Utf8JsonReader(json);
         while (reader.Read())
         {
-            _ = reader.TokenType is JsonTokenType.String or JsonTokenType.PropertyName
-                ? reader.GetString()
-                : null;
+            if (reader.TokenType is JsonTokenType.String or JsonTokenType.PropertyName)
+            {
+                reader.GetString();
+            }
         }
 
         var body = document.RootElement;
@@ -76,13 +77,16 @@ internal static class ControlBody
             return Refuse("the body must be a JSON object");
         }
 
-        return body.EnumerateObject().Select(property => property.Name)
-            .FirstOrDefault(name => !known.Contains(name)) is { } stray
-            ? (default, ControlAnswer.BadRequest(
-                $"\"{stray}\" is unknown; allowed: {string.Join(", ", known)}"
-                    + NearestName.Suggest(stray, known),
-                NearestName.FindAll(stray, known)))
-            : (body.Clone(), null);
+        var names = body.EnumerateObject().Select(property => property.Name);
+        var unknown = names.FirstOrDefault(name => !known.Contains(name));
+        if (unknown is null)
+        {
+            return (body.Clone(), null);
+        }
+
+        var error = $"\"{unknown}\" is unknown; allowed: {string.Join(", ", known)}"
+            + NearestName.Suggest(unknown, known);
+        return (default, ControlAnswer.BadRequest(error, NearestName.FindAll(unknown, known)));
     }
 
     private static (JsonElement Body, ControlAnswer? Refusal) Refuse(string error) =>

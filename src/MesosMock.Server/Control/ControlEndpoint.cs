@@ -36,9 +36,7 @@ internal sealed class ControlEndpoint(EndpointServices services)
 
     private readonly ControlAccess _access = services.ControlAccess;
     private readonly Dictionary<string, Dictionary<string, ControlHandler>> _routes =
-        Routes.GroupBy(route => route.Path).ToDictionary(
-            path => path.Key,
-            path => path.ToDictionary(route => route.Method, route => route.Create(services)));
+        CreateHandlers(services);
 
     public async Task HandleAsync(HttpContext context)
     {
@@ -46,6 +44,20 @@ internal sealed class ControlEndpoint(EndpointServices services)
         {
             await answer.SendAsync(context);
         }
+    }
+
+    /// <summary>Creates the handlers, by path and then by method.</summary>
+    private static Dictionary<string, Dictionary<string, ControlHandler>> CreateHandlers(
+        EndpointServices services)
+    {
+        var handlers = new Dictionary<string, Dictionary<string, ControlHandler>>();
+        foreach (var routes in Routes.GroupBy(route => route.Path))
+        {
+            handlers[routes.Key] =
+                routes.ToDictionary(route => route.Method, route => route.Create(services));
+        }
+
+        return handlers;
     }
 
     /// <returns>The answer; null if it was sent already, or the client is gone.</returns>
@@ -64,7 +76,8 @@ internal sealed class ControlEndpoint(EndpointServices services)
         }
 
         var path = context.Request.Path.Value ?? "";
-        var rest = path[(path.IndexOf(Path, StringComparison.Ordinal) + Path.Length)..];
+        var prefixEnd = path.IndexOf(Path, StringComparison.Ordinal) + Path.Length;
+        var rest = path[prefixEnd..];
         if (!_routes.TryGetValue(rest.TrimEnd('/'), out var routes))
         {
             return Refuse(

@@ -54,18 +54,18 @@ internal sealed record ReportedCluster
                 .Select(framework => (framework.Info.Name, StateWriter.StateOf(framework))),
             Agents = view.AllAgents.Select(
                 agent => (JournalJson.NameOf(agent.Status), agent.IsPartitioned)),
-            Tasks = [.. view.Frameworks.SelectMany(FrameworkModel.TasksOf).Select(
-                task =>
-                    (task.Id.Value, EnumNames<TaskState>.Name(task.State), task.AgentId.Value))],
+            Tasks = [.. view.Frameworks.SelectMany(FrameworkModel.TasksOf).Select(Describe)],
             Faults = [.. view.Faults.Select(
                 rule => (rule.Number, rule.FaultId, JournalJson.NameOf(rule.State), rule.Fired))],
             Waits = view.Waits.Select(wait => WaitWords.Tell(wait, view.Now)),
-            Journal = journal.Select(entry => new ReportedEntry(
-                entry.Sequence,
-                TimeOf(entry.Time),
-                JournalJson.NameOf(entry.Kind),
-                () => entry.Text)),
+            Journal = journal.Select(Describe),
         };
+
+    private static (string Id, string State, string AgentId) Describe(TaskView task) =>
+        (task.Id.Value, EnumNames<TaskState>.Name(task.State), task.AgentId.Value);
+
+    private static ReportedEntry Describe(JournalEntry entry) =>
+        new(entry.Sequence, TimeOf(entry.Time), JournalJson.NameOf(entry.Kind), () => entry.Text);
 
     private static DateTimeOffset TimeOf(Instant time) =>
         DateTimeOffset.UnixEpoch.AddTicks(time.Ticks);
@@ -79,7 +79,7 @@ internal sealed record ReportedEntry(
 /// </summary>
 internal static partial class FailureText
 {
-    private const int OfOneKindMax = 5;
+    private const int EntriesPerKindMax = 5;
     private const int MessagesMax = 20;
     private const int NamesMax = 8;
     private const int OutputLinesMax = 10;
@@ -97,9 +97,10 @@ internal static partial class FailureText
         text.Append(CultureInfo.InvariantCulture, $"Expectation not met {failed.Time} ");
         text.Append(CultureInfo.InvariantCulture, $"(cluster {state.Address}, ");
         text.AppendLine(CultureInfo.InvariantCulture, $"seed {state.Seed})");
-        Add(text, "expected", failed.After is > 0
+        var expected = failed.After is > 0
             ? $"{failed.Expression} (calls and events after {failed.After})"
-            : failed.Expression);
+            : failed.Expression;
+        Add(text, "expected", expected);
         foreach (var miss in failed.Misses)
         {
             var parts = miss.Split(Nearest, 2);
@@ -113,10 +114,10 @@ internal static partial class FailureText
         AddLines(text, "repeat", failed.Repeat);
 
         // The journal is read after the state, and simulated time runs on in between.
-        var told = state.Journal
+        var entries = state.Journal
             .Where(entry => Kinds.Contains(entry.Kind) && entry.Time <= state.Clock.Now).ToArray();
-        AddLast(text, "actions", told.Where(entry => entry.Kind == "action"));
-        AddLast(text, "findings", told.Where(entry => entry.Kind == "lint"));
+        AddLast(text, "actions", entries.Where(entry => entry.Kind == "action"));
+        AddLast(text, "findings", entries.Where(entry => entry.Kind == "lint"));
         AddState(text, state);
         foreach (var (status, output) in failed.Started)
         {
@@ -124,23 +125,28 @@ internal static partial class FailureText
             AddLines(text, "started", lines.Prepend(status));
         }
 
-        AddMessages(text, told);
+        AddMessages(text, entries);
         Add(text, "journal", failed.JournalFile);
         return text.ToString().TrimEnd();
     }
 
-    /// <summary>The mock writes <c>task(web-*)</c> as <c>task:web-*</c>.</summary>
-    private static string SpelledAs(string expression, string miss) => ShortCount().Replace(
-        miss,
-        count => expression.Contains(count.Value, StringComparison.Ordinal)
-            ? count.Value
-            : count.Result("count(${kind}(${matches}))"));
+    /// <summary>
+    /// Restores the user's spelling: the mock writes <c>task(web-*)</c> as <c>task:web-*</c>.
+    /// </summary>
+    private static string SpelledAs(string expression, string miss)
+    {
+        return ShortCount().Replace(miss, Respell);
 
-    /// <summary>A framework's routine soon pushes them out of the last messages.</summary>
+        string Respell(Match count) => expression.Contains(count.Value, StringComparison.Ordinal)
+            ? count.Value
+            : count.Result("count(${kind}(${matches}))");
+    }
+
+    /// <summary>Adds the last entries of a kind, which routine messages would crowd out.</summary>
     private static void AddLast(
         StringBuilder text, string title, IEnumerable<ReportedEntry> entries)
     {
-        var lines = entries.TakeLast(OfOneKindMax).Select(entry => string.Create(
+        var lines = entries.TakeLast(EntriesPerKindMax).Select(entry => string.Create(
             CultureInfo.InvariantCulture,
             $"{entry.Time:HH:mm:ss.fff}  {ShortId.Shorten(entry.Text())}"));
         AddLines(text, title, lines);
@@ -148,36 +154,45 @@ internal static partial class FailureText
 
     private static void AddState(StringBuilder text, ReportedCluster state)
     {
-        Add(text, "frameworks", List(state.Frameworks.Select(
-            framework => $"{framework.Name} {framework.State}")));
-        Add(text, "agents", Counts(state.Agents.Select(
-            agent => agent.Partitioned ? $"{agent.State} (partitioned)" : agent.State)));
-        Add(text, "tasks", Counts(state.Tasks.Select(task => task.State)));
+        var frameworks =
+            state.Frameworks.Select(framework => $"{framework.Name} {framework.State}");
+        var agentStates = state.Agents.Select(
+            agent => agent.Partitioned ? $"{agent.State} (partitioned)" : agent.State);
+        Add(text, "frameworks", FormatList(frameworks));
+        Add(text, "agents", FormatCounts(agentStates));
+        Add(text, "tasks", FormatCounts(state.Tasks.Select(task => task.State)));
         if (state.Tasks.Length is > 0 and <= NamesMax)
         {
-            Add(text, "", List(state.Tasks.Select(task =>
-                $"{task.Id} {task.State} on {ShortId.Of(task.AgentId)}")));
+            var tasks = state.Tasks.Select(task =>
+                $"{task.Id} {task.State} on {ShortId.Of(task.AgentId)}");
+            Add(text, "", FormatList(tasks));
         }
 
         if (state.Faults.Length > 0)
         {
-            Add(text, "faults", List(state.Faults.Select(
-                rule => $"{rule.Number} {rule.Fault} {rule.State}, fired {rule.Fired}")));
+            var faults = state.Faults.Select(
+                rule => $"{rule.Number} {rule.Fault} {rule.State}, fired {rule.Fired}");
+            Add(text, "faults", FormatList(faults));
         }
 
         AddLines(text, "waits", state.Waits.Take(WaitsMax).Select(ShortId.Shorten));
-        Add(text, "clock", string.Create(
+        var clock = string.Create(
             CultureInfo.InvariantCulture,
-            $"{state.Clock.Now:HH:mm:ss.fff} in simulated time, {state.Clock.Speed}x")
-            + (state.Clock.Paused ? ", paused" : ""));
+            $"{state.Clock.Now:HH:mm:ss.fff} in simulated time, {state.Clock.Speed}x");
+        if (state.Clock.Paused)
+        {
+            clock += ", paused";
+        }
+
+        Add(text, "clock", clock);
     }
 
-    private static void AddMessages(StringBuilder text, ReportedEntry[] told)
+    private static void AddMessages(StringBuilder text, ReportedEntry[] entries)
     {
-        Add(text, "last messages", told.Length == 0
-            ? "none"
-            : $"{Math.Min(told.Length, MessagesMax)} of {told.Length}");
-        foreach (var entry in told.TakeLast(MessagesMax))
+        var shownCount = Math.Min(entries.Length, MessagesMax);
+        var summary = entries.Length == 0 ? "none" : $"{shownCount} of {entries.Length}";
+        Add(text, "last messages", summary);
+        foreach (var entry in entries.TakeLast(MessagesMax))
         {
             text.Append(CultureInfo.InvariantCulture, $"    {entry.Sequence,6}  ");
             text.Append(CultureInfo.InvariantCulture, $"{entry.Time:HH:mm:ss.fff}  ");
@@ -212,25 +227,32 @@ internal static partial class FailureText
     /// <summary>
     /// A framework's output and names must not steer the terminal, nor break a report in XML.
     /// </summary>
-    private static string Printable(string text) =>
-        Control().Replace(Colour().Replace(text, "").Replace('\t', ' '), "·");
+    private static string Printable(string text)
+    {
+        var plain = Colour().Replace(text, "").Replace('\t', ' ');
+        return ControlCharacter().Replace(plain, "·");
+    }
 
-    private static string Counts(IEnumerable<string> words)
+    private static string FormatCounts(IEnumerable<string> words)
     {
         var counts = words.GroupBy(word => word, StringComparer.Ordinal)
             .OrderByDescending(group => group.Count())
             .ThenBy(group => group.Key, StringComparer.Ordinal)
             .Select(group => $"{group.Count()} {group.Key}");
-        return string.Join(", ", counts) is { Length: > 0 } text ? text : "none";
+        var text = string.Join(", ", counts);
+        return text.Length > 0 ? text : "none";
     }
 
-    private static string List(IEnumerable<string> words)
+    private static string FormatList(IEnumerable<string> words)
     {
         var all = words.ToArray();
-        return all.Length == 0
-            ? "none"
-            : string.Join(", ", all.Take(NamesMax))
-                + (all.Length > NamesMax ? $" and {all.Length - NamesMax} more" : "");
+        if (all.Length == 0)
+        {
+            return "none";
+        }
+
+        var shown = string.Join(", ", all.Take(NamesMax));
+        return all.Length > NamesMax ? $"{shown} and {all.Length - NamesMax} more" : shown;
     }
 
     [GeneratedRegex(@"^count\((?<kind>[a-z]+):(?<matches>.*)\)(?= is [0-9])")]
@@ -241,5 +263,5 @@ internal static partial class FailureText
 
     // Also the characters that change the writing direction.
     [GeneratedRegex(@"[\p{Cc}\u202A-\u202E\u2066-\u2069]")]
-    private static partial Regex Control();
+    private static partial Regex ControlCharacter();
 }

@@ -60,15 +60,23 @@ internal sealed class JournalHandlers(EndpointServices services)
             var last = services.Journal.Last;
             var entries = services.Journal.Read(after, BatchMax, query);
 
-            // Entries may have been added since `last` was read.
-            var seen = entries.Count == 0 ? after : entries[^1].Sequence;
-            after = entries.Count == BatchMax ? seen : Math.Max(seen, last);
+            if (entries.Count > 0)
+            {
+                after = entries[^1].Sequence;
+            }
+
+            // A batch that is not full has covered all entries up to `last`, and maybe newer ones.
+            if (entries.Count < BatchMax)
+            {
+                after = Math.Max(after, last);
+            }
+
             if (!await WriteAsync(context, entries))
             {
                 break;
             }
 
-            if (entries.Count < BatchMax && !await NextAsync(after, stop))
+            if (entries.Count < BatchMax && !await WaitForEntryAsync(after, stop))
             {
                 await context.Response.BodyWriter.WriteAsync(KeepAliveComment);
             }
@@ -77,7 +85,7 @@ internal sealed class JournalHandlers(EndpointServices services)
         return null;
     }
 
-    private async Task<bool> NextAsync(long after, CancellationToken stop)
+    private async Task<bool> WaitForEntryAsync(long after, CancellationToken stop)
     {
         using var both = CancellationTokenSource.CreateLinkedTokenSource(stop, services.Stopping);
         var timeout = Task.Delay(KeepAlive, services.Streams.Time, both.Token);
@@ -96,7 +104,7 @@ internal sealed class JournalHandlers(EndpointServices services)
         var body = new ArrayBufferWriter<byte>(4096);
         foreach (var entry in entries)
         {
-            _ = Encoding.ASCII.GetBytes($"id: {entry.Sequence}\ndata: ", body);
+            Encoding.ASCII.GetBytes($"id: {entry.Sequence}\ndata: ", body);
             WriteLine(entry, body);
             body.Write("\n"u8);
         }
@@ -116,8 +124,15 @@ internal sealed class JournalHandlers(EndpointServices services)
     }
 
     /// <summary>The last entry that a reconnecting browser received.</summary>
-    private static string? LastSeen(HttpContext context) =>
-        context.Request.Headers["Last-Event-ID"] is [{ Length: > 0 } id] ? id : null;
+    private static string? LastSeen(HttpContext context)
+    {
+        var header = context.Request.Headers["Last-Event-ID"];
+        return header.Count == 1 && !string.IsNullOrEmpty(header[0]) ? header[0] : null;
+    }
+
+    private static bool TryParseLimit(string text, out int limit) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out limit)
+        && limit is >= 1 and <= LimitMax;
 
     private static string? ReadQuery(
         HttpContext context, out long? after, out int limit, out JournalQuery query)
@@ -126,7 +141,8 @@ internal sealed class JournalHandlers(EndpointServices services)
         after = null;
         limit = LimitDefault;
         query = JournalQuery.All;
-        if ((LastSeen(context) ?? given["after"]) is { } text)
+        var text = LastSeen(context) ?? given["after"];
+        if (text is not null)
         {
             if (!long.TryParse(
                 text, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
@@ -137,9 +153,7 @@ internal sealed class JournalHandlers(EndpointServices services)
             after = number;
         }
 
-        if (given["limit"] is { } count
-            && (!int.TryParse(count, NumberStyles.None, CultureInfo.InvariantCulture, out limit)
-                || limit is < 1 or > LimitMax))
+        if (given["limit"] is { } count && !TryParseLimit(count, out limit))
         {
             return $"limit must be a number from 1 to {LimitMax}";
         }
@@ -147,14 +161,14 @@ internal sealed class JournalHandlers(EndpointServices services)
         var kinds = new HashSet<JournalKind>();
         foreach (var name in given["kind"]?.Split(',', StringSplitOptions.TrimEntries) ?? [])
         {
-            var place = Array.IndexOf(KindNames, name);
-            if (place < 0)
+            var index = Array.IndexOf(KindNames, name);
+            if (index < 0)
             {
                 return $"\"{name}\" is no kind; allowed: {string.Join(", ", KindNames)}"
                     + NearestName.Suggest(name, KindNames);
             }
 
-            kinds.Add(Enum.GetValues<JournalKind>()[place]);
+            kinds.Add(Enum.GetValues<JournalKind>()[index]);
         }
 
         query = new(kinds, given["match"]);

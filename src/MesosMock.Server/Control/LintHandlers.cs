@@ -7,22 +7,13 @@ namespace MesosMock.Server.Control;
 /// <summary><c>lint</c>: the linter's findings and its rules.</summary>
 internal sealed class LintHandlers(EndpointServices services)
 {
-    /// <summary>Without a linter, no findings would look like a framework without a mistake.
+    /// <summary>The answer without a linter. An empty list would suggest a flawless framework.
     /// </summary>
     public static ControlAnswer Off { get; } = ControlAnswer.Refuse(
         StatusCodes.Status409Conflict, "the linter is switched off: [lint] enabled");
 
     public static Task<ControlAnswer?> RulesAsync(HttpContext context) =>
-        Task.FromResult<ControlAnswer?>(ControlAnswer.Of(
-            json => json.WriteObjects("rules", LintCatalogue.All, rule =>
-            {
-                json.WriteString("rule"u8, rule.Id);
-                json.WriteString("severity"u8, Severities.NameOf(rule.Severity));
-                json.WriteString("fires"u8, rule.Fires);
-                json.WriteString("spares"u8, rule.Spares);
-                json.WriteString("remedy"u8, rule.Remedy);
-                json.WriteString("source"u8, rule.Source);
-            })));
+        Task.FromResult<ControlAnswer?>(ControlAnswer.Create(WriteRules));
 
     public async Task<ControlAnswer?> FindingsAsync(HttpContext context)
     {
@@ -37,7 +28,7 @@ internal sealed class LintHandlers(EndpointServices services)
             return Off;
         }
 
-        return ControlAnswer.Of(json =>
+        return ControlAnswer.Create(json =>
         {
             json.WriteObjects(
                 "findings", lint.Findings.Where(isWanted), finding => Write(finding, json));
@@ -45,20 +36,42 @@ internal sealed class LintHandlers(EndpointServices services)
         });
     }
 
+    private static void WriteRules(Utf8JsonWriter json)
+    {
+        json.WriteObjects("rules", LintCatalogue.All, rule =>
+        {
+            json.WriteString("rule"u8, rule.Id);
+            json.WriteString("severity"u8, Severities.NameOf(rule.Severity));
+            json.WriteString("fires"u8, rule.Fires);
+            json.WriteString("spares"u8, rule.Spares);
+            json.WriteString("remedy"u8, rule.Remedy);
+            json.WriteString("source"u8, rule.Source);
+        });
+    }
+
+    /// <returns>What is wrong with the query; null if nothing is.</returns>
     private static string? ReadQuery(RequestQuery query, out Func<Finding, bool> isWanted)
     {
-        var (severity, rule) = (query["severity"] ?? "hint", new Glob(query["rule"] ?? "*"));
+        isWanted = _ => false;
+        var severity = query["severity"] ?? "hint";
+        if (Severities.Find(severity) is not { } severityMin)
+        {
+            return Severities.Explain(severity);
+        }
+
+        if (!long.TryParse(
+            query["after"] ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var after))
+        {
+            return "after must be the number of an entry";
+        }
+
+        var rule = new Glob(query["rule"] ?? "*");
         var framework = new Glob(query["framework"] ?? "*");
-        var least = Severities.Find(severity);
-        var isNumber = long.TryParse(
-            query["after"] ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var after);
-        isWanted = finding => finding.Severity >= least
+        isWanted = finding => finding.Severity >= severityMin
             && finding.LastEntry >= after
             && rule.Matches(finding.Rule, ignoreCase: true)
             && framework.Matches(finding.Framework);
-        return least is null ? Severities.Explain(severity)
-            : isNumber ? LintCatalogue.FindProblem(rule.Text)
-            : "after must be the number of an entry";
+        return LintCatalogue.FindProblem(rule.Text);
     }
 
     private void Write(Finding finding, Utf8JsonWriter json)
@@ -78,8 +91,8 @@ internal sealed class LintHandlers(EndpointServices services)
         json.WriteStartArray("entries"u8);
         foreach (var sequence in finding.Evidence)
         {
-            if (services.Journal.Read(sequence - 1, 1, JournalQuery.All) is [var entry]
-                && entry.Sequence == sequence)
+            var entries = services.Journal.Read(after: sequence - 1, limit: 1, JournalQuery.All);
+            if (entries is [var entry] && entry.Sequence == sequence)
             {
                 JournalJson.Write(entry, json);
             }

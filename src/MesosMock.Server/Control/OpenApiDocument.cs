@@ -10,17 +10,18 @@ internal static class OpenApiDocument
     private const string ResourceName = "MesosMock.Server.Control.openapi.json";
     private const string Server = "\"servers\": [{ \"url\": \"";
 
+    // The document before and after the start of the server's URL.
     private static readonly string[] Halves = Read().Split(Server, 2);
 
     /// <summary>
     /// Sends the document. Its server is the address that the client used, since most
-    /// generators make a client without an address from a relative one.
+    /// generators turn a relative URL into a client that has no address.
     /// </summary>
     public static async Task<ControlAnswer?> SendAsync(HttpContext context)
     {
         var host = context.Request.Host;
-        var origin = JsonEncodedText.Encode(
-            host.HasValue ? $"{context.Request.Scheme}://{host}" : "", JournalJson.Options.Encoder);
+        var url = host.HasValue ? $"{context.Request.Scheme}://{host}" : "";
+        var origin = JsonEncodedText.Encode(url, JournalJson.Options.Encoder);
         var body = Encoding.UTF8.GetBytes($"{Halves[0]}{Server}{origin}{Halves[1]}");
         await PlainResponse.SendAsync(context, StatusCodes.Status200OK, MediaType.Json, body);
         return null;

@@ -13,17 +13,20 @@ internal sealed class OutputHandler(EndpointServices services)
             return ControlAnswer.BadRequest("task is missing; give the whole id of a task");
         }
 
-        return await TaskOutputs.ReadAsync(services.Loop, query["framework"], task) is { } output
-            ? ControlAnswer.Of(json =>
-            {
-                json.WriteString("sandbox"u8, output.Sandbox);
-                json.WriteString("stdout"u8, output.Stdout);
-                json.WriteString("stderr"u8, output.Stderr);
-            })
-            : ControlAnswer.Refuse(
-                StatusCodes.Status404NotFound,
-                services.Options.Cluster.RunsTasks
-                    ? $"no real task with the id {task} was started"
-                    : "all tasks are simulated; real tasks need --run-tasks");
+        var output = await TaskOutputs.ReadAsync(services.Loop, query["framework"], task);
+        if (output is null)
+        {
+            var error = services.Options.Cluster.RunsTasks
+                ? $"no real task with the id {task} was started"
+                : "all tasks are simulated; real tasks need --run-tasks";
+            return ControlAnswer.Refuse(StatusCodes.Status404NotFound, error);
+        }
+
+        return ControlAnswer.Create(json =>
+        {
+            json.WriteString("sandbox"u8, output.Sandbox);
+            json.WriteString("stdout"u8, output.Stdout);
+            json.WriteString("stderr"u8, output.Stderr);
+        });
     }
 }

@@ -39,7 +39,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         json.WriteString("seed"u8, view.Options.Seed.ToString(CultureInfo.InvariantCulture));
         json.WriteBoolean("read_only"u8, services.Options.IsControlReadOnly);
         json.WriteBoolean("has_leader"u8, view.HasLeader);
-        var state = new StateWriter(view, json, 0, WaitsMax);
+        var state = new StateWriter(view, json, offset: 0, limit: WaitsMax);
         state.Write("clock");
         state.Write("ratios");
         state.Write("waits");
@@ -63,43 +63,65 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
 
     private static bool IsReachable(AgentView agent) => agent.IsConnected && !agent.IsPartitioned;
 
-    private static bool IsOver(AgentView agent) =>
+    private static bool IsRemoved(AgentView agent) =>
         agent.Status is AgentStatus.Gone or AgentStatus.Removed;
 
     /// <summary>Leaves out the routine of a healthy cluster, which would hide the rest.</summary>
     private static bool IsRelevant(JournalEntry entry) => entry.Kind switch
     {
         JournalKind.Call => entry.Type is "KILL" or "TEARDOWN" or "SHUTDOWN",
-        JournalKind.Event => entry.Type is "FAILURE" or "ERROR"
-            || (entry.Type is "UPDATE" && entry.Reason is not "REASON_RECONCILIATION"
-                && entry.State is not ("TASK_STAGING" or "TASK_STARTING")),
+        JournalKind.Event => entry.Type is "FAILURE" or "ERROR" || IsRelevantUpdate(entry),
         JournalKind.Note => entry.Type != ProcessEntries.Type,
         JournalKind.Refusal or JournalKind.Fault or JournalKind.End or JournalKind.Lint => true,
         _ => false,
     };
 
-    /// <summary>Frameworks choose names of any length.</summary>
-    private static string Clip(string text) => text.Length <= CharactersMax
-        ? text
-        : $"{text[..(CharactersMax - (char.IsLowSurrogate(text[CharactersMax]) ? 1 : 0))]}…";
+    private static bool IsRelevantUpdate(JournalEntry entry) =>
+        entry.Type is "UPDATE"
+        && entry.Reason is not "REASON_RECONCILIATION"
+        && entry.State is not ("TASK_STAGING" or "TASK_STARTING");
+
+    /// <summary>Shortens a text, since frameworks choose names of any length.</summary>
+    private static string Clip(string text)
+    {
+        if (text.Length <= CharactersMax)
+        {
+            return text;
+        }
+
+        var splitsSurrogatePair = char.IsLowSurrogate(text[CharactersMax]);
+        var length = splitsSurrogatePair ? CharactersMax - 1 : CharactersMax;
+        return $"{text[..length]}…";
+    }
+
+    private static int CountRunning(FrameworkView framework) =>
+        framework.Tasks.Count(task => task.State == TaskState.Running);
+
+    /// <summary>Without PARTITION_AWARE such tasks are TASK_LOST, and count as ended.</summary>
+    private static int CountUnreachable(FrameworkView framework) =>
+        framework.UnreachableTasks.Count(task => task.State == TaskState.Unreachable);
+
+    /// <summary>Sorts unreachable agents first, and gone or removed ones last.</summary>
+    private static int SortRank(AgentView agent)
+    {
+        if (IsRemoved(agent))
+        {
+            return 2;
+        }
+
+        return IsReachable(agent) ? 1 : 0;
+    }
 
     private void WriteCounts()
     {
         json.WriteStartObject("counts"u8);
-        json.WriteNumber("agents"u8, view.AllAgents.Count(agent => !IsOver(agent)));
+        json.WriteNumber("agents"u8, view.AllAgents.Count(agent => !IsRemoved(agent)));
         json.WriteNumber("agents_well"u8, view.AllAgents.Count(IsReachable));
         json.WriteNumber("connected"u8, view.Frameworks.Count(framework => framework.IsConnected));
         json.WriteNumber("offers"u8, view.Frameworks.Sum(framework => framework.Offers.Count));
         json.WriteNumber("living"u8, view.Frameworks.Sum(framework => framework.LivingTasks));
-        json.WriteNumber(
-            "running"u8,
-            view.Frameworks.Sum(
-                framework => framework.Tasks.Count(task => task.State == TaskState.Running)));
-
-        // For a framework that is not PARTITION_AWARE they are TASK_LOST, and count as ended.
-        json.WriteNumber("unreachable"u8, view.Frameworks.Sum(
-            framework =>
-                framework.UnreachableTasks.Count(task => task.State == TaskState.Unreachable)));
+        json.WriteNumber("running"u8, view.Frameworks.Sum(CountRunning));
+        json.WriteNumber("unreachable"u8, view.Frameworks.Sum(CountUnreachable));
         json.WriteNumber("waits"u8, view.WaitCount);
         json.WriteNumber("held_messages"u8, view.HeldMessages.Count);
         json.WriteNumber("faults_fired"u8, view.Faults.Sum(fault => fault.Fired));
@@ -119,11 +141,10 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     /// <summary>Agents keep their places, unless only some can be listed.</summary>
     private void WriteAgents()
     {
-        var agents = view.AllAgents.Where(agent => Has(agent.Hostname) || Has(agent.Id)).ToArray();
+        var agents = view.AllAgents.Where(Matches).ToArray();
         var shown = agents.Length <= AgentsMax
             ? agents
-            : agents.OrderBy(agent => IsOver(agent) ? 2 : IsReachable(agent) ? 1 : 0)
-                .Take(AgentsMax);
+            : agents.OrderBy(SortRank).Take(AgentsMax);
         WriteList("agents", shown, agents.Length, Write);
     }
 
@@ -133,13 +154,13 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         var tasks = view.Frameworks.SelectMany(framework => framework.UnreachableTasks)
             .Concat(view.Frameworks.SelectMany(framework => framework.Tasks))
             .Concat(view.Frameworks.SelectMany(framework => framework.CompletedTasks.Reverse()))
-            .Where(task => Has(task.Id.Value) || Has(task.Info.Name) || Has(task.AgentId)
-                || Has(EnumNames<TaskState>.Name(task.State)));
+            .Where(Matches);
         var shown = new List<TaskView>(RowsMax);
         var total = 0;
         foreach (var task in tasks)
         {
-            if (total++ < RowsMax)
+            total++;
+            if (shown.Count < RowsMax)
             {
                 shown.Add(task);
             }
@@ -171,10 +192,19 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         });
     }
 
-    private bool Has(string text) => text.Contains(query.Match, StringComparison.OrdinalIgnoreCase);
+    private bool Matches(AgentView agent) => Matches(agent.Hostname) || Matches(agent.Id);
+
+    private bool Matches(TaskView task) =>
+        Matches(task.Id.Value)
+        || Matches(task.Info.Name)
+        || Matches(task.AgentId)
+        || Matches(EnumNames<TaskState>.Name(task.State));
+
+    private bool Matches(string text) =>
+        text.Contains(query.Match, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Only the end of an id counts: all agents share its beginning.</summary>
-    private bool Has(AgentId id) =>
+    private bool Matches(AgentId id) =>
         id.Value.EndsWith(query.Match, StringComparison.OrdinalIgnoreCase);
 
     private void WriteList<T>(string name, IEnumerable<T> items, int total, Action<T> write)
@@ -200,9 +230,9 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         });
         json.WriteNumber("cpus"u8, agent.Total.Cpus);
         json.WriteNumber("used_cpus"u8, agent.Used.Cpus);
-        var away = view.FindUnreachableTasks(agent.Id);
-        var shown = away.Concat(agent.Tasks).Take(CellsMax);
-        WriteList("tasks", shown, away.Count + agent.Tasks.Count, Write);
+        var unreachable = view.FindUnreachableTasks(agent.Id);
+        var shown = unreachable.Concat(agent.Tasks).Take(CellsMax);
+        WriteList("tasks", shown, unreachable.Count + agent.Tasks.Count, Write);
     }
 
     private void Write(TaskView task)

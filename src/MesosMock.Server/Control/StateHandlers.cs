@@ -24,15 +24,18 @@ internal sealed class StateHandlers(EndpointServices services)
         var parts = query["only"] is { Length: > 0 } only
             ? only.Split(',', StringSplitOptions.TrimEntries)
             : Parts;
-        if (parts.FirstOrDefault(part => part != Overview && !Parts.Contains(part)) is { } stray)
+        var unknown = parts.FirstOrDefault(part => part != Overview && !Parts.Contains(part));
+        if (unknown is not null)
         {
             return ControlAnswer.BadRequest(
-                $"\"{stray}\" is no part of the state; allowed: {string.Join(", ", Parts)}"
-                    + NearestName.Suggest(stray, Parts),
-                NearestName.FindAll(stray, Parts));
+                $"\"{unknown}\" is no part of the state; allowed: {string.Join(", ", Parts)}"
+                    + NearestName.Suggest(unknown, Parts),
+                NearestName.FindAll(unknown, Parts));
         }
 
-        var (offset, limit, after) = (0, int.MaxValue, 0L);
+        var offset = 0;
+        var limit = int.MaxValue;
+        var after = 0L;
         var problem = ReadNumber(query, "offset", ref offset)
             ?? ReadNumber(query, "limit", ref limit)
             ?? ReadNumber(query, "after", ref after);
@@ -47,13 +50,13 @@ internal sealed class StateHandlers(EndpointServices services)
     }
 
     public Task<ControlAnswer?> FaultsAsync(HttpContext context) =>
-        ShowAsync(["faults"], 0, int.MaxValue, null);
+        ShowAsync(["faults"], offset: 0, limit: int.MaxValue, overview: null);
 
     private async Task<ControlAnswer?> ShowAsync(
         string[] parts, int offset, int limit, OverviewQuery? overview)
     {
         var view = await services.Loop.TakeViewAsync();
-        return ControlAnswer.Of(json =>
+        return ControlAnswer.Create(json =>
         {
             var writer = new StateWriter(view, json, offset, limit);
             foreach (var part in parts)
@@ -69,9 +72,14 @@ internal sealed class StateHandlers(EndpointServices services)
     }
 
     private static string? ReadNumber<T>(RequestQuery query, string name, ref T number)
-        where T : struct, IBinaryInteger<T> =>
-        query[name] is { } text
-        && !T.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number)
-            ? $"{name} must be a number from 0"
-            : null;
+        where T : struct, IBinaryInteger<T>
+    {
+        if (query[name] is not { } text)
+        {
+            return null;
+        }
+
+        var isValid = T.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number);
+        return isValid ? null : $"{name} must be a number from 0";
+    }
 }

@@ -13,21 +13,39 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
     {
         switch (part)
         {
-            case "seed": json.WriteNumber(part, view.Options.Seed); break;
-            case "clock": WriteClock(); break;
-            case "ratios": WriteRatios(); break;
-            case "agents": WriteList(part, view.AllAgents, Write); break;
-            case "frameworks": WriteList(part, view.Frameworks, Write); break;
+            case "seed":
+                json.WriteNumber(part, view.Options.Seed);
+                break;
+            case "clock":
+                WriteClock();
+                break;
+            case "ratios":
+                WriteRatios();
+                break;
+            case "agents":
+                WriteList(part, view.AllAgents, Write);
+                break;
+            case "frameworks":
+                WriteList(part, view.Frameworks, Write);
+                break;
             case "tasks":
                 WriteList(part, view.Frameworks.SelectMany(FrameworkModel.TasksOf), Write);
                 break;
             case "offers":
                 WriteList(part, view.Frameworks.SelectMany(framework => framework.Offers), Write);
                 break;
-            case "faults": WriteList(part, view.Faults, Write); break;
-            case "messages": WriteList(part, view.HeldMessages, Write); break;
-            case "masters": WriteList(part, view.Master.All, Write); break;
-            default: WriteList(part, view.Waits, Write); break;
+            case "faults":
+                WriteList(part, view.Faults, Write);
+                break;
+            case "messages":
+                WriteList(part, view.HeldMessages, Write);
+                break;
+            case "masters":
+                WriteList(part, view.Master.All, Write);
+                break;
+            default:
+                WriteList(part, view.Waits, Write);
+                break;
         }
     }
 

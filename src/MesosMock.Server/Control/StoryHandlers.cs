@@ -51,9 +51,11 @@ internal sealed class StoryHandlers(EndpointServices services)
                     + "except those on time and on files");
         }
 
-        return ControlAnswer.Of(
-            json => json.WriteObjects("stories", stories, story => Write(story, json)));
+        return ControlAnswer.Create(json => WriteAll(stories, json));
     }
+
+    private static void WriteAll(ActionStory[] stories, Utf8JsonWriter json) =>
+        json.WriteObjects("stories", stories, story => Write(story, json));
 
     private static double SecondsOf(TimeSpan span) => Math.Round(span.TotalSeconds, 3);
 }

@@ -37,11 +37,15 @@ internal sealed class WaitHandler(EndpointServices services)
         }
 
         var isFromEntry = request.Find("after")?.ValueKind == JsonValueKind.Number;
-        return services.Waits.Add(expression, after, countsAllFindings: !isFromEntry) is { } wait
-            ? await WaitAsync(context, wait, timeout, request.GetProperty("expr").ToString())
-            : ControlAnswer.Refuse(
+        var wait = services.Waits.Add(expression, after, countsAllFindings: !isFromEntry);
+        if (wait is null)
+        {
+            return ControlAnswer.Refuse(
                 StatusCodes.Status503ServiceUnavailable,
                 $"{PendingWaits.WaitsMax} waits are under way already");
+        }
+
+        return await WaitAsync(context, wait, timeout, request.GetProperty("expr").ToString());
     }
 
     private async Task<ControlAnswer?> WaitAsync(
@@ -54,7 +58,7 @@ internal sealed class WaitHandler(EndpointServices services)
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, services.Stopping);
             var met = await wait.Met.WaitAsync(timeout, services.Streams.Time, stop.Token);
-            return ControlAnswer.Of(json => json.WriteNumber("seq"u8, met));
+            return ControlAnswer.Create(json => json.WriteNumber("seq"u8, met));
         }
         catch (TimeoutException)
         {
@@ -64,9 +68,10 @@ internal sealed class WaitHandler(EndpointServices services)
             // The loop must not change the expression while it is described.
             services.Waits.Remove(wait);
             var unmet = wait.Expression.DescribeUnmet();
-            var report = await ReportAsync(
-                context, new($"within {timeout.TotalSeconds:0.###} s", text, unmet, wait.After));
-            return ControlAnswer.Of(
+            var failed = new FailedExpectation(
+                $"within {timeout.TotalSeconds:0.###} s", text, unmet, wait.After);
+            var report = await ReportAsync(context, failed);
+            return ControlAnswer.Create(
                 json =>
                 {
                     json.WriteString("error"u8, "it did not hold in time");
