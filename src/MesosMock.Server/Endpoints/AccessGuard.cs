@@ -20,9 +20,13 @@ internal sealed class AccessGuard(EndpointServices services)
     /// <summary>Decides a request. A refusal is logged, since the caller is not told why.</summary>
     public bool Allows(HttpContext context, AclAction action, string? value = null)
     {
-        if (_authorizer is null
-            || context.Features.Get<AgentConnection>() is not null
-            || _authorizer.Refuse(Principal.Of(context), action, value) is not { } refusal)
+        var isAtAgent = context.Features.Get<AgentConnection>() is not null;
+        if (_authorizer is null || isAtAgent)
+        {
+            return true;
+        }
+
+        if (_authorizer.Refuse(Principal.Of(context), action, value) is not { } refusal)
         {
             return true;
         }
@@ -33,11 +37,16 @@ internal sealed class AccessGuard(EndpointServices services)
 
     /// <summary>Decides a request for a file (src/files/files.cpp, FilesProcess::authorize).
     /// </summary>
-    public bool AllowsFile(HttpContext context, string path) =>
-        !HasAcls
-        || !services.Files.Attached.ContainsKey(VirtualFiles.MasterLog)
-        || !$"{path}/".StartsWith($"{VirtualFiles.MasterLog}/", StringComparison.Ordinal)
-        || Allows(context, AclAction.AccessMesosLogs);
+    public bool AllowsFile(HttpContext context, string path)
+    {
+        if (!HasAcls || !services.Files.Attached.ContainsKey(VirtualFiles.MasterLog))
+        {
+            return true;
+        }
+
+        var isLog = $"{path}/".StartsWith($"{VirtualFiles.MasterLog}/", StringComparison.Ordinal);
+        return !isLog || Allows(context, AclAction.AccessMesosLogs);
+    }
 
     public ViewRights RightsOf(HttpContext context) =>
         _authorizer is null ? ViewRights.All : ViewRights.Of(_authorizer, Principal.Of(context));

@@ -19,37 +19,63 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
     /// <returns>The address; null if the configured one stands.</returns>
     public ClientAddress? Of(HttpContext context)
     {
-        var used = context.Request.Host;
-        if (options.Ip == Defaults.Ip || !used.HasValue)
+        var hostHeader = context.Request.Host;
+        if (options.Ip == Defaults.Ip || !hostHeader.HasValue)
         {
             return null;
         }
 
-        // Without a port a client means that of HTTP, unless it is here and has set Host itself.
         var isOutside = !IPAddress.IsLoopback(context.Connection.RemoteIpAddress ?? IPAddress.None);
-        var port = used.Port switch
-        {
-            > 0 and <= ushort.MaxValue and var given => given,
-            _ when isOutside => options.HasTls ? HttpsPort : HttpPort,
-            _ => options.Port,
-        };
-        var host = used.Host.Trim('[', ']');
+        var port = ChoosePort(hostHeader, isOutside);
+        var host = hostHeader.Host.Trim('[', ']');
 
-        // A host name that the user has set is told as a master tells it, except to a client that
-        // came through a mapped port: that one cannot know the name.
-        var isMapped = port != options.Port || (isOutside && IsLoopback(host));
-        host = options.Hostname == Defaults.Hostname || isMapped ? host : options.Hostname;
-        var local = context.Connection.LocalIpAddress;
-        var ip = IPAddress.TryParse(host, out var literal) ? literal
-            : IsLoopback(host) ? IPAddress.Loopback
-            : local is { IsIPv4MappedToIPv6: true } ? local.MapToIPv4()
-            : local;
-        return new(host, $"{ip}", port, options.AgentAdvertiseIp);
+        // Like a master, the mock reports a host name that the user has set. A client that came
+        // through a mapped port cannot know that name, and so keeps its own.
+        var isForwardedLoopback = isOutside && IsLoopback(host);
+        var isMapped = port != options.Port || isForwardedLoopback;
+        if (options.Hostname != Defaults.Hostname && !isMapped)
+        {
+            host = options.Hostname;
+        }
+
+        var ip = ChooseIp(host, context.Connection.LocalIpAddress);
+        return new ClientAddress(host, $"{ip}", port, options.AgentAdvertiseIp);
     }
 
     /// <summary>Puts the client's address into a snapshot.</summary>
     public ClusterView Adapt(HttpContext context, ClusterView view) =>
         Of(context) is { } address ? view.With(address.Adapt(view.Master.Info)) : view;
+
+    private int ChoosePort(HostString hostHeader, bool isOutside)
+    {
+        if (hostHeader.Port is > 0 and <= ushort.MaxValue)
+        {
+            return hostHeader.Port.Value;
+        }
+
+        // A local client without a port has set Host itself. Others mean the scheme's default.
+        if (!isOutside)
+        {
+            return options.Port;
+        }
+
+        return options.HasTls ? HttpsPort : HttpPort;
+    }
+
+    private static IPAddress? ChooseIp(string host, IPAddress? local)
+    {
+        if (IPAddress.TryParse(host, out var literal))
+        {
+            return literal;
+        }
+
+        if (IsLoopback(host))
+        {
+            return IPAddress.Loopback;
+        }
+
+        return local is { IsIPv4MappedToIPv6: true } ? local.MapToIPv4() : local;
+    }
 
     private static bool IsLoopback(string host) => host == Defaults.Hostname
         || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));

@@ -40,7 +40,7 @@ internal sealed class CallReader(EndpointServices services)
 
     public Task RefuseAsync(HttpContext context, CallReply refusal, string? streamId = null)
     {
-        services.Traffic.End(context, null, streamId, refusal, null);
+        services.Traffic.End(context, message: null, streamId, refusal, framework: null);
         services.Logger.RequestRefused(
             context.Request.Method, context.Request.Path, refusal.Status, refusal.Body);
         return PlainResponse.SendReply(context, refusal);
@@ -56,9 +56,12 @@ internal sealed class CallReader(EndpointServices services)
             return (null, CallReply.BadRequest(Describe(error)));
         }
 
-        return validate(call) is { } problem
-            ? (null, CallReply.BadRequest(prefix + problem))
-            : (call, default);
+        if (validate(call) is { } problem)
+        {
+            return (null, CallReply.BadRequest(prefix + problem));
+        }
+
+        return (call, default);
     }
 
     private static string Describe(WireError error) => error.Kind switch

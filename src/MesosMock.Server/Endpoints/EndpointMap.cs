@@ -38,7 +38,8 @@ internal sealed class EndpointMap
         var reads = new ReadGuard(services);
         foreach (var row in rows)
         {
-            _endpoints.Add(row.Path, new(row, reads.Guard(row, row.Create(services))));
+            var handler = reads.Guard(row, row.Create(services));
+            _endpoints.Add(row.Path, new ServedEndpoint(row, handler));
             _processes.Add(FirstSegment(row.Path).ToString());
             if (HasOldNames(services.Version) && WithOldName.Contains(row.Path))
             {
@@ -70,8 +71,17 @@ internal sealed class EndpointMap
             return _unknown;
         }
 
-        var name = path.AsSpan(hasProcess ? first.Length + 1 : 0).TrimStart('/');
-        var rest = $"/{(hasProcess ? process : _main)}/{name}".AsSpan();
+        var name = path.AsSpan();
+        if (hasProcess)
+        {
+            name = name[("/".Length + first.Length)..];
+        }
+        else
+        {
+            process = _main;
+        }
+
+        var rest = $"/{process}/{name.TrimStart('/')}".AsSpan();
         while (rest.Length > 0)
         {
             if (_lookup.TryGetValue(rest, out var endpoint))
@@ -105,7 +115,7 @@ internal sealed class ServedEndpoint(EndpointRow row, RequestDelegate handle)
     public Realm? Realm { get; } = RealmOf(row.Path);
 
     /// <summary>Answers a request: with 405 if the endpoint does not allow its method.</summary>
-    public Task HandleAsync(HttpContext context) => row.Takes(context.Request.Method)
+    public Task HandleAsync(HttpContext context) => row.Allows(context.Request.Method)
         ? handle(context)
         : PlainResponse.SendMethodNotAllowed(context, row.Methods);
 

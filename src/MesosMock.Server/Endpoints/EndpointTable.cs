@@ -30,25 +30,25 @@ internal static class EndpointTable
 
         // src/master/http.cpp, Master::Http::health.
         new("/master/health", Any, "200 while the master lives.",
-            _ => context => PlainResponse.SendEmpty(context, StatusCodes.Status200OK)),
+            _ => SendHealthyAsync),
         Form("/master/machine/down", "Takes machines down that are scheduled for it.",
             OperatorForms.MachinesDown),
         Form("/master/machine/up", "Brings machines up again.",
             OperatorForms.MachinesUp),
         new("/master/maintenance/schedule", [Get, Post],
             "The schedule of maintenance; POST sets it.",
-            services => new MaintenanceEndpoint(new(services)).ScheduleAsync)
+            services => new MaintenanceEndpoint(new OperatorRelay(services)).ScheduleAsync)
         {
-            TakesAnyCase = true,
+            IgnoresMethodCase = true,
         },
         new("/master/maintenance/status", [Get], "Which machines drain, and which are down.",
-            services => new MaintenanceEndpoint(new(services)).StatusAsync)
+            services => new MaintenanceEndpoint(new OperatorRelay(services)).StatusAsync)
         {
-            TakesAnyCase = true,
+            IgnoresMethodCase = true,
         },
         new("/master/quota", [Get, Post, "DELETE"],
             "Quota of roles; POST sets it, and DELETE removes it.",
-            services => new QuotaEndpoint(new(services)).HandleAsync),
+            services => new QuotaEndpoint(new OperatorRelay(services)).HandleAsync),
         new(RedirectEndpoint.Path, Any, "Redirects to the leading master.",
             services => new RedirectEndpoint(services).HandleAsync),
         Form("/master/reserve", "Reserves resources: a form with an agent and resources.",
@@ -67,7 +67,7 @@ internal static class EndpointTable
         Form("/master/unreserve", "Gives reserved resources back: a form as for reserving.",
             OperatorForms.Unreserve),
         new("/master/weights", [Get, "PUT"], "Weights of roles; PUT sets them.",
-            services => new WeightsEndpoint(new(services)).HandleAsync),
+            services => new WeightsEndpoint(new OperatorRelay(services)).HandleAsync),
         new("/metrics/snapshot", Any, "A master's metrics: parameter timeout.",
             services => new MetricsSnapshotEndpoint(services).HandleAsync),
         new("/system/stats.json", Any, "Load, processors and memory of this computer.",
@@ -98,7 +98,12 @@ internal static class EndpointTable
     public static EndpointMap Create(EndpointServices services)
     {
         var rows = OfMaster.Concat(Own);
-        return new(services.Options.IsControlHere ? rows.Append(Control) : rows, services);
+        if (services.Options.IsControlHere)
+        {
+            rows = rows.Append(Control);
+        }
+
+        return new EndpointMap(rows, services);
     }
 
     /// <summary>Creates the endpoints of a listener for the control API and its page.</summary>
@@ -120,16 +125,20 @@ internal static class EndpointTable
             services => new LoggingEndpoint(services).HandleAsync) { ChangesByGet = true },
     ];
 
+    public static Task SendHealthyAsync(HttpContext context) =>
+        PlainResponse.SendEmpty(context, StatusCodes.Status200OK);
+
     /// <summary>An endpoint that only turns posted bodies into calls.</summary>
-    private static EndpointRow Form(string path, string help, CallOfBody read) =>
-        new(path, [Post], help, services =>
+    private static EndpointRow Form(string path, string help, BodyParser read)
+    {
+        return new EndpointRow(path, [Post], help, CreateHandler) { IgnoresMethodCase = true };
+
+        RequestDelegate CreateHandler(EndpointServices services)
         {
             var relay = new OperatorRelay(services);
-            return context => relay.TakeAsync(context, read);
-        })
-        {
-            TakesAnyCase = true,
-        };
+            return context => relay.RelayBodyAsync(context, read);
+        }
+    }
 
     private static EndpointRow View(string path, string help, ViewWriter write) =>
         new(path, Any, help, services => new ViewEndpoint(services, write).HandleAsync);
@@ -144,7 +153,7 @@ internal sealed record EndpointRow(
     string Path, string[] Methods, string Help, Func<EndpointServices, RequestDelegate> Create)
 {
     /// <summary>Whether <c>post</c> is allowed as well as <c>POST</c>.</summary>
-    public bool TakesAnyCase { get; init; }
+    public bool IgnoresMethodCase { get; init; }
 
     /// <summary>Whether the endpoint may answer on the thread that received the request.</summary>
     public bool IsBrief { get; init; }
@@ -153,12 +162,12 @@ internal sealed record EndpointRow(
     public bool ChangesByGet { get; init; }
 
     /// <summary>Whether a browser can follow a link to it.</summary>
-    public bool IsForReading => Takes("GET");
+    public bool IsForReading => Allows("GET");
 
-    public bool Takes(string method)
+    public bool Allows(string method)
     {
         var comparison =
-            TakesAnyCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+            IgnoresMethodCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
         foreach (var name in Methods)
         {
             if (name.Equals(method, comparison))

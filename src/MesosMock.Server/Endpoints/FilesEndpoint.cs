@@ -21,7 +21,10 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
 
     /// <summary>The files of the master.</summary>
     public FilesEndpoint(EndpointServices services)
-        : this(_ => new(services.Files)) => _access = new(services);
+        : this(_ => ValueTask.FromResult<IFiles>(services.Files))
+    {
+        _access = new AccessGuard(services);
+    }
 
     public async Task BrowseAsync(HttpContext context)
     {
@@ -38,9 +41,13 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
         }
 
         var files = await find(context);
-        await (files.Browse(path) is { } entries
-            ? JsonResponse.SendObjectsAsync(context, entries, WriteMembers)
-            : PlainResponse.SendEmpty(context, StatusCodes.Status404NotFound));
+        if (files.Browse(path) is not { } entries)
+        {
+            await PlainResponse.SendEmpty(context, StatusCodes.Status404NotFound);
+            return;
+        }
+
+        await JsonResponse.SendObjectsAsync(context, entries, WriteMembers);
     }
 
     public async Task ReadAsync(HttpContext context)
@@ -74,7 +81,7 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
 
     public async Task DebugAsync(HttpContext context)
     {
-        if (_access?.Allows(context, AclAction.GetEndpoints, "/files/debug") == false)
+        if (_access is not null && !_access.Allows(context, AclAction.GetEndpoints, "/files/debug"))
         {
             await AccessGuard.ForbidAsync(context);
             return;
@@ -85,7 +92,7 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
     }
 
     private bool IsForbidden(HttpContext context, string path) =>
-        _access?.AllowsFile(context, path) == false;
+        _access is not null && !_access.AllowsFile(context, path);
 
     private Task Read(HttpContext context, IFiles files)
     {
@@ -118,12 +125,14 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
             return Refuse(context, "Cannot read a directory.\n");
         }
 
-        var part = file.Read(
-            Math.Max(offset, 0), offset < 0 ? 0 : length < 0 ? null : length);
+        // A request without an offset asks only for the file's size.
+        var asksForSize = offset < 0;
+        long? lengthMax = length < 0 ? null : length;
+        var part = asksForSize ? file.Read(offset: 0, length: 0) : file.Read(offset, lengthMax);
         return JsonResponse.SendObjectAsync(context, (ref json) =>
         {
             Json.Member("data"u8, Encoding.UTF8.GetString(part.Data), ref json);
-            Json.Integer("offset"u8, offset < 0 ? part.Size : offset, ref json);
+            Json.Integer("offset"u8, asksForSize ? part.Size : offset, ref json);
         });
     }
 
@@ -193,20 +202,8 @@ internal sealed class FileCalls(IFiles files)
     /// <returns>The answer; null for any other call.</returns>
     public CallReply? Answer(Call call) => call switch
     {
-        { Type: CallType.ListFiles, ListFiles: { } list } =>
-            List(list.Path) is { } entries
-                ? CallReply.Answer(new()
-                {
-                    Type = ResponseType.ListFiles,
-                    ListFiles = new() { FileInfos = entries },
-                })
-                : CallReply.NotFound(""),
-        { Type: CallType.ReadFile, ReadFile: { } read } =>
-            Read(read.Path, read.Offset, read.Length, out var part) ?? CallReply.Answer(new()
-            {
-                Type = ResponseType.ReadFile,
-                ReadFile = new() { Size = (ulong)part.Size, Data = new(part.Data) },
-            }),
+        { Type: CallType.ListFiles, ListFiles: { } list } => AnswerList(list),
+        { Type: CallType.ReadFile, ReadFile: { } read } => AnswerRead(read),
         _ => null,
     };
 
@@ -233,6 +230,34 @@ internal sealed class FileCalls(IFiles files)
         return null;
     }
 
+    private CallReply AnswerList(ListFilesCall call)
+    {
+        if (List(call.Path) is not { } entries)
+        {
+            return CallReply.NotFound("");
+        }
+
+        return CallReply.Answer(new Response
+        {
+            Type = ResponseType.ListFiles,
+            ListFiles = new() { FileInfos = entries },
+        });
+    }
+
+    private CallReply AnswerRead(ReadFileCall call)
+    {
+        if (Read(call.Path, call.Offset, call.Length, out var part) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return CallReply.Answer(new Response
+        {
+            Type = ResponseType.ReadFile,
+            ReadFile = new() { Size = (ulong)part.Size, Data = new(part.Data) },
+        });
+    }
+
     private static long Clamp(ulong number) => (long)Math.Min(number, long.MaxValue);
 
     private static Protocol.V1.FileInfo Describe(FileEntry entry) => new()
@@ -240,7 +265,8 @@ internal sealed class FileCalls(IFiles files)
         Path = entry.Path,
         Nlink = FileEntry.Links,
         Size = (ulong)entry.Size,
-        Mtime = new((entry.Modified - DateTimeOffset.UnixEpoch).Ticks * 100),
+        Mtime = new(
+            (entry.Modified - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick),
         Mode = ModeOf(entry.Mode),
         Uid = FileEntry.Owner,
         Gid = FileEntry.Owner,
@@ -252,9 +278,11 @@ internal sealed class FileCalls(IFiles files)
         var mode = 0u;
         foreach (var character in permissions.AsSpan(1))
         {
-            mode = (mode << 1) | (character == '-' ? 0u : 1u);
+            var bit = character == '-' ? 0u : 1u;
+            mode = (mode << 1) | bit;
         }
 
-        return mode | (permissions[0] == 'd' ? Folder : RegularFile);
+        var kind = permissions[0] == 'd' ? Folder : RegularFile;
+        return mode | kind;
     }
 }

@@ -17,18 +17,25 @@ internal sealed class QuotaEndpoint(OperatorRelay relay)
             context,
             CallType.GetQuota,
             static (response, ref json) => SortedJson.Write(response.GetQuota?.Status, ref json)),
-        "POST" => relay.TakeAsync(context, Read),
+        "POST" => relay.RelayBodyAsync(context, Read),
         _ => RemoveAsync(context),
     };
 
     private static Call? Read(string body, out string problem)
     {
         var text = $"set quota request JSON '{body}': ";
-        return FormJson.Read<QuotaRequest>(
-            body, null, out problem, "Failed to parse " + text, "Failed to validate " + text)
-            is { } request
-                ? new() { Type = CallType.SetQuota, SetQuota = new() { QuotaRequest = request } }
-                : null;
+        var request = FormJson.Read<QuotaRequest>(
+            body,
+            list: null,
+            out problem,
+            malformed: "Failed to parse " + text,
+            invalid: "Failed to validate " + text);
+        if (request is null)
+        {
+            return null;
+        }
+
+        return new Call { Type = CallType.SetQuota, SetQuota = new() { QuotaRequest = request } };
     }
 
     private async Task RemoveAsync(HttpContext context)
@@ -56,18 +63,17 @@ internal sealed class QuotaEndpoint(OperatorRelay relay)
             RemoveQuota = new() { Role = role },
         });
 
-        // The same text as for the call, but with the path in it.
-        var body = reply.Body.Replace(
-            "Failed to remove quota:",
-            $"Failed to remove quota for path '{path}':",
-            StringComparison.Ordinal);
-        if (reply.Status == StatusCodes.Status400BadRequest && !relay.IsWhitelisted(role))
+        if (reply.Status != StatusCodes.Status400BadRequest)
         {
-            body = $"Failed to validate remove quota request for path '{path}': Unknown role "
-                + $"'{role}'";
+            await PlainResponse.SendReply(context, reply);
+            return;
         }
 
-        await PlainResponse.SendText(context, reply.Status, body);
+        // The call gets 400 only if the role has no quota. This endpoint names the path, too.
+        var error = relay.IsWhitelisted(role)
+            ? $"Failed to remove quota for path '{path}': Role '{role}' has no quota set"
+            : $"Failed to validate remove quota request for path '{path}': Unknown role '{role}'";
+        await PlainResponse.SendText(context, reply.Status, error);
     }
 }
 
@@ -76,7 +82,7 @@ internal sealed class WeightsEndpoint(OperatorRelay relay)
 {
     public Task HandleAsync(HttpContext context) => HttpMethods.IsGet(context.Request.Method)
         ? relay.ShowAsync(context, CallType.GetWeights, Write)
-        : relay.TakeAsync(context, Read);
+        : relay.RelayBodyAsync(context, Read);
 
     private static void Write(Response response, ref JsonOutput json) => JsonResponse.WriteObjects(
         response.GetWeights?.WeightInfos ?? default,
@@ -87,15 +93,21 @@ internal sealed class WeightsEndpoint(OperatorRelay relay)
         },
         ref json);
 
-    private static Call? Read(string body, out string problem) =>
-        FormJson.Read<UpdateWeightsCall>(
+    private static Call? Read(string body, out string problem)
+    {
+        var weights = FormJson.Read<UpdateWeightsCall>(
             body,
             "weight_infos",
             out problem,
             $"Failed to parse update weights request JSON '{body}': ",
-            $"Failed to convert weights JSON array to protobuf '{body}': ") is { } weights
-                ? new() { Type = CallType.UpdateWeights, UpdateWeights = weights }
-                : null;
+            $"Failed to convert weights JSON array to protobuf '{body}': ");
+        if (weights is null)
+        {
+            return null;
+        }
+
+        return new Call { Type = CallType.UpdateWeights, UpdateWeights = weights };
+    }
 }
 
 /// <summary>
@@ -105,12 +117,8 @@ internal sealed class WeightsEndpoint(OperatorRelay relay)
 internal sealed class MaintenanceEndpoint(OperatorRelay relay)
 {
     public Task ScheduleAsync(HttpContext context) => HttpMethods.IsGet(context.Request.Method)
-        ? relay.ShowAsync(
-            context,
-            CallType.GetMaintenanceSchedule,
-            static (response, ref json) =>
-                SortedJson.Write(response.GetMaintenanceSchedule?.Schedule, ref json))
-        : relay.TakeAsync(context, Read);
+        ? relay.ShowAsync(context, CallType.GetMaintenanceSchedule, WriteSchedule)
+        : relay.RelayBodyAsync(context, Read);
 
     public Task StatusAsync(HttpContext context) => relay.ShowAsync(
         context,
@@ -118,14 +126,22 @@ internal sealed class MaintenanceEndpoint(OperatorRelay relay)
         static (response, ref json) =>
             SortedJson.Write(response.GetMaintenanceStatus?.Status, ref json));
 
-    private static Call? Read(string body, out string problem) =>
-        FormJson.Read<Schedule>(body, null, out problem) is { } schedule
-            ? new()
-            {
-                Type = CallType.UpdateMaintenanceSchedule,
-                UpdateMaintenanceSchedule = new() { Schedule = schedule },
-            }
-            : null;
+    private static void WriteSchedule(Response response, ref JsonOutput json) =>
+        SortedJson.Write(response.GetMaintenanceSchedule?.Schedule, ref json);
+
+    private static Call? Read(string body, out string problem)
+    {
+        if (FormJson.Read<Schedule>(body, list: null, out problem) is not { } schedule)
+        {
+            return null;
+        }
+
+        return new Call
+        {
+            Type = CallType.UpdateMaintenanceSchedule,
+            UpdateMaintenanceSchedule = new() { Schedule = schedule },
+        };
+    }
 }
 
 /// <summary>The calls that forms make (src/master/http.cpp).</summary>
@@ -147,30 +163,44 @@ internal static class OperatorForms
             : null;
 
     /// <summary><c>/teardown</c>.</summary>
-    public static Call? Teardown(string body, out string problem) =>
-        Read(body, out problem, FrameworkKey) is { } form
-            ? new()
-            {
-                Type = CallType.Teardown,
-                Teardown = new() { FrameworkId = new(form[FrameworkKey]) },
-            }
-            : null;
+    public static Call? Teardown(string body, out string problem)
+    {
+        if (ReadForm(body, out problem, FrameworkKey) is not { } form)
+        {
+            return null;
+        }
+
+        return new Call
+        {
+            Type = CallType.Teardown,
+            Teardown = new() { FrameworkId = new(form[FrameworkKey]) },
+        };
+    }
 
     /// <summary><c>/reserve</c>. The resources may already be reserved for another role.</summary>
     public static Call? Reserve(string body, out string problem)
     {
-        const string Start = "Error parsing";
+        const string ErrorStart = "Error parsing";
         const string Source = "source";
-        if (Read(body, out problem, WireNames.AgentFormKey, "resources") is not { } form
-            || ReadResources(form, "resources", Start, out problem) is not { } resources)
+        if (ReadForm(body, out problem, WireNames.AgentFormKey, "resources") is not { } form)
+        {
+            return null;
+        }
+
+        if (ReadResources(form, "resources", ErrorStart, out problem) is not { } resources)
         {
             return null;
         }
 
         Repeated<Resource>? source = form.ContainsKey(Source)
-            ? ReadResources(form, Source, Start, out problem)
+            ? ReadResources(form, Source, ErrorStart, out problem)
             : [];
-        return source is null ? null : new()
+        if (source is null)
+        {
+            return null;
+        }
+
+        return new Call
         {
             Type = CallType.ReserveResources,
             ReserveResources = new()
@@ -183,44 +213,77 @@ internal static class OperatorForms
     }
 
     /// <summary><c>/unreserve</c>.</summary>
-    public static Call? Unreserve(string body, out string problem) =>
-        Read(body, "resources", out problem) is (var agentId, var resources)
-            ? new()
-            {
-                Type = CallType.UnreserveResources,
-                UnreserveResources = new() { AgentId = agentId, Resources = resources },
-            }
-            : null;
+    public static Call? Unreserve(string body, out string problem)
+    {
+        if (!TryReadOperation(body, "resources", out var agentId, out var resources, out problem))
+        {
+            return null;
+        }
+
+        return new Call
+        {
+            Type = CallType.UnreserveResources,
+            UnreserveResources = new() { AgentId = agentId, Resources = resources },
+        };
+    }
 
     /// <summary><c>/create-volumes</c>.</summary>
-    public static Call? CreateVolumes(string body, out string problem) =>
-        Read(body, "volumes", out problem) is (var agentId, var volumes)
-            ? new()
-            {
-                Type = CallType.CreateVolumes,
-                CreateVolumes = new() { AgentId = agentId, Volumes = volumes },
-            }
-            : null;
+    public static Call? CreateVolumes(string body, out string problem)
+    {
+        if (!TryReadOperation(body, "volumes", out var agentId, out var volumes, out problem))
+        {
+            return null;
+        }
+
+        return new Call
+        {
+            Type = CallType.CreateVolumes,
+            CreateVolumes = new() { AgentId = agentId, Volumes = volumes },
+        };
+    }
 
     /// <summary><c>/destroy-volumes</c>.</summary>
-    public static Call? DestroyVolumes(string body, out string problem) =>
-        Read(body, "volumes", out problem) is (var agentId, var volumes)
-            ? new()
-            {
-                Type = CallType.DestroyVolumes,
-                DestroyVolumes = new() { AgentId = agentId, Volumes = volumes },
-            }
-            : null;
+    public static Call? DestroyVolumes(string body, out string problem)
+    {
+        if (!TryReadOperation(body, "volumes", out var agentId, out var volumes, out problem))
+        {
+            return null;
+        }
 
-    private static (AgentId AgentId, Repeated<Resource> Resources)? Read(
-        string body, string key, out string problem) =>
-        Read(body, out problem, WireNames.AgentFormKey, key) is { } form
-        && ReadResources(form, key, "Error in parsing", out problem) is { } resources
-            ? (AgentOf(form), resources)
-            : null;
+        return new Call
+        {
+            Type = CallType.DestroyVolumes,
+            DestroyVolumes = new() { AgentId = agentId, Volumes = volumes },
+        };
+    }
+
+    /// <summary>Reads a form with an agent, and with resources under the given key.</summary>
+    private static bool TryReadOperation(
+        string body,
+        string key,
+        out AgentId agentId,
+        out Repeated<Resource> resources,
+        out string problem)
+    {
+        agentId = default;
+        resources = [];
+        if (ReadForm(body, out problem, WireNames.AgentFormKey, key) is not { } form)
+        {
+            return false;
+        }
+
+        if (ReadResources(form, key, "Error in parsing", out problem) is not { } parsed)
+        {
+            return false;
+        }
+
+        agentId = AgentOf(form);
+        resources = parsed;
+        return true;
+    }
 
     /// <summary>Reads a form that must have some keys.</summary>
-    private static Dictionary<string, string>? Read(
+    private static Dictionary<string, string>? ReadForm(
         string body, out string problem, params ReadOnlySpan<string> keys)
     {
         var form = new Dictionary<string, string>();
@@ -243,13 +306,13 @@ internal static class OperatorForms
         return form;
     }
 
-    /// <summary>Any message whose only field is a list of resources can read one.</summary>
+    /// <summary>Reads a list of resources, as a message that has no other field.</summary>
     private static Repeated<Resource>? ReadResources(
-        Dictionary<string, string> form, string key, string start, out string problem)
+        Dictionary<string, string> form, string key, string errorStart, out string problem)
     {
-        var words = $"{start} '{key}' {InBody}: ";
+        var prefix = $"{errorStart} '{key}' {InBody}: ";
         return FormJson.Read<OfferOperationUnreserve>(
-            form[key], "resources", out problem, words, words)?.Resources;
+            form[key], "resources", out problem, malformed: prefix, invalid: prefix)?.Resources;
     }
 
     private static AgentId AgentOf(Dictionary<string, string> form) =>

@@ -21,10 +21,12 @@ internal sealed class HelpEndpoint
         foreach (var row in EndpointTable.OfMaster)
         {
             var parts = row.Path.Split('/', 3);
-            var (process, name) = (parts[1], $"/{parts.ElementAtOrDefault(2)}");
+            var process = parts[1];
+            var name = $"/{parts.ElementAtOrDefault(2)}";
             if (!_helps.TryGetValue(process, out var names))
             {
-                _helps.Add(process, names = new(StringComparer.Ordinal));
+                names = new(StringComparer.Ordinal);
+                _helps.Add(process, names);
             }
 
             names.Add(name, Document(process, name, row));
@@ -40,20 +42,23 @@ internal sealed class HelpEndpoint
             return JsonResponse.SendObjectAsync(context, WriteAll);
         }
 
-        return Find(parts) is { } document
-            ? SendAsync(context, document)
-            : PlainResponse.SendText(
-                context,
-                StatusCodes.Status400BadRequest,
-                $"No help available for '/{string.Join('/', parts[1..])}'.\n");
+        if (Find(parts) is { } document)
+        {
+            return SendAsync(context, document);
+        }
+
+        var error = $"No help available for '/{string.Join('/', parts[1..])}'.\n";
+        return PlainResponse.SendText(context, StatusCodes.Status400BadRequest, error);
     }
 
     private static string Document(string process, string name, EndpointRow row)
     {
-        var usage = (process == "master" ? $">        {name}\n" : "") + $">        {row.Path}\n";
+        var shortUsage = process == "master" ? $">        {name}\n" : "";
+        var usage = $"{shortUsage}>        {row.Path}\n";
         return $"### USAGE ###\n{usage}\n### TL;DR; ###\n{row.Help}\n";
     }
 
+    /// <param name="parts">"help", then optionally a process and one of its endpoints.</param>
     private string? Find(string[] parts)
     {
         if (parts.Length == 1)
@@ -90,11 +95,9 @@ internal sealed class HelpEndpoint
             ? "<!DOCTYPE html><html><head><title>Help</title></head><body><pre>"
                 + WebUtility.HtmlEncode(document) + "</pre></body></html>"
             : document;
+        var contentType = isBrowser ? "text/html; charset=utf-8" : Markdown;
         return PlainResponse.SendAsync(
-            context,
-            StatusCodes.Status200OK,
-            isBrowser ? "text/html; charset=utf-8" : Markdown,
-            Encoding.UTF8.GetBytes(text));
+            context, StatusCodes.Status200OK, contentType, Encoding.UTF8.GetBytes(text));
     }
 
     private void WriteAll(ref JsonOutput json)

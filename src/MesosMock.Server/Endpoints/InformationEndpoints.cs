@@ -83,7 +83,8 @@ internal sealed class LoggingEndpoint(EndpointServices services)
         }
 
         var query = RequestQuery.Of(context);
-        var (level, duration) = (query["level"], query["duration"]);
+        var level = query["level"];
+        var duration = query["duration"];
         if (level is null && duration is null)
         {
             var text = (await LevelAsync()).ToString(CultureInfo.InvariantCulture) + "\n";
@@ -96,9 +97,13 @@ internal sealed class LoggingEndpoint(EndpointServices services)
         else
         {
             var reply = await services.OperateAsync(call);
-            await (reply.Status == StatusCodes.Status403Forbidden
-                ? PlainResponse.SendReply(context, reply)
-                : PlainResponse.SendEmpty(context, StatusCodes.Status200OK));
+            if (reply.Status == StatusCodes.Status403Forbidden)
+            {
+                await PlainResponse.SendReply(context, reply);
+                return;
+            }
+
+            await PlainResponse.SendEmpty(context, StatusCodes.Status200OK);
         }
     }
 
@@ -116,7 +121,8 @@ internal sealed class LoggingEndpoint(EndpointServices services)
         call = new();
         if (level is null || duration is null)
         {
-            return $"Expecting '{(level is null ? "level" : "duration")}=value' in query";
+            var missing = level is null ? "level" : "duration";
+            return $"Expecting '{missing}=value' in query";
         }
 
         if (!int.TryParse(
@@ -138,7 +144,7 @@ internal sealed class LoggingEndpoint(EndpointServices services)
             SetLoggingLevel = new()
             {
                 Level = (uint)number,
-                Duration = new DurationInfo(span.Ticks * 100),
+                Duration = new DurationInfo(span.Ticks * TimeSpan.NanosecondsPerTick),
             },
         };
         return problem;
@@ -156,7 +162,7 @@ internal static class SystemStatsEndpoint
 
     private static void WriteMembers(ref JsonOutput json)
     {
-        var host = HostProbe.Take();
+        var host = HostProbe.Read();
         if (host.Load is { } load)
         {
             Json.Member("avg_load_15min"u8, load.Minute15, ref json);

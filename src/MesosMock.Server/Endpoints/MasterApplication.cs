@@ -27,7 +27,8 @@ internal sealed class MasterApplication(
                 return used;
             }
 
-            return container.HostContext = new DefaultHttpContext(contextFeatures);
+            container.HostContext = new DefaultHttpContext(contextFeatures);
+            return container.HostContext;
         }
 
         return new DefaultHttpContext(contextFeatures);

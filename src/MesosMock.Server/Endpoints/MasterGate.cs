@@ -23,7 +23,7 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
         var self = services.OwnStatus;
         var faults = services.Loop.Masters.Faults;
         var path = endpoint.Row.Path;
-        if (self.State == MasterState.Down && !IsOfMock(path))
+        if (self.State == MasterState.Down && !IsMockPath(path))
         {
             // Differs from Mesos, whose port is closed: the control API is at this port, too.
             context.Abort();
@@ -36,24 +36,27 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
             return RefuseAsync(context, endpoint, realm, fail);
         }
 
-        var isLoop = faults.Redirects is [.., { Location: BadLocation.Loop }];
-        if ((self.State == MasterState.Following || isLoop) && IsOfLeader(path))
+        var hasRedirectLoop =
+            faults.Redirects.Count > 0 && faults.Redirects[^1].Location == BadLocation.Loop;
+        var redirects = self.State == MasterState.Following || hasRedirectLoop;
+        if (redirects && IsLeaderPath(path))
         {
             var reply = _redirects.Redirect(context);
-            return MayBeSubscribe(context, path) && IsJudged(self, faults)
+            return MayBeSubscribe(context, path) && IsLinted(self, faults)
                 ? ObserveAndSendAsync(context, endpoint, reply)
                 : SendAsync(context, endpoint, reply);
         }
 
-        return self.State is MasterState.Following or MasterState.Deposed && !IsOfMock(path)
+        var hasOwnView = self.State is MasterState.Following or MasterState.Deposed;
+        return hasOwnView && !IsMockPath(path)
             ? AnswerWithOwnViewAsync(context, endpoint, self)
             : null;
     }
 
-    private static bool IsOfMock(string path) =>
+    private static bool IsMockPath(string path) =>
         path is "/" or ControlEndpoint.Path or PrometheusEndpoint.Path;
 
-    private static bool IsOfLeader(string path) =>
+    private static bool IsLeaderPath(string path) =>
         path.StartsWith("/master/", StringComparison.Ordinal)
         && path is not ("/master/flags" or "/master/health" or RedirectEndpoint.Path);
 
@@ -63,20 +66,31 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
 
     /// <summary>
     /// An HTTP client may follow a circle of redirects dozens of times in one try. So the linter
-    /// hears only of sound redirects to a master that leads, or that has led until it died.
+    /// sees only correct redirects to a master that leads, or that has led until it died.
     /// </summary>
-    private bool IsJudged(MasterStatus self, HttpFaults faults) =>
-        services.Loop.Lint is not null && faults.Redirects is []
-        && (self.Leader is not { } leader || services.Loop.Masters.All[leader - 1].State
-            is MasterState.Leading or MasterState.Recovering or MasterState.Down);
+    private bool IsLinted(MasterStatus self, HttpFaults faults)
+    {
+        if (services.Loop.Lint is null || faults.Redirects.Count > 0)
+        {
+            return false;
+        }
 
-    /// <summary>The linter hears of it first, so before the client's next attempt.</summary>
+        if (self.Leader is not { } leader)
+        {
+            return true;
+        }
+
+        var leaderState = services.Loop.Masters.All[leader - 1].State;
+        return leaderState is MasterState.Leading or MasterState.Recovering or MasterState.Down;
+    }
+
+    /// <summary>Notifies the linter before the client gets the reply and tries again.</summary>
     private async Task ObserveAndSendAsync(
         HttpContext context, ServedEndpoint endpoint, CallReply reply)
     {
-        if (reply.Status is StatusCodes.Status307TemporaryRedirect
-                or StatusCodes.Status503ServiceUnavailable
-            && await ReadSubscriberAsync(context) is { } info)
+        var isTurnedAway = reply.Status
+            is StatusCodes.Status307TemporaryRedirect or StatusCodes.Status503ServiceUnavailable;
+        if (isTurnedAway && await ReadSubscriberAsync(context) is { } info)
         {
             await services.Loop.PostAsync(new Command.Observe(
                 new SeenRequest.AtFollower(info, services.Master, reply.Status)));
@@ -88,9 +102,8 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
     /// <returns>Null unless the body is a valid SUBSCRIBE.</returns>
     private async Task<FrameworkInfo?> ReadSubscriberAsync(HttpContext context)
     {
-        if (context.Request.Headers.ContentType is not { Count: > 0 } type
-            || MediaType.Read(RequestHeader.ValueOf(type), services.Options.IsContentTypeLenient)
-                is not { } format)
+        var contentType = RequestHeader.ValueOf(context.Request.Headers.ContentType);
+        if (MediaType.Read(contentType, services.Options.IsContentTypeLenient) is not { } format)
         {
             return null;
         }
@@ -99,7 +112,7 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
         {
             using var body = await services.Bodies.ReadAsync(context);
             var (call, _) = CallReader.Parse<Call>(
-                body.Body, format, static call => CallValidation.Validate(call), "");
+                body.Body, format, static call => CallValidation.Validate(call), prefix: "");
             return call?.Type == CallType.Subscribe ? call.Subscribe?.FrameworkInfo : null;
         }
         catch (Exception error) when (error is InvalidDataException or IOException)

@@ -29,7 +29,7 @@ internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
 
         var groups = ReadGuard.MetricsFor(
             context, await services.Loop.ReadAsync(cluster => cluster.Metrics));
-        var all = groups.Concat(HostMetrics.Take());
+        var all = groups.Concat(HostMetrics.Read());
         await JsonStream.SendObjectAsync(context, async (_, stream) =>
         {
             foreach (var (prefix, name, value) in MetricGroup.Sort(all))
@@ -45,11 +45,16 @@ internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
     }
 
     /// <summary>What is wrong with the timeout; null if nothing is.</summary>
-    public static string? FindProblem(HttpContext context) =>
-        RequestQuery.Of(context)["timeout"] is { } timeout
-        && DurationWord.Read(timeout, out _) is { } problem
-            ? $"Invalid timeout '{timeout}': {problem}.\n"
-            : null;
+    public static string? FindProblem(HttpContext context)
+    {
+        if (RequestQuery.Of(context)["timeout"] is not { } timeout)
+        {
+            return null;
+        }
+
+        var problem = DurationWord.Read(timeout, out _);
+        return problem is null ? null : $"Invalid timeout '{timeout}': {problem}.\n";
+    }
 }
 
 /// <summary>
@@ -92,9 +97,9 @@ internal sealed class PrometheusEndpoint(EndpointServices services)
 internal static class HostMetrics
 {
     /// <summary>The metrics that are available now.</summary>
-    public static IEnumerable<MetricGroup> Take()
+    public static IEnumerable<MetricGroup> Read()
     {
-        var host = HostProbe.Take();
+        var host = HostProbe.Read();
         yield return MetricGroup.Of("system/cpus_total", host.Processors);
         if (host.Load is { } load)
         {
@@ -128,7 +133,7 @@ internal sealed record HostProbe(
     private const string LoadFile = "/proc/loadavg";
     private const string MemoryFile = "/proc/meminfo";
 
-    public static HostProbe Take()
+    public static HostProbe Read()
     {
         var memory = File.Exists(MemoryFile) ? File.ReadAllLines(MemoryFile) : null;
         return new(
@@ -149,10 +154,20 @@ internal sealed record HostProbe(
         return (Number(fields[0]), Number(fields[1]), Number(fields[2]));
     }
 
-    private static long? BytesOf(string name, string[]? lines) => lines
-        ?.Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
-        .Where(fields => fields[0] == name)
-        .Sum(fields => (long)Number(fields[1]) * 1024);
+    private static long? BytesOf(string name, string[]? lines)
+    {
+        if (lines is null)
+        {
+            return null;
+        }
+
+        // A line looks like "MemTotal:  16384 kB".
+        var kilobytes = lines
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            .Where(fields => fields[0] == name)
+            .Sum(fields => (long)Number(fields[1]));
+        return kilobytes * 1024;
+    }
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 }

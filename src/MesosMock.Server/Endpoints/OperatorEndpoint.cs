@@ -29,19 +29,13 @@ internal sealed class OperatorEndpoint(EndpointServices services)
         {
             await _calls.RefuseAsync(context, refusal);
         }
-        else if (AcceptedFormat.Of(context) is not { } format)
+        else if (AcceptedFormat.Negotiate(context) is not { } format)
         {
             await _calls.RefuseAsync(context, AcceptedFormat.Refusal);
         }
-        else if (call.Type == CallType.Subscribe && services.Hub.AsksBeforeSubscribe
-            && await services.OperateAsync(call)
-                is { Status: StatusCodes.Status503ServiceUnavailable } closed)
-        {
-            await _calls.RefuseAsync(context, closed);
-        }
         else if (call.Type == CallType.Subscribe)
         {
-            await _streams.WatchAsync(context, call, format, _access.RightsOf(context));
+            await SubscribeAsync(context, call, format);
         }
         else
         {
@@ -59,6 +53,21 @@ internal sealed class OperatorEndpoint(EndpointServices services)
             format == WireFormat.Json
                 ? LargeJsonWriter.WriteAsync(head, body, pieces)
                 : new LargeProtobufWriter().WriteAsync(head, body, pieces));
+    }
+
+    private async Task SubscribeAsync(HttpContext context, Call call, WireFormat format)
+    {
+        if (services.Hub.AsksBeforeSubscribe)
+        {
+            var reply = await services.OperateAsync(call);
+            if (reply.Status == StatusCodes.Status503ServiceUnavailable)
+            {
+                await _calls.RefuseAsync(context, reply);
+                return;
+            }
+        }
+
+        await _streams.ServeOperatorAsync(context, call, format, _access.RightsOf(context));
     }
 
     private async Task CallAsync(HttpContext context, Call call, WireFormat format)
@@ -79,8 +88,8 @@ internal sealed class OperatorEndpoint(EndpointServices services)
 
         if (services.Traffic.IsOn)
         {
-            services.Traffic.End(
-                context, new TrafficMessage.OfOperator(call), null, reply, null);
+            var message = new TrafficMessage.OfOperator(call);
+            services.Traffic.End(context, message, streamId: null, reply, framework: null);
         }
 
         await SendAsync(context, call, reply, format);
@@ -127,7 +136,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
                 response = OperatorAnswers.Of(asked, view, format);
                 break;
             case ReplyContent.Metrics { Groups: var current }:
-                var groups = ReadGuard.MetricsFor(context, current).Concat(HostMetrics.Take());
+                var groups = ReadGuard.MetricsFor(context, current).Concat(HostMetrics.Read());
                 return SendAsync(context, asked, LargeAnswers.Metrics(groups), format);
         }
 

@@ -9,7 +9,7 @@ namespace MesosMock.Server.Endpoints;
 /// <param name="body">The body as text.</param>
 /// <param name="problem">The error in a master's words, if there is no call.</param>
 /// <returns>The call; null if the body is invalid.</returns>
-internal delegate Call? CallOfBody(string body, out string problem);
+internal delegate Call? BodyParser(string body, out string problem);
 
 /// <summary>
 /// Passes requests of the older operator endpoints to the simulator. Each endpoint makes one call
@@ -24,7 +24,7 @@ internal sealed class OperatorRelay(EndpointServices services)
         RoleWhitelist.Contains(services.Options.Cluster, role);
 
     /// <summary>Turns the body into a call, and answers with the reply's text.</summary>
-    public async Task TakeAsync(HttpContext context, CallOfBody read)
+    public async Task RelayBodyAsync(HttpContext context, BodyParser read)
     {
         if (await ReadBodyAsync(context) is { } body)
         {
@@ -39,9 +39,13 @@ internal sealed class OperatorRelay(EndpointServices services)
     public async Task ShowAsync(HttpContext context, CallType type, JsonWriter<Response> write)
     {
         var reply = await AskAsync(context, new() { Type = type });
-        await (reply.Content is ReplyContent.Operator { Response: var response }
-            ? JsonResponse.SendAsync(context, (ref json) => write(response, ref json))
-            : PlainResponse.SendReply(context, reply));
+        if (reply.Content is not ReplyContent.Operator content)
+        {
+            await PlainResponse.SendReply(context, reply);
+            return;
+        }
+
+        await JsonResponse.SendAsync(context, (ref json) => write(content.Response, ref json));
     }
 
     /// <summary>Reads a body as text; its content type does not matter.</summary>
@@ -52,7 +56,7 @@ internal sealed class OperatorRelay(EndpointServices services)
         {
             using var body = await services.Bodies.ReadAsync(context);
 
-            // As in OperatorEndpoint.
+            // This may run on a socket's thread, which a long answer would block.
             await Task.Yield();
             return Encoding.UTF8.GetString(body.Body);
         }
@@ -77,20 +81,27 @@ internal static class FormJson
         string text, string? list, out string problem, string malformed = "", string invalid = "")
         where T : class, IWireMessage<T>
     {
-        if (CheckShape(text, list is null ? JsonNodeKind.Object : JsonNodeKind.Array) is { } error)
+        var kind = list is null ? JsonNodeKind.Object : JsonNodeKind.Array;
+        if (CheckShape(text, kind) is { } error)
         {
             problem = malformed + error;
             return null;
         }
 
-        var json = list is null ? text : $$"""{"{{list}}":{{text}}}""";
-        _ = WireCodec.TryRead<T>(
-            Encoding.UTF8.GetBytes(json), WireFormat.Json, out var message, out var unfit);
-        problem = invalid + unfit.Detail;
+        var json = list is null ? text : "{\"" + list + "\":" + text + "}";
+        WireCodec.TryRead<T>(
+            Encoding.UTF8.GetBytes(json), WireFormat.Json, out var message, out var wireError);
+        problem = invalid + wireError.Detail;
         return message;
     }
 
-    private static string? CheckShape(string text, JsonNodeKind kind) =>
-        LenientParser.Parse(Encoding.UTF8.GetBytes(text), out var root)
-            ?? (root.Kind == kind ? null : "Unexpected JSON type parsed");
+    private static string? CheckShape(string text, JsonNodeKind kind)
+    {
+        if (LenientParser.Parse(Encoding.UTF8.GetBytes(text), out var root) is { } error)
+        {
+            return error;
+        }
+
+        return root.Kind == kind ? null : "Unexpected JSON type parsed";
+    }
 }

@@ -11,11 +11,17 @@ namespace MesosMock.Server.Endpoints;
 internal sealed class ReadGuard(EndpointServices services)
 {
     /// <summary>Guards an endpoint, if it is one that is read.</summary>
-    public RequestDelegate Guard(EndpointRow row, RequestDelegate answer) =>
-        ReadEndpoints.OfPath(row.Path) is { } endpoint
-            ? context => AnswerAsync(
-                context, IsRead(row, context.Request.Method) ? endpoint : null, answer)
-            : answer;
+    public RequestDelegate Guard(EndpointRow row, RequestDelegate answer)
+    {
+        if (ReadEndpoints.OfPath(row.Path) is not { } endpoint)
+        {
+            return answer;
+        }
+
+        return context => IsRead(row, context.Request.Method)
+            ? AnswerAsync(context, endpoint, answer)
+            : answer(context);
+    }
 
     /// <summary>Answers a request that only reads.</summary>
     /// <param name="context">The request.</param>
@@ -43,18 +49,23 @@ internal sealed class ReadGuard(EndpointServices services)
     private async Task AskAsync(HttpContext context, string endpoint, RequestDelegate answer)
     {
         var time = services.Streams.Time;
-        var reply = await services.Loop.PostAsync(
-            context.Features.Get<AgentConnection>() is { } agent
-                ? new Command.AskAtAgent(endpoint, agent.AgentId)
-                : new Command.Ask(endpoint));
+        Command command = context.Features.Get<AgentConnection>() is { } agent
+            ? new Command.AskAtAgent(endpoint, agent.AgentId)
+            : new Command.Ask(endpoint);
+        var reply = await services.Loop.PostAsync(command);
         switch (reply.Content)
         {
             case ReplyContent.Spoilt spoilt when !reply.IsSuccess:
                 await CorruptedResponse.SendAsync(context, reply, spoilt, time);
                 return;
-            case ReplyContent.Spoilt { After: var delay }
-                when !await CorruptedResponse.WaitAsync(context, delay, time):
-                return;
+            case ReplyContent.Spoilt { After: var delay }:
+                var isConnected = await CorruptedResponse.WaitAsync(context, delay, time);
+                if (!isConnected)
+                {
+                    return;
+                }
+
+                break;
             case ReplyContent.CutShort cut:
                 await CutResponse.SendAsync(context, cut, answer, time);
                 return;
@@ -72,7 +83,7 @@ internal sealed class ReadGuard(EndpointServices services)
 /// <summary>Sends the beginning of an answer.</summary>
 internal static class CutResponse
 {
-    // The middle of a long answer is far enough from both ends here, too.
+    // A longer answer is cut within this prefix, which is still far from both of its ends.
     private const int BytesMax = 1024 * 1024;
 
     public static async Task SendAsync(
@@ -97,7 +108,8 @@ internal static class CutResponse
             features.Set(body);
         }
 
-        var sent = beginning.Written[..(int)(beginning.Written.Length * cut.Share)];
+        var sentLength = (int)(beginning.Written.Length * cut.Share);
+        var sent = beginning.Written[..sentLength];
         if (cut.End == AnswerEnd.Short)
         {
             context.Response.ContentLength = sent.Length;
@@ -123,7 +135,8 @@ internal static class CutResponse
 
         public override void Write(ReadOnlySpan<byte> buffer)
         {
-            _written.Write(buffer[..Math.Min(buffer.Length, bytesMax - _written.WrittenCount)]);
+            var length = Math.Min(buffer.Length, bytesMax - _written.WrittenCount);
+            _written.Write(buffer[..length]);
             if (IsFull)
             {
                 throw new OperationCanceledException();

@@ -3,18 +3,23 @@ using MesosMock.Protocol.V1.Master;
 namespace MesosMock.Server.Endpoints;
 
 /// <summary>
-/// <c>[control] read_only</c>: nobody changes the cluster over HTTP, but for schedulers.
+/// <c>[control] read_only</c>: only schedulers may change the cluster over HTTP.
 /// </summary>
 internal static class ReadOnlyGuard
 {
     public const string Refusal = "this mock is read-only: [control] read_only is set";
 
     /// <summary>Why a line of the action language is forbidden; null if it is not.</summary>
-    public static string? ForbidAction(this EndpointServices services, string line) =>
-        services.Options.IsControlReadOnly
-        && ActionCatalogue.Read(line, out _) is not { IsQuestion: true }
-            ? Refusal
-            : null;
+    public static string? ForbidAction(this EndpointServices services, string line)
+    {
+        if (!services.Options.IsControlReadOnly)
+        {
+            return null;
+        }
+
+        var isQuestion = ActionCatalogue.Read(line, out _) is { IsQuestion: true };
+        return isQuestion ? null : Refusal;
+    }
 
     /// <summary>Passes an operator's call to the simulator, unless it is a forbidden change.
     /// </summary>

@@ -28,9 +28,10 @@ internal sealed class RedirectEndpoint(EndpointServices services)
     public CallReply Redirect(HttpContext context)
     {
         var masters = services.Loop.Masters.All;
-        var bad = services.Loop.Masters.Faults.Redirects.LastOrDefault();
-        var target = bad?.Location == BadLocation.Loop
-            ? (services.Master % masters.Count) + 1
+        var fault = services.Loop.Masters.Faults.Redirects.LastOrDefault();
+        var nextMaster = (services.Master % masters.Count) + 1;
+        var target = fault?.Location == BadLocation.Loop
+            ? nextMaster
             : masters[services.Master - 1].Leader;
         if (target is not { } number)
         {
@@ -38,9 +39,11 @@ internal sealed class RedirectEndpoint(EndpointServices services)
         }
 
         var path = RequestPath.Of(context);
-        path = path == Process || path.StartsWith($"{Process}/", StringComparison.Ordinal)
-            ? path
-            : Process + path;
+        if (path != Process && !path.StartsWith($"{Process}/", StringComparison.Ordinal))
+        {
+            path = Process + path;
+        }
+
         if (path.StartsWith($"{Path}/", StringComparison.Ordinal))
         {
             return CallReply.NotFound("404 Not Found.");
@@ -48,27 +51,34 @@ internal sealed class RedirectEndpoint(EndpointServices services)
 
         var rest = path == Path ? "" : new PathString(path).ToUriComponent() + QueryOf(context);
         var leader = AddressOf(masters[number - 1], context);
-        context.Response.Headers.Location = LocationOf(leader, rest, bad?.Location);
-        return new(bad?.Status ?? StatusCodes.Status307TemporaryRedirect, "");
+        context.Response.Headers.Location = LocationOf(leader, rest, fault?.Location);
+        return new(fault?.Status ?? StatusCodes.Status307TemporaryRedirect, "");
     }
 
     /// <summary>The query as it was sent, but for characters that a header cannot hold.</summary>
     private static string QueryOf(HttpContext context)
     {
         var target = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
-        return string.Concat(target.SkipWhile(character => character != '?').Select(
-            character => character is > ' ' and <= '~'
-                ? $"{character}"
-                : $"%{(byte)character:X2}"));
+        var query = target.SkipWhile(character => character != '?');
+        return string.Concat(query.Select(Escape));
+    }
+
+    private static string Escape(char character)
+    {
+        var isVisibleAscii = character is > ' ' and <= '~';
+        return isVisibleAscii ? $"{character}" : $"%{(byte)character:X2}";
     }
 
     private HostString AddressOf(MasterStatus master, HttpContext context)
     {
-        var own = services.Addresses.Of(context);
+        if (services.Addresses.Of(context) is not { } own)
+        {
+            return new HostString(services.Options.Cluster.Hostname, (int)master.Info.Port);
+        }
 
         // Behind mapped ports a master knows only the one that the client has used.
-        var port = master.Number == services.Master ? own?.Port : null;
-        return new(own?.Host ?? services.Options.Cluster.Hostname, port ?? (int)master.Info.Port);
+        var port = master.Number == services.Master ? own.Port : (int)master.Info.Port;
+        return new HostString(own.Host, port);
     }
 
     private string LocationOf(HostString leader, string rest, BadLocation? flaw) => flaw switch

@@ -21,10 +21,9 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
     public async Task HandleAsync(HttpContext context)
     {
         var principal = Principal.Of(context);
-        var (call, refusal) = await _calls.ReadAsync(
-            context,
-            principal is null ? static call => CallValidation.Validate(call) : For(principal),
-            "Failed to validate scheduler::Call: ");
+        var validate = principal is null ? ValidateAnonymous : CreateValidator(principal);
+        var (call, refusal) =
+            await _calls.ReadAsync(context, validate, "Failed to validate scheduler::Call: ");
         if (call is null)
         {
             await RefuseAsync(context, refusal);
@@ -39,21 +38,26 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         }
     }
 
-    private static Func<Call, string?> For(string principal) =>
+    private static string? ValidateAnonymous(Call call) => CallValidation.Validate(call);
+
+    private static Func<Call, string?> CreateValidator(string principal) =>
         call => CallValidation.Validate(call, principal);
 
     /// <summary>A framework that names no principal gets the authenticated one.</summary>
-    private static Call WithPrincipal(Call call, string? principal) =>
-        principal is not null && call.Subscribe is { FrameworkInfo: var info } subscribe
-            ? call with
-            {
-                Subscribe = subscribe with { FrameworkInfo = info with { Principal = principal } },
-            }
-            : call;
+    private static Call WithPrincipal(Call call, string? principal)
+    {
+        if (principal is null || call.Subscribe is not { } subscribe)
+        {
+            return call;
+        }
+
+        var info = subscribe.FrameworkInfo with { Principal = principal };
+        return call with { Subscribe = subscribe with { FrameworkInfo = info } };
+    }
 
     private async Task SubscribeAsync(HttpContext context, Call call)
     {
-        if (AcceptedFormat.Of(context) is not { } format)
+        if (AcceptedFormat.Negotiate(context) is not { } format)
         {
             await RefuseAsync(context, AcceptedFormat.Refusal);
         }
@@ -64,24 +68,34 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             await ObserveAsync(new SeenRequest.SubscribeWithStreamId(StreamIdOf(context), info));
             await _calls.RefuseAsync(context, CallReply.BadRequest(Text), StreamIdOf(context));
         }
-        else if (services.Hub.AsksBeforeSubscribe && !services.IsAtDeposed(context)
-            && await services.Loop.PostAsync(new Command.Knock(call))
-                is { Content: ReplyContent.Spoilt } refusal)
+        else if (await FindFaultReplyAsync(context, call) is { } refusal)
         {
-            services.Traffic.End(
-                context, new TrafficMessage.OfScheduler(call), null, refusal, null);
+            var message = new TrafficMessage.OfScheduler(call);
+            services.Traffic.End(context, message, streamId: null, refusal, framework: null);
             await AnswerAsync(context, refusal);
         }
         else
         {
-            await _subscriptions.RunAsync(context, call, format);
+            await _subscriptions.ServeSchedulerAsync(context, call, format);
         }
+    }
+
+    /// <summary>The reply with which a fault refuses a SUBSCRIBE; null if none does.</summary>
+    private async ValueTask<CallReply?> FindFaultReplyAsync(HttpContext context, Call call)
+    {
+        if (!services.Hub.AsksBeforeSubscribe || services.IsAtDeposed(context))
+        {
+            return null;
+        }
+
+        var reply = await services.Loop.PostAsync(new Command.Knock(call));
+        return reply.Content is ReplyContent.Spoilt ? reply : null;
     }
 
     private async Task CallAsync(HttpContext context, Call call, string? principal)
     {
-        // Apart from SUBSCRIBE, only this call once had a body in its answer.
-        if (call.Type == CallType.ReconcileOperations && AcceptedFormat.Of(context) is null)
+        // Mesos still checks Accept for this call, because its answer used to have a body.
+        if (call.Type == CallType.ReconcileOperations && AcceptedFormat.Negotiate(context) is null)
         {
             await RefuseAsync(context, AcceptedFormat.Refusal);
             return;
@@ -106,9 +120,10 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
 
         if (services.Traffic.TryTakeCall(context, call.Acknowledge is not null))
         {
-            services.Traffic.End(
-                context, new TrafficMessage.OfScheduler(call), streamId, reply,
-                services.Hub.FrameworkOf(streamId), (command as Command.Scheduler)?.Interference);
+            var message = new TrafficMessage.OfScheduler(call);
+            var framework = services.Hub.FrameworkOf(streamId);
+            var interference = (command as Command.Scheduler)?.Interference;
+            services.Traffic.End(context, message, streamId, reply, framework, interference);
         }
 
         var answer = AnswerAsync(context, reply);
@@ -148,7 +163,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
 
     private async Task RefuseAsync(HttpContext context, CallReply refusal)
     {
-        // A body that broke off with its connection is no mistake of form.
+        // A body that broke off with its connection does not count as malformed.
         var streamId = StreamIdOf(context);
         if (!context.RequestAborted.IsCancellationRequested && refusal.Body.Length > 0)
         {

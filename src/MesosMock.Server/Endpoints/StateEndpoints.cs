@@ -59,12 +59,7 @@ internal sealed class StateEndpoint(MasterServerOptions options)
         Json.Member("id"u8, info.Id, ref json);
         Json.Member("pid"u8, info.Pid, ref json);
         Json.Member("hostname"u8, info.Hostname, ref json);
-        Json.List(
-            "capabilities"u8,
-            info.Capabilities,
-            static (capability, ref json) => json.Word(MasterInfoCapabilityTypeCodec.Table.NameOf(
-                capability.Type ?? MasterInfoCapabilityType.Unknown)),
-            ref json);
+        Json.List("capabilities"u8, info.Capabilities, WriteCapability, ref json);
         var active = view.Agents.Count(agent => agent.IsActive);
         Json.Member(WireNames.ActivatedAgents, (double)active, ref json);
         Json.Member(
@@ -83,6 +78,12 @@ internal sealed class StateEndpoint(MasterServerOptions options)
         Json.Optional("external_log_file"u8, options.LogFile, ref json);
         json.Name("flags"u8);
         Json.Texts(_flags, ref json);
+    }
+
+    private static void WriteCapability(MasterInfoCapability capability, ref JsonOutput json)
+    {
+        var type = capability.Type ?? MasterInfoCapabilityType.Unknown;
+        json.Word(MasterInfoCapabilityTypeCodec.Table.NameOf(type));
     }
 
     private static void WriteLeader(MasterInfo info, ref JsonOutput json)
@@ -147,9 +148,10 @@ internal static class StateSummaryEndpoint
         {
             foreach (var task in FrameworkModel.TasksOf(framework))
             {
-                var (agent, owner) = (task.AgentId.Value, framework.Id.Value);
-                Json.EntryOf(byAgent, agent).Count(task.State, owner);
-                Json.EntryOf(byFramework, owner).Count(task.State, agent);
+                var agent = task.AgentId.Value;
+                var owner = framework.Id.Value;
+                Json.GetOrAdd(byAgent, agent).Count(task.State, owner);
+                Json.GetOrAdd(byFramework, owner).Count(task.State, agent);
             }
         }
 
@@ -210,9 +212,11 @@ internal static class TasksEndpoint
     public static async Task WriteAsync(
         ClusterView view, RequestQuery query, JsonStream stream)
     {
-        var (frameworkId, taskId) = (query["framework_id"], query["task_id"]);
-        var tasks = view.Rights.Filter(view.Frameworks.Concat(view.CompletedFrameworks))
-            .Where(framework => frameworkId is null || framework.Id.Value == frameworkId)
+        var frameworkId = query["framework_id"];
+        var taskId = query["task_id"];
+        var frameworks = view.Rights.Filter(view.Frameworks.Concat(view.CompletedFrameworks))
+            .Where(framework => frameworkId is null || framework.Id.Value == frameworkId);
+        var tasks = frameworks
             .SelectMany(
                 framework => view.Rights.Filter(FrameworkModel.TasksOf(framework), framework))
             .Where(task => taskId is null || task.Id.Value == taskId)
@@ -267,9 +271,9 @@ internal static class RolesEndpoint
         json.StartObject("quota"u8);
         Json.Member("role"u8, role.Name, ref json);
         json.Name("guarantee"u8);
-        Write(role.Quota.Guarantees.Select(it => (it.Key, it.Value.Value)), ref json);
+        Write(role.Quota.Guarantees.Select(entry => (entry.Key, entry.Value.Value)), ref json);
         json.Name("limit"u8);
-        Write(role.Quota.Limits.Select(it => (it.Key, it.Value.Value)), ref json);
+        Write(role.Quota.Limits.Select(entry => (entry.Key, entry.Value.Value)), ref json);
         // src/master/master.cpp, RoleResourceBreakdown::consumedQuota.
         ResourceSums.WriteQuantities(
             "consumed"u8, [.. role.Used.ToWire(), .. role.ReservedIdle.ToWire()], ref json);

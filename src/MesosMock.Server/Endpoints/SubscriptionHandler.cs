@@ -15,7 +15,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
 
     /// <summary>Opens a scheduler's stream and waits for its end.</summary>
     /// <returns>Completes when the stream has ended and the simulator knows.</returns>
-    public async Task RunAsync(HttpContext context, Call call, WireFormat format)
+    public async Task ServeSchedulerAsync(HttpContext context, Call call, WireFormat format)
     {
         // Random even if the run has a given seed: a stream id must never repeat.
         var streamId = Guid.NewGuid().ToString();
@@ -27,20 +27,21 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             Address = services.Addresses.Of(context),
             Socket = context.Features.Get<IConnectionSocketFeature>()?.Socket,
         };
+        Command opening = services.IsAtDeposed(context)
+            ? new Command.AtDeposed(services.Master, streamId, call)
+            : new Command.Subscribe(streamId, call);
         await RunAsync(
             context,
             stream,
             output,
             new TrafficMessage.OfScheduler(call),
             () => WireText.Of(call),
-            services.IsAtDeposed(context)
-                ? new Command.AtDeposed(services.Master, streamId, call)
-                : new Command.Subscribe(streamId, call));
+            opening);
     }
 
     /// <summary>Opens an operator's stream and waits for its end. Its id is not sent.</summary>
     /// <returns>Completes when the stream has ended and the simulator knows.</returns>
-    public async Task WatchAsync(
+    public async Task ServeOperatorAsync(
         HttpContext context, MasterCall call, WireFormat format, ViewRights rights)
     {
         // The stream's first event is a snapshot.
@@ -62,7 +63,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
 
     /// <summary>Opens an executor's stream and waits for its end.</summary>
     /// <returns>Completes when the stream has ended and the simulator knows.</returns>
-    public async Task ServeAsync(
+    public async Task ServeExecutorAsync(
         HttpContext context, Protocol.V1.AgentId agent, ExecutorCall call, WireFormat format)
     {
         var streamId = Guid.NewGuid().ToString();
@@ -72,7 +73,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             context,
             stream,
             output,
-            null,
+            call: null,
             () => WireText.Of(call),
             new Command.Executor(agent, streamId, call));
     }
@@ -139,9 +140,10 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         // The simulator knows the streams that it ended; all others are reported to it.
         if (end is not (StreamEnd.ByMaster or StreamEnd.ByFault))
         {
-            await services.Loop.PostAsync(stream is ExecutorStream
+            Command closed = stream is ExecutorStream
                 ? new Command.ExecutorStreamClosed(stream.Id)
-                : new Command.StreamClosed(stream.Id));
+                : new Command.StreamClosed(stream.Id);
+            await services.Loop.PostAsync(closed);
         }
     }
 
@@ -154,9 +156,14 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             await output.WriteAsync("100\n{"u8);
         }
 
-        await (stream.Cut == StreamCut.Fin
-            ? BrokenConnection.CloseAsync(context, services.Streams.Time)
-            : BrokenConnection.ResetAfterSendingAsync(context, services.Streams.Time));
+        if (stream.Cut == StreamCut.Fin)
+        {
+            await BrokenConnection.CloseAsync(context, services.Streams.Time);
+        }
+        else
+        {
+            await BrokenConnection.ResetAfterSendingAsync(context, services.Streams.Time);
+        }
     }
 
     private void LogOpened(HttpContext context, EventStream stream, Func<string> textOfCall)

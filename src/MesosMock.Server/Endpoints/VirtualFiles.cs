@@ -42,7 +42,7 @@ internal sealed class VirtualFiles : IFiles
         {
             if (_attached.TryGetValue(prefix, out var root))
             {
-                path = Below(root, name[prefix.Length..].TrimStart('/'));
+                path = ResolveBelow(root, name[prefix.Length..].TrimStart('/'));
                 return path is not null;
             }
 
@@ -66,19 +66,20 @@ internal sealed class VirtualFiles : IFiles
             return null;
         }
 
-        return !Directory.Exists(path)
-            ? []
-            :
-            [
-                // Leaves out what was deleted meanwhile. Exists reads all that is needed.
-                .. new DirectoryInfo(path).EnumerateFileSystemInfos()
-                    .Where(info => info.Exists)
-                    .OrderBy(info => info.Name, StringComparer.Ordinal)
-                    .Select(info => Describe(virtualPath.TrimEnd('/'), info)),
-            ];
+        if (!Directory.Exists(path))
+        {
+            return [];
+        }
+
+        // Exists leaves out what was deleted meanwhile, and caches all that Describe reads.
+        var children = new DirectoryInfo(path).EnumerateFileSystemInfos()
+            .Where(info => info.Exists)
+            .OrderBy(info => info.Name, StringComparer.Ordinal);
+        var parent = virtualPath.TrimEnd('/');
+        return [.. children.Select(info => Describe(parent, info))];
     }
 
-    private string? Below(string root, string rest)
+    private string? ResolveBelow(string root, string rest)
     {
         if (rest.Contains('\0'))
         {
@@ -90,10 +91,13 @@ internal sealed class VirtualFiles : IFiles
             // A path must not lead out of the attached directory.
             var path = Path.GetFullPath(Path.Combine(root, rest));
             var isInside = path == root || path.StartsWith(root + '/', StringComparison.Ordinal);
-            return isInside && Path.Exists(path)
-                && (WorkDirectory is null || WorkDirectory.Resolve(path) is not null)
-                    ? path
-                    : null;
+            if (!isInside || !Path.Exists(path))
+            {
+                return null;
+            }
+
+            var linksOutside = WorkDirectory is not null && WorkDirectory.Resolve(path) is null;
+            return linksOutside ? null : path;
         }
 
         return rest.Length == 0 ? NewestPart(root) : null;
@@ -110,13 +114,18 @@ internal sealed class VirtualFiles : IFiles
         }
 
         var directory = Path.GetDirectoryName(path)!; // attached paths are full paths to files
-        var part = $@"\A{Regex.Escape(Path.GetFileNameWithoutExtension(path))}\d{{8}}(_\d+)?"
-            + $@"{Regex.Escape(Path.GetExtension(path))}\z";
-        return !Directory.Exists(directory)
-            ? null
-            : Directory.EnumerateFiles(directory)
-                .Where(file => Regex.IsMatch(Path.GetFileName(file), part))
-                .Max(StringComparer.Ordinal);
+        if (!Directory.Exists(directory))
+        {
+            return null;
+        }
+
+        // The pattern matches names such as mock20260131_001.log.
+        var stem = Regex.Escape(Path.GetFileNameWithoutExtension(path));
+        var extension = Regex.Escape(Path.GetExtension(path));
+        var pattern = $@"\A{stem}\d{{8}}(_\d+)?{extension}\z";
+        return Directory.EnumerateFiles(directory)
+            .Where(file => Regex.IsMatch(Path.GetFileName(file), pattern))
+            .Max(StringComparer.Ordinal);
     }
 
     private static FileEntry Describe(string parent, FileSystemInfo info)
@@ -124,20 +133,27 @@ internal sealed class VirtualFiles : IFiles
         var mode = OperatingSystem.IsWindows()
             ? UnixFileMode.UserRead | UnixFileMode.UserWrite
             : info.UnixFileMode;
-        return new(
-            $"{parent}/{info.Name}",
-            info is FileInfo file ? file.Length : 0,
-            info.LastWriteTimeUtc,
-            (info is DirectoryInfo ? "d" : "-") + Permissions(mode));
+        var size = info is FileInfo file ? file.Length : 0;
+        var kind = info is DirectoryInfo ? "d" : "-";
+        return new FileEntry(
+            $"{parent}/{info.Name}", size, info.LastWriteTimeUtc, kind + Permissions(mode));
     }
 
-    private static string Permissions(UnixFileMode mode) => string.Create(9, mode, (text, bits) =>
+    private static string Permissions(UnixFileMode mode)
     {
-        for (var i = 0; i < text.Length; i++)
+        // The letters stand for the bits of the mode, from UserRead down.
+        var letters = "rwxrwxrwx".ToCharArray();
+        for (var i = 0; i < letters.Length; i++)
         {
-            text[i] = ((int)bits >> (8 - i) & 1) == 0 ? '-' : "rwx"[i % 3];
+            var permission = (UnixFileMode)((int)UnixFileMode.UserRead >> i);
+            if (!mode.HasFlag(permission))
+            {
+                letters[i] = '-';
+            }
         }
-    });
+
+        return new string(letters);
+    }
 }
 
 /// <summary>Files under virtual paths.</summary>
@@ -171,8 +187,9 @@ internal abstract record FoundFile(string Name, bool IsDirectory)
     {
         using var file = Open();
         var size = file.Length;
-        var count = Math.Min(Math.Min(length ?? PartMax, PartMax), Math.Max(size - offset, 0));
-        var data = new byte[count];
+        var wanted = Math.Min(length ?? PartMax, PartMax);
+        var available = Math.Max(size - offset, 0);
+        var data = new byte[Math.Min(wanted, available)];
         file.Position = Math.Min(offset, size);
         file.ReadAtLeast(data, data.Length, throwOnEndOfStream: false);
         return new(size, data);

@@ -42,6 +42,7 @@ internal static class AcceptHeader
             .Replace("\t", "", StringComparison.Ordinal)
             .Split(',');
 
+    /// <returns>Whether the candidate is allowed; null if no entry names it.</returns>
     private static bool? Find(string[] entries, string candidate)
     {
         foreach (var entry in entries)
@@ -58,11 +59,22 @@ internal static class AcceptHeader
     }
 
     // Several qualities count as none. One that is not a number above zero refuses the entry.
-    private static bool IsRefused(string[] parts) =>
-        parts.Where(part => part.StartsWith("q=", StringComparison.Ordinal)).ToArray() is [var only]
-        && !(double.TryParse(
-                only.AsSpan(2), NumberStyles.Float, CultureInfo.InvariantCulture, out var quality)
-            && quality > 0);
+    private static bool IsRefused(string[] parts)
+    {
+        const string Prefix = "q=";
+        var qualities =
+            Array.FindAll(parts, part => part.StartsWith(Prefix, StringComparison.Ordinal));
+        if (qualities.Length != 1)
+        {
+            return false;
+        }
+
+        var text = qualities[0].AsSpan(Prefix.Length);
+        var isNumber = double.TryParse(
+            text, NumberStyles.Float, CultureInfo.InvariantCulture, out var quality);
+        var isAccepted = isNumber && quality > 0;
+        return !isAccepted;
+    }
 }
 
 /// <summary>Which of the two formats a response has (src/master/http.cpp).</summary>
@@ -75,7 +87,7 @@ internal static class AcceptedFormat
 
     /// <summary>JSON wherever it is acceptable, whatever quality the client gives it.</summary>
     /// <returns>The format; null if the client accepts neither.</returns>
-    public static WireFormat? Of(HttpContext context)
+    public static WireFormat? Negotiate(HttpContext context)
     {
         var accept = context.Request.Headers.Accept;
         if (AcceptHeader.AllowsMediaType(accept, "application", "json"))

@@ -40,10 +40,16 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
         }
     }
 
-    public ValueTask FlushAsync() =>
-        _buffer.WrittenCount < (_output is null ? WholeMax : PieceMax)
-            ? default
-            : new(SendAsync());
+    public ValueTask FlushAsync()
+    {
+        var threshold = _output is null ? WholeMax : PieceMax;
+        if (_buffer.WrittenCount < threshold)
+        {
+            return ValueTask.CompletedTask;
+        }
+
+        return new ValueTask(SendAsync());
+    }
 
     private async Task CompleteAsync()
     {
@@ -121,7 +127,7 @@ internal interface IChunkWriter
 /// <param name="isFirst">Whether the next name or item needs no comma before it.</param>
 internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
 {
-    private ItemPages Pages => field ??= new(pieces, [(byte)',']);
+    private ItemPages Pages => field ??= new(pieces, separator: [(byte)',']);
 
     /// <summary>Answers a query with an object.</summary>
     public static Task SendObjectAsync(
@@ -166,15 +172,17 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
 
     /// <summary>Writes a list of snapshots as a member, encoded on several threads.</summary>
     public Task WriteViewsAsync<T>(string name, IEnumerable<T> views, JsonWriter<T> write)
-        where T : class => WritePagesAsync(
-            name,
-            views,
-            (view, output) =>
-            {
-                var json = new JsonOutput(output);
-                write((T)view, ref json);
-                json.Flush();
-            });
+        where T : class
+    {
+        return WritePagesAsync(name, views, WriteView);
+
+        void WriteView(object view, IBufferWriter<byte> output)
+        {
+            var json = new JsonOutput(output);
+            write((T)view, ref json);
+            json.Flush();
+        }
+    }
 
     /// <summary>Writes a list as a member; see <see cref="ItemPages.WriteAsync"/>.</summary>
     public async Task WritePagesAsync(string name, IEnumerable<object> items, ItemWriter write)
@@ -195,7 +203,7 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
     /// <summary>Sends the buffered bytes, if there are many.</summary>
     public ValueTask FlushAsync() => pieces.FlushAsync();
 
-    // Without a closure for each of many items.
+    // This repeats Write, which would need a closure for each item.
     private void WriteItem<T>(T value, JsonWriter<T> write)
     {
         var json = new JsonOutput(pieces.Buffer, isFirst);

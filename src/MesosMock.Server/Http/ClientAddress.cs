@@ -8,7 +8,7 @@ namespace MesosMock.Server.Http;
 /// <param name="Host">The name or address.</param>
 /// <param name="Ip">The address behind it.</param>
 /// <param name="Port">The master's port.</param>
-/// <param name="AgentIp">What marks agents that listen on all addresses; null if none does.</param>
+/// <param name="AgentIp">The IP that agents on a wildcard address advertise; null for none.</param>
 internal sealed record ClientAddress(string Host, string Ip, int Port, string? AgentIp)
 {
     public MasterInfo Adapt(MasterInfo info) =>
@@ -16,19 +16,21 @@ internal sealed record ClientAddress(string Host, string Ip, int Port, string? A
             ? info
             : MasterInfos.At(info, Host, Ip, Port);
 
-    public Event Adapt(Event @event) => @event switch
+    public Event Adapt(Event @event)
     {
-        { Subscribed: { MasterInfo: { } info } subscribed } =>
-            @event with { Subscribed = subscribed with { MasterInfo = Adapt(info) } },
-        { Offers: { } offers } when AgentIp is not null => @event with
+        if (@event.Subscribed is { MasterInfo: { } info } subscribed)
         {
-            Offers = offers with
-            {
-                Offers = [.. offers.Offers.Select(offer => offer with { Url = Adapt(offer.Url) })],
-            },
-        },
-        _ => @event,
-    };
+            return @event with { Subscribed = subscribed with { MasterInfo = Adapt(info) } };
+        }
+
+        if (@event.Offers is { } offers && AgentIp is not null)
+        {
+            var adapted = offers.Offers.Select(offer => offer with { Url = Adapt(offer.Url) });
+            return @event with { Offers = offers with { Offers = [.. adapted] } };
+        }
+
+        return @event;
+    }
 
     private Url? Adapt(Url? url) => url is not null && url.Address.Ip == AgentIp
         ? url with { Address = url.Address with { Hostname = Host, Ip = Ip } }

@@ -38,7 +38,8 @@ internal static class DurationWord
             return $"Invalid duration '{text}'";
         }
 
-        var (number, unit) = (text[..end], text[end..]);
+        var number = text[..end];
+        var unit = text[end..];
         if (!double.TryParse(
             number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value))
         {

@@ -44,6 +44,13 @@ internal sealed class HostCheck(params IEnumerable<string> names)
 
     private static string Trim(string name) => name.TrimEnd('.').Trim('[', ']');
 
-    private static IPAddress Unmapped(IPAddress? address) =>
-        address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address ?? IPAddress.None;
+    private static IPAddress Unmapped(IPAddress? address)
+    {
+        if (address is null)
+        {
+            return IPAddress.None;
+        }
+
+        return address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
+    }
 }

@@ -32,10 +32,10 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
         }
 
         // Most lists have only one page, which is not worth another thread.
-        await WriteSinglyAsync(new(chunks.Current, write, separator), 0);
+        await WriteSinglyAsync(new ItemPage(chunks.Current, write, separator), first: 0);
         while (chunks.MoveNext())
         {
-            Start(new(chunks.Current, write, separator));
+            Start(new ItemPage(chunks.Current, write, separator));
             if (_ahead.Count > PagesAhead)
             {
                 await SendOldestAsync();
@@ -50,7 +50,7 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
 
     private void Start(ItemPage page)
     {
-        var bytes = _spare.TryPop(out var spare) ? spare : new();
+        var bytes = _spare.TryPop(out var spare) ? spare : new ArrayBufferWriter<byte>();
         var count = Task.Factory.StartNew(
             () => page.Encode(bytes),
             CancellationToken.None,
@@ -73,9 +73,9 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
 
     private async ValueTask WriteSinglyAsync(ItemPage page, int first)
     {
-        for (var place = first; place < page.Count; place++)
+        for (var index = first; index < page.Count; index++)
         {
-            page.Write(place, pieces.Buffer);
+            page.Write(index, pieces.Buffer);
             await pieces.FlushAsync();
         }
     }
@@ -90,14 +90,14 @@ internal sealed class ItemPage(object[] items, ItemWriter write, byte[] separato
     public int Count => items.Length;
 
     /// <summary>Writes one item, with the separator before all but the first.</summary>
-    public void Write(int place, IBufferWriter<byte> output)
+    public void Write(int index, IBufferWriter<byte> output)
     {
-        if (place > 0)
+        if (index > 0)
         {
             output.Write(separator);
         }
 
-        write(items[place], output);
+        write(items[index], output);
     }
 
     /// <summary>Writes its first items into an empty buffer.</summary>
@@ -107,7 +107,8 @@ internal sealed class ItemPage(object[] items, ItemWriter write, byte[] separato
         var count = 0;
         while (count < Count && output.WrittenCount < BytesMax)
         {
-            Write(count++, output);
+            Write(count, output);
+            count++;
         }
 
         return count;

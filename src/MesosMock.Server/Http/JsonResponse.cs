@@ -68,7 +68,7 @@ internal static class JsonResponse
     {
         if (query[Callback] is { } name)
         {
-            _ = Encoding.UTF8.GetBytes(name, body);
+            Encoding.UTF8.GetBytes(name, body);
             body.Write("("u8);
         }
     }

@@ -10,6 +10,14 @@ namespace MesosMock.Server.Http;
 /// </summary>
 internal sealed class LargeProtobufWriter
 {
+    // A tag holds the wire type in its lowest bits, and the field's number above them.
+    private const int WireTypeBits = 3;
+
+    // Each byte of a varint holds 7 bits of the value. Its top bit says that more bytes follow.
+    private const int VarintBits = 7;
+    private const int VarintContinues = 0x80;
+    private const int VarintBytesMax = 10;
+
     // The length of each message's content.
     private readonly Dictionary<AnswerPart.Message, long> _lengths = [];
 
@@ -49,8 +57,8 @@ internal sealed class LargeProtobufWriter
                 var message = field.Message!(); // a part with fields is a message
                 var length = await MeasureContentAsync(fields, message);
                 WriteHead(field.Number, length, pieces.Buffer);
-                foreach (var child in fields.Fields
-                    .OrderBy(child => message.Find(child.Name)!.Number))
+                var children = fields.Fields.OrderBy(child => message.Find(child.Name)!.Number);
+                foreach (var child in children)
                 {
                     await WriteAsync(child, message, pieces);
                 }
@@ -87,7 +95,8 @@ internal sealed class LargeProtobufWriter
             length += await MeasureAsync(child, message);
         }
 
-        return _lengths[part] = length;
+        _lengths[part] = length;
+        return length;
     }
 
     private static void WriteItem(
@@ -100,26 +109,36 @@ internal sealed class LargeProtobufWriter
     }
 
     private static int HeadLength(int number, long length) =>
-        VarintLength(number << 3) + VarintLength(length);
+        VarintLength(number << WireTypeBits) + VarintLength(length);
 
-    private static int VarintLength(long value) => (BitOperations.Log2((ulong)value | 1) / 7) + 1;
+    private static int VarintLength(long value)
+    {
+        var highestBit = BitOperations.Log2((ulong)value);
+        return (highestBit / VarintBits) + 1;
+    }
 
     /// <summary>Writes the tag and the length of what follows.</summary>
     private static void WriteHead(int number, long length, IBufferWriter<byte> output)
     {
-        Span<byte> head = stackalloc byte[20];
-        var used = 0;
-        foreach (var part in (ReadOnlySpan<long>)[(number << 3) | (int)WireType.Length, length])
-        {
-            var value = part;
-            for (; value >= 0x80; value >>= 7)
-            {
-                head[used++] = (byte)(value | 0x80);
-            }
+        Span<byte> head = stackalloc byte[2 * VarintBytesMax];
+        var tag = (number << WireTypeBits) | (int)WireType.Length;
+        var used = WriteVarint(tag, head);
+        used += WriteVarint(length, head[used..]);
+        output.Write(head[..used]);
+    }
 
-            head[used++] = (byte)value;
+    /// <returns>The number of bytes written.</returns>
+    private static int WriteVarint(long value, Span<byte> bytes)
+    {
+        var index = 0;
+        while (value >= VarintContinues)
+        {
+            bytes[index] = (byte)(value | VarintContinues);
+            value >>= VarintBits;
+            index++;
         }
 
-        output.Write(head[..used]);
+        bytes[index] = (byte)value;
+        return index + 1;
     }
 }

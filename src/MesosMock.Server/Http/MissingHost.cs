@@ -19,7 +19,8 @@ internal static partial class MissingHost
         var transport = connection.Transport;
         var stopping = connection.Features.Get<IConnectionLifetimeNotificationFeature>()
             ?.ConnectionClosedRequested ?? default;
-        if (await PeekHeadAsync(transport.Input, stopping) is not { } head || HasHost(head))
+        var head = await PeekHeadAsync(transport.Input, stopping);
+        if (head is null || HasHost(head))
         {
             await http(connection);
             return;
@@ -75,15 +76,25 @@ internal static partial class MissingHost
     {
         var reader = new SequenceReader<byte>(bytes);
         needsMore = bytes.Length < RequestHeader.BytesMax;
-        for (var isFirst = true; reader.TryReadTo(out ReadOnlySpan<byte> line, (byte)'\n');)
+        if (!reader.TryReadTo(out ReadOnlySpan<byte> requestLine, (byte)'\n'))
         {
-            if (isFirst ? !line.EndsWith(" HTTP/1.1\r"u8) : line.Length <= 1)
+            return null;
+        }
+
+        if (!requestLine.EndsWith(" HTTP/1.1\r"u8))
+        {
+            needsMore = false;
+            return null;
+        }
+
+        while (reader.TryReadTo(out ReadOnlySpan<byte> line, (byte)'\n'))
+        {
+            var isEmptyLine = line.Length <= "\r".Length;
+            if (isEmptyLine)
             {
                 needsMore = false;
-                return isFirst ? null : Encoding.Latin1.GetString(bytes.Slice(0, reader.Consumed));
+                return Encoding.Latin1.GetString(bytes.Slice(0, reader.Consumed));
             }
-
-            isFirst = false;
         }
 
         return null;
@@ -101,16 +112,22 @@ internal static partial class MissingHost
         {
             while (await PeekHeadAsync(input, cancellationToken) is { } head)
             {
-                var line = head.IndexOf('\n', StringComparison.Ordinal) + 1;
-                await CopyAsync(input, output, line, cancellationToken);
-                output.Write(HasHost(head) ? [] : "Host:\r\n"u8);
+                var requestLineLength = head.IndexOf('\n', StringComparison.Ordinal) + 1;
+                await CopyAsync(input, output, requestLineLength, cancellationToken);
+                if (!HasHost(head))
+                {
+                    output.Write("Host:\r\n"u8);
+                }
+
                 if (head.Contains("\nTransfer-Encoding:", StringComparison.OrdinalIgnoreCase))
                 {
                     break;
                 }
 
-                _ = long.TryParse(ContentLength().Match(head).Groups[1].Value, out var body);
-                await CopyAsync(input, output, head.Length - line + body, cancellationToken);
+                var headersLength = head.Length - requestLineLength;
+                var digits = ContentLength().Match(head).Groups[1].Value;
+                var bodyLength = long.TryParse(digits, out var length) ? length : 0;
+                await CopyAsync(input, output, headersLength + bodyLength, cancellationToken);
             }
 
             await input.CopyToAsync(output, cancellationToken);
@@ -125,12 +142,14 @@ internal static partial class MissingHost
     private static async Task CopyAsync(
         PipeReader input, PipeWriter output, long count, CancellationToken cancellationToken)
     {
-        for (var isAtEnd = false; count > 0 && !isAtEnd;)
+        var isAtEnd = false;
+        while (count > 0 && !isAtEnd)
         {
             var result = await input.ReadAsync(cancellationToken);
             var bytes = result.Buffer.Slice(0, Math.Min(count, result.Buffer.Length)).ToArray();
             input.AdvanceTo(result.Buffer.GetPosition(bytes.Length));
-            (count, isAtEnd) = (count - bytes.Length, result.IsCompleted);
+            count -= bytes.Length;
+            isAtEnd = result.IsCompleted;
             await output.WriteAsync(bytes, cancellationToken);
         }
     }

@@ -16,14 +16,16 @@ internal sealed class PageGuard(HostCheck hosts, ControlAccess access, bool isJs
     public string? RefuseChange(HttpContext context)
     {
         var headers = context.Request.Headers;
-        var (site, origin) = (headers[Site], headers.Origin);
+        var site = headers[Site];
+        var origin = headers.Origin;
         if (site.Count == 0 && origin.Count == 0)
         {
             return null;
         }
 
-        if ((site.Count > 0 && site != "same-origin" && site != "none")
-            || (origin.Count > 0 && !IsOwn(origin, context.Request.Host)))
+        var isOtherSite = site.Count > 0 && site != "same-origin" && site != "none";
+        var isOtherOrigin = origin.Count > 0 && !IsOwn(origin, context.Request.Host);
+        if (isOtherSite || isOtherOrigin)
         {
             var page = origin.Count > 0 ? $"{origin}" : "other sites";
             return $"web pages of {page} change nothing here";

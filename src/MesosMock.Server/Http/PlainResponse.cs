@@ -121,10 +121,14 @@ internal static class CorruptedResponse
         }
 
         // Proxies answer with HTML, and masters do not.
-        await (spoilt.IsHtml
-            ? PlainResponse.SendAsync(
-                context, reply.Status, "text/html", Encoding.UTF8.GetBytes(reply.Body))
-            : PlainResponse.SendReply(context, reply));
+        if (spoilt.IsHtml)
+        {
+            var html = Encoding.UTF8.GetBytes(reply.Body);
+            await PlainResponse.SendAsync(context, reply.Status, "text/html", html);
+            return;
+        }
+
+        await PlainResponse.SendReply(context, reply);
     }
 
     /// <summary>Waits before an answer.</summary>

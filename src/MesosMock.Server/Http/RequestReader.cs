@@ -62,7 +62,7 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
         var announced = context.Request.ContentLength ?? 0;
         if (announced > bytesMax && context.Request.Headers.Expect.Count > 0)
         {
-            // The client waits for a word before it sends anything.
+            // The client waits for "100 Continue" before it sends the body.
             throw TooLarge(context);
         }
 
@@ -108,8 +108,14 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
         using var input = new MemoryStream(compressed.ToArray());
         using var gzip = new GZipStream(input, CompressionMode.Decompress);
         var body = RecordBuffer.Take();
-        while (gzip.Read(body.GetSpan()) is > 0 and var read)
+        while (true)
         {
+            var read = gzip.Read(body.GetSpan());
+            if (read == 0)
+            {
+                return body;
+            }
+
             body.Advance(read);
             if (body.Body.Length > bytesMax)
             {
@@ -117,8 +123,6 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
                 throw TooLarge(context);
             }
         }
-
-        return body;
     }
 }
 
@@ -129,7 +133,7 @@ internal static class RequestPath
     public static string Of(HttpContext context)
     {
         var target = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
-        _ = TryRead(target, out var path);
+        TryRead(target, out var path);
         return Uri.UnescapeDataString(path);
     }
 
@@ -143,7 +147,7 @@ internal static class RequestPath
         if (!target.StartsWith('/'))
         {
             var schemeEnd = target.IndexOf("://", StringComparison.Ordinal);
-            var pathStart = schemeEnd < 0 ? -1 : target.IndexOf('/', schemeEnd + 3);
+            var pathStart = schemeEnd < 0 ? -1 : target.IndexOf('/', schemeEnd + "://".Length);
             path = pathStart < 0 ? "/" : target[pathStart..];
         }
 
@@ -190,7 +194,7 @@ internal sealed class RequestQuery
         var query = new RequestQuery();
         if (context.Request.QueryString.Value is { Length: > 1 } text)
         {
-            _ = QueryText.Read(text[1..], query._pairs);
+            QueryText.Read(text[1..], query._pairs);
         }
 
         return query;
@@ -203,9 +207,14 @@ internal sealed class RequestQuery
     public static bool IsWellFormed(string target)
     {
         var start = target.IndexOf('?', StringComparison.Ordinal);
-        return start < 0
-            || target.IndexOf('%', start) < 0
-            || QueryText.Read(target[(start + 1)..], []) is null;
+        var hasEscapes = start >= 0 && target.IndexOf('%', start) >= 0;
+        if (!hasEscapes)
+        {
+            return true;
+        }
+
+        var error = QueryText.Read(target[(start + 1)..], pairs: []);
+        return error is null;
     }
 }
 
@@ -222,8 +231,10 @@ internal static class QueryText
         foreach (var token in text.Split(['&', ';'], StringSplitOptions.RemoveEmptyEntries))
         {
             var parts = token.Split('=', 2);
-            var (key, value) = (parts[0], parts is [_, var given] ? given : "");
-            if ((Decode(ref key) ?? Decode(ref value)) is { } error)
+            var key = parts[0];
+            var value = parts.Length == 2 ? parts[1] : "";
+            var error = Decode(ref key) ?? Decode(ref value);
+            if (error is not null)
             {
                 return error;
             }
@@ -248,23 +259,26 @@ internal static class QueryText
         {
             if (input[i] != '%')
             {
-                output[length++] = input[i] == '+' ? (byte)' ' : input[i];
+                output[length] = input[i] == '+' ? (byte)' ' : input[i];
+                length++;
                 continue;
             }
 
-            var escape = input.AsSpan(i, Math.Min(3, input.Length - i));
-            if (escape.Length < 3
-                || Convert.FromHexString(escape[1..], output.AsSpan(length), out _, out _)
-                    != OperationStatus.Done)
+            const int EscapeLength = 3; // such as %2F
+            var escape = input.AsSpan(i, Math.Min(EscapeLength, input.Length - i));
+            if (escape.Length < EscapeLength || !TryDecodeHex(escape[1..], output.AsSpan(length)))
             {
                 return $"Malformed % escape in '{text}': '{Encoding.UTF8.GetString(escape)}'";
             }
 
             length++;
-            i += 2;
+            i += EscapeLength - 1;
         }
 
         text = Encoding.UTF8.GetString(output, 0, length);
         return null;
     }
+
+    private static bool TryDecodeHex(ReadOnlySpan<byte> digits, Span<byte> output) =>
+        Convert.FromHexString(digits, output, out _, out _) == OperationStatus.Done;
 }

@@ -9,7 +9,7 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
 {
     /// <summary>Answers a valid call.</summary>
     /// <returns>A response, or a reply in plain text.</returns>
-    public async ValueTask<(CallReply Reply, Response? Response)> OfAsync(Call call)
+    public async ValueTask<(CallReply Reply, Response? Response)> AnswerAsync(Call call)
     {
         if (call is { Type: CallType.SetLoggingLevel, SetLoggingLevel: { } set })
         {
@@ -21,38 +21,33 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
         {
             { Type: CallType.ListFiles, ListFiles: { } list } => List(FilesOf(agent), list),
             { Type: CallType.ReadFile, ReadFile: { } read } => Read(FilesOf(agent), read),
-            _ => Answer(call, agent) is { } answer
-                ? (CallReply.Done, answer)
-                : (CallReply.NotImplemented(), null),
+            _ => Query(call, agent),
         };
 
+        if (response is null)
+        {
+            return (reply, null);
+        }
+
         // The type of a response has the name of its call.
-        return response is null
-            ? (reply, null)
-            : (reply, response with { Type = Enum.Parse<ResponseType>($"{call.Type}") });
+        var type = Enum.Parse<ResponseType>($"{call.Type}");
+        return (reply, response with { Type = type });
     }
 
-    private Response? Answer(Call call, AgentProcessView agent) => call.Type switch
+    private (CallReply, Response?) Query(Call call, AgentProcessView agent)
+    {
+        var response = Respond(call, agent);
+        var reply = response is null ? CallReply.NotImplemented() : CallReply.Done;
+        return (reply, response);
+    }
+
+    private Response? Respond(Call call, AgentProcessView agent) => call.Type switch
     {
         CallType.GetHealth => new() { GetHealth = new() { Healthy = true } },
-        CallType.GetFlags => new()
-        {
-            GetFlags = new()
-            {
-                Flags = [.. AgentFlags.Of(agent, services.Options)
-                    .Select(flag => new Flag { Name = flag.Key, Value = flag.Value })],
-            },
-        },
+        CallType.GetFlags => new() { GetFlags = new() { Flags = [.. ListFlags(agent)] } },
         CallType.GetVersion =>
             new() { GetVersion = new() { VersionInfo = MasterBuild.Of(services.Version) } },
-        CallType.GetMetrics => new()
-        {
-            GetMetrics = new()
-            {
-                Metrics = [.. MetricGroup.Sort(AgentMetrics.Of(agent)).Select(metric =>
-                    new Metric { Name = metric.Prefix + metric.Name, Value = metric.Value })],
-            },
-        },
+        CallType.GetMetrics => new() { GetMetrics = new() { Metrics = [.. ListMetrics(agent)] } },
         CallType.GetLoggingLevel =>
             new() { GetLoggingLevel = new() { Level = agent.LoggingLevel } },
         CallType.GetContainers => new()
@@ -80,21 +75,44 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
         _ => null,
     };
 
+    private IEnumerable<Flag> ListFlags(AgentProcessView agent) =>
+        AgentFlags.Collect(agent, services.Options)
+            .Select(flag => new Flag { Name = flag.Key, Value = flag.Value });
+
+    private static IEnumerable<Metric> ListMetrics(AgentProcessView agent)
+    {
+        foreach (var (prefix, name, value) in MetricGroup.Sort(AgentMetrics.Collect(agent)))
+        {
+            yield return new Metric { Name = prefix + name, Value = value };
+        }
+    }
+
     private FileCalls FilesOf(AgentProcessView agent) =>
         new(new SandboxFiles(agent, services));
 
-    private static (CallReply, Response?) List(FileCalls files, ListFilesCall call) =>
-        files.List(call.Path) is { } found
-            ? (CallReply.Done, new() { ListFiles = new() { FileInfos = found } })
-            : (CallReply.NotFound(""), null);
+    private static (CallReply, Response?) List(FileCalls files, ListFilesCall call)
+    {
+        if (files.List(call.Path) is not { } entries)
+        {
+            return (CallReply.NotFound(""), null);
+        }
 
-    private static (CallReply, Response?) Read(FileCalls files, ReadFileCall call) =>
-        files.Read(call.Path, call.Offset, call.Length, out var part) is { } refusal
-            ? (refusal, null)
-            : (CallReply.Done, new()
-            {
-                ReadFile = new() { Size = (ulong)part.Size, Data = new(part.Data) },
-            });
+        return (CallReply.Done, new Response { ListFiles = new() { FileInfos = entries } });
+    }
+
+    private static (CallReply, Response?) Read(FileCalls files, ReadFileCall call)
+    {
+        if (files.Read(call.Path, call.Offset, call.Length, out var part) is { } refusal)
+        {
+            return (refusal, null);
+        }
+
+        var response = new Response
+        {
+            ReadFile = new() { Size = (ulong)part.Size, Data = new(part.Data) },
+        };
+        return (CallReply.Done, response);
+    }
 
     /// <summary>All processes of the mock have one level.</summary>
     private ValueTask<CallReply> SetLevelAsync(SetLoggingLevelCall set) =>

@@ -17,30 +17,38 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
 
     public async Task HandleAsync(HttpContext context)
     {
-        var accepted = AcceptedFormat.Of(context);
+        var accepted = AcceptedFormat.Negotiate(context);
         var (call, refusal) = await CheckAsync(context, accepted);
-        await (call is null
-            ? PlainResponse.SendReply(context, refusal)
-            : _reads.AnswerAsync(
-                context,
-                ReadEndpoints.OfPath(AgentCallRules.NameOf(call)),
-                request => AnswerAsync(request, call, accepted)));
+        if (call is null)
+        {
+            await PlainResponse.SendReply(context, refusal);
+            return;
+        }
+
+        var endpoint = ReadEndpoints.OfPath(AgentCallRules.NameOf(call));
+        await _reads.AnswerAsync(
+            context, endpoint, request => AnswerAsync(request, call, accepted));
     }
 
     private async Task AnswerAsync(HttpContext context, Call call, WireFormat? accepted)
     {
-        var (reply, response) = await new AgentAnswers(services, context).OfAsync(call);
-        await (response is null
-            ? PlainResponse.SendReply(context, reply)
-            : PlainResponse.SendMessage(
-                context, reply.Status, response, accepted ?? WireFormat.Json));
+        var (reply, response) = await new AgentAnswers(services, context).AnswerAsync(call);
+        if (response is null)
+        {
+            await PlainResponse.SendReply(context, reply);
+            return;
+        }
+
+        var format = accepted ?? WireFormat.Json;
+        await PlainResponse.SendMessage(context, reply.Status, response, format);
     }
 
     private async ValueTask<(Call? Call, CallReply Refusal)> CheckAsync(
         HttpContext context, WireFormat? accepted)
     {
-        if ((RefuseContent(context.Request) ?? RefuseAccept(context.Request, accepted))
-            is { } refusal)
+        var request = context.Request;
+        var headerRefusal = RefuseContent(request) ?? RefuseAccept(request, accepted);
+        if (headerRefusal is { } refusal)
         {
             return (null, refusal);
         }
@@ -57,9 +65,12 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
             return (null, problem);
         }
 
-        return AgentCallRules.RefuseStream(call, isStream: accepted is null) is { } unfit
-            ? (null, unfit)
-            : (call, default);
+        if (AgentCallRules.RefuseStream(call, isStream: accepted is null) is { } streamRefusal)
+        {
+            return (null, streamRefusal);
+        }
+
+        return (call, default);
     }
 
     private async ValueTask<(Call? Call, CallReply Refusal)> ReadAsync(HttpContext context)
@@ -83,7 +94,7 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
     private CallReply? RefuseContent(HttpRequest request)
     {
         var type = RequestHeader.ValueOf(request.Headers.ContentType);
-        var ofMessages = request.Headers[MessageContentType];
+        var messageTypes = request.Headers[MessageContentType];
         if (request.Headers.ContentType.Count == 0)
         {
             return CallReply.BadRequest("Expecting 'Content-Type' to be present");
@@ -91,13 +102,19 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
 
         if (type == RecordIo)
         {
-            return ofMessages.Count == 0
-                ? CallReply.BadRequest(
-                    $"Expecting '{MessageContentType}' to be set for streaming requests")
-                : MediaType.Read(RequestHeader.ValueOf(ofMessages), isLenient: false) is null
-                    ? Unsupported($"Expecting '{MessageContentType}' of {MediaType.Json} or "
-                        + MediaType.Protobuf)
-                    : null;
+            if (messageTypes.Count == 0)
+            {
+                return CallReply.BadRequest(
+                    $"Expecting '{MessageContentType}' to be set for streaming requests");
+            }
+
+            if (MediaType.Read(RequestHeader.ValueOf(messageTypes), isLenient: false) is null)
+            {
+                return Unsupported($"Expecting '{MessageContentType}' of {MediaType.Json} or "
+                    + MediaType.Protobuf);
+            }
+
+            return null;
         }
 
         if (MediaType.Read(type, services.Options.IsContentTypeLenient) is null)
@@ -107,7 +124,7 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
                     + RecordIo);
         }
 
-        return ofMessages.Count == 0
+        return messageTypes.Count == 0
             ? null
             : Unsupported(
                 $"Expecting '{MessageContentType}' to be not set for non-streaming requests");
@@ -129,12 +146,15 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
                 + $"{MediaType.Protobuf} or {RecordIo}");
         }
 
-        var ofMessages = request.Headers[MessageAccept];
-        return AcceptHeader.AllowsMediaType(ofMessages, "application", "json")
-            || AcceptHeader.AllowsMediaType(ofMessages, "application", "x-protobuf")
-                ? null
-                : NotAcceptable($"Expecting '{MessageAccept}' to allow {MediaType.Json} or "
-                    + MediaType.Protobuf);
+        var messageTypes = request.Headers[MessageAccept];
+        if (AcceptHeader.AllowsMediaType(messageTypes, "application", "json")
+            || AcceptHeader.AllowsMediaType(messageTypes, "application", "x-protobuf"))
+        {
+            return null;
+        }
+
+        return NotAcceptable(
+            $"Expecting '{MessageAccept}' to allow {MediaType.Json} or {MediaType.Protobuf}");
     }
 
     private static CallReply Unsupported(string text) =>
@@ -152,16 +172,16 @@ internal static class AgentCallRules
 
     public static string? Validate(Call call)
     {
-        (object? Body, string Name) wanted = call.Type switch
+        var missingField = call.Type switch
         {
-            null => (null, "type"),
-            CallType.GetMetrics => (call.GetMetrics, "get_metrics"),
-            CallType.SetLoggingLevel => (call.SetLoggingLevel, "set_logging_level"),
-            CallType.ListFiles => (call.ListFiles, "list_files"),
-            CallType.ReadFile => (call.ReadFile, "read_file"),
-            _ => (call, ""),
+            null => "type",
+            CallType.GetMetrics when call.GetMetrics is null => "get_metrics",
+            CallType.SetLoggingLevel when call.SetLoggingLevel is null => "set_logging_level",
+            CallType.ListFiles when call.ListFiles is null => "list_files",
+            CallType.ReadFile when call.ReadFile is null => "read_file",
+            _ => null,
         };
-        return wanted.Body is null ? $"Expecting '{wanted.Name}' to be present" : null;
+        return missingField is null ? null : $"Expecting '{missingField}' to be present";
     }
 
     public static string NameOf(Call call) =>
@@ -178,11 +198,15 @@ internal static class AgentCallRules
                 $"Expecting 'Content-Type' to be application/recordio for {name} call");
         }
 
-        return isStream && call.Type is not (CallType.AttachContainerOutput
-            or CallType.LaunchNestedContainerSession)
-                ? new(
-                    StatusCodes.Status406NotAcceptable,
-                    $"Streaming response is not supported for {name} call")
-                : null;
+        var canStream =
+            call.Type is CallType.AttachContainerOutput or CallType.LaunchNestedContainerSession;
+        if (isStream && !canStream)
+        {
+            return new CallReply(
+                StatusCodes.Status406NotAcceptable,
+                $"Streaming response is not supported for {name} call");
+        }
+
+        return null;
     }
 }

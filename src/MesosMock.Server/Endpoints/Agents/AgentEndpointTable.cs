@@ -25,14 +25,13 @@ internal static class AgentEndpointTable
             services => new ExecutorEndpoint(services).HandleAsync),
         new($"{Process}/api/v1/resource_provider", ["POST"], "", _ => NotImplementedAsync),
         new($"{Process}/containerizer/debug", Any, "What the containerizer waits for: nothing.",
-            _ => context => JsonResponse.SendObjectAsync(
-                context, (ref json) => Json.Strings("pending"u8, [], ref json))),
+            _ => SendNothingPendingAsync),
         new($"{Process}/containers", Any, "The containers of executors.",
             services => new ContainersEndpoint(services).HandleAsync),
         new($"{Process}/flags", Any, "The flags that the agent was started with.",
             services => new AgentFlagsEndpoint(services).HandleAsync),
         new($"{Process}/health", Any, "200 while the agent lives.",
-            _ => context => PlainResponse.SendEmpty(context, StatusCodes.Status200OK)),
+            _ => EndpointTable.SendHealthyAsync),
         new($"{Process}/monitor/statistics", Any, "What executors use.",
             services => new StatisticsEndpoint(services).HandleAsync),
         new($"{Process}/state", Any, "The agent, and all that it runs.",
@@ -46,10 +45,18 @@ internal static class AgentEndpointTable
     public static EndpointMap Create(EndpointServices services) =>
         new(Rows, services, WireNames.AgentProcess);
 
-    private static FilesEndpoint FilesOf(EndpointServices services) => new(
-        async context => new SandboxFiles(
-            await AgentReader.ReadAsync(services, context),
-            services));
+    private static FilesEndpoint FilesOf(EndpointServices services)
+    {
+        return new FilesEndpoint(async context =>
+        {
+            var agent = await AgentReader.ReadAsync(services, context);
+            return new SandboxFiles(agent, services);
+        });
+    }
+
+    private static Task SendNothingPendingAsync(HttpContext context) =>
+        JsonResponse.SendObjectAsync(
+            context, (ref json) => Json.Strings("pending"u8, [], ref json));
 
     /// <summary>Resource providers are emulated and never call.</summary>
     private static Task NotImplementedAsync(HttpContext context) =>
@@ -74,6 +81,6 @@ internal sealed class AgentFlagsEndpoint(EndpointServices services)
     public async Task HandleAsync(HttpContext context)
     {
         var agent = await AgentReader.ReadAsync(services, context);
-        await FlagsEndpoint.SendAsync(context, AgentFlags.Of(agent, services.Options));
+        await FlagsEndpoint.SendAsync(context, AgentFlags.Collect(agent, services.Options));
     }
 }

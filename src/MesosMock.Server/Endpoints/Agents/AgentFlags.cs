@@ -86,13 +86,14 @@ internal static class AgentFlags
     /// <summary>All flags with a value, by name.</summary>
     /// <param name="process">The agent.</param>
     /// <param name="options">The options of its server.</param>
-    public static IReadOnlyDictionary<string, string> Of(
+    public static IReadOnlyDictionary<string, string> Collect(
         AgentProcessView process, MasterServerOptions options)
     {
         var flags = new SortedDictionary<string, string>(
             Defaults.ToDictionary(), StringComparer.Ordinal);
-        var (agent, master) = (process.Agent, process.Options);
-        var listener = process.Listener ?? new(agent.Ip, agent.Port);
+        var agent = process.Agent;
+        var master = process.Options;
+        var listener = process.Listener ?? new AgentEndPoint(agent.Ip, agent.Port);
         flags.Add(
             "executor_registration_timeout",
             MasterFlags.Print(process.ExecutorRegistrationTimeout));

@@ -32,11 +32,15 @@ internal sealed class AgentGate(EndpointServices services) : IRequestGate
         }
 
         // A web page that lets its own name resolve to this computer could read real sandboxes.
-        return options is { Cluster.RunsTasks: true, Authentication.AuthenticatesAtAgents: false }
-            && !Hosts.IsOwnHost(context)
-                ? _calls.RefuseAsync(context, CallReply.Forbidden(
-                    $"\"{context.Request.Host.Host}\" is no address of this agent"))
-                : null;
+        var hasOpenSandboxes =
+            options.Cluster.RunsTasks && !options.Authentication.AuthenticatesAtAgents;
+        if (hasOpenSandboxes && !Hosts.IsOwnHost(context))
+        {
+            var text = $"\"{context.Request.Host.Host}\" is no address of this agent";
+            return _calls.RefuseAsync(context, CallReply.Forbidden(text));
+        }
+
+        return null;
     }
 
     /// <summary>src/slave/slave.cpp, Slave::initialize.</summary>

@@ -33,28 +33,33 @@ internal static class AgentMessages
             [.. agent.Frameworks.Where(framework => framework.IsCompleted).Select(Describe)],
     };
 
-    public static GetAgentResponse Agent(AgentProcessView agent) => new()
+    public static GetAgentResponse Agent(AgentProcessView agent)
     {
         // Unlike a master, an agent answers with a v1 message, which has no `checkpoint`.
-        AgentInfo = agent.Agent.Info,
-        DrainConfig = agent.Drain is { } drain
-            ? new()
+        var response = new GetAgentResponse { AgentInfo = agent.Agent.Info };
+        if (agent.Drain is not { } drain)
+        {
+            return response;
+        }
+
+        const long NanosecondsPerSecond = 1_000_000_000;
+        var startSeconds = (long)drain.StartedAt.UnixSeconds;
+        return response with
+        {
+            DrainConfig = new()
             {
                 MaxGracePeriod = drain.MaxGracePeriod?.ToDurationInfo(),
                 MarkGone = drain.MarkGone,
-            }
-            : null,
-        EstimatedDrainStartTime = agent.Drain is { StartedAt: var start }
-            ? new((long)start.UnixSeconds * 1_000_000_000)
-            : null,
-    };
+            },
+            EstimatedDrainStartTime = new TimeInfo(startSeconds * NanosecondsPerSecond),
+        };
+    }
 
     /// <summary>The containers of executors, and those inside them if wanted.</summary>
-    public static GetContainersResponse Containers(AgentProcessView agent, bool showNested) => new()
+    public static GetContainersResponse Containers(AgentProcessView agent, bool showNested)
     {
-        Containers =
-        [
-            .. ExecutorUsage.Running(agent).Select(executor => new GetContainersResponseContainer
+        var containers = ExecutorUsage.Running(agent)
+            .Select(executor => new GetContainersResponseContainer
             {
                 FrameworkId = executor.FrameworkId,
                 ExecutorId = executor.Id,
@@ -62,10 +67,14 @@ internal static class AgentMessages
                 ContainerId = new() { Value = executor.ContainerId },
                 ContainerStatus = ExecutorUsage.StatusOf(executor),
                 ResourceStatistics = ExecutorUsage.Of(executor, agent.Now),
-            }),
-            .. showNested ? Nested(agent) : [],
-        ],
-    };
+            });
+        if (showNested)
+        {
+            containers = containers.Concat(Nested(agent));
+        }
+
+        return new() { Containers = [.. containers] };
+    }
 
     /// <summary>
     /// Containers inside others: their parent is in their status only (src/internal/evolve.cpp).

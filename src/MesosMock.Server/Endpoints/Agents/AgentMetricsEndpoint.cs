@@ -17,7 +17,7 @@ internal sealed class AgentMetricsEndpoint(EndpointServices services)
         var agent = await AgentReader.ReadAsync(services, context);
         await JsonResponse.SendObjectAsync(context, (ref json) =>
         {
-            foreach (var (prefix, name, value) in MetricGroup.Sort(AgentMetrics.Of(agent)))
+            foreach (var (prefix, name, value) in MetricGroup.Sort(AgentMetrics.Collect(agent)))
             {
                 json.Key(prefix, name);
                 json.Number(value);
@@ -30,7 +30,7 @@ internal sealed class AgentMetricsEndpoint(EndpointServices services)
 internal static class AgentMetrics
 {
     // src/slave/constants.hpp: DEFAULT_FETCHER_CACHE_SIZE.
-    private const double FetcherCacheBytes = 2L << 30;
+    private const double FetcherCacheBytes = 2L * 1024 * 1024 * 1024;
 
     private static readonly (string Name, TaskState State)[] LivingStates =
     [
@@ -45,7 +45,7 @@ internal static class AgentMetrics
         ("tasks_gone", TaskState.Gone),
     ];
 
-    // There is no such thing here, or it never goes wrong.
+    // These count things that never happen in the mock.
     private static readonly string[] Zeros =
     [
         "container_launch_errors", "executors_terminating",
@@ -53,13 +53,14 @@ internal static class AgentMetrics
         "valid_framework_messages",
     ];
 
-    public static IEnumerable<MetricGroup> Of(AgentProcessView agent)
+    public static IEnumerable<MetricGroup> Collect(AgentProcessView agent)
     {
         var executors = agent.Frameworks.SelectMany(framework => framework.Executors)
             .Where(executor => !executor.IsCompleted).ToArray();
         var states = executors.SelectMany(executor => executor.Tasks)
             .Where(task => task.IsLive).ToLookup(task => task.State);
-        var (total, used) = (agent.Agent.Total, agent.Used);
+        var total = agent.Agent.Total;
+        var used = agent.Used;
         (string Name, double Value)[] values =
         [
             ("uptime_secs", (agent.Now - agent.StartedAt).TotalSeconds),
@@ -79,14 +80,15 @@ internal static class AgentMetrics
             .. ResourceMetrics("", total.NonRevocable, used.NonRevocable),
             .. ResourceMetrics("_revocable", total.Revocable, used.Revocable),
         ];
-        return values
-            .Select(metric => MetricGroup.Of(WireNames.AgentMetrics + metric.Name, metric.Value))
-            .Concat(OfParts(agent).Select(metric => MetricGroup.Of(metric.Name, metric.Value)))
-            .Concat(HostMetrics.Take());
+        var own = values.Select(
+            metric => MetricGroup.Of(WireNames.AgentMetrics + metric.Name, metric.Value));
+        var components = ComponentMetrics(agent)
+            .Select(metric => MetricGroup.Of(metric.Name, metric.Value));
+        return own.Concat(components).Concat(HostMetrics.Read());
     }
 
     /// <summary>The metrics of an agent's containerizer, garbage collector and so on.</summary>
-    private static (string Name, double Value)[] OfParts(AgentProcessView agent) =>
+    private static (string Name, double Value)[] ComponentMetrics(AgentProcessView agent) =>
     [
         ("containerizer/fetcher/cache_size_total_bytes", FetcherCacheBytes),
         ("containerizer/fetcher/cache_size_used_bytes", 0),
@@ -107,14 +109,24 @@ internal static class AgentMetrics
     /// </summary>
     private static int PathsToRemove(AgentFrameworkView framework)
     {
-        var paths = (framework.IsCompleted ? 1 : 0) + framework.Executors.Sum(executor =>
+        var paths = framework.Executors.Sum(PathsToRemove);
+        if (framework.IsCompleted)
         {
-            var folder = executor.IsCompleted ? 1 : 0;
-            return folder + (executor.IsCommand ? executor.Tasks.Count(IsGone) : folder);
-        });
-        return framework.Info.Checkpoint ? 2 * paths : paths;
+            paths++;
+        }
 
-        static bool IsGone(AgentTaskView task) => !task.IsKept;
+        return framework.Info.Checkpoint ? 2 * paths : paths;
+    }
+
+    private static int PathsToRemove(AgentExecutorView executor)
+    {
+        var executorFolders = executor.IsCompleted ? 1 : 0;
+
+        // A command executor has one run for each task. The only run of another ends with it.
+        var runFolders = executor.IsCommand
+            ? executor.Tasks.Count(task => !task.IsKept)
+            : executorFolders;
+        return executorFolders + runFolders;
     }
 
     private static bool IsRegistering(AgentExecutorView executor) =>
@@ -126,7 +138,8 @@ internal static class AgentMetrics
     {
         foreach (var name in new[] { "cpus", "gpus", "mem", "disk" })
         {
-            var (total, used) = (all.Scalar(name), inUse.Scalar(name));
+            var total = all.Scalar(name);
+            var used = inUse.Scalar(name);
             yield return ($"{name}{kind}_total", total);
             yield return ($"{name}{kind}_used", used);
             yield return ($"{name}{kind}_percent", total > 0 ? used / total : 0);

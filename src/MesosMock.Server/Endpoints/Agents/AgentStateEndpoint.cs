@@ -65,9 +65,10 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
                 .SelectMany(AgentSideModel.AllocatedTo),
         ];
         json.StartObject("reserved_resources_allocated"u8);
-        foreach (var role in allocated.GroupBy(EndpointResources.RoleOf)
+        var reservedByRole = allocated.GroupBy(EndpointResources.RoleOf)
             .Where(role => role.Key is not null)
-            .OrderBy(role => role.Key, StringComparer.Ordinal))
+            .OrderBy(role => role.Key, StringComparer.Ordinal);
+        foreach (var role in reservedByRole)
         {
             json.Key(role.Key!); // the others are left out above
             ResourceSums.Write([.. role], ref json);
@@ -91,7 +92,7 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
 
         Json.Optional("external_log_file"u8, services.Options.LogFile, ref json);
         json.Name("flags"u8);
-        Json.Texts(AgentFlags.Of(process, services.Options), ref json);
+        Json.Texts(AgentFlags.Collect(process, services.Options), ref json);
     }
 }
 

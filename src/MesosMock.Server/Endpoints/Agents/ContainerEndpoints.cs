@@ -12,26 +12,29 @@ internal sealed class ContainersEndpoint(EndpointServices services)
     public async Task HandleAsync(HttpContext context)
     {
         var query = RequestQuery.Of(context);
-        var (container, framework, executor) =
-            (query["container_id"], query["framework_id"], query["executor_id"]);
-        if ((container is not null && (framework ?? executor) is not null)
-            || (container is null && executor is not null && framework is null))
+        var container = query["container_id"];
+        var framework = query["framework_id"];
+        var executor = query["executor_id"];
+        var hasFrameworkOrExecutor = framework is not null || executor is not null;
+        var mixesFilters = container is not null && hasFrameworkOrExecutor;
+        var lacksFramework = executor is not null && framework is null;
+        if (mixesFilters || lacksFramework)
         {
             await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, WrongFilter);
             return;
         }
 
         var agent = await AgentReader.ReadAsync(services, context);
-        var wanted = ExecutorUsage.Running(agent).Where(usage =>
-            (container is null || usage.ContainerId == container)
-            && (framework is null || usage.FrameworkId.Value == framework)
-            && (executor is null || usage.Id.Value == executor));
-        await JsonResponse.SendObjectsAsync(context, wanted, (usage, ref json) =>
+        var wanted = ExecutorUsage.Running(agent)
+            .Where(running => container is null || running.ContainerId == container)
+            .Where(running => framework is null || running.FrameworkId.Value == framework)
+            .Where(running => executor is null || running.Id.Value == executor);
+        await JsonResponse.SendObjectsAsync(context, wanted, (running, ref json) =>
         {
-            Json.Member("container_id"u8, usage.ContainerId, ref json);
-            ExecutorUsage.WriteMembers(usage, agent.Now, ref json);
+            Json.Member("container_id"u8, running.ContainerId, ref json);
+            ExecutorUsage.WriteMembers(running, agent.Now, ref json);
             json.Name("status"u8);
-            SortedJson.Write(ExecutorUsage.StatusOf(usage), ref json);
+            SortedJson.Write(ExecutorUsage.StatusOf(running), ref json);
         });
     }
 }
@@ -54,7 +57,7 @@ internal sealed class StatisticsEndpoint(EndpointServices services)
 
 /// <summary>
 /// What executors use: drawn from the seed, and growing with simulated time. An agent with the
-/// default isolators tells these of its <c>ResourceStatistics</c>.
+/// default isolators reports the same fields of <c>ResourceStatistics</c>.
 /// </summary>
 internal static class ExecutorUsage
 {
@@ -72,7 +75,7 @@ internal static class ExecutorUsage
     /// image (src/slave/containerizer/docker.cpp, DockerContainerizerProcess::usage).
     /// </summary>
     public static bool HasStatistics(AgentExecutorView executor) =>
-        executor.Container is not null || executor.Info.Container?.Type != ContainerInfoType.Docker;
+        executor.Container is not null || !IsDocker(executor);
 
     /// <summary>Writes whose container it is and what it uses; keys in alphabetical order.
     /// </summary>
@@ -94,7 +97,7 @@ internal static class ExecutorUsage
     /// (src/slave/containerizer/docker.cpp, DockerContainerizerProcess::status).
     /// </summary>
     public static ContainerStatus StatusOf(AgentExecutorView executor) =>
-        executor.Container is { } known && executor.Info.Container?.Type != ContainerInfoType.Docker
+        executor.Container is { } known && !IsDocker(executor)
             ? WithNamedNetworks(known)
             : new() { ContainerId = new() { Value = executor.ContainerId } };
 
@@ -111,7 +114,8 @@ internal static class ExecutorUsage
     {
         var limits = AgentSideModel.AllocatedTo(executor).ToLookup(
             resource => resource.Name, resource => resource.Scalar?.Value ?? 0);
-        var (cpus, mem) = (limits["cpus"].Sum(), limits["mem"].Sum());
+        var cpus = limits["cpus"].Sum();
+        var mem = limits["mem"].Sum();
         var seconds = executor.Tasks.Sum(task => BusySeconds(task, now));
         var used = executor.Tasks.Where(task => task is { IsQueued: false, IsLive: true })
             .Sum(task => task.MemoryShare * task.Task.Resources.Mem);
@@ -130,6 +134,9 @@ internal static class ExecutorUsage
         };
     }
 
+    private static bool IsDocker(AgentExecutorView executor) =>
+        executor.Info.Container?.Type == ContainerInfoType.Docker;
+
     /// <summary>The processors' time that a task took since it runs; it only grows.</summary>
     private static double BusySeconds(AgentTaskView task, Instant now)
     {
@@ -138,7 +145,12 @@ internal static class ExecutorUsage
             return 0;
         }
 
-        var end = task.HasEnded ? task.ReachedAt(task.State) ?? start : now;
+        var end = now;
+        if (task.HasEnded)
+        {
+            end = task.ReachedAt(task.State) ?? start;
+        }
+
         return Math.Max(0, (end - start).TotalSeconds) * task.CpuShare * task.Task.Resources.Cpus;
     }
 }

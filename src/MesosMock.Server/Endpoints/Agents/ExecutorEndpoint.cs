@@ -39,23 +39,35 @@ internal sealed class ExecutorEndpoint(EndpointServices services)
 
     private async Task SubscribeAsync(HttpContext context, AgentId agent, Call call)
     {
-        var format = AcceptedFormat.Of(context);
-        var refusal = format is null
-            ? AcceptedFormat.Refusal
-            : await services.Loop.ReadAsync(
-                cluster => ExecutorCalls.Refuse(agent, call, cluster.Simulator));
-        await (refusal is null && format is { } accepted
-            ? _subscriptions.ServeAsync(context, agent, call, accepted)
-            : _calls.RefuseAsync(context, refusal.GetValueOrDefault()));
+        if (AcceptedFormat.Negotiate(context) is not { } format)
+        {
+            await _calls.RefuseAsync(context, AcceptedFormat.Refusal);
+            return;
+        }
+
+        if (await FindRefusalAsync(agent, call) is { } refusal)
+        {
+            await _calls.RefuseAsync(context, refusal);
+            return;
+        }
+
+        await _subscriptions.ServeExecutorAsync(context, agent, call, format);
     }
 
     private async Task CallAsync(HttpContext context, AgentId agent, Call call)
     {
-        var reply = await services.Loop.ReadAsync(
-                cluster => ExecutorCalls.Refuse(agent, call, cluster.Simulator))
-            ?? await services.Loop.PostAsync(new Command.Executor(agent, null, call));
-        await (reply.IsSuccess
-            ? PlainResponse.SendReply(context, reply)
-            : _calls.RefuseAsync(context, reply));
+        var refusal = await FindRefusalAsync(agent, call);
+        var reply = refusal
+            ?? await services.Loop.PostAsync(new Command.Executor(agent, StreamId: null, call));
+        if (!reply.IsSuccess)
+        {
+            await _calls.RefuseAsync(context, reply);
+            return;
+        }
+
+        await PlainResponse.SendReply(context, reply);
     }
+
+    private ValueTask<CallReply?> FindRefusalAsync(AgentId agent, Call call) =>
+        services.Loop.ReadAsync(cluster => ExecutorCalls.Refuse(agent, call, cluster.Simulator));
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 using MesosMock.Protocol.V1;
@@ -20,13 +21,12 @@ internal sealed class SandboxFiles : IFiles
         var options = services.Options;
         _files = new() { WorkDirectory = services.Loop.Processes?.Directory };
 
-        // The log is the master's, too, and an agent may not ask for credentials.
-        if (options is
-            {
-                LogFile: { } log,
-                Authentication: { AuthenticatesReadOnly: false, AuthenticatesReadWrite: false },
-                Cluster.Acls: null,
-            })
+        // The log is shared with the master, so an agent shows it only if the master does not
+        // protect it.
+        var isProtected = options.Authentication.AuthenticatesReadOnly
+            || options.Authentication.AuthenticatesReadWrite
+            || options.Cluster.Acls is not null;
+        if (options.LogFile is { } log && !isProtected)
         {
             _files.Attach(WireNames.AgentLog, log);
             _attached[WireNames.AgentLog] = _files.Attached[WireNames.AgentLog];
@@ -37,7 +37,7 @@ internal sealed class SandboxFiles : IFiles
             var sandbox = new Sandbox(executor);
             foreach (var path in sandbox.Paths)
             {
-                // Of several runs the last one is the latest.
+                // A later run of an executor replaces an earlier one as `latest`.
                 if (executor.Sandbox is { } real)
                 {
                     _files.Attach(path, real);
@@ -62,9 +62,12 @@ internal sealed class SandboxFiles : IFiles
             return _files.Browse(virtualPath);
         }
 
-        return sandbox.Entries.ContainsKey(rest) ? []
-            : sandbox.IsDirectory(rest) ? [.. sandbox.List(rest, path)]
-            : null;
+        if (sandbox.Entries.ContainsKey(rest))
+        {
+            return [];
+        }
+
+        return sandbox.IsDirectory(rest) ? [.. sandbox.List(rest, path)] : null;
     }
 
     public FoundFile? Find(string path)
@@ -74,28 +77,34 @@ internal sealed class SandboxFiles : IFiles
             return _files.Find(path);
         }
 
-        return sandbox.Entries.TryGetValue(rest, out var write) ? new WrittenFile(rest, write)
-            : sandbox.IsDirectory(rest) ? new WrittenFile(rest, null)
-            : null;
+        var name = rest.Split('/')[^1];
+        if (sandbox.Entries.TryGetValue(rest, out var write))
+        {
+            return new GeneratedFile(name, write);
+        }
+
+        return sandbox.IsDirectory(rest) ? new GeneratedFile(name, Write: null) : null;
     }
 
-    private bool TryResolve(string path, out Sandbox sandbox, out string rest)
+    /// <summary>Finds the sandbox at the longest prefix of a path.</summary>
+    private bool TryResolve(string path, [NotNullWhen(true)] out Sandbox? sandbox, out string rest)
     {
         for (var end = path.Length; end > 0; end = path.LastIndexOf('/', end - 1))
         {
-            if (_sandboxes.TryGetValue(path[..end], out sandbox!))
+            if (_sandboxes.TryGetValue(path[..end], out sandbox))
             {
                 rest = path[end..].TrimStart('/');
                 return true;
             }
         }
 
-        (sandbox, rest) = (null!, "");
+        sandbox = null;
+        rest = "";
         return false;
     }
 
-    private sealed record WrittenFile(string Path, Func<string>? Write)
-        : FoundFile(Path[(Path.LastIndexOf('/') + 1)..], Write is null)
+    private sealed record GeneratedFile(string Name, Func<string>? Write)
+        : FoundFile(Name, IsDirectory: Write is null)
     {
         public override Stream Open() => new MemoryStream(Encoding.UTF8.GetBytes(Write!()));
     }
@@ -105,6 +114,7 @@ internal sealed class SandboxFiles : IFiles
 internal sealed class Sandbox
 {
     private const string Latest = "latest";
+    private const int DirectoryBytes = 4096;
 
     private readonly AgentExecutorView _executor;
 
@@ -153,20 +163,25 @@ internal sealed class Sandbox
     /// <param name="shown">The path by which somebody asks for it.</param>
     public IEnumerable<FileEntry> List(string path, string shown)
     {
-        var start = path.Length == 0 ? 0 : path.Length + 1;
-        var below = Entries
-            .Where(entry => start == 0
-                || entry.Key.StartsWith($"{path}/", StringComparison.Ordinal))
-            .GroupBy(entry => entry.Key[start..].Split('/')[0]);
-        var changed = SandboxText.LastChange(_executor.Tasks) - Instant.Epoch;
-        foreach (var entries in below)
+        var prefix = path.Length == 0 ? "" : $"{path}/";
+        var childNames = Entries.Keys
+            .Where(file => file.StartsWith(prefix, StringComparison.Ordinal))
+            .Select(file => file[prefix.Length..].Split('/')[0])
+            .Distinct();
+        var sinceEpoch = SandboxText.LastChange(_executor.Tasks) - Instant.Epoch;
+        var modified = DateTimeOffset.UnixEpoch + sinceEpoch;
+        foreach (var name in childNames)
         {
-            var isFile = entries.First().Key.Length == start + entries.Key.Length;
-            yield return new(
-                $"{shown}/{entries.Key}",
-                isFile ? Encoding.UTF8.GetByteCount(entries.First().Value()) : 4096,
-                DateTimeOffset.UnixEpoch + changed,
-                isFile ? "-rw-r--r--" : "drwxr-xr-x");
+            var childPath = $"{shown}/{name}";
+            if (Entries.TryGetValue(prefix + name, out var write))
+            {
+                var size = Encoding.UTF8.GetByteCount(write());
+                yield return new FileEntry(childPath, size, modified, "-rw-r--r--");
+            }
+            else
+            {
+                yield return new FileEntry(childPath, DirectoryBytes, modified, "drwxr-xr-x");
+            }
         }
     }
 
@@ -187,12 +202,12 @@ internal static class SandboxText
     /// <summary>What their executor did, and why they ended before their time.</summary>
     public static string Errors(IReadOnlyList<AgentTaskView> tasks) => Lines(tasks, Explain);
 
-    public static Instant LastChange(IReadOnlyList<AgentTaskView> tasks) => tasks
-        .Select(task => task.Statuses.IsEmpty
-            ? task.Task.LaunchedAt
-            : Instant.Epoch + TimeSpan.FromSeconds(task.Statuses[^1].Timestamp ?? 0))
-        .DefaultIfEmpty()
-        .Max();
+    public static Instant LastChange(IReadOnlyList<AgentTaskView> tasks) =>
+        tasks.Select(LastChange).DefaultIfEmpty().Max();
+
+    private static Instant LastChange(AgentTaskView task) => task.Statuses.IsEmpty
+        ? task.Task.LaunchedAt
+        : Instant.Epoch + TimeSpan.FromSeconds(task.Statuses[^1].Timestamp ?? 0);
 
     private static string Lines(
         IReadOnlyList<AgentTaskView> tasks,

@@ -170,7 +170,8 @@ internal static class AgentModel
         if (drain.MaxGracePeriod is { } period)
         {
             json.StartObject("max_grace_period"u8);
-            Json.Integer("nanoseconds"u8, period.Ticks * 100, ref json);
+            var nanoseconds = period.Ticks * TimeSpan.NanosecondsPerTick;
+            Json.Integer("nanoseconds"u8, nanoseconds, ref json);
             json.EndObject();
         }
 

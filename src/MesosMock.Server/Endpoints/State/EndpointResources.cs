@@ -12,16 +12,21 @@ internal static class EndpointResources
     public static string? RoleOf(Resource resource) =>
         resource.Reservations is { Count: > 0 } all ? all[^1].Role : null;
 
-    /// <summary>The reserved resources by role, sorted; of all roles without ACLs.</summary>
+    /// <summary>The reserved resources by role, sorted. ACLs may hide some roles.</summary>
     public static SortedDictionary<string, List<Resource>> ReservedOf(
         ResourcesView resources, ViewRights? rights)
     {
         var roles = new SortedDictionary<string, List<Resource>>(StringComparer.Ordinal);
         foreach (var resource in resources.ToWire())
         {
-            if (RoleOf(resource) is { } role && rights?.SeesRole(role) != false)
+            if (RoleOf(resource) is not { } role)
             {
-                Json.EntryOf(roles, role).Add(resource);
+                continue;
+            }
+
+            if (rights is null || rights.SeesRole(role))
+            {
+                Json.GetOrAdd(roles, role).Add(resource);
             }
         }
 
@@ -30,10 +35,7 @@ internal static class EndpointResources
 
     /// <summary>Used or offered resources, with their roles.</summary>
     public static Repeated<Resource> Convert(IEnumerable<RoleResourcesView> byRole) =>
-    [
-        .. byRole.SelectMany(held => held.Resources.ToWire().Select(
-            resource => Convert(resource) with { AllocationInfo = new() { Role = held.Role } })),
-    ];
+        [.. byRole.SelectMany(ConvertAllocated)];
 
     /// <summary>Converts one resource to that format.</summary>
     public static Resource Convert(Resource resource)
@@ -52,4 +54,8 @@ internal static class EndpointResources
                 : null,
         };
     }
+
+    private static IEnumerable<Resource> ConvertAllocated(RoleResourcesView allocated) =>
+        allocated.Resources.ToWire().Select(resource =>
+            Convert(resource) with { AllocationInfo = new() { Role = allocated.Role } });
 }

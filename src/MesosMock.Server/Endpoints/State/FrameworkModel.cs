@@ -21,13 +21,7 @@ internal static class FrameworkModel
         Json.Member("name"u8, info.Name, ref json);
         ResourceSums.Write("used_resources"u8, framework.Used.ToWire(), ref json);
         ResourceSums.Write("offered_resources"u8, framework.Offered.ToWire(), ref json);
-        Json.List(
-            "capabilities"u8,
-            info.Capabilities,
-            static (capability, ref json) => json.Word(
-                FrameworkInfoCapabilityTypeCodec.Table.NameOf(
-                    capability.Type ?? FrameworkInfoCapabilityType.Unknown)),
-            ref json);
+        Json.List("capabilities"u8, info.Capabilities, WriteCapability, ref json);
         Json.Member("hostname"u8, info.Hostname, ref json);
         Json.Member("webui_url"u8, info.WebuiUrl, ref json);
         Json.Member("active"u8, framework.IsActive, ref json);
@@ -62,7 +56,7 @@ internal static class FrameworkModel
                 return;
             }
 
-            // Mesos has begun the object before it asks.
+            // Mesos opens the object before it checks the ACLs, so a hidden executor is {}.
             json.StartObject();
             json.EndObject();
         }
@@ -124,6 +118,12 @@ internal static class FrameworkModel
         {
             Json.Member("role"u8, info.Role ?? "*", ref json);
         }
+    }
+
+    private static void WriteCapability(FrameworkInfoCapability capability, ref JsonOutput json)
+    {
+        var type = capability.Type ?? FrameworkInfoCapabilityType.Unknown;
+        json.Word(FrameworkInfoCapabilityTypeCodec.Table.NameOf(type));
     }
 
     private static void WriteOffer(OfferView offer, ref JsonOutput json)

@@ -107,21 +107,25 @@ internal static class Json
     }
 
     /// <summary>Finds an entry, or adds an empty one.</summary>
-    public static T EntryOf<T>(IDictionary<string, T> all, string name)
+    public static T GetOrAdd<T>(IDictionary<string, T> all, string name)
         where T : new()
     {
         if (!all.TryGetValue(name, out var found))
         {
-            all.Add(name, found = new());
+            found = new T();
+            all.Add(name, found);
         }
 
         return found;
     }
 
     /// <summary>Ranges as text: <c>[1-5, 7-7]</c>.</summary>
-    public static string TextOf(IEnumerable<ValueRange> ranges) =>
-        $"[{string.Join(", ", ranges.Select(range => $"{range.Begin}-{range.End}"))}]";
+    public static string TextOf(IEnumerable<ValueRange> ranges)
+    {
+        var texts = ranges.Select(range => $"{range.Begin}-{range.End}");
+        return $"[{string.Join(", ", texts)}]";
+    }
 
     /// <summary>A set as text: <c>{a, b}</c>.</summary>
-    public static string TextOf(IEnumerable<string> items) => $"{{{string.Join(", ", items)}}}";
+    public static string TextOf(IEnumerable<string> items) => "{" + string.Join(", ", items) + "}";
 }

@@ -13,7 +13,7 @@ internal sealed class ResourceSums
     private SortedDictionary<string, long>? _others;
     private SortedDictionary<string, List<ValueRange>>? _ranges;
 
-    // In the order in which they come.
+    // The keys of each inner dictionary are a set's items, in the order in which they came.
     private SortedDictionary<string, OrderedDictionary<string, bool>>? _sets;
 
     private long _cpus;
@@ -78,7 +78,7 @@ internal sealed class ResourceSums
         var sums = new SortedDictionary<string, long>(StringComparer.Ordinal);
         foreach (var resource in resources)
         {
-            sums[resource.Name] = sums.GetValueOrDefault(resource.Name) + resource.Type switch
+            var thousandths = resource.Type switch
             {
                 ValueKind.Scalar => Thousandths(resource),
                 ValueKind.Ranges => RangesOf(resource)
@@ -86,6 +86,7 @@ internal sealed class ResourceSums
                 ValueKind.Set => (resource.Set?.Item.Count ?? 0) * 1000L,
                 _ => 0,
             };
+            sums[resource.Name] = sums.GetValueOrDefault(resource.Name) + thousandths;
         }
 
         json.StartObject(name);
@@ -107,10 +108,12 @@ internal sealed class ResourceSums
                 Add(name, Thousandths(resource));
                 break;
             case ValueKind.Ranges when RangesOf(resource) is { Count: > 0 } ranges:
-                Json.EntryOf(_ranges ??= new(StringComparer.Ordinal), name).AddRange(ranges);
+                _ranges ??= new(StringComparer.Ordinal);
+                Json.GetOrAdd(_ranges, name).AddRange(ranges);
                 break;
             case ValueKind.Set when resource.Set is { Item.Count: > 0 } set:
-                var names = Json.EntryOf(_sets ??= new(StringComparer.Ordinal), name);
+                _sets ??= new(StringComparer.Ordinal);
+                var names = Json.GetOrAdd(_sets, name);
                 foreach (var item in set.Item)
                 {
                     names.TryAdd(item, true);
@@ -124,10 +127,18 @@ internal sealed class ResourceSums
     {
         switch (name)
         {
-            case "cpus": _cpus += thousandths; break;
-            case "gpus": _gpus += thousandths; break;
-            case "mem": _mem += thousandths; break;
-            case "disk": _disk += thousandths; break;
+            case "cpus":
+                _cpus += thousandths;
+                break;
+            case "gpus":
+                _gpus += thousandths;
+                break;
+            case "mem":
+                _mem += thousandths;
+                break;
+            case "disk":
+                _disk += thousandths;
+                break;
             default:
                 _others ??= new(StringComparer.Ordinal);
                 _others[name] = _others.GetValueOrDefault(name) + thousandths;

@@ -8,7 +8,7 @@ internal static class TaskModel
     public static void Write(TaskView task, ref JsonOutput json) =>
         Write(task, task.State, task.Statuses, ref json);
 
-    /// <summary>Writes a task of which somebody else than the master knows more.</summary>
+    /// <summary>Writes a task with the given state and statuses, such as an agent's.</summary>
     public static void Write(
         TaskView task,
         TaskState state,
