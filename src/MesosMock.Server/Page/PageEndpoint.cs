@@ -20,10 +20,12 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
     {
         var own = context.Request.Host.HasValue
             ? context.Request.Host
-            : new($"{context.Connection.LocalIpAddress}", context.Connection.LocalPort);
+            : new HostString($"{context.Connection.LocalIpAddress}", context.Connection.LocalPort);
 
         // The client's Host header is also right behind a mapped port.
-        var master = Url(isAtMaster ? own : Beside(own, _options.Address, _options.Cluster.Port));
+        var masterHost =
+            isAtMaster ? own : OtherListener(own, _options.Address, _options.Cluster.Port);
+        var master = Url(masterHost);
         var isLive = !isAtMaster || _options.IsControlHere;
         var nonce = Guid.NewGuid().ToString("N");
         var page = PageFiles.Fill(new Dictionary<string, string>
@@ -57,11 +59,13 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
         WebUtility.HtmlEncode($"{_options.Tls.Scheme}://{host.Value}");
 
     /// <summary>Names the mock's other listener for a client that has reached this one.</summary>
-    private HostString Beside(HostString own, IPAddress address, int port)
+    private HostString OtherListener(HostString own, IPAddress address, int port)
     {
-        var hasOwnName = address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any)
-            || _options.Address.Equals(_options.ControlAddress ?? _options.Address);
-        return new(hasOwnName && own.Host.Length > 0 ? own.Host : $"{address}", port);
+        var isWildcard = address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any);
+        var sharesAddress = _options.Address.Equals(_options.ControlAddress ?? _options.Address);
+        var hasSameName = isWildcard || sharesAddress;
+        var host = hasSameName && own.Host.Length > 0 ? own.Host : $"{address}";
+        return new HostString(host, port);
     }
 
     private string WhyNotLive(HostString own)
@@ -73,25 +77,25 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
         }
 
         const string Moved = "The control API has its own listener, and the live page is there";
-        if ((_options.ControlPort ?? _options.Port) is not (> 0 and var port))
+        var port = _options.ControlPort ?? _options.Port;
+        if (port <= 0)
         {
             return $"{Moved}. The mock names its address when it starts.";
         }
 
-        var url = Url(Beside(own, _options.ControlAddress ?? _options.Address, port));
+        var url = Url(OtherListener(own, _options.ControlAddress ?? _options.Address, port));
         return $"{Moved}: <a href=\"{url}/\">{url}</a>";
     }
 
     private async Task<string> FiguresAsync()
     {
         var figures = await services.Loop.ReadAsync(cluster => cluster.Figures);
-        return Figure(
-            "agents", figures.Agents.FirstOrDefault(pair => pair.Key == "registered").Value)
+        var agents = figures.Agents.FirstOrDefault(pair => pair.Key == "registered").Value;
+        var running = figures.Tasks.FirstOrDefault(pair => pair.Key == TaskState.Running).Value;
+        return Figure("agents", agents)
             + Figure("frameworks", figures.FrameworksConnected)
             + Figure("offers", figures.Offers)
-            + Figure(
-                "tasks running",
-                figures.Tasks.FirstOrDefault(task => task.Key == TaskState.Running).Value)
+            + Figure("tasks running", running)
             + Figure("tasks ended", figures.TaskEnds.Sum(end => end.Value))
             + Figure("faults fired", figures.FaultsFired);
     }
@@ -105,12 +109,15 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
         + Link("", $"{ControlEndpoint.Path}/state", "The state of the mock.")
         + Link("", $"{ControlEndpoint.Path}/journal", "What happened so far.");
 
-    private static string Rows(string root, bool isForReading) => string.Concat(
-        from endpoint in EndpointTable.OfMaster.Concat(EndpointTable.Own)
-        where endpoint.Help.Length > 0 && endpoint.IsForReading == isForReading
-        select isForReading
-            ? Link(root, endpoint.Path, endpoint.Help)
-            : Row($"<code>{endpoint.Path}</code>", endpoint.Help));
+    private static string Rows(string root, bool isForReading)
+    {
+        var endpoints = EndpointTable.OfMaster.Concat(EndpointTable.Own)
+            .Where(endpoint => endpoint.Help.Length > 0 && endpoint.IsForReading == isForReading);
+        var rows = isForReading
+            ? endpoints.Select(endpoint => Link(root, endpoint.Path, endpoint.Help))
+            : endpoints.Select(endpoint => Row($"<code>{endpoint.Path}</code>", endpoint.Help));
+        return string.Concat(rows);
+    }
 
     private static string Link(string root, string path, string help) =>
         Row($"<a href=\"{root}{path}\"><code>{path}</code></a>", help);

@@ -26,7 +26,7 @@ internal static partial class PageFiles
     /// <summary>Writes the page, in one pass: values are never searched for placeholders.</summary>
     /// <param name="values">The HTML for each <c>{{name}}</c> in it.</param>
     public static string Fill(IReadOnlyDictionary<string, string> values) =>
-        Place().Replace(Html, place => place.Groups[1].Value switch
+        Placeholder().Replace(Html, match => match.Groups[1].Value switch
         {
             "style" => Style,
             "script" => Script,
@@ -42,5 +42,5 @@ internal static partial class PageFiles
     }
 
     [GeneratedRegex(@"\{\{([a-z]+)\}\}")]
-    private static partial Regex Place();
+    private static partial Regex Placeholder();
 }

@@ -1,6 +1,6 @@
 // Calls the control API of the listener that served the page.
 
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 const TOKEN_KEY = "mesosmock.token";
 
 // The whole Authorization header; empty for none.
@@ -30,14 +30,15 @@ async function call(path, request) {
   headers["X-Requested-With"] = "page";
   if (token) headers.Authorization = token;
 
-  let response, text;
+  let response;
+  let text;
   try {
     response = await fetch(`mesosmock/v1/${path}`, {
       method: request ? "POST" : "GET",
       body: request && JSON.stringify(request),
       headers,
       cache: "no-store",
-      signal: AbortSignal.timeout(PATIENCE_MS),
+      signal: AbortSignal.timeout(TIMEOUT_MS),
     });
     text = await response.text();
   } catch {

@@ -67,15 +67,20 @@ function press({ kind, random, none }, line) {
   const item = chosen[kind];
 
   // A random agent is usually healthy, so this heals all agents.
-  const target = item ? selectorOf(kind, item) : line.startsWith("agents heal") ? "all" : random;
+  const defaultTarget = line.startsWith("agents heal") ? "all" : random;
+  const target = item ? selectorOf(kind, item) : defaultTarget;
 
   // Selectors cannot escape these characters.
   const warning = item && /[*?]/.test(target) ? "The id has * or ?, so others may match, too." : "";
-  return act(line.replace("@", () => target), warning, target === random ? none : undefined);
+  const noTargetText = target === random ? none : undefined;
+
+  // With a function as the replacement, a $ in the target has no special meaning.
+  return act(line.replace("@", () => target), warning, noTargetText);
 }
 
 function buildGroup(group) {
-  const [note, clear] = [element("span", "", group.note ?? ""), element("button", "pick", "clear")];
+  const note = element("span", "", group.note ?? "");
+  const clear = element("button", "pick", "clear");
   const node = element("div", "group", element("p", "", element("b", "", group.title), note));
   node.setAttribute("role", "group");
   node.setAttribute("aria-label", group.title);
@@ -132,17 +137,23 @@ async function loadCatalogue() {
 
 /**
  * Runs a line, one at a time, and shows its result. Resolves to whether it was run.
- * `none` replaces the mock's message if the line's selector matches nothing.
+ * `noTargetText` replaces the mock's message if the line's selector matches nothing.
  */
-async function act(line, warning = "", none = undefined) {
+async function act(line, warning = "", noTargetText = undefined) {
   if (whyOff() || isActing) return false;
   isActing = true;
   try {
-    if (!await mayRun(line, warning, none)) return false;
+    if (!await mayRun(line, warning, noTargetText)) return false;
     const { status, body, error } = await call("actions", { action: line });
-    if (body) showResult("good", body.action, `Done: ${body.effect}`);
-    else if (status === 0) showResult("warn", line, `${error} The action may have run.`);
-    else showRefusal(line, error, none);
+    if (body) {
+      showResult("good", body.action, `Done: ${body.effect}`);
+    } else if (status === 0) {
+      showResult("warn", line, `${error} The action may have run.`);
+    } else {
+      const hasNoTarget = status === 404;
+      showRefusal(line, error, hasNoTarget ? noTargetText : undefined);
+    }
+
     refresh();
     return body !== undefined;
   } finally {
@@ -151,7 +162,7 @@ async function act(line, warning = "", none = undefined) {
 }
 
 /** Asks first if the action is final, or if the catalogue of actions is missing. */
-async function mayRun(line, warning, none) {
+async function mayRun(line, warning, noTargetText) {
   const words = `${line.toLowerCase().split(/\s+/).join(" ")} `;
   const action = catalogue.find(entry => words.startsWith(`${entry.name} `));
   if (catalogue.length > 0 && action?.danger !== "final" && !warning) return true;
@@ -159,7 +170,9 @@ async function mayRun(line, warning, none) {
   const { body, error } = await call("check", { lines: [line] });
   const refusal = error ?? body.reasons[0];
   if (refusal) {
-    showRefusal(line, refusal, none);
+    // Unlike `actions`, `check` gives no status for a line.
+    const hasNoTarget = refusal.includes(" matches no ");
+    showRefusal(line, refusal, hasNoTarget ? noTargetText : undefined);
     return false;
   }
 
@@ -173,13 +186,19 @@ function ask(line, text) {
   setText(byId("ask-text"), text);
   dialog.returnValue = "";
   dialog.showModal();
-  return new Promise(resolve => dialog.onclose = () => resolve(dialog.returnValue === "yes"));
+  return new Promise(resolve => {
+    dialog.onclose = () => resolve(dialog.returnValue === "yes");
+  });
 }
 
 /** A refusal disappears after a while, because the cluster's state changes. */
-function showRefusal(line, reason, none) {
-  if (none && reason.includes(" matches no ")) showResult("warn", "", none);
-  else showResult("bad", line, `Refused: ${reason}`);
+function showRefusal(line, reason, friendlyText) {
+  if (friendlyText) {
+    showResult("warn", "", friendlyText);
+  } else {
+    showResult("bad", line, `Refused: ${reason}`);
+  }
+
   resultTimer = setTimeout(() => {
     byId("result").removeAttribute("class");
     setText(byId("result-line"), "");
@@ -203,6 +222,9 @@ function buildChaos() {
     event.preventDefault();
     const field = byId("line");
     const line = field.value.trim();
-    if (line && await act(line) && field.value.trim() === line) field.value = "";
+    if (!line) return;
+
+    const hasRun = await act(line);
+    if (hasRun && field.value.trim() === line) field.value = "";
   };
 }

@@ -43,7 +43,8 @@ function addEvents(news) {
 function showCluster(overview) {
   const { clock, counts, agents, tasks, frameworks, waits } = overview;
   setText(byId("clock"), `${timeOf(clock.now)} UTC`);
-  setText(byId("speed"), clock.paused ? "paused" : clock.speed === 1 ? "" : `${clock.speed}×`);
+  const speed = clock.speed === 1 ? "" : `${clock.speed}×`;
+  setText(byId("speed"), clock.paused ? "paused" : speed);
   setText(byId("seed"), overview.seed);
   byId("welcome").hidden = frameworks.total > 0;
   byId("tasks-box").hidden = tasks.total === 0;
@@ -71,28 +72,33 @@ function showCount(name, listed, total, none, order = "") {
 
 function tilesOf({ counts, frameworks, faults }) {
   const ends = Object.entries(counts.ends);
-  const sum = some => some.reduce((all, [, count]) => all + count, 0);
+  const sum = entries => entries.reduce((total, [, count]) => total + count, 0);
   const broken = sum(ends.filter(([state]) => toneOf(state) === "bad"));
-  const [away, absent] = [counts.agents - counts.agents_well, frameworks.total - counts.connected];
-  const tile = (name, value, note, tone) => ({ name, value, note, tone: tone || "" });
+  const away = counts.agents - counts.agents_well;
+  const absent = frameworks.total - counts.connected;
+  const frameworksNote = absent
+    ? `${number(absent)} disconnected`
+    : `${counted(counts.offers, "offer")} out`;
+  const tasksNote = counts.unreachable
+    ? `${number(counts.unreachable)} unreachable`
+    : `of ${number(counts.living)}`;
+  const toneIfAny = (count, tone) => count > 0 ? tone : "";
+  const tile = (name, value, note, tone = "") => ({ name, value, note, tone });
   return [
-    tile("agents up", counts.agents_well, `of ${number(counts.agents)}`, away && "bad"),
-    tile("frameworks", counts.connected,
-      absent ? `${number(absent)} disconnected` : `${counted(counts.offers, "offer")} out`,
-      absent && "bad"),
-    tile("tasks running", counts.running,
-      counts.unreachable
-        ? `${number(counts.unreachable)} unreachable`
-        : `of ${number(counts.living)}`,
-      counts.unreachable && "warn"),
+    tile("agents up", counts.agents_well, `of ${number(counts.agents)}`, toneIfAny(away, "bad")),
+    tile("frameworks", counts.connected, frameworksNote, toneIfAny(absent, "bad")),
+    tile("tasks running", counts.running, tasksNote, toneIfAny(counts.unreachable, "warn")),
     tile("tasks ended", sum(ends), `${number(broken)} failed or lost`),
-    tile("waiting", counts.waits, "for the framework", counts.waits && "warn"),
-    tile("faults", faults.total, `${number(counts.faults_fired)} fired`, faults.total && "warn"),
+    tile("waiting", counts.waits, "for the framework", toneIfAny(counts.waits, "warn")),
+    tile("faults", faults.total, `${number(counts.faults_fired)} fired`,
+      toneIfAny(faults.total, "warn")),
   ];
 }
 
 function tileRow() {
-  const [value, name, note] = [element("b"), element("span"), element("span", "hint")];
+  const value = element("b");
+  const name = element("span");
+  const note = element("span", "hint");
   const node = element("li", "", value, name, note);
   return [node, tile => {
     setClass(node, tile.tone);
@@ -115,8 +121,11 @@ function picker(kind) {
 
 function agentCard() {
   const [button, pick] = picker("agent");
-  const [badge, host, load] = [element("span"), element("p", "hint"), element("i")];
-  const [cells, more] = [element("div", "cells"), element("p", "hint")];
+  const badge = element("span");
+  const host = element("p", "hint");
+  const load = element("i");
+  const cells = element("div", "cells");
+  const more = element("p", "hint");
   const top = element("div", "top", button, badge);
   const node = element("li", "", top, host, element("div", "load", load), cells, more);
 
@@ -129,7 +138,8 @@ function agentCard() {
     setBadge(badge, toneOf(agent.state), agent.state);
     setText(host, agent.hostname);
     host.title = `${agent.hostname}: ${agent.used_cpus} of ${agent.cpus} CPUs in use`;
-    load.style.width = `${Math.min(100, 100 * agent.used_cpus / agent.cpus || 0)}%`;
+    const percent = (100 * agent.used_cpus / agent.cpus) || 0; // 0 of 0 CPUs is NaN
+    load.style.width = `${Math.min(100, percent)}%`;
     cells.setAttribute("aria-label", counted(total, "task"));
     showList(cells, items, keyOf, taskCell);
     setText(more, items.length < total ? `${items.length} of ${number(total)} tasks` : "");
@@ -150,7 +160,9 @@ function taskCell() {
 
 function taskRow() {
   const [button, pick] = picker("task");
-  const [badge, agent, framework] = [element("span"), element("td"), element("td", "wide")];
+  const badge = element("span");
+  const agent = element("td");
+  const framework = element("td", "wide");
   const node = element("tr", "", element("td", "", button), element("td", "", badge));
   node.append(agent, framework);
   return [node, task => {
@@ -163,7 +175,8 @@ function taskRow() {
 
 function frameworkRow() {
   const [button, pick] = picker("framework");
-  const [badge, note] = [element("span"), element("span", "hint")];
+  const badge = element("span");
+  const note = element("span", "hint");
   return [element("li", "", button, badge, note), framework => {
     pick(framework, framework.name || shorten(framework.id));
     setBadge(badge, toneOf(framework.state), framework.state);
@@ -171,11 +184,16 @@ function frameworkRow() {
   }];
 }
 
-const withoutRepeatedAdvice = waits => waits.map(({ text, advice }, place) =>
-  ({ place, text, advice: advice === waits[place - 1]?.advice ? "" : advice }));
+function withoutRepeatedAdvice(waits) {
+  return waits.map(({ text, advice }, place) => {
+    const isRepeated = advice === waits[place - 1]?.advice;
+    return { place, text, advice: isRepeated ? "" : advice };
+  });
+}
 
 function waitRow() {
-  const [text, advice] = [element("b"), element("span", "hint")];
+  const text = element("b");
+  const advice = element("span", "hint");
   return [element("li", "", text, advice), wait => {
     setText(text, wait.text);
     setText(advice, wait.advice);
@@ -189,8 +207,11 @@ function showStories({ stories, run }) {
 }
 
 function storyRow() {
-  const [effect, badge, steps] = [element("b"), element("span"), element("ol", "steps")];
-  const [end, note] = [element("p"), element("p", "hint")];
+  const effect = element("b");
+  const badge = element("span");
+  const steps = element("ol", "steps");
+  const end = element("p");
+  const note = element("p", "hint");
   return [element("li", "", effect, badge, steps, end, note), story => {
     setText(effect, `#${story.seq} ${story.effect}`);
     setBadge(badge, toneOf(story.outcome), story.outcome);
@@ -207,8 +228,10 @@ function storyRow() {
 
 function stepRow() {
   const row = element("li", "hint");
-  return [row, ({ after, caused, text }) =>
-    setText(row, `+${after.toFixed(1)} s ${caused ? "→" : "·"} ${text}`)];
+  return [row, ({ after, caused, text }) => {
+    const mark = caused ? "→" : "·";
+    setText(row, `+${after.toFixed(1)} s ${mark} ${text}`);
+  }];
 }
 
 function showFindings({ findings, run }) {
@@ -218,8 +241,11 @@ function showFindings({ findings, run }) {
 }
 
 function findingRow() {
-  const [rule, badge, note] = [element("b"), element("span"), element("span", "hint")];
-  const [message, remedy] = [element("p"), element("p", "hint")];
+  const rule = element("b");
+  const badge = element("span");
+  const note = element("span", "hint");
+  const message = element("p");
+  const remedy = element("p", "hint");
   return [element("li", "", rule, badge, note, message, remedy), finding => {
     const word = finding.ignored ? "ignored" : finding.severity;
     setText(rule, finding.rule);
@@ -242,7 +268,8 @@ function showFaults({ faults, ratios, counts }) {
     ].filter(Boolean).join(", "),
     healLine: `fault heal ${rule.number}`,
   }));
-  const others = Object.entries(ratios).filter(([, share]) => share > 0).map(([name, share]) => ({
+  const activeRatios = Object.entries(ratios).filter(([, share]) => share > 0);
+  const others = activeRatios.map(([name, share]) => ({
     name, state: "armed", note: `ratio ${share}`, healLine: `ratio set ${name}=0`,
   }));
   if (counts.held_messages > 0) {
@@ -254,7 +281,9 @@ function showFaults({ faults, ratios, counts }) {
 }
 
 function faultRow() {
-  const [name, badge, note] = [element("b"), element("span"), element("span", "hint")];
+  const name = element("b");
+  const badge = element("span");
+  const note = element("span", "hint");
   const heal = element("button", "mend act", "Heal");
   return [element("li", "", name, badge, note, heal), fault => {
     setText(name, fault.name);
@@ -266,15 +295,19 @@ function faultRow() {
   }];
 }
 
+function eventTone(event) {
+  if (event.type === "UPDATE" || event.kind === "lint") return toneOf(event.state);
+  if (event.kind === "note") return "busy";
+  return event.kind === "call" ? "" : "bad";
+}
+
 function eventRow() {
-  const [time, text] = [element("time"), element("span")];
+  const time = element("time");
+  const text = element("span");
   return [element("li", "", time, text), event => {
     const isUpdate = event.type === "UPDATE";
-    const tone = isUpdate || event.kind === "lint"
-      ? toneOf(event.state)
-      : { note: "busy", call: "" }[event.kind] ?? "bad";
     setText(time, timeOf(event.time));
-    setClass(text, tone);
+    setClass(text, eventTone(event));
     setText(text, shorten(isUpdate ? event.text.replace(/^UPDATE /, "") : event.text));
   }];
 }

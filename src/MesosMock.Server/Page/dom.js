@@ -11,10 +11,10 @@ const shorten = text => text.replace(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}-
 const plain = text => String(text).replace(/[\u202a-\u202e\u2066-\u2069]/g, "·");
 
 function element(tag, className = "", ...children) {
-  const made = document.createElement(tag);
-  setClass(made, className);
-  made.append(...children.map(child => (child instanceof Node ? child : plain(child))));
-  return made;
+  const node = document.createElement(tag);
+  setClass(node, className);
+  node.append(...children.map(child => (child instanceof Node ? child : plain(child))));
+  return node;
 }
 
 /** Leaves unchanged text alone: it may be selected, or be read aloud again. */
@@ -56,12 +56,16 @@ function showList(list, items, keyOf, create) {
 
   let next = list.firstElementChild;
   for (const [node] of rows.values()) {
-    if (node === next) next = next.nextElementSibling;
-    else list.insertBefore(node, next);
+    if (node === next) {
+      next = next.nextElementSibling;
+    } else {
+      list.insertBefore(node, next);
+    }
   }
 
   rowsOfLists.set(list, rows);
   if (focused && focused !== document.activeElement) {
-    (focused.isConnected ? focused : list.closest("[tabindex]")).focus({ preventScroll: true });
+    const target = focused.isConnected ? focused : list.closest("[tabindex]");
+    target.focus({ preventScroll: true });
   }
 }

@@ -2,6 +2,7 @@
 
 const PAUSE_MS = 1000;
 const PAUSE_MAX_MS = 5000;
+const PAUSE_PER_REQUEST_TIME = 5;
 
 /** The last overview; null before the first. It stays visible while the mock is gone. */
 let latest = null;
@@ -24,18 +25,20 @@ async function refresh() {
     isAsking = false;
 
     // A mock that is slow to answer is asked less often.
-    const pause = Math.min(Math.max(PAUSE_MS, 5 * (performance.now() - start)), PAUSE_MAX_MS);
+    const elapsed = performance.now() - start;
+    const pause = Math.min(Math.max(PAUSE_MS, PAUSE_PER_REQUEST_TIME * elapsed), PAUSE_MAX_MS);
     timer = setTimeout(refresh, isWantedAgain ? 0 : pause);
   }
 }
 
 async function update() {
-  const [sentToken, after] = [token, latest?.last_event ?? 0];
+  const sentToken = token;
+  const after = latest?.last_event ?? 0;
   const match = byId("find").value.trim();
   const answer = await call(`state?${new URLSearchParams({ only: "overview", match, after })}`);
   const overview = answer.body?.overview;
   if (!overview) {
-    if (sentToken === token) showTrouble(answer);
+    if (sentToken === token) showFailure(answer);
     return;
   }
 
@@ -49,15 +52,22 @@ async function update() {
 
   if (catalogue.length === 0) await loadCatalogue();
   addEvents(overview.events);
-  [latest, isLive] = [overview, true];
-  byId("live").hidden = byId("facts").hidden = false;
-  byId("figures").hidden = byId("unlock").hidden = true;
-  if (overview.has_leader) showLink("good", "Live", "");
-  else showLink("warn", "Live: the master fails over", "");
+  latest = overview;
+  isLive = true;
+  byId("live").hidden = false;
+  byId("facts").hidden = false;
+  byId("figures").hidden = true;
+  byId("unlock").hidden = true;
+  if (overview.has_leader) {
+    showLink("good", "Live", "");
+  } else {
+    showLink("warn", "Live: the master fails over", "");
+  }
+
   show();
 }
 
-function showTrouble({ status, error }) {
+function showFailure({ status, error }) {
   const wasLocked = !byId("unlock").hidden;
   isLive = false;
   byId("unlock").hidden = status !== 401;
