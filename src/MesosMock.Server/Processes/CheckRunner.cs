@@ -6,7 +6,7 @@ namespace MesosMock.Server.Processes;
 /// <summary>Runs the checks and health checks of real tasks.</summary>
 internal sealed class CheckRunner(ProcessTrees trees) : IDisposable
 {
-    // Timers take no longer time.
+    // .NET timers cannot wait much longer, so a longer timeout counts as none.
     private static readonly TimeSpan TimeoutMax = TimeSpan.FromDays(30);
 
     private readonly HttpClient _http = LocalHttp.Create(isTrusting: true);
@@ -22,17 +22,18 @@ internal sealed class CheckRunner(ProcessTrees trees) : IDisposable
 
         try
         {
-            return await (target switch
+            var check = target switch
             {
                 { Program: { } program } => RunAsync(program, limit.Token),
                 { Url: { } url } => GetAsync(url, limit.Token),
                 _ => ConnectAsync(target, limit.Token),
-            }).ConfigureAwait(false);
+            };
+            return await check.ConfigureAwait(false);
         }
         catch (Exception error) when (error is OperationCanceledException or HttpRequestException
             or FormatException or ArgumentException or NotSupportedException or Win32Exception)
         {
-            // The check has no result, which is a result for its task.
+            // The simulator decides what a check without a result means for its task.
             return null;
         }
     }
@@ -56,10 +57,12 @@ internal sealed class CheckRunner(ProcessTrees trees) : IDisposable
         }
     }
 
-    private async Task<int?> RunAsync(ProgramLaunch program, CancellationToken cancellationToken) =>
-        WaitStatus.ExitCodeOf(await trees
-            .WaitAsync(trees.Start(program, null, null), cancellationToken)
-            .ConfigureAwait(false));
+    private async Task<int?> RunAsync(ProgramLaunch program, CancellationToken cancellationToken)
+    {
+        var tree = trees.Start(program, output: null, errors: null);
+        var status = await trees.WaitAsync(tree, cancellationToken).ConfigureAwait(false);
+        return WaitStatus.ExitCodeOf(status);
+    }
 
     private async Task<int?> GetAsync(string url, CancellationToken cancellationToken)
     {

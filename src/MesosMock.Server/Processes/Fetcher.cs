@@ -5,6 +5,9 @@ namespace MesosMock.Server.Processes;
 /// <summary>Puts the URIs of a command into its sandbox (src/launcher/fetcher.cpp).</summary>
 internal sealed class Fetcher(ProcessTrees trees) : IDisposable
 {
+    private const UnixFileMode ExecutableMode = (UnixFileMode)0b111_101_101; // rwxr-xr-x
+    private const UnixFileMode PermissionBits = (UnixFileMode)0b111_111_111; // rwxrwxrwx
+
     private static readonly string[] TarEndings =
         [".tar", ".tgz", ".tar.gz", ".tbz2", ".tar.bz2", ".txz", ".tar.xz"];
 
@@ -26,7 +29,7 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
             await CopyAsync(fetch.Uri, path, cancellationToken).ConfigureAwait(false);
             if (fetch.IsExecutable)
             {
-                SetMode(path, (UnixFileMode)0b111_101_101);
+                SetMode(path, ExecutableMode);
             }
             else if (fetch.IsExtracted)
             {
@@ -64,17 +67,32 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
         }
     }
 
+    /// <returns>The path that a URI names; null if it is fetched over HTTP.</returns>
+    private static string? ToLocalPath(string uri)
+    {
+        if (uri.Split("://", 2) is not [var scheme, var rest])
+        {
+            return uri;
+        }
+
+        if (scheme is "http" or "https")
+        {
+            return null;
+        }
+
+        if (scheme != "file")
+        {
+            throw new IOException("MesosMock fetches paths, and file, http and https URLs");
+        }
+
+        const string Host = "localhost";
+        return rest.StartsWith($"{Host}/", StringComparison.Ordinal) ? rest[Host.Length..] : rest;
+    }
+
     private async Task CopyAsync(string uri, string path, CancellationToken cancellationToken)
     {
-        var local = uri.Split("://", 2) switch
-        {
-            ["http" or "https", _] => null,
-            ["file", var rest] =>
-                rest.StartsWith("localhost/", StringComparison.Ordinal) ? rest[9..] : rest,
-            [var only] => only,
-            _ => throw new IOException("MesosMock fetches paths, and file, http and https URLs"),
-        };
-        if (local?.StartsWith('/') == false)
+        var local = ToLocalPath(uri);
+        if (local is not null && !local.StartsWith('/'))
         {
             throw new IOException("the path is not absolute");
         }
@@ -86,7 +104,7 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
         await source.CopyToAsync(copy, cancellationToken).ConfigureAwait(false);
         if (local is not null && OperatingSystem.IsLinux())
         {
-            SetMode(path, File.GetUnixFileMode(local) & (UnixFileMode)0b111_111_111);
+            SetMode(path, File.GetUnixFileMode(local) & PermissionBits);
         }
     }
 
@@ -96,16 +114,17 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
         if (TarEndings.Any(ending => path.EndsWith(ending, StringComparison.Ordinal)))
         {
             var program = new ProgramLaunch("tar", ["tar", "-xf", path], sandbox, []);
-            var tar = trees.Start(program, null, errors.Handle);
-            if (await trees.WaitAsync(tar, cancellationToken).ConfigureAwait(false)
-                is not 0 and var status)
+            var tar = trees.Start(program, output: null, errors.Handle);
+            var status = await trees.WaitAsync(tar, cancellationToken).ConfigureAwait(false);
+            if (status != 0)
             {
                 throw new IOException($"tar {WaitStatus.Describe(status)}");
             }
         }
         else if (path.EndsWith(".zip", StringComparison.Ordinal))
         {
-            await ZipFile.ExtractToDirectoryAsync(path, sandbox, true, cancellationToken)
+            await ZipFile
+                .ExtractToDirectoryAsync(path, sandbox, overwriteFiles: true, cancellationToken)
                 .ConfigureAwait(false);
         }
         else if (path.EndsWith(".gz", StringComparison.Ordinal))

@@ -59,12 +59,14 @@ internal static class FolderRemoval
     {
         var escaped = $"{Escape(folder)}/";
         var mounts = FindMounts(root);
-        if (mounts.Any(mount => mount != escaped && IsWithin(mount, escaped)))
+        var liesInMount = mounts.Any(mount => mount != escaped && IsWithin(mount, escaped));
+        if (liesInMount)
         {
             throw new IOException($"{folder} is kept, because it lies in a mounted folder");
         }
 
-        if (!mounts.Any(mount => IsWithin(escaped, mount)))
+        var containsMount = mounts.Any(mount => IsWithin(escaped, mount));
+        if (!containsMount)
         {
             Directory.Delete(folder, recursive: true);
             return;
@@ -117,7 +119,10 @@ internal static class FolderRemoval
     {
         try
         {
-            Posix.Reap(Posix.Spawn(new("/bin/sh", ["sh", "-c", Script], "/", VariablesOf(folder))));
+            var shell =
+                new ProgramLaunch("/bin/sh", ["sh", "-c", Script], "/", VariablesOf(folder));
+            var id = Posix.Spawn(shell);
+            Posix.Reap(id);
         }
         catch (Win32Exception error)
         {

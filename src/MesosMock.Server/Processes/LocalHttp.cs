@@ -25,12 +25,18 @@ internal static class LocalHttp
         return new(handler) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
-    public static bool IsLocal(IPAddress address) =>
-        IPAddress.IsLoopback(address) || address.Equals(IPAddress.Any)
-        || NetworkInterface.GetAllNetworkInterfaces()
+    public static bool IsLocal(IPAddress address)
+    {
+        if (IPAddress.IsLoopback(address) || address.Equals(IPAddress.Any))
+        {
+            return true;
+        }
+
+        var unmapped = address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
+        return NetworkInterface.GetAllNetworkInterfaces()
             .SelectMany(network => network.GetIPProperties().UnicastAddresses)
-            .Any(own => own.Address.Equals(
-                address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address));
+            .Any(own => own.Address.Equals(unmapped));
+    }
 
     /// <summary>Connects to the first address that answers.</summary>
     /// <exception cref="SocketException">None does.</exception>
@@ -58,13 +64,18 @@ internal static class LocalHttp
     private static async ValueTask<Stream> ConnectAsync(
         SocketsHttpConnectionContext context, CancellationToken cancellationToken)
     {
-        var (host, port) = (context.DnsEndPoint.Host, context.DnsEndPoint.Port);
+        var host = context.DnsEndPoint.Host;
+        var port = context.DnsEndPoint.Port;
         var addresses = IPAddress.TryParse(host, out var literal)
             ? [literal]
             : await Dns.GetHostAddressesAsync(host, cancellationToken).ConfigureAwait(false);
-        var socket = Array.FindAll(addresses, IsLocal) is [_, ..] local
-            ? await ConnectAsync(local, port, cancellationToken).ConfigureAwait(false)
-            : throw new IOException("MesosMock fetches from this computer only");
+        var local = Array.FindAll(addresses, IsLocal);
+        if (local.Length == 0)
+        {
+            throw new IOException("MesosMock fetches from this computer only");
+        }
+
+        var socket = await ConnectAsync(local, port, cancellationToken).ConfigureAwait(false);
         return new NetworkStream(socket, ownsSocket: true);
     }
 }

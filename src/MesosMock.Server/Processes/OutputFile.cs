@@ -15,7 +15,7 @@ internal sealed class OutputFile : IAsyncDisposable
 
     private readonly FileStream _file;
     private readonly AnonymousPipeServerStream _pipe;
-    private readonly CancellationTokenSource _givingUp = new();
+    private readonly CancellationTokenSource _drainTimeout = new();
     private readonly Task _copying;
 
     /// <exception cref="IOException">The file cannot be made.</exception>
@@ -36,19 +36,24 @@ internal sealed class OutputFile : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _pipe.DisposeLocalCopyOfClientHandle();
-        _givingUp.CancelAfter(DrainTime);
+        _drainTimeout.CancelAfter(DrainTime);
         await _copying.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await _pipe.DisposeAsync().ConfigureAwait(false);
         await _file.DisposeAsync().ConfigureAwait(false);
-        _givingUp.Dispose();
+        _drainTimeout.Dispose();
     }
 
     private async Task CopyAsync(long bytesLeft)
     {
         var buffer = new byte[16 * 1024];
-        while (await _pipe.ReadAsync(buffer, _givingUp.Token).ConfigureAwait(false)
-            is > 0 and var count)
+        while (true)
         {
+            var count = await _pipe.ReadAsync(buffer, _drainTimeout.Token).ConfigureAwait(false);
+            if (count == 0)
+            {
+                return;
+            }
+
             // The read may complete on the thread of the sockets, which a disk must not block.
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             if (bytesLeft >= 0)

@@ -21,9 +21,11 @@ internal static partial class Posix
 
     // POSIX_SPAWN_SETSIGDEF, _SETSIGMASK and _SETSID. .NET ignores SIGPIPE, and a task must not.
     private const short SpawnFlags = 0x04 | 0x08 | 0x80;
-    private const int ReadAndWrite = 2;
-    private const int Interrupted = 4;
-    private const int ById = 1;
+
+    private const int StandardStreams = 3;
+    private const int ReadAndWrite = 2; // O_RDWR
+    private const int Interrupted = 4; // EINTR
+    private const int ById = 1; // P_PID
 
     // WEXITED and WNOWAIT.
     private const int ExitedAndKept = 4 | 0x0100_0000;
@@ -37,8 +39,9 @@ internal static partial class Posix
     {
         string[] variables = [.. program.Environment.Select(pair => $"{pair.Key}={pair.Value}")];
         var memory = Marshal.AllocHGlobal(3 * StructureSize);
-        var (actions, attributes, signals) =
-            (memory, memory + StructureSize, memory + (2 * StructureSize));
+        var actions = memory;
+        var attributes = memory + StructureSize;
+        var signals = memory + (2 * StructureSize);
         try
         {
             Check(InitializeActions(actions));
@@ -49,11 +52,16 @@ internal static partial class Posix
             Check(EmptySignals(signals));
             Check(SetBlockedSignals(attributes, signals));
             Check(AddChangeDirectory(actions, program.Directory));
-            for (var i = 0; i < 3; i++)
+            for (var i = 0; i < StandardStreams; i++)
             {
-                Check(streams.ElementAtOrDefault(i) is { } stream
-                    ? AddDuplicate(actions, (int)stream.DangerousGetHandle(), i)
-                    : AddOpen(actions, i, "/dev/null", ReadAndWrite, 0));
+                if (streams.ElementAtOrDefault(i) is { } stream)
+                {
+                    Check(AddDuplicate(actions, (int)stream.DangerousGetHandle(), i));
+                }
+                else
+                {
+                    Check(AddOpen(actions, i, "/dev/null", ReadAndWrite, mode: 0));
+                }
             }
 
             Check(Spawn(
@@ -92,7 +100,8 @@ internal static partial class Posix
 
     /// <summary>Waits until a child has exited, and takes its wait status.</summary>
     /// <returns>Null if the runtime has reaped it, as it does where SIGCHLD was ignored.</returns>
-    public static int? Reap(int id) => Wait(id, out var status, 0) == id ? status : null;
+    public static int? Reap(int id) =>
+        Wait(id, out var status, options: 0) == id ? status : null;
 
     /// <summary>Sends a signal. A process that is gone, or of another user, gets none.</summary>
     public static void Signal(int id, int signal) => _ = Kill(id, signal);
@@ -106,7 +115,12 @@ internal static partial class Posix
             return path;
         }
 
-        var real = path.Contains('\0') ? 0 : Resolve(path, 0);
+        if (path.Contains('\0'))
+        {
+            return null;
+        }
+
+        var real = Resolve(path, buffer: 0);
         var text = Marshal.PtrToStringUTF8(real);
         Marshal.FreeHGlobal(real);
         return text;

@@ -48,13 +48,12 @@ internal sealed class ProcessGuard : IAsyncDisposable
     /// <exception cref="Win32Exception">There is no shell.</exception>
     public ProcessGuard(string mark, string? deleted)
     {
-        _id = Posix.Spawn(
-            new(
-                "/bin/sh",
-                ["sh", "-c", $"{Script}\n{FolderRemoval.Script}"],
-                "/",
-                FolderRemoval.VariablesOf(deleted ?? "")),
-            _input.ClientSafePipeHandle);
+        var shell = new ProgramLaunch(
+            "/bin/sh",
+            ["sh", "-c", $"{Script}\n{FolderRemoval.Script}"],
+            "/",
+            FolderRemoval.VariablesOf(deleted ?? ""));
+        _id = Posix.Spawn(shell, _input.ClientSafePipeHandle);
         _input.DisposeLocalCopyOfClientHandle();
         TryWrite(mark);
     }

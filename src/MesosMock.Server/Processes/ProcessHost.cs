@@ -22,7 +22,7 @@ internal sealed class ProcessHost : IAsyncDisposable
     private readonly Lock _stopping = new();
 
     // The work directory; null if the user keeps it.
-    private readonly string? _deleted;
+    private readonly string? _directoryToDelete;
     private bool _isStopped;
 
     /// <param name="options">The options, with the work directory.</param>
@@ -32,10 +32,11 @@ internal sealed class ProcessHost : IAsyncDisposable
         MasterServerOptions options, TaskCompletionSource<Exception> fault, ILogger logger)
     {
         var root = options.Cluster.WorkDirectory!; // set for every cluster that runs tasks
-        (_fault, _logger) = (fault, logger);
+        _fault = fault;
+        _logger = logger;
         Directory = new(root);
-        _deleted = options.SandboxFolder is null ? root : null;
-        _trees = new(options.TaskEnvironment, _deleted);
+        _directoryToDelete = options.SandboxFolder is null ? root : null;
+        _trees = new(options.TaskEnvironment, _directoryToDelete);
         _fetcher = new(_trees);
         _checks = new(_trees);
     }
@@ -52,21 +53,27 @@ internal sealed class ProcessHost : IAsyncDisposable
                 Begin(start.Process, loop, job => RunAsync(start, job, loop));
                 break;
             case Effect.RunCheck(var number, var target):
-                Begin(number, loop, async job => new Command.CheckDone(
-                    number, await _checks.RunAsync(target, job.Kill.Token).ConfigureAwait(false)));
+                Begin(number, loop, job => RunCheckAsync(number, target, job));
                 break;
             case Effect.SignalProcess(var number, var signal)
                 when _jobs.TryGetValue(number, out var job):
                 Signal(job, signal);
                 break;
 
-            // These two are rare, and what follows in the same turn relies on them.
-            case Effect.LinkDirectory(var path, var target)
-                when Directory.TryLink(path, target) is { } why:
-                _logger.MasterWarns($"Cannot link a volume: {why}");
+            // These two block the turn: they are rare, and its later effects rely on them.
+            case Effect.LinkDirectory(var path, var target):
+                if (Directory.TryLink(path, target) is { } linkError)
+                {
+                    _logger.MasterWarns($"Cannot link a volume: {linkError}");
+                }
+
                 break;
-            case Effect.DeleteDirectory delete when Directory.TryDelete(delete.Path) is { } why:
-                _logger.MasterWarns($"Cannot delete a volume: {why}");
+            case Effect.DeleteDirectory delete:
+                if (Directory.TryDelete(delete.Path) is { } deleteError)
+                {
+                    _logger.MasterWarns($"Cannot delete a volume: {deleteError}");
+                }
+
                 break;
         }
     }
@@ -82,7 +89,8 @@ internal sealed class ProcessHost : IAsyncDisposable
                 return;
             }
 
-            (_isStopped, jobs) = (true, [.. _jobs.Values]);
+            _isStopped = true;
+            jobs = [.. _jobs.Values];
         }
 
         Array.ForEach(jobs, job => job.Kill.Cancel());
@@ -91,9 +99,9 @@ internal sealed class ProcessHost : IAsyncDisposable
         _fetcher.Dispose();
         _checks.Dispose();
         await _trees.DisposeAsync().ConfigureAwait(false);
-        if (Path.Exists(_deleted))
+        if (Path.Exists(_directoryToDelete))
         {
-            _logger.MasterWarns(FolderRemoval.ExplainKept(_deleted));
+            _logger.MasterWarns(FolderRemoval.ExplainKept(_directoryToDelete));
         }
     }
 
@@ -103,7 +111,8 @@ internal sealed class ProcessHost : IAsyncDisposable
         {
             if (!_isStopped)
             {
-                var job = _jobs[number] = new();
+                var job = new Job();
+                _jobs[number] = job;
                 job.Done = Task.Run(() => FinishAsync(number, loop, work(job)));
             }
         }
@@ -113,7 +122,8 @@ internal sealed class ProcessHost : IAsyncDisposable
     {
         try
         {
-            await PostAsync(loop, await work.ConfigureAwait(false)).ConfigureAwait(false);
+            var result = await work.ConfigureAwait(false);
+            await PostAsync(loop, result).ConfigureAwait(false);
         }
         catch (Exception error)
         {
@@ -124,7 +134,7 @@ internal sealed class ProcessHost : IAsyncDisposable
         _jobs.TryRemove(number, out _);
     }
 
-    /// <summary>That the mock kills processes when it stops is no part of the run.</summary>
+    /// <summary>Posts nothing after the stop, whose kills are not a part of the run.</summary>
     private Task PostAsync(ClusterLoop loop, Command command) =>
         Volatile.Read(ref _isStopped) ? Task.CompletedTask : loop.PostAsync(command).AsTask();
 
@@ -146,6 +156,12 @@ internal sealed class ProcessHost : IAsyncDisposable
         }
     }
 
+    private async Task<Command> RunCheckAsync(long number, CheckTarget target, Job job)
+    {
+        var result = await _checks.RunAsync(target, job.Kill.Token).ConfigureAwait(false);
+        return new Command.CheckDone(number, result);
+    }
+
     private async Task<Command> RunAsync(Effect.StartProcess start, Job job, ClusterLoop loop)
     {
         var sandbox = start.Program.Directory;
@@ -153,7 +169,7 @@ internal sealed class ProcessHost : IAsyncDisposable
         {
             Directory.CreateSandbox(sandbox);
             var end = await RunInSandboxAsync(start, job, loop).ConfigureAwait(false);
-            return WaitStatus.ExitCodeOf(end.Status) > 0
+            return WaitStatus.ExitCodeOf(end.Status) is > 0
                 ? end with { LastError = TaskOutputs.ReadLastError(Directory, sandbox) }
                 : end;
         }
@@ -165,7 +181,7 @@ internal sealed class ProcessHost : IAsyncDisposable
             error is IOException or UnauthorizedAccessException or ArgumentException)
         {
             // The disk is full, or the framework's ids make no valid path.
-            return new Command.ProcessEnded(start.Process, 0, error.Message);
+            return new Command.ProcessEnded(start.Process, Status: 0, error.Message);
         }
         finally
         {
@@ -180,19 +196,21 @@ internal sealed class ProcessHost : IAsyncDisposable
     private async Task<Command.ProcessEnded> RunInSandboxAsync(
         Effect.StartProcess start, Job job, ClusterLoop loop)
     {
-        var (sandbox, kill) = (start.Program.Directory, job.Kill.Token);
+        var sandbox = start.Program.Directory;
+        var kill = job.Kill.Token;
         var output = new OutputFile($"{sandbox}/stdout", start.OutputBytesMax);
         await using var closingOutput = output.ConfigureAwait(false);
         var errors = new OutputFile($"{sandbox}/stderr", start.OutputBytesMax);
         await using var closingErrors = errors.ConfigureAwait(false);
         foreach (var fetch in start.Fetches)
         {
-            if (await _fetcher.FetchAsync(fetch, sandbox, errors, kill).ConfigureAwait(false)
-                is { } failure)
+            var failure =
+                await _fetcher.FetchAsync(fetch, sandbox, errors, kill).ConfigureAwait(false);
+            if (failure is not null)
             {
                 kill.ThrowIfCancellationRequested();
                 errors.WriteLine(failure);
-                return new(start.Process, 0, failure, IsOfFetch: true);
+                return new(start.Process, Status: 0, failure, IsOfFetch: true);
             }
         }
 
@@ -200,9 +218,10 @@ internal sealed class ProcessHost : IAsyncDisposable
         job.Tree = TryStart(start.Program, output, errors);
         await PostAsync(loop, new Command.ProcessStarted(start.Process, job.Tree?.Id ?? 0))
             .ConfigureAwait(false);
-        return new(start.Process, job.Tree is { } tree
+        var status = job.Tree is { } tree
             ? await _trees.WaitAsync(tree, kill).ConfigureAwait(false)
-            : WaitStatus.OfExitCode(1));
+            : WaitStatus.OfExitCode(1);
+        return new Command.ProcessEnded(start.Process, status);
     }
 
     /// <summary>

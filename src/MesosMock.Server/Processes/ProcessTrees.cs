@@ -14,6 +14,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
 {
     private const string MarkName = "MESOSMOCK_PROCESS";
 
+    private const int NoSuchFile = 2; // ENOENT
+
     // A program that forks faster than it is killed is left to the guard.
     private const int KillRoundsMax = 100;
 
@@ -22,11 +24,11 @@ internal sealed class ProcessTrees : IAsyncDisposable
     private readonly IReadOnlyList<KeyValuePair<string, string>> _environment;
     private readonly ProcessGuard _guard;
     private readonly long _ownStart = ProcessEntry.Read(Environment.ProcessId)?.Start ?? 0;
-    private readonly Lock _ordering = new();
+    private readonly Lock _requestsLock = new();
 
     // The signals that wait for the next look at /proc, in order. One look serves all of them, so
     // the list holds only what the loop asks for during one look.
-    private List<(Tree Tree, int Signal, bool IsForAll)> _orders = [];
+    private List<SignalRequest> _requests = [];
     private Task _sending = Task.CompletedTask;
     private long _lastNumber;
 
@@ -78,10 +80,10 @@ internal sealed class ProcessTrees : IAsyncDisposable
     /// <param name="isForAll">Whether the processes that it has started get it, too.</param>
     public void Signal(Tree tree, int signal, bool isForAll = true)
     {
-        lock (_ordering)
+        lock (_requestsLock)
         {
-            _orders.Add((tree, signal, isForAll));
-            if (_orders.Count == 1)
+            _requests.Add(new SignalRequest(tree, signal, isForAll));
+            if (_requests.Count == 1)
             {
                 _sending = SendAsync(_sending);
             }
@@ -105,7 +107,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
         }
 
         Task killing;
-        lock (_ordering)
+        lock (_requestsLock)
         {
             Signal(tree, Posix.SignalKill);
             killing = _sending;
@@ -124,35 +126,50 @@ internal sealed class ProcessTrees : IAsyncDisposable
     public ValueTask DisposeAsync() => _guard.DisposeAsync();
 
     /// <summary>Looks for a file as <c>execvp</c> does.</summary>
-    private static string Find(string file, string searchPath, string directory) =>
-        file.Contains('/')
-            ? file
-            : searchPath.Split(':').Select(folder => Path.Combine(directory, folder, file))
-                .FirstOrDefault(File.Exists) ?? throw new Win32Exception(2);
+    private static string Find(string file, string searchPath, string directory)
+    {
+        if (file.Contains('/'))
+        {
+            return file;
+        }
+
+        var paths = searchPath.Split(':').Select(folder => Path.Combine(directory, folder, file));
+        return paths.FirstOrDefault(File.Exists) ?? throw new Win32Exception(NoSuchFile);
+    }
 
     private async Task SendAsync(Task before)
     {
         await before.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        List<(Tree Tree, int Signal, bool IsForAll)> orders;
-        lock (_ordering)
+        List<SignalRequest> requests;
+        lock (_requestsLock)
         {
-            (orders, _orders) = (_orders, []);
+            requests = _requests;
+            _requests = [];
         }
 
         // A process may fork between the look and its SIGKILL, so look again until nothing is new.
         var killed = new HashSet<int>();
-        for (var round = 0; round < KillRoundsMax && orders.Count > 0; round++)
+        for (var round = 0; round < KillRoundsMax && requests.Count > 0; round++)
         {
             var members = FindMembers();
-            orders.RemoveAll(order => !Send(order, members[order.Tree], killed));
+            var toRepeat = new List<SignalRequest>();
+            foreach (var request in requests)
+            {
+                var hasKilled = Send(request, members[request.Tree], killed);
+                if (hasKilled)
+                {
+                    toRepeat.Add(request);
+                }
+            }
+
+            requests = toRepeat;
         }
     }
 
-    /// <returns>Whether the order has killed a process, and so has to be repeated.</returns>
-    private bool Send(
-        (Tree Tree, int Signal, bool IsForAll) order, IEnumerable<int> members, HashSet<int> killed)
+    /// <returns>Whether the request has killed a process, and so has to be repeated.</returns>
+    private bool Send(SignalRequest request, IEnumerable<int> members, HashSet<int> killed)
     {
-        var (tree, signal, isForAll) = order;
+        var (tree, signal, isForAll) = request;
         lock (tree.Reaping)
         {
             if (_bySession.GetValueOrDefault(tree.Id) != tree)
@@ -161,10 +178,20 @@ internal sealed class ProcessTrees : IAsyncDisposable
             }
 
             // The first process gets it first: a shell must not see its child end, and exit itself.
-            int[] ids = [.. (isForAll ? members : []).Prepend(tree.Id).Except(killed)];
-            Array.ForEach(ids, id => Posix.Signal(id, signal));
-            killed.UnionWith(signal == Posix.SignalKill ? ids : []);
-            return signal == Posix.SignalKill && ids.Intersect(members).Any();
+            var targets = isForAll ? members.Prepend(tree.Id) : [tree.Id];
+            var ids = targets.Except(killed).ToArray();
+            foreach (var id in ids)
+            {
+                Posix.Signal(id, signal);
+            }
+
+            if (signal != Posix.SignalKill)
+            {
+                return false;
+            }
+
+            killed.UnionWith(ids);
+            return ids.Intersect(members).Any();
         }
     }
 
@@ -179,16 +206,24 @@ internal sealed class ProcessTrees : IAsyncDisposable
 
         Tree? OwnerOf(int id)
         {
-            if (owners.TryAdd(id, null) && entries.TryGetValue(id, out var entry))
+            // The null entry ends the recursion if parents form a cycle.
+            var isNew = owners.TryAdd(id, null);
+            if (isNew && entries.TryGetValue(id, out var entry))
             {
-                owners[id] = _bySession.GetValueOrDefault(entry.Session)
-                    ?? OwnerOf(entry.Parent)
-                    ?? byMark.GetValueOrDefault(entry.FindVariable(_mark) ?? "");
+                var owner = _bySession.GetValueOrDefault(entry.Session) ?? OwnerOf(entry.Parent);
+                if (owner is null && entry.FindVariable(_mark) is { } mark)
+                {
+                    owner = byMark.GetValueOrDefault(mark);
+                }
+
+                owners[id] = owner;
             }
 
             return owners[id];
         }
     }
+
+    private readonly record struct SignalRequest(Tree Tree, int Signal, bool IsForAll);
 
     /// <summary>A program that was started.</summary>
     /// <param name="id">The id of its first process, and of its session.</param>
@@ -207,6 +242,13 @@ internal sealed class ProcessTrees : IAsyncDisposable
 /// <summary>What <c>/proc</c> says of a process; see proc(5).</summary>
 internal sealed record ProcessEntry(int Id, int Parent, int Session, long Start, bool IsZombie)
 {
+    // The fields of /proc/ID/stat, counted from the end of the program's name.
+    private const int StateField = 1;
+    private const int ParentField = 2;
+    private const int SessionField = 4;
+    private const int ThreadCountField = 18;
+    private const int StartTimeField = 20;
+
     public static List<ProcessEntry> ReadAll()
     {
         try
@@ -232,14 +274,19 @@ internal sealed record ProcessEntry(int Id, int Parent, int Session, long Start,
     {
         var line = ReadFile(id, "stat");
         var fields = line[(line.LastIndexOf(')') + 1)..].Split(' ');
-        return fields.Length <= 20 ? null : new(
-            id,
-            int.Parse(fields[2], CultureInfo.InvariantCulture),
-            int.Parse(fields[4], CultureInfo.InvariantCulture),
-            long.Parse(fields[20], CultureInfo.InvariantCulture),
+        if (fields.Length <= StartTimeField)
+        {
+            return null;
+        }
 
-            // A process whose first thread has ended looks like a zombie while others run.
-            fields[1] == "Z" && fields[18] is "0" or "1");
+        // A process whose first thread has ended looks like a zombie while others run.
+        var isZombie = fields[StateField] == "Z" && fields[ThreadCountField] is "0" or "1";
+        return new ProcessEntry(
+            id,
+            int.Parse(fields[ParentField], CultureInfo.InvariantCulture),
+            int.Parse(fields[SessionField], CultureInfo.InvariantCulture),
+            long.Parse(fields[StartTimeField], CultureInfo.InvariantCulture),
+            isZombie);
     }
 
     /// <summary>The variable that begins with a text, with its name; null if there is none.

@@ -26,17 +26,30 @@ internal static class RealTaskSetup
         var isControlOpen = options is { IsControlEnabled: true, ControlToken: null }
             && authentication is { Credentials.Count: 0, JwtSecretKey.IsEmpty: true }
             && !IPAddress.IsLoopback(options.ControlAddress ?? options.Address);
-        return !OperatingSystem.IsLinux() ? $"{Flag} needs Linux"
-            : !IPAddress.IsLoopback(options.Address) && !authentication.AuthenticatesFrameworks
-                ? $"{Flag} would let everybody who reaches {options.Address} run programs; use "
-                    + "--ip 127.0.0.1, or set [master] authenticate_http_frameworks"
-            : isControlOpen
-                ? $"{Flag} would let everybody who reaches the control API at "
-                    + $"{options.ControlAddress} run programs; set [control] token, or another ip"
-            : agents > ClusterOptions.ListeningAgentsMax
-                ? $"{Flag} is for at most {ClusterOptions.ListeningAgentsMax} agents, and there "
-                    + $"are {agents}"
-            : null;
+        if (!OperatingSystem.IsLinux())
+        {
+            return $"{Flag} needs Linux";
+        }
+
+        if (!IPAddress.IsLoopback(options.Address) && !authentication.AuthenticatesFrameworks)
+        {
+            return $"{Flag} would let everybody who reaches {options.Address} run programs; use "
+                + "--ip 127.0.0.1, or set [master] authenticate_http_frameworks";
+        }
+
+        if (isControlOpen)
+        {
+            return $"{Flag} would let everybody who reaches the control API at "
+                + $"{options.ControlAddress} run programs; set [control] token, or another ip";
+        }
+
+        if (agents > ClusterOptions.ListeningAgentsMax)
+        {
+            return $"{Flag} is for at most {ClusterOptions.ListeningAgentsMax} agents, and there "
+                + $"are {agents}";
+        }
+
+        return null;
     }
 
     /// <summary>
@@ -57,10 +70,12 @@ internal static class RealTaskSetup
         var hostname = isLocal
             ? AgentTexts.Loopback
             : $"{AgentPorts.FindAdvertised(options.Address, cluster.Hostname) ?? options.Address}";
-        var usual = new AgentGroupOptions().Hostname;
-        string[] replaced = [usual, $"{usual}.localhost", AgentTexts.Loopback];
         var isExposed = !isLocal || cluster.Agents.Any(
             group => group.Ip is { } ip && !IPAddress.IsLoopback(IPAddress.Parse(ip)));
+
+        // Frameworks such as Toil assume the port of Mesos. Port 0 picks free ones.
+        var hasDefaultPort = options.Port == new MasterServerOptions().Port;
+        var agentPort = hasDefaultPort && isLocal ? AgentGroupOptions.PortDefault : 0;
         return options with
         {
             IsJsonpEnabled = false,
@@ -70,19 +85,23 @@ internal static class RealTaskSetup
             },
             Cluster = cluster with
             {
-                // Frameworks such as Toil assume the port of Mesos.
-                AgentPort = cluster.AgentPort
-                    ?? (options.Port == new MasterServerOptions().Port && isLocal
-                        ? AgentGroupOptions.PortDefault
-                        : 0),
+                AgentPort = cluster.AgentPort ?? agentPort,
                 WorkDirectory = WorkDirectory.Create(options.SandboxFolder),
-                Agents =
-                [
-                    .. cluster.Agents.Select(group => replaced.Contains(group.Hostname)
-                        ? group with { Hostname = group.Ip ?? hostname }
-                        : group),
-                ],
+                Agents = [.. cluster.Agents.Select(group => WithResolvableName(group, hostname))],
             },
         };
+    }
+
+    /// <summary>Replaces a default host name, and keeps one that the user has chosen.</summary>
+    private static AgentGroupOptions WithResolvableName(AgentGroupOptions group, string hostname)
+    {
+        var defaultName = new AgentGroupOptions().Hostname;
+        string[] defaultNames = [defaultName, $"{defaultName}.localhost", AgentTexts.Loopback];
+        if (!defaultNames.Contains(group.Hostname))
+        {
+            return group;
+        }
+
+        return group with { Hostname = group.Ip ?? hostname };
     }
 }

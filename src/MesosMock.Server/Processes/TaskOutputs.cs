@@ -28,8 +28,8 @@ internal static class TaskOutputs
     public static string ReadLastError(WorkDirectory directory, string sandbox)
     {
         const int LengthMax = 200;
-        var line = TaskOutput.LinesOf(ReadEnd(directory.Resolve($"{sandbox}/stderr")))
-            .LastOrDefault("").Trim();
+        var errors = ReadEnd(directory.Resolve($"{sandbox}/stderr"));
+        var line = TaskOutput.LinesOf(errors).LastOrDefault("").Trim();
         return string.Concat(line.EnumerateRunes().Take(LengthMax));
     }
 
@@ -45,8 +45,8 @@ internal static class TaskOutputs
             using var file = path is null ? Stream.Null : WorkDirectory.OpenRegular(path);
             var bytes = new byte[Math.Min(file.Length, BytesMax)];
             file.Position = Math.Max(0, file.Length - bytes.Length);
-            return Encoding.UTF8.GetString(
-                bytes, 0, file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false));
+            var count = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+            return Encoding.UTF8.GetString(bytes, 0, count);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

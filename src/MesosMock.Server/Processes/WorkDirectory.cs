@@ -5,6 +5,9 @@ namespace MesosMock.Server.Processes;
 /// <param name="endedMax">The sandboxes of ended processes that are kept.</param>
 internal sealed class WorkDirectory(string root, int endedMax = 1000)
 {
+    private const UnixFileMode OwnerOnly =
+        UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+
     private readonly Queue<string> _ended = new();
 
     // Keeps a folder from being deleted as empty while a sandbox is made in it.
@@ -24,7 +27,7 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
                 $"mesosmock-tasks-{Guid.NewGuid().ToString("N")[..12]}");
             if (OperatingSystem.IsLinux())
             {
-                Directory.CreateDirectory(path, (UnixFileMode)0b111_000_000);
+                Directory.CreateDirectory(path, OwnerOnly);
             }
 
             return Posix.RealPath(path) ?? path;
@@ -46,11 +49,17 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
     /// Opens a file to read it. A named pipe would block the reader, and a device may never end.
     /// Both have the length 0, and are read as empty.
     /// </summary>
-    public static Stream OpenRegular(string path) =>
-        new FileInfo(Posix.RealPath(path) ?? path).Length == 0
-            ? new MemoryStream()
-            : new FileStream(
-                path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+    public static Stream OpenRegular(string path)
+    {
+        var file = new FileInfo(Posix.RealPath(path) ?? path);
+        if (file.Length == 0)
+        {
+            return new MemoryStream();
+        }
+
+        return new FileStream(
+            path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+    }
 
     /// <summary>Follows the symbolic links of a path, which a task may have made.</summary>
     /// <returns>The real path; null if there is none, or if it is outside this directory.</returns>
@@ -129,17 +138,22 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
         {
             // The links of a pod's tasks lead to their sandboxes.
             var links = new DirectoryInfo($"{pod.FullName}/tasks");
-            Array.ForEach(
-                Array.FindAll(links.GetFileSystemInfos(), link => link.LinkTarget == sandbox),
-                link => link.Delete());
+            foreach (var link in links.GetFileSystemInfos())
+            {
+                if (link.LinkTarget == sandbox)
+                {
+                    link.Delete();
+                }
+            }
+
             links.Delete();
         }
 
         // The first folder that is not empty throws. Those of frameworks stay.
-        for (; folder is { Name: not "executors" } && IsBelow(root, folder.FullName);
-            folder = folder.Parent)
+        while (folder is { Name: not "executors" } && IsBelow(root, folder.FullName))
         {
             folder.Delete();
+            folder = folder.Parent;
         }
     }
 
@@ -158,8 +172,14 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
         }
     }
 
-    /// <summary>Paths contain ids and names that frameworks choose.</summary>
-    private string Confine(string path) => !path.Split('/').Contains("..") && IsBelow(root, path)
-        ? Path.GetFullPath(path).TrimEnd('/')
-        : throw new IOException($"{path} leads out of its sandbox");
+    /// <summary>Refuses a path outside the root, since frameworks choose parts of paths.</summary>
+    private string Confine(string path)
+    {
+        if (path.Split('/').Contains("..") || !IsBelow(root, path))
+        {
+            throw new IOException($"{path} leads out of its sandbox");
+        }
+
+        return Path.GetFullPath(path).TrimEnd('/');
+    }
 }

@@ -18,7 +18,7 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
     // src/authentication/http/basic_authenticator_factory.cpp: the last secret counts.
     private readonly Dictionary<string, string> _secrets = options.Credentials
         .GroupBy(credential => credential.Key)
-        .ToDictionary(same => same.Key, same => same.Last().Value);
+        .ToDictionary(group => group.Key, group => group.Last().Value);
 
     public bool HasCredentials => _secrets.Count > 0;
 
@@ -26,8 +26,16 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
     public bool HasSecrets => HasCredentials || !options.JwtSecretKey.IsEmpty;
 
     /// <summary>Whether a request has any valid credential or token, expired or not.</summary>
-    public bool Knows(HttpContext context) => HeaderOf(context) is { } header
-        && (CheckBasic(header, []).Principal ?? CheckJwt(header, []).Principal) is not null;
+    public bool Knows(HttpContext context)
+    {
+        if (HeaderOf(context) is not { } header)
+        {
+            return false;
+        }
+
+        return CheckBasic(header, expired: []).Principal is not null
+            || CheckJwt(header, expired: []).Principal is not null;
+    }
 
     /// <summary>Sets the <see cref="Principal"/> of a request, or refuses it.</summary>
     /// <param name="context">The request.</param>
@@ -59,7 +67,9 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
             if (attempt.Principal is not { } principal)
             {
                 return new(
-                    CallReply.Forbidden(NoPrincipalValue), null, "the token has no sub or uid");
+                    CallReply.Forbidden(NoPrincipalValue),
+                    Challenge: null,
+                    "the token has no sub or uid");
             }
 
             context.Features.Set(new Principal(principal));
@@ -74,22 +84,31 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
 
     private static AuthenticationFailure Combine(List<Attempt> attempts, Realm realm)
     {
-        var challenges = attempts.Select(attempt => $"{attempt.Scheme} realm=\"{realm.Name}\""
-            + (attempt.Description is { } text
-                ? $", error=\"invalid_token\", error_description=\"{ForHeader(text)}\""
-                : ""));
+        var challenges = attempts.Select(attempt => FormatChallenge(attempt, realm));
         var bodies = attempts.Select(attempt => attempts.Count == 1
             ? Unauthorized
             : $"\"{attempt.Scheme}\" authenticator returned:\n{Unauthorized}");
         return new(
-            new(StatusCodes.Status401Unauthorized, string.Join("\n\n", bodies)),
+            new CallReply(StatusCodes.Status401Unauthorized, string.Join("\n\n", bodies)),
             string.Join(',', challenges),
             string.Join("; ", attempts.Select(attempt => attempt.Why).Distinct()));
     }
 
-    /// <summary>A description repeats parts of the token, which may hold line ends.</summary>
-    private static string ForHeader(string text) =>
-        new([.. text.Select(character => character is >= ' ' and <= '~' ? character : '?')]);
+    private static string FormatChallenge(Attempt attempt, Realm realm)
+    {
+        var challenge = $"{attempt.Scheme} realm=\"{realm.Name}\"";
+        if (attempt.Description is null)
+        {
+            return challenge;
+        }
+
+        // A description repeats parts of the token, which may hold line ends.
+        var description = string.Concat(attempt.Description.Select(ToPrintableAscii));
+        return $"{challenge}, error=\"invalid_token\", error_description=\"{description}\"";
+    }
+
+    private static char ToPrintableAscii(char character) =>
+        character is >= ' ' and <= '~' ? character : '?';
 
     private Attempt CheckBasic(string? header, IReadOnlyList<ExpiredCredential> expired)
     {
@@ -112,7 +131,7 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
 
         var expiry = ExpiredCredential.Find(expired, given.Principal);
         var valid = expiry is null ? secret : expiry.NewSecret;
-        if (valid is not null && given.Has(valid))
+        if (valid is not null && given.HasSecret(valid))
         {
             return attempt with { Principal = given.Principal };
         }

@@ -18,16 +18,20 @@ internal sealed record BasicCredential(string Principal, string Secret)
             return null;
         }
 
-        // A master does not miss the padding.
-        var padded = encoded.PadRight((encoded.Length + 3) / 4 * 4, '=');
+        // A master accepts base64 without the padding to a multiple of 4.
+        var paddedLength = (encoded.Length + 3) / 4 * 4;
+        var padded = encoded.PadRight(paddedLength, '=');
         var bytes = new byte[padded.Length];
-        return Convert.TryFromBase64String(padded, bytes, out var count)
-            && Encoding.UTF8.GetString(bytes, 0, count).Split(':') is [var principal, var secret]
-            ? new(principal, secret)
-            : null;
+        if (!Convert.TryFromBase64String(padded, bytes, out var count))
+        {
+            return null;
+        }
+
+        var parts = Encoding.UTF8.GetString(bytes, 0, count).Split(':');
+        return parts is [var principal, var secret] ? new BasicCredential(principal, secret) : null;
     }
 
     /// <summary>Compares in constant time, so that timing does not reveal the secret.</summary>
-    public bool Has(string secret) => CryptographicOperations.FixedTimeEquals(
+    public bool HasSecret(string secret) => CryptographicOperations.FixedTimeEquals(
         Encoding.UTF8.GetBytes(Secret), Encoding.UTF8.GetBytes(secret));
 }

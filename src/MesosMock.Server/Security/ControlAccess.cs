@@ -21,15 +21,26 @@ internal sealed class ControlAccess(string? token, Authenticator authenticator)
     public bool IsRequired => _token is not null || authenticator.HasSecrets;
 
     /// <summary>What a refused client should send.</summary>
-    public string Advice => authenticator switch
+    public string Advice
     {
-        { HasCredentials: true } => "this control API needs a credential of [master] credentials"
-            + (_token is null ? "" : ", or its token")
-            + ": ctl --credential, or MESOSMOCK_CREDENTIAL; other clients use HTTP Basic",
-        _ when _token is null => "this control API needs a token that [master] jwt_secret_key "
-            + $"has signed: {HowToSendToken}",
-        _ => $"this control API needs its token: {HowToSendToken}",
-    };
+        get
+        {
+            if (authenticator.HasCredentials)
+            {
+                var orToken = _token is null ? "" : ", or its token";
+                return $"this control API needs a credential of [master] credentials{orToken}"
+                    + ": ctl --credential, or MESOSMOCK_CREDENTIAL; other clients use HTTP Basic";
+            }
+
+            if (_token is null)
+            {
+                return "this control API needs a token that [master] jwt_secret_key "
+                    + $"has signed: {HowToSendToken}";
+            }
+
+            return $"this control API needs its token: {HowToSendToken}";
+        }
+    }
 
     public bool IsGrantedTo(HttpContext context) =>
         HasToken(context) || (authenticator.HasSecrets && authenticator.Knows(context));
@@ -42,17 +53,22 @@ internal sealed class ControlAccess(string? token, Authenticator authenticator)
             return "Bearer";
         }
 
-        // The web page has a form; for the real name a browser would open a dialog above it.
+        // The web page has its own login form. "Basic" would make the browser open a dialog, too.
         return context.Request.Headers.XRequestedWith.Count > 0
             ? "xBasic"
             : "Basic realm=\"mesosmock\"";
     }
 
     /// <summary>Compares in constant time, so that timing does not reveal the token.</summary>
-    private bool HasToken(HttpContext context) =>
-        _token is not null
-        && context.Request.Headers.Authorization.ToString() is var header
-        && header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
-        && CryptographicOperations.FixedTimeEquals(
-            Encoding.UTF8.GetBytes(header[Scheme.Length..]), _token);
+    private bool HasToken(HttpContext context)
+    {
+        var header = context.Request.Headers.Authorization.ToString();
+        if (_token is null || !header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase))
+        {
+            return false;
+        }
+
+        var given = Encoding.UTF8.GetBytes(header[Scheme.Length..]);
+        return CryptographicOperations.FixedTimeEquals(given, _token);
+    }
 }

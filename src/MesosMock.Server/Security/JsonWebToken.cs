@@ -43,10 +43,13 @@ internal static class JsonWebToken
             return $"{Invalid}Expected 3 components in token, got {parts.Length}";
         }
 
+        // Each step runs only if those before it have found no error.
         JsonElement claims = default;
-        var error = Decode(parts[0], "header", out var head) ?? CheckHeader(head)
-            ?? Decode(parts[1], "payload", out claims) ?? CheckExpiry(claims, now)
-            ?? CheckSignature(parts, key);
+        var error = Decode(parts[0], "header", out var tokenHeader);
+        error ??= CheckHeader(tokenHeader);
+        error ??= Decode(parts[1], "payload", out claims);
+        error ??= CheckExpiry(claims, now);
+        error ??= CheckSignature(parts, key);
         if (error is not null)
         {
             return Invalid + error;
@@ -98,15 +101,28 @@ internal static class JsonWebToken
             return "Failed to locate 'alg' in token JSON header";
         }
 
-        return TextOf(header, "alg") switch
+        var algorithm = TextOf(header, "alg");
+        if (algorithm is null)
         {
-            null => "Token 'alg' field is not a string",
-            not (Algorithm or "RS256" or "none") and var other =>
-                $"Unsupported token algorithm: {other}",
-            _ when header.TryGetProperty("crit", out _) => "Token 'crit' field is unsupported",
-            Algorithm => null,
-            var other => $"Token 'alg' value \"{other}\" does not match, expected \"{Algorithm}\"",
-        };
+            return "Token 'alg' field is not a string";
+        }
+
+        if (algorithm is not (Algorithm or "RS256" or "none"))
+        {
+            return $"Unsupported token algorithm: {algorithm}";
+        }
+
+        if (header.TryGetProperty("crit", out _))
+        {
+            return "Token 'crit' field is unsupported";
+        }
+
+        if (algorithm != Algorithm)
+        {
+            return $"Token 'alg' value \"{algorithm}\" does not match, expected \"{Algorithm}\"";
+        }
+
+        return null;
     }
 
     private static string? CheckExpiry(JsonElement claims, DateTimeOffset now)
@@ -121,7 +137,8 @@ internal static class JsonWebToken
             return "JSON payload 'exp' field is not a number";
         }
 
-        var (expiry, seconds) = ((long)number, now.ToUnixTimeSeconds());
+        var expiry = (long)number;
+        var seconds = now.ToUnixTimeSeconds();
         return expiry < seconds ? $"Token has expired: exp({expiry}) < now({seconds})" : null;
     }
 

@@ -23,10 +23,13 @@ internal sealed record Realm(string Name)
 
         if (this == AgentReadWrite || this == AgentReadOnly)
         {
-            // An agent takes whatever proves who a client is at the master.
-            return !options.AuthenticatesAtAgents ? []
-                : options.Credentials.Count == 0 ? [AuthenticationScheme.Jwt]
-                : options.Schemes;
+            if (!options.AuthenticatesAtAgents)
+            {
+                return [];
+            }
+
+            // An agent accepts the same credentials and tokens as the master.
+            return options.Credentials.Count == 0 ? [AuthenticationScheme.Jwt] : options.Schemes;
         }
 
         var isOn = this == ReadOnly

@@ -17,7 +17,7 @@ internal static class AuthorityFiles
 {
     private const string Extension = ".pem";
 
-    // Ours have less than 2,000, unless there are very many names.
+    // A mock's files have less than 2,000 bytes, unless there are very many names.
     private const int FileBytesMax = 1 << 20;
 
     // A certificate for clients is replaced when it has less time left.
@@ -35,7 +35,11 @@ internal static class AuthorityFiles
     {
         const string Mark = "-ca";
         var stem = Path.ChangeExtension(path, null);
-        stem = stem.EndsWith(Mark, StringComparison.Ordinal) ? stem[..^Mark.Length] : stem;
+        if (stem.EndsWith(Mark, StringComparison.Ordinal))
+        {
+            stem = stem[..^Mark.Length];
+        }
+
         return $"{stem}-client{Extension}";
     }
 
@@ -48,7 +52,8 @@ internal static class AuthorityFiles
     {
         try
         {
-            // First of all, so that a refused start leaves nothing behind.
+            // ReadOwn throws for a foreign file. It comes first, so that
+            // a refused start leaves nothing behind.
             ReadOwn(path);
             if (clientNames is not null)
             {
@@ -113,12 +118,23 @@ internal static class AuthorityFiles
     private static string ReadOwn(FileStream file)
     {
         using var reader = new StreamReader(file, leaveOpen: true);
-        var text = file is { CanSeek: true, Length: <= FileBytesMax } ? reader.ReadToEnd() : null;
-        return text is not null && (text.Length == 0 || IsOwn(text))
-            ? text
-            : throw new IOException(Path.GetFileName(file.Name) + (IsCutShort(text ?? "")
-                ? " is cut short, as after a crash; delete it to get a new authority"
-                : " was not written by a mock, and stays as it is"));
+        var name = Path.GetFileName(file.Name);
+        if (file.CanSeek && file.Length <= FileBytesMax)
+        {
+            var text = reader.ReadToEnd();
+            if (text.Length == 0 || IsOwn(text))
+            {
+                return text;
+            }
+
+            if (IsCutShort(text))
+            {
+                throw new IOException(
+                    $"{name} is cut short, as after a crash; delete it to get a new authority");
+            }
+        }
+
+        throw new IOException($"{name} was not written by a mock, and stays as it is");
     }
 
     private static bool IsCutShort(string text) =>
@@ -151,7 +167,7 @@ internal static class AuthorityFiles
             {
                 // Files that are complete may lie in a folder that is only for reading.
                 return HasContent(path)
-                    ? new(path, FileMode.Open, FileAccess.Read, FileShare.None)
+                    ? new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.None)
                     : Open(path, FileMode.OpenOrCreate, isSecret: true);
             }
             catch (IOException) when (
@@ -215,10 +231,7 @@ internal static class AuthorityFiles
     private static CertificateAuthority LoadAuthority(string path, FileStream keyFile)
     {
         var text = ReadOwn(keyFile);
-        var authority = text.Length == 0
-            ? CreateAuthority(keyFile)
-            : new(ReadWithKey(text) ?? throw new IOException(
-                $"{KeyFileOf(path)} has no valid key; delete it to get a new authority"));
+        var authority = text.Length == 0 ? CreateAuthority(keyFile) : ParseAuthority(path, text);
         var pem = CertificateAuthority.Export(authority.Certificate).Chain;
         var written = ReadOwn(path);
         if (written.Length == 0 && File.Exists(path))
@@ -232,6 +245,13 @@ internal static class AuthorityFiles
         }
 
         return authority;
+    }
+
+    private static CertificateAuthority ParseAuthority(string path, string text)
+    {
+        var certificate = ReadWithKey(text) ?? throw new IOException(
+            $"{KeyFileOf(path)} has no valid key; delete it to get a new authority");
+        return new CertificateAuthority(certificate);
     }
 
     private static CertificateAuthority CreateAuthority(FileStream keyFile)

@@ -81,8 +81,12 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
             new X500DistinguishedName($"CN=MesosMock {role}, {Organization}"),
             new PublicKey(key),
             HashAlgorithmName.SHA256);
-        var usage = X509KeyUsageFlags.DigitalSignature
-            | (key is RSA ? X509KeyUsageFlags.KeyEncipherment : X509KeyUsageFlags.None);
+        var usage = X509KeyUsageFlags.DigitalSignature;
+        if (key is RSA)
+        {
+            usage |= X509KeyUsageFlags.KeyEncipherment;
+        }
+
         var extensions = request.CertificateExtensions;
         extensions.Add(X509BasicConstraintsExtension.CreateForEndEntity(critical: true));
         extensions.Add(new X509KeyUsageExtension(usage, critical: true));
@@ -141,12 +145,13 @@ internal sealed record Validity(DateTimeOffset From, DateTimeOffset Until)
     /// <summary>A year. A sound one began yesterday, for clients whose clock is behind.</summary>
     public static Validity Of(CertificateFlaw flaw)
     {
-        var from = DateTimeOffset.UtcNow.AddDays(flaw switch
+        var daysUntilStart = flaw switch
         {
             CertificateFlaw.Expired => -1 - Days,
             CertificateFlaw.NotYetValid => 1,
             _ => -1,
-        });
+        };
+        var from = DateTimeOffset.UtcNow.AddDays(daysUntilStart);
         return new(from, from.AddDays(Days));
     }
 }

@@ -54,33 +54,40 @@ internal sealed class ClientCheck(TlsOptions options, X509Certificate2Collection
     public async Task<Refusal?> CheckNameAsync(
         X509Certificate2 certificate, IPAddress peer, CancellationToken cancellationToken)
     {
+        if (!options.VerifiesClientName)
+        {
+            return null;
+        }
+
         var alternatives =
             certificate.Extensions.OfType<X509SubjectAlternativeNameExtension>().ToList();
-        if (!options.VerifiesClientName
-            || (options.VerifiesClientAddress
-                && peer.AddressFamily == AddressFamily.InterNetwork
-                && alternatives.SelectMany(names => names.EnumerateIPAddresses()).Contains(peer)))
+        var addresses = alternatives.SelectMany(names => names.EnumerateIPAddresses());
+        var isIPv4 = peer.AddressFamily == AddressFamily.InterNetwork;
+        if (options.VerifiesClientAddress && isIPv4 && addresses.Contains(peer))
         {
             return null;
         }
 
         var host = await LookUpAsync(peer, cancellationToken).ConfigureAwait(false);
-        return alternatives.SelectMany(names => names.EnumerateDnsNames()).Contains(host)
-            || CommonNameOf(certificate) == host
-            ? null
-            : new(
-                "its certificate does not name its host",
-                $"Mesos wants the name {host} there; or set [tls] hostname_validation_scheme = "
-                    + "\"openssl\"");
+        var hostNames = alternatives.SelectMany(names => names.EnumerateDnsNames());
+        if (hostNames.Contains(host) || CommonNameOf(certificate) == host)
+        {
+            return null;
+        }
+
+        return new Refusal(
+            "its certificate does not name its host",
+            $"Mesos wants the name {host} there; or set [tls] hostname_validation_scheme = "
+                + "\"openssl\"");
     }
 
     private static string? CommonNameOf(X509Certificate2 certificate)
     {
         var commonName = Oid.FromFriendlyName("CN", OidGroup.Attribute).Value;
-        return certificate.SubjectName.EnumerateRelativeDistinguishedNames(reversed: false)
-            .FirstOrDefault(part =>
-                !part.HasMultipleElements && part.GetSingleElementType().Value == commonName)
-            ?.GetSingleElementValue();
+        var parts = certificate.SubjectName.EnumerateRelativeDistinguishedNames(reversed: false);
+        var name = parts.FirstOrDefault(
+            part => !part.HasMultipleElements && part.GetSingleElementType().Value == commonName);
+        return name?.GetSingleElementValue();
     }
 
     private static async Task<string> LookUpAsync(

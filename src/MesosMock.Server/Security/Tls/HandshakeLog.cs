@@ -17,11 +17,11 @@ internal sealed partial class HandshakeLog(
     private readonly Dictionary<string, long> _loggedAt = [];
 
     /// <summary>Some clients look at the certificate only after the handshake.</summary>
-    public Refusal LeftUnused => Distrust(
+    public Refusal LeftUnused => CertificateRefusal(
         "it has closed the connection right after the handshake",
-        $"if it refuses the certificate, {Trust}");
+        $"if it refuses the certificate, {TrustAdvice}");
 
-    private string Trust => options switch
+    private string TrustAdvice => options switch
     {
         { Certificate: not null } => "let it trust the authority of [tls] cert_file",
         { AuthorityFile: { } file } => $"let it trust {file}",
@@ -55,14 +55,17 @@ internal sealed partial class HandshakeLog(
 
         if (Has("unknown ca"))
         {
-            return Distrust("it does not know the certificate's authority", Trust);
+            return CertificateRefusal("it does not know the certificate's authority", TrustAdvice);
         }
 
-        return Has("certificate") || error is IOException
-            ? Distrust(
+        if (Has("certificate") || error is IOException)
+        {
+            return CertificateRefusal(
                 "it has ended the handshake, probably because of the certificate",
-                $"{Trust}, and use a host name that the certificate has")
-            : new("the handshake went wrong", text.ReplaceLineEndings(" "));
+                $"{TrustAdvice}, and use a host name that the certificate has");
+        }
+
+        return new("the handshake went wrong", text.ReplaceLineEndings(" "));
     }
 
     /// <summary>Logs a failed connection, unless its cause was logged a moment ago.</summary>
@@ -81,7 +84,7 @@ internal sealed partial class HandshakeLog(
         ConnectionFailed(logger, peer, refusal.Cause, refusal.Remedy);
     }
 
-    private Refusal Distrust(string cause, string remedy) =>
+    private Refusal CertificateRefusal(string cause, string remedy) =>
         certificates.Flaw == CertificateFlaw.None
             ? new(cause, remedy)
             : new("it refuses the certificate", "it is right: a fault has put a flaw into it");

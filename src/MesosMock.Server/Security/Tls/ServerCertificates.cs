@@ -13,12 +13,12 @@ namespace MesosMock.Server.Security;
 /// </remarks>
 internal sealed class ServerCertificates
 {
-    // Above it all are forgotten, and issued again when they are needed.
+    // At this size the cache is cleared. Certificates are issued again when they are needed.
     private const int IssuedMax = 4096;
 
     private const string WrongName = "wrong-name.invalid";
 
-    private readonly Dictionary<Wanted, SslStreamCertificateContext> _issued = [];
+    private readonly Dictionary<CacheKey, SslStreamCertificateContext> _issued = [];
     private readonly string[] _hosts;
     private readonly Lazy<HashSet<string>> _agentNames;
     private readonly Lazy<AsymmetricAlgorithm> _key;
@@ -54,15 +54,18 @@ internal sealed class ServerCertificates
     public static string[] HostsOf(MasterServerOptions options)
     {
         var cluster = options.Cluster;
-        string?[] hosts =
+        List<string?> hosts =
         [
             "localhost", $"{IPAddress.Loopback}", $"{IPAddress.IPv6Loopback}",
             cluster.Hostname, cluster.Ip, $"{options.Address}", Dns.GetHostName(),
             options.ControlAddress?.ToString(), .. options.ControlHosts, cluster.AgentAdvertiseIp,
-            .. cluster.AgentPort is null
-                ? []
-                : cluster.Agents.SelectMany(group => AgentTexts.Split(group.AdvertiseIp ?? "")),
         ];
+        if (cluster.AgentPort is not null)
+        {
+            hosts.AddRange(
+                cluster.Agents.SelectMany(group => AgentTexts.Split(group.AdvertiseIp ?? "")));
+        }
+
         return [.. hosts.OfType<string>().Distinct()];
     }
 
@@ -77,8 +80,8 @@ internal sealed class ServerCertificates
             return _own;
         }
 
-        var wanted = new Wanted(
-            flaw, $"{local}", _agentNames.Value.TryGetValue(name, out var agent) ? agent : null);
+        var agentName = _agentNames.Value.TryGetValue(name, out var known) ? known : null;
+        var wanted = new CacheKey(flaw, $"{local}", agentName);
         lock (_issued)
         {
             if (!_issued.TryGetValue(wanted, out var issued))
@@ -88,7 +91,8 @@ internal sealed class ServerCertificates
                     _issued.Clear();
                 }
 
-                _issued[wanted] = issued = Issue(wanted);
+                issued = Issue(wanted);
+                _issued[wanted] = issued;
             }
 
             return issued;
@@ -98,17 +102,25 @@ internal sealed class ServerCertificates
     /// <summary>The host names of agents that listen, also of those that are added later.</summary>
     public static HashSet<string> AgentNamesOf(ClusterOptions cluster)
     {
-        var patterns = cluster.AgentPort is null
-            ? []
-            : cluster.Agents.Append(new())
-                .SelectMany(group => AgentTexts.Split(group.Hostname)).Distinct();
-        return new(
-            from pattern in patterns
-            let isNumbered = pattern.Contains(AgentTexts.Number, StringComparison.Ordinal)
-            let last = isNumbered ? ClusterOptions.ListeningAgentsMax : 0
-            from number in Enumerable.Range(0, last + 1)
-            select pattern.Replace(AgentTexts.Number, $"{number}", StringComparison.Ordinal),
-            StringComparer.OrdinalIgnoreCase);
+        var names = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        if (cluster.AgentPort is null)
+        {
+            return names;
+        }
+
+        var groups = cluster.Agents.Append(new AgentGroupOptions());
+        var patterns = groups.SelectMany(group => AgentTexts.Split(group.Hostname)).Distinct();
+        foreach (var pattern in patterns)
+        {
+            var isNumbered = pattern.Contains(AgentTexts.Number, StringComparison.Ordinal);
+            var last = isNumbered ? ClusterOptions.ListeningAgentsMax : 0;
+            for (var i = 0; i <= last; i++)
+            {
+                names.Add(pattern.Replace(AgentTexts.Number, $"{i}", StringComparison.Ordinal));
+            }
+        }
+
+        return names;
     }
 
     private static SslStreamCertificateContext Prepare(
@@ -124,7 +136,7 @@ internal sealed class ServerCertificates
         return SslStreamCertificateContext.Create(usable, chain, offline: true, trust);
     }
 
-    private SslStreamCertificateContext Issue(Wanted wanted)
+    private SslStreamCertificateContext Issue(CacheKey wanted)
     {
         // Nothing can be signed in the name of the user's authority, so there a flawed certificate
         // is of an unknown authority, too.
@@ -136,7 +148,7 @@ internal sealed class ServerCertificates
         return Prepare(certificate, [authority.Certificate]);
     }
 
-    private X509Extension NamesOf(Wanted wanted)
+    private X509Extension NamesOf(CacheKey wanted)
     {
         if (wanted.Flaw == CertificateFlaw.WrongName)
         {
@@ -148,5 +160,5 @@ internal sealed class ServerCertificates
             ?? CertificateAuthority.Name([.. _hosts, wanted.Address, wanted.Agent ?? _hosts[0]]);
     }
 
-    private sealed record Wanted(CertificateFlaw Flaw, string Address, string? Agent);
+    private sealed record CacheKey(CertificateFlaw Flaw, string Address, string? Agent);
 }

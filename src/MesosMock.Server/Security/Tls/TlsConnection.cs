@@ -69,7 +69,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
 
             if (isAnnounced && _isOpen)
             {
-                Announce();
+                SendCloseNotify();
             }
 
             _isEnded = true;
@@ -89,7 +89,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         _disposed.Dispose();
     }
 
-    private void Announce()
+    private void SendCloseNotify()
     {
         try
         {
@@ -107,12 +107,19 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
 
     private async Task ReceiveAsync()
     {
-        var (writer, isUnused) = (_received.Writer, true);
+        var writer = _received.Writer;
+        var isUnused = true;
         try
         {
-            while (await Ssl.ReadAsync(writer.GetMemory(), _disposed.Token).ConfigureAwait(false)
-                is > 0 and var count)
+            while (true)
             {
+                var count =
+                    await Ssl.ReadAsync(writer.GetMemory(), _disposed.Token).ConfigureAwait(false);
+                if (count == 0)
+                {
+                    break;
+                }
+
                 isUnused = false;
                 writer.Advance(count);
                 await writer.FlushAsync(_disposed.Token).ConfigureAwait(false);
@@ -121,7 +128,10 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         catch (Exception error) when (IsBroken(error))
         {
             // A reset, or bytes that are not TLS: either way this connection is over.
-            isUnused &= error is not OperationCanceledException;
+            if (error is OperationCanceledException)
+            {
+                isUnused = false;
+            }
         }
 
         WasLeftUnused = isUnused;
@@ -163,7 +173,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         lock (_sending)
         {
             return _isEnded
-                ? new(new FlushResult(isCanceled: false, isCompleted: true))
+                ? ValueTask.FromResult(new FlushResult(isCanceled: false, isCompleted: true))
                 : _socket.Output.FlushAsync(cancellationToken);
         }
     }
@@ -183,7 +193,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         {
             if (_buffer.Length - _length < Math.Max(1, sizeHint))
             {
-                Empty();
+                DrainBuffer();
                 _buffer = ArrayPool<byte>.Shared.Rent(Math.Max(sizeHint, RecordBytesMax));
             }
 
@@ -201,7 +211,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         public override ValueTask<FlushResult> FlushAsync(
             CancellationToken cancellationToken = default)
         {
-            Empty();
+            DrainBuffer();
             _unflushed = 0;
             return connection.FlushAsync(cancellationToken);
         }
@@ -214,7 +224,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
             connection.End(isAnnounced: exception is null);
         }
 
-        private void Empty()
+        private void DrainBuffer()
         {
             if (_length > 0)
             {
@@ -226,7 +236,8 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
                 ArrayPool<byte>.Shared.Return(_buffer);
             }
 
-            (_buffer, _length) = ([], 0);
+            _buffer = [];
+            _length = 0;
         }
     }
 

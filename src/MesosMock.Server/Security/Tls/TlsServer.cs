@@ -46,7 +46,7 @@ internal sealed class TlsServer
         Authority = issuer is null ? null : CertificateAuthority.Export(issuer.Certificate).Chain;
         if (_options.RequiresClientCertificate)
         {
-            // With the user's authorities, the parts of this process get one that nobody else has.
+            // If the user names the authorities, clients in this process get a private one.
             var own = _options.IssuesClientCertificate ? authority : CertificateAuthority.Create();
             X509Certificate2Collection trusted = [own.Certificate];
             trusted.ImportFromPem(_options.ClientAuthorities);
@@ -115,9 +115,12 @@ internal sealed class TlsServer
         X509Extension clientNames)
     {
         var isNeeded = _options.Certificate is null || _options.IssuesClientCertificate;
-        return isNeeded && _options.AuthorityFile is { } path
-            ? AuthorityFiles.Load(path, _options.IssuesClientCertificate ? clientNames : null)
-            : (CertificateAuthority.Create(), null);
+        if (!isNeeded || _options.AuthorityFile is not { } path)
+        {
+            return (CertificateAuthority.Create(), null);
+        }
+
+        return AuthorityFiles.Load(path, _options.IssuesClientCertificate ? clientNames : null);
     }
 
     private async Task ServeTlsAsync(
@@ -125,12 +128,14 @@ internal sealed class TlsServer
     {
         // The thread of the socket answers calls of schedulers, and must not wait for a new key.
         await Task.Yield();
-        var (socket, peer) = (connection.Transport, AddressOf(connection.RemoteEndPoint));
+        var socket = connection.Transport;
+        var peer = AddressOf(connection.RemoteEndPoint);
         var tls = new TlsConnection(socket);
         try
         {
-            if (await ShakeHandsAsync(connection, tls.Ssl, stopping).ConfigureAwait(false)
-                is { } refusal)
+            var refusal =
+                await ShakeHandsAsync(connection, tls.Ssl, stopping).ConfigureAwait(false);
+            if (refusal is not null)
             {
                 _log.Write(peer, refusal);
                 return;
@@ -183,15 +188,18 @@ internal sealed class TlsServer
                 {
                     options.ServerCertificateContext =
                         Certificates.For(hello.ServerName, AddressOf(connection.LocalEndPoint));
-                    return new(options);
+                    return ValueTask.FromResult(options);
                 },
-                null,
+                state: null,
                 cancellationToken).ConfigureAwait(false);
-            return _clients is not null && ssl.RemoteCertificate is X509Certificate2 client
-                ? await _clients
-                    .CheckNameAsync(client, AddressOf(connection.RemoteEndPoint), cancellationToken)
-                    .ConfigureAwait(false)
-                : null;
+            if (_clients is null || ssl.RemoteCertificate is not X509Certificate2 client)
+            {
+                return null;
+            }
+
+            var peer = AddressOf(connection.RemoteEndPoint);
+            return await _clients.CheckNameAsync(client, peer, cancellationToken)
+                .ConfigureAwait(false);
         }
         catch (Exception error) when (error is not OperationCanceledException)
         {
@@ -200,12 +208,18 @@ internal sealed class TlsServer
         }
     }
 
-    private SslServerAuthenticationOptions CreateOptions() => new()
+    private SslProtocols GetEnabledProtocols()
     {
 #pragma warning disable CA5398 // The versions are the user's choice, as in Mesos.
-        EnabledSslProtocols = (_options.IsTls12Enabled ? SslProtocols.Tls12 : SslProtocols.None)
-            | (_options.IsTls13Enabled ? SslProtocols.Tls13 : SslProtocols.None),
+        var tls12 = _options.IsTls12Enabled ? SslProtocols.Tls12 : SslProtocols.None;
+        var tls13 = _options.IsTls13Enabled ? SslProtocols.Tls13 : SslProtocols.None;
 #pragma warning restore CA5398
+        return tls12 | tls13;
+    }
+
+    private SslServerAuthenticationOptions CreateOptions() => new()
+    {
+        EnabledSslProtocols = GetEnabledProtocols(),
         CipherSuitesPolicy = _ciphers,
         ClientCertificateRequired = _clients is not null,
         CertificateChainPolicy = _clients?.CreatePolicy(),
