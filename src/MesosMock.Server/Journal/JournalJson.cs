@@ -17,9 +17,13 @@ internal static class JournalJson
         where T : struct, Enum => value.ToString().ToLowerInvariant();
 
     /// <summary>The text of a moment in answers.</summary>
-    public static string TimeOf(Instant moment) =>
-        DateTime.UnixEpoch.AddTicks(Math.Min(moment.Ticks, DateTime.MaxValue.Ticks / 2))
+    public static string TimeOf(Instant moment)
+    {
+        // The limit keeps a far moment within the range of DateTime.
+        var ticks = Math.Min(moment.Ticks, DateTime.MaxValue.Ticks / 2);
+        return DateTime.UnixEpoch.AddTicks(ticks)
             .ToString("yyyy-MM-ddTHH:mm:ss.ffffffZ", CultureInfo.InvariantCulture);
+    }
 
     public static void Write(in JournalEntry entry, Utf8JsonWriter json)
     {
@@ -31,12 +35,12 @@ internal static class JournalJson
         json.WriteNumber("cause"u8, entry.Cause);
         json.WriteString("text"u8, entry.Text);
         json.WriteString("type"u8, entry.Type);
-        WriteIfThere("framework"u8, entry.Framework, json);
-        WriteIfThere("agent"u8, entry.Agent, json);
-        WriteIfThere("task"u8, entry.Task, json);
-        WriteIfThere("state"u8, entry.State, json);
-        WriteIfThere("reason"u8, entry.Reason, json);
-        WriteIfThere("detail"u8, entry.Detail, json);
+        WriteOptional("framework"u8, entry.Framework, json);
+        WriteOptional("agent"u8, entry.Agent, json);
+        WriteOptional("task"u8, entry.Task, json);
+        WriteOptional("state"u8, entry.State, json);
+        WriteOptional("reason"u8, entry.Reason, json);
+        WriteOptional("detail"u8, entry.Detail, json);
         if (entry.Count > 0)
         {
             json.WriteNumber("count"u8, entry.Count);
@@ -50,7 +54,7 @@ internal static class JournalJson
         json.WriteEndObject();
     }
 
-    private static void WriteIfThere(ReadOnlySpan<byte> name, string? value, Utf8JsonWriter json)
+    private static void WriteOptional(ReadOnlySpan<byte> name, string? value, Utf8JsonWriter json)
     {
         if (value is not null)
         {

@@ -75,7 +75,11 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         lock (_lock)
         {
             Last = entry.Sequence;
-            LastAction = entry.Kind == JournalKind.Action ? entry.Sequence : LastAction;
+            if (entry.Kind == JournalKind.Action)
+            {
+                LastAction = entry.Sequence;
+            }
+
             Keep(entry);
             WriteToFiles(entry);
             if (_next is { } next)
@@ -95,12 +99,13 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         {
             // The lock blocks new entries, so the ring is copied in two pieces, not one by one.
             var ring = CollectionsMarshal.AsSpan(_entries);
-            var place = PlaceAfter(after);
-            var count = Math.Min(entries.Length, ring.Length - place);
-            var start = count > 0 ? (_first + place) % ring.Length : 0;
-            var end = Math.Min(start + count, ring.Length);
-            ring[start..end].CopyTo(entries);
-            ring[..(count - (end - start))].CopyTo(entries[(end - start)..]);
+            var offset = OffsetAfter(after);
+            var count = Math.Min(entries.Length, ring.Length - offset);
+            var start = count > 0 ? (_first + offset) % ring.Length : 0;
+            var countBeforeWrap = Math.Min(count, ring.Length - start);
+            var countAfterWrap = count - countBeforeWrap;
+            ring.Slice(start, countBeforeWrap).CopyTo(entries);
+            ring[..countAfterWrap].CopyTo(entries[countBeforeWrap..]);
             return count;
         }
     }
@@ -111,7 +116,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         var found = new List<JournalEntry>();
         lock (_lock)
         {
-            for (var i = PlaceAfter(after); i < _entries.Count && found.Count < limit; i++)
+            for (var i = OffsetAfter(after); i < _entries.Count && found.Count < limit; i++)
             {
                 var entry = _entries[(_first + i) % _entries.Count];
                 if (query.Matches(entry))
@@ -172,10 +177,13 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
 
             _record = null;
             record.Dispose();
-            _hasBrokenRecord |= record.IsBroken;
-            return record.IsBroken
-                ? throw new IOException("the record could not be written to its end")
-                : true;
+            if (record.IsBroken)
+            {
+                _hasBrokenRecord = true;
+                throw new IOException("the record could not be written to its end");
+            }
+
+            return true;
         }
     }
 
@@ -185,7 +193,11 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         lock (_lock)
         {
             _record?.Dispose();
-            _hasBrokenRecord |= _record?.IsBroken == true;
+            if (_record is { IsBroken: true })
+            {
+                _hasBrokenRecord = true;
+            }
+
             _file?.Dispose();
             _json.Dispose();
             _isClosed = true;
@@ -195,9 +207,16 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
     /// <summary>
     /// The place of the first later entry. Numbers have no gaps, so there is no search.
     /// </summary>
-    private int PlaceAfter(long after) => _entries.Count == 0
-        ? 0
-        : (int)Math.Clamp(after + 1 - _entries[_first].Sequence, 0, _entries.Count);
+    private int OffsetAfter(long after)
+    {
+        if (_entries.Count == 0)
+        {
+            return 0;
+        }
+
+        var oldest = _entries[_first].Sequence;
+        return (int)Math.Clamp(after + 1 - oldest, 0, _entries.Count);
+    }
 
     private void Keep(in JournalEntry entry)
     {
@@ -242,8 +261,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
 /// <param name="Match">Text in the entry, or a pattern with a star; null for any.</param>
 internal sealed record JournalQuery(IReadOnlySet<JournalKind> Kinds, string? Match)
 {
-    private readonly Glob? _glob =
-        Match is not null && new Glob(Match) is { IsOpen: true } glob ? glob : null;
+    private readonly Glob? _glob = ParseGlob(Match);
 
     public static JournalQuery All { get; } = new(new HashSet<JournalKind>(), null);
 
@@ -254,10 +272,29 @@ internal sealed record JournalQuery(IReadOnlySet<JournalKind> Kinds, string? Mat
             return false;
         }
 
-        return Match is null
-            || (_glob is { } glob
-                ? glob.Matches(entry.Text, ignoreCase: true)
-                    || glob.Matches(entry.Subject, ignoreCase: true)
-                : entry.Text.Contains(Match, StringComparison.OrdinalIgnoreCase));
+        if (Match is null)
+        {
+            return true;
+        }
+
+        if (_glob is { } glob)
+        {
+            return glob.Matches(entry.Text, ignoreCase: true)
+                || glob.Matches(entry.Subject, ignoreCase: true);
+        }
+
+        return entry.Text.Contains(Match, StringComparison.OrdinalIgnoreCase);
+    }
+
+    /// <returns>Null unless the text has a wildcard.</returns>
+    private static Glob? ParseGlob(string? text)
+    {
+        if (text is null)
+        {
+            return null;
+        }
+
+        var glob = new Glob(text);
+        return glob.IsOpen ? glob : null;
     }
 }

@@ -11,11 +11,22 @@ internal sealed class LineLimitStream(Stream inner, int lineBytesMax)
     public override int Read(Span<byte> buffer)
     {
         var count = inner.Read(buffer);
-        var end = buffer[..count].LastIndexOf((byte)'\n');
-        _lineBytes = end < 0 ? _lineBytes + count : count - end - 1;
-        return _lineBytes <= lineBytesMax
-            ? count
-            : throw new InvalidDataException($"the line is longer than {lineBytesMax} bytes");
+        var lastLineStart = buffer[..count].LastIndexOf((byte)'\n') + 1;
+        if (lastLineStart > 0)
+        {
+            _lineBytes = count - lastLineStart;
+        }
+        else
+        {
+            _lineBytes += count;
+        }
+
+        if (_lineBytes > lineBytesMax)
+        {
+            throw new InvalidDataException($"the line is longer than {lineBytesMax} bytes");
+        }
+
+        return count;
     }
 
     protected override void Dispose(bool disposing)

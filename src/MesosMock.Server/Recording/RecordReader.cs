@@ -17,7 +17,8 @@ internal sealed class RecordReader(Stream file) : IDisposable
     private const BindingFlags AnyAccess = BindingFlags.Public | BindingFlags.NonPublic;
 
     private readonly StreamReader _lines = new(
-        new LineLimitStream(file, LineMax), new UTF8Encoding(false, throwOnInvalidBytes: true));
+        new LineLimitStream(file, LineMax),
+        new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true));
 
     private int _number;
     private Instant _last;
@@ -76,7 +77,13 @@ internal sealed class RecordReader(Stream file) : IDisposable
         catch (JsonException)
         {
             // If the writing process was killed, at most the last line is incomplete.
-            return _lines.Peek() < 0 ? null : throw new RecordException(_number, "it is not JSON");
+            var isLastLine = _lines.Peek() < 0;
+            if (isLastLine)
+            {
+                return null;
+            }
+
+            throw new RecordException(_number, "it is not JSON");
         }
     }
 
@@ -126,12 +133,11 @@ internal sealed class RecordReader(Stream file) : IDisposable
         }
 
         _last = at;
-        return new(
-            _number,
-            at,
-            line.GetProperty(RecordJson.Effects).GetInt64(),
-            Text(line, RecordJson.Digest),
-            line.TryGetProperty(RecordJson.End, out _) ? null : CommandOf(line))
+        var effects = line.GetProperty(RecordJson.Effects).GetInt64();
+        var digest = Text(line, RecordJson.Digest);
+        var isEnd = line.TryGetProperty(RecordJson.End, out _);
+        var command = isEnd ? null : CommandOf(line);
+        return new RecordedLine(_number, at, effects, digest, command)
         {
             FileFailure = OptionalText(line, RecordJson.FileFailure),
         };
@@ -179,9 +185,12 @@ internal sealed class RecordReader(Stream file) : IDisposable
         where T : class, IWireMessage<T>
     {
         var json = Encoding.UTF8.GetBytes(line.GetProperty(RecordJson.Call).GetRawText());
-        return WireCodec.TryRead<T>(json, WireFormat.Json, out var call, out var error)
-            ? call
-            : throw new FormatException($"the call cannot be read: {error.Detail}");
+        if (!WireCodec.TryRead<T>(json, WireFormat.Json, out var call, out var error))
+        {
+            throw new FormatException($"the call cannot be read: {error.Detail}");
+        }
+
+        return call;
     }
 
     private static string Text(JsonElement line, string name) =>
@@ -243,7 +252,8 @@ internal static class RecordedParts
         }
         catch (JsonException error)
         {
-            throw new FormatException($"{type.Name}{error.Path?[1..]} has a value of a wrong type");
+            var path = error.Path?["$".Length..];
+            throw new FormatException($"{type.Name}{path} has a value of a wrong type");
         }
     }
 
@@ -268,7 +278,8 @@ internal static class RecordedParts
     private static void CompleteObject(JsonObject parts, JsonTypeInfo type, string place)
     {
         var known = type.Properties.Select(property => property.Name);
-        if (parts.Select(part => part.Key).Except(known).FirstOrDefault() is { } unknown)
+        var unknown = parts.Select(part => part.Key).Except(known).FirstOrDefault();
+        if (unknown is not null)
         {
             throw new FormatException($"this program does not know {place}.{unknown}");
         }

@@ -33,12 +33,12 @@ public static class Replay
             var effectsBefore = last?.Effects ?? 0;
             cluster.AdvanceTo(line.At);
             DigestEffects(cluster, digest);
-            if (difference is null
-                && (digest.Effects != line.Effects || digest.Current != line.Digest))
+            if (difference is null && Differs(digest, line))
             {
-                difference = new(
+                var cause = last?.Command is { } previous ? Describe(previous) : "the start";
+                difference = new ReplayDifference(
                     last?.Number ?? 1,
-                    last?.Command is { } blamed ? Describe(blamed) : "the start",
+                    cause,
                     line.Effects - effectsBefore,
                     digest.Effects - effectsBefore)
                 {
@@ -64,11 +64,14 @@ public static class Replay
 
         return new(commands, digest.Effects, digest.Current)
         {
-            IsCutShort = last?.Command is not null || last is null,
+            IsCutShort = last is null || last.Command is not null,
             IsOfOtherVersion = reader.IsOfOtherVersion,
             Difference = difference,
         };
     }
+
+    private static bool Differs(RunDigest digest, RecordedLine line) =>
+        digest.Effects != line.Effects || digest.Current != line.Digest;
 
     private static Cluster Create(ClusterOptions options, Instant start, IJournal journal)
     {
@@ -183,89 +186,89 @@ internal sealed class RunDigest : IDisposable
     public void Add(Effect effect)
     {
         Effects++;
-        Text(effect.GetType().Name);
+        WriteText(effect.GetType().Name);
         switch (effect)
         {
             case Effect.Send send:
-                Text(send.StreamId);
-                Message(send.Event);
+                WriteText(send.StreamId);
+                WriteMessage(send.Event);
                 break;
             case Effect.SendDamaged sent:
-                Text(sent.StreamId);
-                Message(sent.Event);
-                Json(sent.Damage);
+                WriteText(sent.StreamId);
+                WriteMessage(sent.Event);
+                WriteJson(sent.Damage);
                 break;
             case Effect.SendToExecutor send:
-                Text(send.StreamId);
-                Message(send.Event);
+                WriteText(send.StreamId);
+                WriteMessage(send.Event);
                 break;
             case Effect.Publish publish:
-                Message(publish.Event);
+                WriteMessage(publish.Event);
                 break;
             case Effect.Snapshot snapshot:
-                Text(snapshot.StreamId);
-                Number(snapshot.Cluster.AllAgents.Count);
-                Number(snapshot.Cluster.Frameworks.Count);
-                Number(snapshot.Cluster.CompletedFrameworks.Count);
+                WriteText(snapshot.StreamId);
+                WriteNumber(snapshot.Cluster.AllAgents.Count);
+                WriteNumber(snapshot.Cluster.Frameworks.Count);
+                WriteNumber(snapshot.Cluster.CompletedFrameworks.Count);
                 break;
             default:
-                Json(effect);
+                WriteJson(effect);
                 break;
         }
 
-        Close();
+        AppendToHash();
     }
 
     public void Add(in CallReply reply)
     {
-        Number(reply.Status);
-        Text(reply.Body);
+        WriteNumber(reply.Status);
+        WriteText(reply.Body);
         switch (reply.Content)
         {
             case ReplyContent.Action { Result: var result }:
-                Number(result.Sequence);
-                Text(result.Effect);
+                WriteNumber(result.Sequence);
+                WriteText(result.Effect);
                 break;
             case ReplyContent.Operator { Response: var response }:
-                Message(response);
+                WriteMessage(response);
                 break;
             case ReplyContent.Refusal or ReplyContent.Spoilt or ReplyContent.CutShort:
-                Json(reply.Content);
+                WriteJson(reply.Content);
                 break;
             case ReplyContent.Older { Cluster: var cluster }:
-                Number(cluster.AllAgents.Count);
-                Number(cluster.Frameworks.Count);
+                WriteNumber(cluster.AllAgents.Count);
+                WriteNumber(cluster.Frameworks.Count);
                 break;
         }
 
-        Close();
+        AppendToHash();
     }
 
     public void Dispose() => _hash.Dispose();
 
-    private void Message<T>(T message)
+    private void WriteMessage<T>(T message)
         where T : IWireMessage<T> => WireCodec.WriteAsGiven(message, _bytes);
 
-    private void Json(object value)
+    private void WriteJson(object value)
     {
         using var writer = new Utf8JsonWriter(_bytes);
         JsonSerializer.Serialize(writer, value, value.GetType(), RecordContext.Default);
     }
 
-    private void Text(string text)
+    private void WriteText(string text)
     {
         var length = Encoding.UTF8.GetByteCount(text);
-        Number(length);
+        WriteNumber(length);
         Encoding.UTF8.GetBytes(text, _bytes);
     }
 
-    private void Number(long number)
+    private void WriteNumber(long number)
     {
         BinaryPrimitives.WriteInt64LittleEndian(_bytes.GetSpan(sizeof(long)), number);
         _bytes.Advance(sizeof(long));
     }
 
-    private void Close()
+    private void AppendToHash()
     {
         _hash.AppendData(_bytes.WrittenSpan);
         _bytes.ResetWrittenCount();

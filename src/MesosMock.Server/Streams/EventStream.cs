@@ -87,6 +87,8 @@ internal abstract class EventStream(
 
     private bool IsBehind => _lateFlush is { IsCompleted: false };
 
+    private bool IsClientLost => (StreamEnd)_end is StreamEnd.ByClient or StreamEnd.BehindBound;
+
     /// <summary>
     /// Queues what becomes one record, for <see cref="Pump"/>; dropped if the stream is over.
     /// </summary>
@@ -108,7 +110,8 @@ internal abstract class EventStream(
     /// </summary>
     public void Finish(StreamEnd end)
     {
-        if (Interlocked.CompareExchange(ref _end, (int)end, (int)StreamEnd.None) == 0)
+        var previous = Interlocked.CompareExchange(ref _end, (int)end, (int)StreamEnd.None);
+        if (previous == (int)StreamEnd.None)
         {
             _waiting.Enqueue(null);
             PumpInPool();
@@ -162,8 +165,7 @@ internal abstract class EventStream(
 
     /// <summary>Claims the writing of queued events. Any thread may call it.</summary>
     /// <returns>The work to be done; null if another thread does it already.</returns>
-    public IThreadPoolWorkItem? Pump() =>
-        Interlocked.Exchange(ref _isPumping, 1) == 0 ? this : null;
+    public IThreadPoolWorkItem? Pump() => TryClaimWriting() ? this : null;
 
     /// <summary>Writes the waiting entries.</summary>
     void IThreadPoolWorkItem.Execute()
@@ -174,13 +176,15 @@ internal abstract class EventStream(
         {
             while (_waiting.TryDequeue(out var entry))
             {
-                if (Take(entry, buffer) is { IsCompleted: false } unwritten)
+                var unwritten = Process(entry, buffer);
+                if (unwritten is { IsCompleted: false })
                 {
                     _ = ResumeAfterAsync(unwritten);
                     return;
                 }
 
-                if (++entries == EntriesPerRunMax)
+                entries++;
+                if (entries == EntriesPerRunMax)
                 {
                     Flush();
                     ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
@@ -191,7 +195,7 @@ internal abstract class EventStream(
             Flush();
             Interlocked.Exchange(ref _isPumping, 0);
         }
-        while (!_waiting.IsEmpty && Interlocked.Exchange(ref _isPumping, 1) == 0);
+        while (!_waiting.IsEmpty && TryClaimWriting());
     }
 
     public void Dispose()
@@ -201,7 +205,7 @@ internal abstract class EventStream(
     }
 
     /// <summary>Where the event that is sent now is kept; null if it is not kept.</summary>
-    protected TrafficLog? TakeTraffic() =>
+    protected TrafficLog? ReserveTrafficLog() =>
         context.Traffic.TryTakeEvent() ? context.Traffic : null;
 
     /// <summary>Encodes a record and frames it as RecordIO.</summary>
@@ -219,7 +223,7 @@ internal abstract class EventStream(
     /// <exception cref="OperationCanceledException">The stream is over.</exception>
     protected async Task SendAsync(ReadOnlyMemory<byte> piece)
     {
-        if (_end is (int)StreamEnd.ByClient or (int)StreamEnd.BehindBound)
+        if (IsClientLost)
         {
             throw new OperationCanceledException();
         }
@@ -244,6 +248,8 @@ internal abstract class EventStream(
 
     protected abstract object Heartbeat { get; }
 
+    private bool TryClaimWriting() => Interlocked.Exchange(ref _isPumping, 1) == 0;
+
     private async Task ResumeAfterAsync(Task unwritten)
     {
         await unwritten;
@@ -251,13 +257,13 @@ internal abstract class EventStream(
     }
 
     /// <returns>What must complete before the next entry is taken; null for nothing.</returns>
-    private Task? Take(object? entry, RecordBuffer buffer)
+    private Task? Process(object? entry, RecordBuffer buffer)
     {
         if (entry is Effect.Shape change)
         {
             Flush();
             Shape = change;
-            _shaped ??= new(output, context, Finish);
+            _shaped ??= new ShapedOutput(output, context, Finish);
             _shaped.Change(change.Form);
             return null;
         }
@@ -272,7 +278,7 @@ internal abstract class EventStream(
             Flush();
             End();
         }
-        else if (!_isCut && _end is not ((int)StreamEnd.ByClient or (int)StreamEnd.BehindBound))
+        else if (!_isCut && !IsClientLost)
         {
             return TryWrite(entry, buffer);
         }
@@ -428,7 +434,8 @@ internal abstract class EventStream(
         _isOver = true;
         var end = (StreamEnd)_end;
         var isBehind = IsBehind && end != StreamEnd.ByFault;
-        if ((_isCut || isBehind) && end != StreamEnd.ByClient)
+        var hasLostEvents = _isCut || isBehind;
+        if (hasLostEvents && end != StreamEnd.ByClient)
         {
             end = StreamEnd.BehindBound;
         }

@@ -48,21 +48,23 @@ internal sealed class ShapedOutput
     /// <summary>Queues a record, and keeps its memory.</summary>
     public void Write(ReadOnlyMemory<byte> record, bool isHeartbeat)
     {
-        if (Interlocked.Add(ref _bytesHeld, record.Length) > _context.BacklogBytesMax
+        // A single record always fits, however long it is.
+        var bytesHeld = Interlocked.Add(ref _bytesHeld, record.Length);
+        if (bytesHeld > _context.BacklogBytesMax
             && Interlocked.Read(ref _bytesHeld) > record.Length)
         {
             _finish(StreamEnd.BehindBound);
             return;
         }
 
-        _items.Writer.TryWrite(new(record, isHeartbeat, null));
+        _items.Writer.TryWrite(new Item(record, isHeartbeat));
     }
 
     /// <summary>Changes the shape at once, also for records that are held back.</summary>
-    public void Change(StreamShape shape) => _items.Writer.TryWrite(new(default, false, shape));
+    public void Change(StreamShape shape) => _items.Writer.TryWrite(new Item { Shape = shape });
 
     /// <summary>Writes what waits, then stops; a silent stream keeps waiting.</summary>
-    public void End() => _items.Writer.TryWrite(new(default, false, null, IsEnd: true));
+    public void End() => _items.Writer.TryWrite(new Item { IsEnd = true });
 
     /// <summary>Writes nothing more.</summary>
     public void Abandon()
@@ -79,7 +81,7 @@ internal sealed class ShapedOutput
             {
                 while (_items.Reader.TryRead(out var item))
                 {
-                    Take(item);
+                    Process(item);
                 }
 
                 if (!await WriteNextAsync())
@@ -125,8 +127,9 @@ internal sealed class ShapedOutput
         return true;
     }
 
-    private void Take(Item item)
+    private void Process(Item item)
     {
+        var passesSilence = item.IsHeartbeat && _shape.KeepsHeartbeats;
         if (item.IsEnd)
         {
             Flush();
@@ -134,9 +137,9 @@ internal sealed class ShapedOutput
         }
         else if (item.Shape is { } shape)
         {
-            Follow(shape);
+            ApplyShape(shape);
         }
-        else if (_shape.IsSilent && !(item.IsHeartbeat && _shape.KeepsHeartbeats))
+        else if (_shape.IsSilent && !passesSilence)
         {
             Silence(item);
         }
@@ -163,7 +166,7 @@ internal sealed class ShapedOutput
         }
     }
 
-    private void Follow(StreamShape shape)
+    private void ApplyShape(StreamShape shape)
     {
         _shape = shape;
         _lastDue = Now;
@@ -184,15 +187,12 @@ internal sealed class ShapedOutput
     private void Schedule(ReadOnlyMemory<byte> record, bool isHeartbeat)
     {
         _records++;
-        var late = _shape.Latency + (isHeartbeat ? _shape.HeartbeatDelay : TimeSpan.Zero);
-        if (_shape.Jitter > TimeSpan.Zero)
+        var due = Now + ComputeDelay(isHeartbeat);
+        if (due > _lastDue)
         {
-            var draw = (RecordSplitter.Mix(_records, 0) >> 11) * (1.0 / (1UL << 53));
-            late += _shape.Jitter * ((2 * draw) - 1);
+            _lastDue = due;
         }
 
-        var due = Now + (late > TimeSpan.Zero ? late : TimeSpan.Zero);
-        _lastDue = due > _lastDue ? due : _lastDue;
         if (_shape.Coalesce > 1)
         {
             Gather(record, isHeartbeat);
@@ -204,6 +204,26 @@ internal sealed class ShapedOutput
             Enqueue(piece);
             _lastDue += _shape.PieceGap;
         }
+    }
+
+    private TimeSpan ComputeDelay(bool isHeartbeat)
+    {
+        var delay = _shape.Latency;
+        if (isHeartbeat)
+        {
+            delay += _shape.HeartbeatDelay;
+        }
+
+        if (_shape.Jitter > TimeSpan.Zero)
+        {
+            // The top bits of the hash make a fraction from 0 to 1, and that a factor from -1 to 1.
+            const int FractionBits = 53;
+            var topBits = RecordSplitter.Mix(_records, 0) >> (64 - FractionBits);
+            var fraction = topBits / (double)(1UL << FractionBits);
+            delay += _shape.Jitter * ((2 * fraction) - 1);
+        }
+
+        return delay > TimeSpan.Zero ? delay : TimeSpan.Zero;
     }
 
     // A heartbeat sends all gathered records, so that none waits longer than one interval.
@@ -227,15 +247,19 @@ internal sealed class ShapedOutput
 
     private void Enqueue(ReadOnlyMemory<byte> piece)
     {
-        _due.Enqueue(new(piece, _lastDue));
+        _due.Enqueue(new Piece(piece, _lastDue));
         if (_shape.BytesPerSecond is { } rate)
         {
             _lastDue += TimeSpan.FromSeconds((double)piece.Length / rate);
         }
     }
 
-    private readonly record struct Item(
-        ReadOnlyMemory<byte> Record, bool IsHeartbeat, StreamShape? Shape, bool IsEnd = false);
+    private readonly record struct Item(ReadOnlyMemory<byte> Record, bool IsHeartbeat)
+    {
+        public StreamShape? Shape { get; init; }
+
+        public bool IsEnd { get; init; }
+    }
 
     private readonly record struct Piece(ReadOnlyMemory<byte> Bytes, TimeSpan Due);
 }
@@ -250,35 +274,35 @@ internal static class RecordSplitter
     public static IEnumerable<ReadOnlyMemory<byte>> Split(
         ReadOnlyMemory<byte> record, StreamShape shape, long number) => shape.Split switch
         {
-            StreamSplit.Bytes => Every(record, _ => shape.PieceBytes),
+            StreamSplit.Bytes => SplitEvery(record, _ => shape.PieceBytes),
             StreamSplit.Random =>
-                Every(record, place => 1 + (int)(Mix(number, place) % RandomPieceMax)),
-            StreamSplit.InsideLength => At(record, 1, record.Span.IndexOf((byte)'\n') + 1),
-            StreamSplit.InsideUtf8 => At(record, InsideCharacter(record.Span)),
+                SplitEvery(record, offset => 1 + (int)(Mix(number, offset) % RandomPieceMax)),
+            StreamSplit.InsideLength => SplitAt(record, 1, record.Span.IndexOf((byte)'\n') + 1),
+            StreamSplit.InsideUtf8 => SplitAt(record, InsideCharacter(record.Span)),
             _ => [record],
         };
 
     /// <summary>Evenly distributed bits from two numbers, the same in every run.</summary>
-    public static ulong Mix(long one, long two)
+    public static ulong Mix(long first, long second)
     {
-        var value = ((ulong)one * 0x9E3779B97F4A7C15) ^ ((ulong)two * 0xC2B2AE3D27D4EB4F);
+        var value = ((ulong)first * 0x9E3779B97F4A7C15) ^ ((ulong)second * 0xC2B2AE3D27D4EB4F);
         value = (value ^ (value >> 30)) * 0xBF58476D1CE4E5B9;
         value = (value ^ (value >> 27)) * 0x94D049BB133111EB;
         return value ^ (value >> 31);
     }
 
-    private static IEnumerable<ReadOnlyMemory<byte>> Every(
+    private static IEnumerable<ReadOnlyMemory<byte>> SplitEvery(
         ReadOnlyMemory<byte> record, Func<int, int> sizeAt)
     {
-        for (var place = 0; place < record.Length;)
+        for (var offset = 0; offset < record.Length;)
         {
-            var size = Math.Min(sizeAt(place), record.Length - place);
-            yield return record.Slice(place, size);
-            place += size;
+            var size = Math.Min(sizeAt(offset), record.Length - offset);
+            yield return record.Slice(offset, size);
+            offset += size;
         }
     }
 
-    private static List<ReadOnlyMemory<byte>> At(
+    private static List<ReadOnlyMemory<byte>> SplitAt(
         ReadOnlyMemory<byte> record, params ReadOnlySpan<int> cuts)
     {
         var pieces = new List<ReadOnlyMemory<byte>>();
@@ -334,7 +358,8 @@ internal static class RecordCorrupter
     public static byte[] Corrupt(ReadOnlySpan<byte> body, RecordDamage damage, WireFormat format)
     {
         var isJson = format == WireFormat.Json;
-        var at = Math.Clamp((int)(damage.Place * body.Length), 0, Math.Max(0, body.Length - 1));
+        var lastIndex = Math.Max(0, body.Length - 1);
+        var at = Math.Clamp((int)(damage.Place * body.Length), 0, lastIndex);
         return damage.Kind switch
         {
             RecordDamageKind.WrongLength => Frame($"{body.Length + Excess}", body),
@@ -356,7 +381,8 @@ internal static class RecordCorrupter
     {
         var record = Framed(body);
         var prefix = record.Length - body.Length;
-        return record[..Math.Clamp(damage.Bytes ?? prefix + at, 1, record.Length - 1)];
+        var length = damage.Bytes ?? (prefix + at);
+        return record[..Math.Clamp(length, 1, record.Length - 1)];
     }
 
     private static byte[] Replace(ReadOnlySpan<byte> body, int at, byte value)

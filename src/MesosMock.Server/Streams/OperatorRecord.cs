@@ -21,13 +21,14 @@ internal sealed class RecordPieces : IChunkWriter
     public RecordPieces(long length, Func<ReadOnlyMemory<byte>, Task> send)
     {
         _send = send;
-        _length = Encoding.ASCII.GetBytes($"{length}\n", _buffer) + length;
+        var lengthLineBytes = Encoding.ASCII.GetBytes($"{length}\n", _buffer);
+        _length = lengthLineBytes + length;
     }
 
     public IBufferWriter<byte> Buffer => _buffer;
 
     public ValueTask FlushAsync() =>
-        _buffer.WrittenCount < PieceMax ? default : new(SendAsync());
+        _buffer.WrittenCount < PieceMax ? ValueTask.CompletedTask : new ValueTask(SendAsync());
 
     /// <summary>Passes on the rest.</summary>
     /// <returns>The bytes of the record, including the length line.</returns>
@@ -65,9 +66,17 @@ internal sealed class OperatorRecord(Event @event)
     public Event Event => @event;
 
     /// <summary>The record as RecordIO frames it.</summary>
-    public ReadOnlyMemory<byte> In(WireFormat format) => format == WireFormat.Json
-        ? _json ??= Encode(@event, format)
-        : _protobuf ??= Encode(@event, format);
+    public ReadOnlyMemory<byte> In(WireFormat format)
+    {
+        if (format == WireFormat.Json)
+        {
+            _json ??= Encode(@event, format);
+            return _json;
+        }
+
+        _protobuf ??= Encode(@event, format);
+        return _protobuf;
+    }
 
     private static byte[] Encode(Event @event, WireFormat format)
     {

@@ -16,7 +16,7 @@ internal sealed class OperatorStream(
     private static readonly OperatorRecord SnapshotPlaceholder =
         new(new Event { Type = EventType.Subscribed });
 
-    // Written before Opening is queued; read once, when it is taken from the queue.
+    // Written before the placeholder is queued; read once, when that is taken from the queue.
     private ClusterView? _snapshot;
 
     // Written and read in the loop's turns only.
@@ -44,7 +44,8 @@ internal sealed class OperatorStream(
     {
         if (_hasBegun && Rights.Filter(record.Event) is { } shown)
         {
-            Enqueue(ReferenceEquals(shown, record.Event) ? record : new OperatorRecord(shown));
+            var isUnchanged = ReferenceEquals(shown, record.Event);
+            Enqueue(isUnchanged ? record : new OperatorRecord(shown));
         }
     }
 
@@ -58,7 +59,7 @@ internal sealed class OperatorStream(
     {
         var shared = (OperatorRecord)record;
         var frame = shared.In(Format);
-        Show(frame.Length, new TrafficMessage.ToOperator(shared.Event));
+        LogTraffic(frame.Length, new TrafficMessage.ToOperator(shared.Event));
         return frame;
     }
 
@@ -71,11 +72,11 @@ internal sealed class OperatorStream(
         // A snapshot takes long, and the calling thread has other clients to answer.
         await Task.Yield();
         var size = await new SnapshotRecord(cluster, Format).WriteAsync(SendAsync);
-        Show(size, new TrafficMessage.Snapshot(cluster));
+        LogTraffic(size, new TrafficMessage.Snapshot(cluster));
     }
 
-    private void Show(long size, TrafficMessage message) =>
-        TakeTraffic()?.Add(new TrafficRecord
+    private void LogTraffic(long size, TrafficMessage message) =>
+        ReserveTrafficLog()?.Add(new TrafficRecord
         {
             Path = Path,
             StreamId = Id,

@@ -26,7 +26,7 @@ internal sealed class SchedulerStream(
         {
             try
             {
-                return Socket?.Poll(0, SelectMode.SelectWrite) == false;
+                return Socket is not null && !Socket.Poll(0, SelectMode.SelectWrite);
             }
             catch (Exception error) when (error is ObjectDisposedException or SocketException)
             {
@@ -45,8 +45,13 @@ internal sealed class SchedulerStream(
         {
             try
             {
+                if (Ended.IsCompleted)
+                {
+                    return true;
+                }
+
                 // A client sends nothing after SUBSCRIBE, so only the end is left to read.
-                return Ended.IsCompleted || Socket?.Poll(0, SelectMode.SelectRead) == true;
+                return Socket is not null && Socket.Poll(0, SelectMode.SelectRead);
             }
             catch (Exception error) when (error is ObjectDisposedException or SocketException)
             {
@@ -67,7 +72,7 @@ internal sealed class SchedulerStream(
 
     /// <summary>Shows consoles an event that a fault has intercepted.</summary>
     public void ShowIntercepted(Event @event, Interference interference) =>
-        TakeTraffic()?.Add(RecordOf(@event) with { Interference = interference });
+        ReserveTrafficLog()?.Add(RecordOf(@event) with { Interference = interference });
 
     protected override ReadOnlyMemory<byte> Encode(object record, RecordBuffer buffer)
     {
@@ -77,15 +82,11 @@ internal sealed class SchedulerStream(
         var frame = damaged is null
             ? buffer.Frame()
             : RecordCorrupter.Corrupt(buffer.Body, damaged.Damage, Format);
-        TakeTraffic()?.Add(RecordOf(EventOf(record)) with
+        ReserveTrafficLog()?.Add(RecordOf(EventOf(record)) with
         {
             Size = frame.Length,
             Body = damaged is null ? default : frame.ToArray(),
-            Interference = Shape is { } shape
-                && Interference.Of(shape.Form, shape.Rule, ReferenceEquals(record, Heartbeat))
-                    is { } ofShape ? ofShape
-                : damaged is null ? null
-                : new(InterferenceKind.Corrupted, null),
+            Interference = FindInterference(record),
         });
         return frame;
     }
@@ -94,6 +95,23 @@ internal sealed class SchedulerStream(
 
     protected override bool IsFirst(object record) =>
         EventOf(record).Type == EventType.Subscribed;
+
+    /// <summary>What a fault does to a record; null for nothing.</summary>
+    private Interference? FindInterference(object record)
+    {
+        if (Shape is { } shape)
+        {
+            var isHeartbeat = ReferenceEquals(record, Heartbeat);
+            if (Interference.Of(shape.Form, shape.Rule, isHeartbeat) is { } interference)
+            {
+                return interference;
+            }
+        }
+
+        return record is DamagedEvent
+            ? new Interference(InterferenceKind.Corrupted, Rule: null)
+            : null;
+    }
 
     private TrafficRecord RecordOf(Event @event) => new()
     {

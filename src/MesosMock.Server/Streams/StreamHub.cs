@@ -61,8 +61,11 @@ internal sealed class StreamHub(ILogger logger)
     public bool IsStalled(string streamId) => FindScheduler(streamId)?.IsStalled == true;
 
     /// <summary>Whether a scheduler has left a stream that the simulator takes for open.</summary>
-    public bool IsClosedByClient(string streamId) =>
-        FindScheduler(streamId)?.IsClosedByClient != false;
+    public bool IsClosedByClient(string streamId)
+    {
+        var stream = FindScheduler(streamId);
+        return stream is null || stream.IsClosedByClient;
+    }
 
     public void Remove(EventStream stream)
     {
@@ -102,7 +105,7 @@ internal sealed class StreamHub(ILogger logger)
                 Touch(watching);
                 break;
             case Effect.Publish { Event: var @event }:
-                Publish(new(@event));
+                Publish(new OperatorRecord(@event));
                 break;
             case Effect.SendDamaged send when FindScheduler(send.StreamId) is { } stream:
                 stream.Send(new DamagedEvent(send.Event, send.Damage));
@@ -157,7 +160,7 @@ internal sealed class StreamHub(ILogger logger)
         {
             stream.IsTouched = false;
 
-            // A scheduler may be waiting for its event, and to hold those gained nothing.
+            // Only operators' events are held. Schedulers wait for theirs, and gained nothing.
             var isHeld = stream is OperatorStream && stream.TryHold();
             if (!isHeld && stream.Pump() is { } writing)
             {

@@ -13,7 +13,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// <summary>Messages that are kept, in all and of one second; older ones are dropped.</summary>
     public const int RecordsMax = 4_096;
 
-    /// <summary>Messages that are kept of a second after one with more than can be kept.</summary>
+    /// <summary>Messages that are kept of a second if the second before had too many.</summary>
     public const int RecordsOfFloodMax = 128;
 
     /// <summary>Bytes of kept messages, as on the wire; older ones are dropped.</summary>
@@ -34,9 +34,9 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     private long _bytes;
     private long _messages;
     private long _second;
-    private int _taken;
-    private int _room = RecordsMax;
-    private long _before;
+    private int _keptThisSecond;
+    private int _limitThisSecond = RecordsMax;
+    private long _messagesBeforeSecond;
 
     // The newest message that was dropped to stay within the limit of bytes.
     private long _forgotten;
@@ -68,7 +68,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         var records = new List<TrafficRecord>();
         for (var number = Math.Max(after + 1, First); number <= last; number++)
         {
-            var record = Volatile.Read(ref _records[PlaceOf(number)]);
+            var record = Volatile.Read(ref _records[IndexOf(number)]);
             if (record is null || record.Sequence < number)
             {
                 // This record is being written. The next read returns it and those after it.
@@ -94,7 +94,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             return false;
         }
 
-        if (TryTakeRoom())
+        if (TryReserveRoom())
         {
             return true;
         }
@@ -106,23 +106,24 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// <summary>Keeps a message that was sent or answered.</summary>
     public void Add(TrafficRecord record)
     {
-        var came = time.GetUtcNow() - record.Latency;
+        var arrivedAt = time.GetUtcNow() - record.Latency;
         var number = Interlocked.Increment(ref _messages);
         if (record.IsCall)
         {
             CountCall(record.Message?.UpdateUuid is not null);
         }
 
-        var place = PlaceOf(number);
+        var index = IndexOf(number);
         var missed = _missed.Value;
-        if (!TryPut(place, record with { Sequence = number, Time = came, Missed = missed }))
+        if (!TryPut(index, record with { Sequence = number, Time = arrivedAt, Missed = missed }))
         {
             return;
         }
 
         var cost = (int)Math.Min(int.MaxValue, (long)record.Size + record.Body.Length);
-        var more = cost - Interlocked.Exchange(ref _costs[place], cost);
-        if (Interlocked.Add(ref _bytes, more) > BytesMax)
+        var replacedCost = Interlocked.Exchange(ref _costs[index], cost);
+        var totalBytes = Interlocked.Add(ref _bytes, cost - replacedCost);
+        if (totalBytes > BytesMax)
         {
             Forget(number - 1);
         }
@@ -131,7 +132,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// <summary>Keeps the body of a request until its reply is known.</summary>
     public void Begin(HttpContext context, ReadOnlySpan<byte> body, WireFormat format)
     {
-        if (_isOn && TryTakeRoom())
+        if (_isOn && TryReserveRoom())
         {
             context.Features.Set(new PendingCall(
                 time.GetTimestamp(),
@@ -156,11 +157,11 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             return true;
         }
 
-        if (TryTakeRoom())
+        if (TryReserveRoom())
         {
             // The call was refused unread, or began before the first console was open.
             context.Features.Set(
-                new PendingCall(time.GetTimestamp(), WireFormat.Json, 0, []));
+                new PendingCall(time.GetTimestamp(), WireFormat.Json, Size: 0, Head: []));
             return true;
         }
 
@@ -184,40 +185,42 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         string? framework,
         Interference? interference = null)
     {
-        if (!TryTakeCall(context, message?.UpdateUuid is not null)
-            || context.Features.Get<PendingCall>() is not { } draft)
+        var isAcknowledgement = message?.UpdateUuid is not null;
+        if (!TryTakeCall(context, isAcknowledgement)
+            || context.Features.Get<PendingCall>() is not { } pending)
         {
             return;
         }
 
+        var headers = context.Request.Headers;
         Add(new TrafficRecord
         {
             IsCall = true,
             Path = context.Request.Path.Value ?? "",
             StreamId = string.IsNullOrEmpty(streamId) ? null : streamId,
             Framework = framework,
-            Format = draft.Format,
-            Size = draft.Size,
+            Format = pending.Format,
+            Size = pending.Size,
             Status = reply.Status,
             Answer = reply.Body,
-            Latency = time.GetElapsedTime(draft.Start),
-            Headers =
-                [.. context.Request.Headers.Select(header => Show(header.Key, $"{header.Value}"))],
-            Body = draft.Head,
+            Latency = time.GetElapsedTime(pending.Start),
+            Headers = [.. headers.Select(header => Redact(header.Key, $"{header.Value}"))],
+            Body = pending.Head,
             Message = message,
             Interference = interference,
         });
     }
 
     /// <summary>Of credentials only the scheme is shown.</summary>
-    private static KeyValuePair<string, string> Show(string header, string value)
+    private static KeyValuePair<string, string> Redact(string header, string value)
     {
         if (!header.EndsWith("Authorization", StringComparison.OrdinalIgnoreCase))
         {
             return new(header, value);
         }
 
-        return new(header, $"{value[..(value.IndexOf(' ') + 1)]}***");
+        var secretStart = value.IndexOf(' ') + 1;
+        return new(header, $"{value[..secretStart]}***");
     }
 
     private void CountCall(bool isAcknowledgement)
@@ -229,7 +232,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         }
     }
 
-    private bool TryTakeRoom()
+    private bool TryReserveRoom()
     {
         // Threads that start a second together may take a few more.
         var second = time.GetTimestamp() / time.TimestampFrequency;
@@ -237,24 +240,30 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         if (second > seen && Interlocked.CompareExchange(ref _second, second, seen) == seen)
         {
             var all = Totals.Messages;
-            var isFlood = second == seen + 1 && all - _before > RecordsMax;
-            _room = isFlood ? RecordsOfFloodMax : RecordsMax;
-            _before = all;
-            Volatile.Write(ref _taken, 0);
+            var isFlood = second == seen + 1 && all - _messagesBeforeSecond > RecordsMax;
+            _limitThisSecond = isFlood ? RecordsOfFloodMax : RecordsMax;
+            _messagesBeforeSecond = all;
+            Volatile.Write(ref _keptThisSecond, 0);
         }
 
-        return Volatile.Read(ref _taken) < Volatile.Read(ref _room)
-            && Interlocked.Increment(ref _taken) <= Volatile.Read(ref _room);
+        // In a flood this test spares the threads a contended write.
+        if (Volatile.Read(ref _keptThisSecond) >= Volatile.Read(ref _limitThisSecond))
+        {
+            return false;
+        }
+
+        var kept = Interlocked.Increment(ref _keptThisSecond);
+        return kept <= Volatile.Read(ref _limitThisSecond);
     }
 
     /// <summary>Stores a message in the ring.</summary>
     /// <returns>False if a newer one is there, since this thread was suspended.</returns>
-    private bool TryPut(int place, TrafficRecord record)
+    private bool TryPut(int index, TrafficRecord record)
     {
-        var before = Volatile.Read(ref _records[place]);
+        var before = Volatile.Read(ref _records[index]);
         while (before is null || before.Sequence < record.Sequence)
         {
-            var found = Interlocked.CompareExchange(ref _records[place], record, before);
+            var found = Interlocked.CompareExchange(ref _records[index], record, before);
             if (ReferenceEquals(found, before))
             {
                 return true;
@@ -276,20 +285,22 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
                 number <= last && Interlocked.Read(ref _bytes) > BytesMax;
                 number++)
             {
-                var place = PlaceOf(number);
-                _ = Interlocked.Exchange(ref _forgotten, number);
-                _ = Interlocked.Add(ref _bytes, -Interlocked.Exchange(ref _costs[place], 0));
+                var index = IndexOf(number);
+                Interlocked.Exchange(ref _forgotten, number);
+                var cost = Interlocked.Exchange(ref _costs[index], 0);
+                Interlocked.Add(ref _bytes, -cost);
 
                 // A newer one may be there by now.
-                var old = _records[place];
-                _ = old?.Sequence == number
-                    ? Interlocked.CompareExchange(ref _records[place], null, old)
-                    : null;
+                var old = _records[index];
+                if (old?.Sequence == number)
+                {
+                    Interlocked.CompareExchange(ref _records[index], null, old);
+                }
             }
         }
     }
 
-    private static int PlaceOf(long number) => (int)(number % RecordsMax);
+    private static int IndexOf(long number) => (int)(number % RecordsMax);
 }
 
 /// <summary>A call whose reply is not known yet.</summary>
@@ -309,8 +320,10 @@ internal sealed class StripedCounter
     private const int Spacing = 16;
     private const int ProcessorsMax = 64;
 
-    private readonly long[] _counts =
-        new long[Spacing * (1 + Math.Min(ProcessorsMax, Environment.ProcessorCount))];
+    private static readonly int Stripes = Math.Min(ProcessorsMax, Environment.ProcessorCount);
+
+    // Stripes count from 1, which keeps the first one away from the array's header.
+    private readonly long[] _counts = new long[Spacing * (1 + Stripes)];
 
     /// <summary>The sum; what is counted meanwhile may be missing.</summary>
     public long Value
@@ -318,9 +331,9 @@ internal sealed class StripedCounter
         get
         {
             var sum = 0L;
-            for (var place = Spacing; place < _counts.Length; place += Spacing)
+            for (var index = Spacing; index < _counts.Length; index += Spacing)
             {
-                sum += Interlocked.Read(ref _counts[place]);
+                sum += Interlocked.Read(ref _counts[index]);
             }
 
             return sum;
@@ -329,7 +342,7 @@ internal sealed class StripedCounter
 
     public void Add()
     {
-        var processor = Thread.GetCurrentProcessorId() % (_counts.Length / Spacing - 1);
-        _ = Interlocked.Increment(ref _counts[Spacing * (1 + processor)]);
+        var stripe = 1 + (Thread.GetCurrentProcessorId() % Stripes);
+        Interlocked.Increment(ref _counts[Spacing * stripe]);
     }
 }

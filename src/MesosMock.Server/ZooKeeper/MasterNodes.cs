@@ -23,7 +23,7 @@ internal sealed partial class MasterNodes(
     // src/master/main.cpp: the replicated log registers here, and detectors have to skip it.
     private const string Replicas = "log_replicas";
 
-    // By name, which is by number. The data is null for the nodes of others.
+    // Each node's data, sorted by name and so by sequence number. It is null for foreign nodes.
     private readonly SortedDictionary<string, string?> _nodes = new(StringComparer.Ordinal);
 
     /// <summary>The names of the nodes of other sessions.</summary>
@@ -63,7 +63,7 @@ internal sealed partial class MasterNodes(
             _nodes.Remove(gone);
         }
 
-        foreach (var name in names.Where(name => Member().IsMatch(name)))
+        foreach (var name in names.Where(name => MemberName().IsMatch(name)))
         {
             if (!_nodes.ContainsKey(name))
             {
@@ -83,6 +83,8 @@ internal sealed partial class MasterNodes(
     {
         await AddMissingAsync(masters.Take(1), cancellation).ConfigureAwait(false);
         var own = _nodes.Where(node => node.Value is not null).ToArray();
+
+        // Nodes below the leader's are deleted, as are duplicates and those of former masters.
         var kept = own.SkipWhile(node => masters.Count == 0 || node.Value != masters[0])
             .Where(node => masters.Contains(node.Value))
             .DistinctBy(node => node.Value);
@@ -106,7 +108,7 @@ internal sealed partial class MasterNodes(
 
         json.WriteStartObject();
         foreach (var property in value.EnumerateObject()
-            .OrderBy(p => p.Name, StringComparer.Ordinal))
+            .OrderBy(property => property.Name, StringComparer.Ordinal))
         {
             json.WritePropertyName(property.Name);
             WriteSorted(json, property.Value);
@@ -117,7 +119,7 @@ internal sealed partial class MasterNodes(
 
     // Masters before Mesos 0.24 wrote "info_".
     [GeneratedRegex(@"\A(json\.)?info_[0-9]{10}\z")]
-    private static partial Regex Member();
+    private static partial Regex MemberName();
 
     private async Task AddMissingAsync(IEnumerable<string> masters, CancellationToken cancellation)
     {

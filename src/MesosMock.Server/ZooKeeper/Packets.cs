@@ -19,7 +19,12 @@ internal sealed class PacketWriter
         return this;
     }
 
-    public PacketWriter Long(long value) => Int((int)(value >> 32)).Int(unchecked((int)value));
+    public PacketWriter Long(long value)
+    {
+        BinaryPrimitives.WriteInt64BigEndian(_bytes.GetSpan(sizeof(long)), value);
+        _bytes.Advance(sizeof(long));
+        return this;
+    }
 
     public PacketWriter Flag(bool value)
     {
@@ -29,14 +34,19 @@ internal sealed class PacketWriter
 
     public PacketWriter Bytes(ReadOnlySpan<byte> value)
     {
-        Int(value.Length)._bytes.Write(value);
+        Int(value.Length);
+        _bytes.Write(value);
         return this;
     }
 
     public PacketWriter Text(string value) => Bytes(Encoding.UTF8.GetBytes(value));
 
-    public ReadOnlyMemory<byte> Finish() =>
-        new PacketWriter().Bytes(_bytes.WrittenSpan)._bytes.WrittenMemory;
+    public ReadOnlyMemory<byte> Finish()
+    {
+        // Bytes puts the length in front.
+        var packet = new PacketWriter().Bytes(_bytes.WrittenSpan);
+        return packet._bytes.WrittenMemory;
+    }
 }
 
 /// <summary>Reads a packet, and throws <see cref="IOException"/> where it ends too soon.</summary>
@@ -46,16 +56,18 @@ internal sealed class PacketReader(ReadOnlyMemory<byte> packet)
 
     public static IOException Malformed() => new("its answer is not one of ZooKeeper");
 
-    public int Int() => BinaryPrimitives.ReadInt32BigEndian(Take(sizeof(int)));
+    public int Int() => BinaryPrimitives.ReadInt32BigEndian(Read(sizeof(int)));
 
-    public long Long() => BinaryPrimitives.ReadInt64BigEndian(Take(sizeof(long)));
+    public long Long() => BinaryPrimitives.ReadInt64BigEndian(Read(sizeof(long)));
 
     // A count of -1 stands for null.
-    public ReadOnlySpan<byte> Bytes() => Take(Math.Max(Int(), 0));
+    public ReadOnlySpan<byte> Bytes() => Read(Math.Max(Int(), 0));
 
     public string Text() => Encoding.UTF8.GetString(Bytes());
 
-    public ReadOnlySpan<byte> Take(int count)
+    public void Skip(int count) => Read(count);
+
+    private ReadOnlySpan<byte> Read(int count)
     {
         if (count > _rest.Length)
         {

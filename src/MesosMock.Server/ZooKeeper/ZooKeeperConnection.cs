@@ -18,8 +18,10 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     private const int AuthenticationXid = -4;
     private const int ReadPermission = 1;
     private const int AllPermissions = 31;
+    private const int Persistent = 0;
     private const int EphemeralAndSequential = 3;
     private const int AnyVersion = -1;
+    private const bool NoWatch = false;
 
     // Four longs and three ints stand before the owner in the status of a node.
     private const int BytesBeforeOwner = 44;
@@ -59,20 +61,32 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     {
         // The last transaction seen is given as 0: a server that has lost its data would else
         // refuse us for ever. SyncAsync makes up for it.
-        var request = new PacketWriter().Int(0).Long(0)
+        var request = new PacketWriter()
+            .Int(0) // The version of the protocol.
+            .Long(0) // The last transaction seen.
             .Int((int)Math.Min(wanted.Timeout.TotalMilliseconds, int.MaxValue))
-            .Long(wanted.Id).Bytes(wanted.Password).Flag(false);
+            .Long(wanted.Id)
+            .Bytes(wanted.Password)
+            .Flag(false); // A read-only server will not do.
         var answer = await ExchangeAsync(host, request, cancellation).ConfigureAwait(false);
-        _ = answer.Int(); // The version of the protocol.
+        answer.Skip(sizeof(int)); // The version of the protocol.
         var timeout = TimeSpan.FromMilliseconds(answer.Int());
         if (timeout <= TimeSpan.Zero)
         {
-            return wanted.Id == 0 ? throw PacketReader.Malformed() : null;
+            // A new session cannot have expired.
+            if (wanted.Id == 0)
+            {
+                throw PacketReader.Malformed();
+            }
+
+            return null;
         }
 
         // Leaves time to reach another server before the session expires.
         _timeout = timeout / 3;
-        return new(answer.Long(), answer.Bytes().ToArray(), timeout);
+        var id = answer.Long();
+        var password = answer.Bytes().ToArray();
+        return new ZooKeeperSession(id, password, timeout);
     }
 
     /// <summary>From now on others can only read the nodes that are created here.</summary>
@@ -82,7 +96,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
             .Int(0).Text("digest").Text(credentials);
         var (outcome, _) =
             await CallAsync(AuthenticationXid, request, cancellation).ConfigureAwait(false);
-        Expect(outcome, "authenticate");
+        ThrowIfFailed(outcome, "authenticate");
         _isAuthenticated = true;
     }
 
@@ -91,20 +105,20 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     {
         var request = Begin(Request.Sync).Text(path);
         var (outcome, _) = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
-        Expect(outcome, $"read {path}");
+        ThrowIfFailed(outcome, $"read {path}");
     }
 
     /// <returns>The names of the children; null if there is no such node.</returns>
     public async Task<List<string>?> ListAsync(string path, CancellationToken cancellation)
     {
-        var request = Begin(Request.GetChildren).Text(path).Flag(false);
+        var request = Begin(Request.GetChildren).Text(path).Flag(NoWatch);
         var (outcome, answer) = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
         if (outcome == Outcome.NoNode)
         {
             return null;
         }
 
-        Expect(outcome, $"read {path}");
+        ThrowIfFailed(outcome, $"read {path}");
         List<string> names = [];
         for (var left = answer.Int(); left > 0; left--)
         {
@@ -118,30 +132,36 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     public async Task<string?> ReadOwnAsync(
         string path, long sessionId, CancellationToken cancellation)
     {
-        var request = Begin(Request.GetData).Text(path).Flag(false);
+        var request = Begin(Request.GetData).Text(path).Flag(NoWatch);
         var (outcome, answer) = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
         if (outcome is Outcome.NoNode or Outcome.NotAuthorized)
         {
             return null;
         }
 
-        Expect(outcome, $"read {path}");
+        ThrowIfFailed(outcome, $"read {path}");
         var data = answer.Text();
-        _ = answer.Take(BytesBeforeOwner);
+        answer.Skip(BytesBeforeOwner);
         return answer.Long() == sessionId ? data : null;
     }
 
     /// <summary>Creates an empty node that stays, and its parents, unless they exist.</summary>
     public async Task CreatePathAsync(string path, CancellationToken cancellation)
     {
-        var (outcome, _) = await CreateAsync(path, "", 0, cancellation).ConfigureAwait(false);
-        if (outcome == Outcome.NoNode && path.LastIndexOf('/') is > 0 and var slash)
+        var (outcome, _) =
+            await CreateAsync(path, data: "", Persistent, cancellation).ConfigureAwait(false);
+        var slash = path.LastIndexOf('/');
+        if (outcome == Outcome.NoNode && slash > 0)
         {
             await CreatePathAsync(path[..slash], cancellation).ConfigureAwait(false);
-            (outcome, _) = await CreateAsync(path, "", 0, cancellation).ConfigureAwait(false);
+            (outcome, _) =
+                await CreateAsync(path, data: "", Persistent, cancellation).ConfigureAwait(false);
         }
 
-        Expect(outcome == Outcome.NodeExists ? Outcome.Ok : outcome, $"create {path}");
+        if (outcome != Outcome.NodeExists)
+        {
+            ThrowIfFailed(outcome, $"create {path}");
+        }
     }
 
     /// <summary>Creates a node that ends with the session; the server appends a number.</summary>
@@ -151,7 +171,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     {
         var (outcome, answer) = await CreateAsync(
             prefix, data, EphemeralAndSequential, cancellation).ConfigureAwait(false);
-        Expect(outcome, $"create {prefix}*");
+        ThrowIfFailed(outcome, $"create {prefix}*");
         return answer.Text().Split('/')[^1];
     }
 
@@ -160,19 +180,22 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     {
         var request = Begin(Request.Delete).Text(path).Int(AnyVersion);
         var (outcome, _) = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
-        Expect(outcome == Outcome.NoNode ? Outcome.Ok : outcome, $"delete {path}");
+        if (outcome != Outcome.NoNode)
+        {
+            ThrowIfFailed(outcome, $"delete {path}");
+        }
     }
 
     /// <summary>Ends the session, which removes its nodes.</summary>
     public async Task CloseAsync(CancellationToken cancellation)
     {
         var request = Begin(Request.Close);
-        _ = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
+        await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
     }
 
     public void Dispose() => _socket.Dispose();
 
-    private static void Expect(Outcome outcome, string action)
+    private static void ThrowIfFailed(Outcome outcome, string action)
     {
         var reason = outcome switch
         {
@@ -203,10 +226,18 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         string path, string data, int mode, CancellationToken cancellation)
     {
         var request = Begin(Request.Create).Text(path).Text(data);
-        _ = _isAuthenticated
-            ? request.Int(2).Int(ReadPermission).Text("world").Text("anyone")
-                .Int(AllPermissions).Text("auth").Text("")
-            : request.Int(1).Int(AllPermissions).Text("world").Text("anyone");
+        if (_isAuthenticated)
+        {
+            request.Int(2); // The number of ACLs.
+            request.Int(ReadPermission).Text("world").Text("anyone");
+            request.Int(AllPermissions).Text("auth").Text("");
+        }
+        else
+        {
+            request.Int(1); // The number of ACLs.
+            request.Int(AllPermissions).Text("world").Text("anyone");
+        }
+
         return CallAsync(_xid, request.Int(mode), cancellation);
     }
 
@@ -214,13 +245,13 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     private async Task<(Outcome, PacketReader)> CallAsync(
         int xid, PacketWriter request, CancellationToken cancellation)
     {
-        var answer = await ExchangeAsync(null, request, cancellation).ConfigureAwait(false);
+        var answer = await ExchangeAsync(host: null, request, cancellation).ConfigureAwait(false);
         if (answer.Int() != xid)
         {
             throw PacketReader.Malformed();
         }
 
-        _ = answer.Long(); // The last transaction.
+        answer.Skip(sizeof(long)); // The last transaction.
         return ((Outcome)answer.Int(), answer);
     }
 
@@ -238,12 +269,15 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
                 await _socket.ConnectAsync(host, either.Token).ConfigureAwait(false);
             }
 
-            _ = await _socket.SendAsync(request.Finish(), either.Token).ConfigureAwait(false);
-            var length = (await ReceiveAsync(sizeof(int), either.Token).ConfigureAwait(false))
-                .Int();
-            return length is < 0 or > PacketBytesMax
-                ? throw PacketReader.Malformed()
-                : await ReceiveAsync(length, either.Token).ConfigureAwait(false);
+            await _socket.SendAsync(request.Finish(), either.Token).ConfigureAwait(false);
+            var header = await ReceiveAsync(sizeof(int), either.Token).ConfigureAwait(false);
+            var length = header.Int();
+            if (length is < 0 or > PacketBytesMax)
+            {
+                throw PacketReader.Malformed();
+            }
+
+            return await ReceiveAsync(length, either.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException error) when (!cancellation.IsCancellationRequested)
         {
@@ -258,7 +292,12 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         {
             var count = await _socket.ReceiveAsync(bytes.AsMemory(filled), cancellation)
                 .ConfigureAwait(false);
-            filled += count > 0 ? count : throw new IOException("it closed the connection");
+            if (count == 0)
+            {
+                throw new IOException("it closed the connection");
+            }
+
+            filled += count;
         }
 
         return new(bytes);

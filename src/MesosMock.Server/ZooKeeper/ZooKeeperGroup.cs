@@ -48,10 +48,15 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     /// <exception cref="ArgumentException">The options have no valid URL.</exception>
     public ZooKeeperGroup(MasterServerOptions options, TimeProvider time, ILogger logger)
     {
-        _url = ZooKeeperUrl.TryParse(options.ZooKeeper ?? "", out var url, out var problem)
-            ? url
-            : throw new ArgumentException($"The URL of ZooKeeper {problem}.", nameof(options));
-        (_sessionTimeout, _time, _logger) = (options.ZooKeeperSessionTimeout, time, logger);
+        if (!ZooKeeperUrl.TryParse(options.ZooKeeper ?? "", out var url, out var problem))
+        {
+            throw new ArgumentException($"The URL of ZooKeeper {problem}.", nameof(options));
+        }
+
+        _url = url;
+        _sessionTimeout = options.ZooKeeperSessionTimeout;
+        _time = time;
+        _logger = logger;
         _session = ZooKeeperSession.New(_sessionTimeout);
         _ip = AgentPorts.FindAdvertised(options.Address, options.Cluster.Hostname);
         if (_ip is not null && IPAddress.IsLoopback(_ip))
@@ -95,7 +100,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         _givingUp.Dispose();
     }
 
-    /// <summary>A master fills in numbers, and some clients read nothing else.</summary>
+    /// <summary>Sets the numeric address as a master does; some clients read only that.</summary>
     private MasterInfo WithAddress(MasterInfo master) =>
         MasterInfos.At(master, master.Hostname ?? "", $"{_ip}", (int)master.Port) with
         {
@@ -105,11 +110,11 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private async Task RunAsync()
     {
         var hosts = _url.Hosts;
-        for (var place = 0; !_stopping.IsCancellationRequested; place = (place + 1) % hosts.Count)
+        for (var index = 0; !_stopping.IsCancellationRequested; index = (index + 1) % hosts.Count)
         {
             try
             {
-                await ServeAsync(hosts[place]).ConfigureAwait(false);
+                await ServeAsync(hosts[index]).ConfigureAwait(false);
             }
             catch (OperationCanceledException)
             {
@@ -119,8 +124,10 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
             catch (Exception error) when (
                 error is IOException or SocketException or ArgumentException)
             {
-                // The last is for an address such as 0.0.0.0. One failed server is not logged.
-                if (++_failures >= hosts.Count)
+                // An address such as 0.0.0.0 causes ArgumentException. A failure is logged only
+                // when all servers have failed.
+                _failures++;
+                if (_failures >= hosts.Count)
                 {
                     _failures = 0;
                     LogFailure(error);
@@ -158,8 +165,8 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private async Task ServeAsync(IPEndPoint host)
     {
         var share = _sessionTimeout / _url.Hosts.Count;
-        using var connection = new ZooKeeperConnection(
-            _time, new(Math.Clamp(share.Ticks, TimeSpan.TicksPerSecond, ConnectTimeMax.Ticks)));
+        var ticks = Math.Clamp(share.Ticks, TimeSpan.TicksPerSecond, ConnectTimeMax.Ticks);
+        using var connection = new ZooKeeperConnection(_time, TimeSpan.FromTicks(ticks));
         var granted = await connection.OpenAsync(host, _session, _stopping.Token)
             .ConfigureAwait(false);
         _session = granted ?? ZooKeeperSession.New(_sessionTimeout);
@@ -195,13 +202,13 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     {
         using var timer = _time.CreateTimer(
             _ => _wakeUps.Writer.TryWrite(true), null, timeMax, Timeout.InfiniteTimeSpan);
-        _ = await _wakeUps.Reader.WaitToReadAsync().ConfigureAwait(false);
-        _ = _wakeUps.Reader.TryRead(out _);
+        await _wakeUps.Reader.WaitToReadAsync().ConfigureAwait(false);
+        _wakeUps.Reader.TryRead(out _);
     }
 
     private void Report(MasterNodes nodes)
     {
-        // The server that has just worked gets a second try before anything is said.
+        // The server that has just worked gets a second try before a failure is logged.
         _failures = -1;
         if (_logged == LoggedState.Starting)
         {
@@ -225,14 +232,14 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
 
     private void LogFailure(Exception error)
     {
-        var standing = error is ZooKeeperRefusalException ? LoggedState.Refused : LoggedState.Away;
-        if (standing == _logged || _stopping.IsCancellationRequested)
+        var state = error is ZooKeeperRefusalException ? LoggedState.Refused : LoggedState.Away;
+        if (state == _logged || _stopping.IsCancellationRequested)
         {
             return;
         }
 
-        _logged = standing;
-        if (standing == LoggedState.Refused)
+        _logged = state;
+        if (state == LoggedState.Refused)
         {
             _logger.ZooKeeperRefuses(_url, error.Message);
         }

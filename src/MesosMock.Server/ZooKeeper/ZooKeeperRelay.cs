@@ -25,7 +25,8 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
     /// <exception cref="IOException">The port is not available.</exception>
     public ZooKeeperRelay(ZooKeeperUrl url, int port)
     {
-        (_url, _listener) = (url, new(IPAddress.Loopback, port));
+        _url = url;
+        _listener = new TcpListener(IPAddress.Loopback, port);
         try
         {
             _listener.Start();
@@ -98,7 +99,7 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
 
     private async Task PassOnAsync(Socket client, DnsEndPoint host)
     {
-        using var near = new NetworkStream(client, ownsSocket: true);
+        using var clientStream = new NetworkStream(client, ownsSocket: true);
         using var server = new TcpClient { NoDelay = true };
         using var ending =
             CancellationTokenSource.CreateLinkedTokenSource(_outage.Token, _stopping.Token);
@@ -106,9 +107,12 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
         {
             client.NoDelay = true;
             await server.ConnectAsync(host.Host, host.Port, ending.Token).ConfigureAwait(false);
-            var far = server.GetStream();
+            var serverStream = server.GetStream();
             Task[] copies =
-                [near.CopyToAsync(far, ending.Token), far.CopyToAsync(near, ending.Token)];
+            [
+                clientStream.CopyToAsync(serverStream, ending.Token),
+                serverStream.CopyToAsync(clientStream, ending.Token),
+            ];
             await Task.WhenAny(copies).ConfigureAwait(false);
             await ending.CancelAsync().ConfigureAwait(false);
             await Task.WhenAll(copies).ConfigureAwait(false);

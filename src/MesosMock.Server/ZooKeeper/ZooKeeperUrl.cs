@@ -16,8 +16,13 @@ public sealed class ZooKeeperUrl
 
     private readonly string _servers;
 
-    private ZooKeeperUrl(string? credentials, string servers, DnsEndPoint[] hosts, string path) =>
-        (Credentials, _servers, Hosts, Path) = (credentials, servers, hosts, path);
+    private ZooKeeperUrl(string? credentials, string servers, DnsEndPoint[] hosts, string path)
+    {
+        Credentials = credentials;
+        _servers = servers;
+        Hosts = hosts;
+        Path = path;
+    }
 
     /// <summary>User and password with a colon between; null if the URL has none.</summary>
     internal string? Credentials { get; }
@@ -50,8 +55,9 @@ public sealed class ZooKeeperUrl
         var authority = slash < 0 ? text[Scheme.Length..] : text[Scheme.Length..slash];
         var path = slash < 0 ? "" : text[slash..].TrimEnd('/');
         var at = authority.LastIndexOf('@');
-        var (credentials, servers) = (at < 0 ? null : authority[..at], authority[(at + 1)..]);
-        var hosts = Array.ConvertAll(servers.Split(','), HostOf);
+        var credentials = at < 0 ? null : authority[..at];
+        var servers = authority[(at + 1)..];
+        var hosts = Array.ConvertAll(servers.Split(','), ParseHost);
         problem = FindProblem(credentials, hosts, path);
         if (problem is not null)
         {
@@ -68,12 +74,13 @@ public sealed class ZooKeeperUrl
         : $"{Scheme}{Credentials.Split(':')[0]}:***@{_servers}{Path}";
 
     /// <summary>The URL with its password.</summary>
-    internal string Reveal() =>
-        $"{Scheme}{(Credentials is null ? "" : $"{Credentials}@")}{_servers}{Path}";
+    internal string Reveal() => Credentials is null
+        ? $"{Scheme}{_servers}{Path}"
+        : $"{Scheme}{Credentials}@{_servers}{Path}";
 
     /// <summary>The same credentials and path at another server.</summary>
     internal ZooKeeperUrl At(IPEndPoint server) =>
-        new(Credentials, $"{server}", [new($"{server.Address}", server.Port)], Path);
+        new(Credentials, $"{server}", [new DnsEndPoint($"{server.Address}", server.Port)], Path);
 
     private static string? FindProblem(string? credentials, DnsEndPoint?[] hosts, string path)
     {
@@ -82,14 +89,15 @@ public sealed class ZooKeeperUrl
             return "has a / before its @; Mesos takes no / in a user or a password";
         }
 
-        if (credentials?.Contains(':') is false)
+        if (credentials is not null && !credentials.Contains(':'))
         {
             return "has no user:password before its @";
         }
 
-        if (Array.IndexOf(hosts, null) is >= 0 and var place)
+        var invalidIndex = Array.IndexOf(hosts, null);
+        if (invalidIndex >= 0)
         {
-            return $"server {place + 1} is not a host with a port from 1 to 65535";
+            return $"server {invalidIndex + 1} is not a host with a port from 1 to 65535";
         }
 
         if (path.Length == 0)
@@ -97,28 +105,32 @@ public sealed class ZooKeeperUrl
             return "has no path, such as /mesos";
         }
 
-        return path.Any(char.IsControl) || path.Split('/').Skip(1).Any(IsNoName)
+        return path.Any(char.IsControl) || path.Split('/').Skip(1).Any(IsInvalidName)
             ? "has a path that ZooKeeper does not take"
             : null;
     }
 
-    private static bool IsNoName(string part) => part is "" or "." or "..";
+    private static bool IsInvalidName(string part) => part is "" or "." or "..";
 
-    private static DnsEndPoint? HostOf(string server)
+    private static DnsEndPoint? ParseHost(string server)
     {
-        var (host, port) = (server.Trim(), PortDefault);
+        var host = server.Trim();
+        var port = PortDefault;
         var colon = host.LastIndexOf(':');
         if (colon > host.LastIndexOf(']'))
         {
             var digits = host.AsSpan(colon + 1);
-            _ = int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out port);
+            if (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out port))
+            {
+                return null;
+            }
+
             host = host[..colon];
         }
 
         host = host.Trim('[', ']');
-        return port is > 0 and <= IPEndPoint.MaxPort
-            && Uri.CheckHostName(host) != UriHostNameType.Unknown
-                ? new(host, port)
-                : null;
+        var isValidPort = port is > 0 and <= IPEndPoint.MaxPort;
+        var isValidHost = Uri.CheckHostName(host) != UriHostNameType.Unknown;
+        return isValidPort && isValidHost ? new DnsEndPoint(host, port) : null;
     }
 }
