@@ -22,41 +22,42 @@ public sealed class ClientSetup(MasterServerOptions options, MasterServer server
     /// The file of the mock's authority, or of the user's own certificate; null without TLS.
     /// </summary>
     /// <exception cref="IOException">A temporary file is needed and cannot be written.</exception>
-    public string? CaFile => field ??= (server.Authority, options.Tls) switch
-    {
-        (_, { IsEnabled: false }) => null,
-        (not null, { AuthorityFile: { } path }) => Path.GetFullPath(path),
-        var (authority, tls) => _folder.Write("ca.pem", authority ?? $"{tls.Certificate?.Chain}"),
-    };
+    public string? CaFile => field ??= GetOrWriteCaFile();
 
     /// <summary>The file of a client certificate with its key; null if none is asked for.</summary>
     /// <exception cref="IOException">A temporary file is needed and cannot be written.</exception>
-    public string? CertFile => field ??= (server.ClientCertificate, options.Tls.ClientFile) switch
-    {
-        (null, _) => null,
-        (_, { } path) => Path.GetFullPath(path),
-        var (own, _) => _folder.Write("client.pem", $"{own.Chain}\n{own.Key}"),
-    };
+    public string? CertFile => field ??= GetOrWriteCertFile();
 
-    /// <summary>The URL of a listener. Nobody can connect to the address that means all.</summary>
+    /// <summary>The URL of a listener. Loopback replaces a wildcard address.</summary>
     public static string UrlOf(MasterServer server, IPEndPoint endPoint)
     {
         var isAny = endPoint.Address.Equals(IPAddress.Any)
             || endPoint.Address.Equals(IPAddress.IPv6Any);
-        return $"{server.Scheme}://{(isAny ? new(IPAddress.Loopback, endPoint.Port) : endPoint)}";
+        var reachable = isAny ? new IPEndPoint(IPAddress.Loopback, endPoint.Port) : endPoint;
+        return $"{server.Scheme}://{reachable}";
     }
 
     /// <summary>
     /// The credential of a principal, or else the first one, as <c>principal:secret</c>; null if
     /// there are none.
     /// </summary>
-    public string? CredentialOf(string principal) => options.Authentication.Credentials
-        .GroupBy(setting => setting.Key)
-        .OrderByDescending(same => same.Key == principal)
-        .Select(same => $"{same.Key}:{same.Last().Value}")
-        .FirstOrDefault();
+    public string? CredentialOf(string principal)
+    {
+        var credentials = options.Authentication.Credentials;
+        if (credentials.Count == 0)
+        {
+            return null;
+        }
 
-    /// <summary>A token for a scheduler; null unless schedulers get in with nothing else.</summary>
+        var isKnown = credentials.Any(credential => credential.Key == principal);
+        var name = isKnown ? principal : credentials[0].Key;
+
+        // If a principal is listed twice, its last secret counts.
+        var secret = credentials.Last(credential => credential.Key == name).Value;
+        return $"{name}:{secret}";
+    }
+
+    /// <summary>A token for a scheduler; null unless schedulers must send a token.</summary>
     public string? SchedulerTokenOf(string principal)
     {
         var rules = options.Authentication;
@@ -67,8 +68,9 @@ public sealed class ClientSetup(MasterServerOptions options, MasterServer server
         }
 
         var claims = new JsonObject { ["sub"] = principal }.ToJsonString();
-        var signed = Base64Url.EncodeToString("""{"alg":"HS256","typ":"JWT"}"""u8)
-            + $".{Base64Url.EncodeToString(Encoding.UTF8.GetBytes(claims))}";
+        var header = Base64Url.EncodeToString("""{"alg":"HS256","typ":"JWT"}"""u8);
+        var payload = Base64Url.EncodeToString(Encoding.UTF8.GetBytes(claims));
+        var signed = $"{header}.{payload}";
         var signature =
             HMACSHA256.HashData(rules.JwtSecretKey.Span, Encoding.UTF8.GetBytes(signed));
         return $"{signed}.{Base64Url.EncodeToString(signature)}";
@@ -80,4 +82,36 @@ public sealed class ClientSetup(MasterServerOptions options, MasterServer server
 
     /// <summary>Removes the temporary files.</summary>
     public void Dispose() => _folder.Dispose();
+
+    private string? GetOrWriteCaFile()
+    {
+        var tls = options.Tls;
+        if (!tls.IsEnabled)
+        {
+            return null;
+        }
+
+        if (server.Authority is not null && tls.AuthorityFile is { } path)
+        {
+            return Path.GetFullPath(path);
+        }
+
+        var pem = server.Authority ?? tls.Certificate?.Chain ?? "";
+        return _folder.Write("ca.pem", pem);
+    }
+
+    private string? GetOrWriteCertFile()
+    {
+        if (server.ClientCertificate is not { } certificate)
+        {
+            return null;
+        }
+
+        if (options.Tls.ClientFile is { } path)
+        {
+            return Path.GetFullPath(path);
+        }
+
+        return _folder.Write("client.pem", $"{certificate.Chain}\n{certificate.Key}");
+    }
 }

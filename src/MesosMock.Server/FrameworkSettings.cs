@@ -31,10 +31,15 @@ public sealed record FrameworkSettings(
     /// <summary>
     /// Fills in places such as <c>{ca_file}</c>. Other braces stay, since a command may have JSON.
     /// </summary>
-    public string Fill(string text) => Values.Aggregate(
-        text,
-        (rest, setting) =>
-            rest.Replace($"{{{setting.Name}}}", setting.Value, StringComparison.Ordinal));
+    public string Fill(string text)
+    {
+        foreach (var (name, value) in Values)
+        {
+            text = text.Replace("{" + name + "}", value, StringComparison.Ordinal);
+        }
+
+        return text;
+    }
 
     /// <summary>Fills in <c>{address}</c> and <c>{port}</c>, too.</summary>
     internal string FillWithAddress(string text)

@@ -117,20 +117,20 @@ public sealed class MasterServer : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(time);
         var opened = new StartupResources();
         await using var closing = opened.ConfigureAwait(false);
-        Socket[] sockets =
-        [
-            opened.Add(Bind(options.Address, options.Port)),
-            .. options.Cluster.FollowerPorts.Select((port, index) => opened.Add(
-                Bind($"master {index + 2}", new(options.Address, port), "[master] ports"))),
-        ];
+        var sockets = BindMasters(options, opened);
 
         // A bound socket has an address.
         var endPoints = Array.ConvertAll(sockets, socket => (IPEndPoint)socket.LocalEndPoint!);
-        options = options.Cluster.RunsTasks ? RealTaskSetup.Complete(options) : options;
+        if (options.Cluster.RunsTasks)
+        {
+            options = RealTaskSetup.Complete(options);
+        }
+
         options = options with { Cluster = Complete(options, endPoints) };
         var stopping = opened.Add(new CancellationTokenSource());
         var (services, log) = Assemble(options, loggers, time, opened, stopping.Token);
-        var (loop, agents) = (services.Loop, services.Loop.Agents);
+        var loop = services.Loop;
+        var agents = services.Loop.Agents;
         var web = opened.Add(new WebServers(services, loggers));
         loop.Tick();
         if (agents?.Problem is { } problem)
@@ -147,10 +147,11 @@ public sealed class MasterServer : IAsyncDisposable
         {
             var own = services.OfMaster(index + 1, endPoints[index].Port);
             var gate = new MasterGate(own);
-            await web.StartAsync(socket, new(EndpointTable.Create(own), own.Pages, gate))
-                .ConfigureAwait(false);
+            var application = new MasterApplication(EndpointTable.Create(own), own.Pages, gate);
+            await web.StartAsync(socket, application).ConfigureAwait(false);
         }
 
+        // From here on the server owns what was opened, and a failed start disposes the server.
         opened.Release();
         var server = opened.Add(new MasterServer(endPoints, web, services, log, stopping));
         await server.StartOtherListenersAsync().ConfigureAwait(false);
@@ -168,7 +169,7 @@ public sealed class MasterServer : IAsyncDisposable
 
     /// <summary>Applies a changed configuration to the running cluster.</summary>
     /// <param name="options">The new configuration, validated as at startup.</param>
-    /// <returns>A task that completes when the configuration is in force.</returns>
+    /// <returns>A task that completes when the configuration is active.</returns>
     public async Task ReconfigureAsync(LiveOptions options) =>
         await _services.Loop.PostAsync(new Command.Reconfigure(options)).ConfigureAwait(false);
 
@@ -192,25 +193,25 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>Ends all streams properly and closes all connections.</summary>
     public async Task StopAsync()
     {
-        // Before the streams end, which is no doing of their frameworks.
+        // Findings are read before the streams end, for which frameworks are not to blame.
         if (_services.Loop.Lint is not null && !Findings.IsEnabled && !Fault.IsCompleted)
         {
             Findings = (await _services.Loop.TakeViewAsync().ConfigureAwait(false)).Lint;
         }
 
-        // First, so that frameworks whose streams end do not find the same leader there.
+        // The masters leave ZooKeeper before streams end, so frameworks do not find them again.
         if (_zooKeeper is not null)
         {
             await _zooKeeper.DisposeAsync().ConfigureAwait(false);
         }
 
-        // Before their agents go, which would make executors complain.
+        // Processes end before their agents go, which would make executors complain.
         if (_services.Loop.Processes is { } processes)
         {
             await processes.DisposeAsync().ConfigureAwait(false);
         }
 
-        // First, so that a busy computer does not spend the web servers' half second on this.
+        // Streams end first, so that this does not use up the web servers' half second to stop.
         await _services.Hub.StopAsync().ConfigureAwait(false);
         await _stopping.CancelAsync().ConfigureAwait(false);
         await _web.StopAsync().ConfigureAwait(false);
@@ -240,6 +241,21 @@ public sealed class MasterServer : IAsyncDisposable
 
     /// <summary>Replaces an older record, since nothing can stop the start any more.</summary>
     internal void BeginRecord() => _log?.Begin();
+
+    private static Socket[] BindMasters(MasterServerOptions options, StartupResources opened)
+    {
+        var first = opened.Add(Bind(options.Address, options.Port));
+        List<Socket> sockets = [first];
+        foreach (var port in options.Cluster.FollowerPorts)
+        {
+            var endPoint = new IPEndPoint(options.Address, port);
+            var socket = Bind($"master {sockets.Count + 1}", endPoint, "[master] ports");
+            opened.Add(socket);
+            sockets.Add(socket);
+        }
+
+        return [.. sockets];
+    }
 
     /// <summary>Tells the cluster what only its host knows.</summary>
     private static ClusterOptions Complete(MasterServerOptions options, IPEndPoint[] endPoints)
@@ -288,9 +304,10 @@ public sealed class MasterServer : IAsyncDisposable
         {
             Agents = agents,
             Processes = processes,
-            RealTime = new(realTime, time, detectsStalls: time == TimeProvider.System),
+            RealTime = new RealTimeDriver(
+                realTime, time, detectsStalls: time == TimeProvider.System),
             Lint = options.Lint.IsEnabled
-                ? new(cluster.StartLinter(options.Lint), hub, realTime, logger)
+                ? new LintDriver(cluster.StartLinter(options.Lint), hub, realTime, logger)
                 : null,
             Files = new FileEffects(options.SaveRatios, journal),
         });
@@ -298,7 +315,7 @@ public sealed class MasterServer : IAsyncDisposable
         {
             Loop = loop,
             Hub = hub,
-            Streams = new(
+            Streams = new StreamContext(
                 options.Cluster.HeartbeatInterval,
                 options.StreamBacklogBytesMax,
                 time,
@@ -307,7 +324,7 @@ public sealed class MasterServer : IAsyncDisposable
             {
                 Traffic = new(time),
             },
-            Hosts = new([options.Cluster.Hostname, .. options.ControlHosts]),
+            Hosts = new HostCheck([options.Cluster.Hostname, .. options.ControlHosts]),
             Bodies = new RequestBodyReader(options.BodyBytesMax, logger),
             Journal = journal,
             Waits = waits,
@@ -322,16 +339,17 @@ public sealed class MasterServer : IAsyncDisposable
     {
         _web.Tls?.Certificates.Flaw = faults.Certificates.LastOrDefault();
         _relay?.SetAway(faults.ZooKeeperOutages > 0);
-        _zooKeeper?.Update(
-        [
-            .. from master in masters
-               where master.Place is not null
-               orderby master.Place
-               select master.Info,
-        ]);
+        if (_zooKeeper is not null)
+        {
+            var candidates = masters
+                .Where(master => master.Place is not null)
+                .OrderBy(master => master.Place)
+                .Select(master => master.Info);
+            _zooKeeper.Update([.. candidates]);
+        }
     }
 
-    /// <summary>Starts those of the agents, the control API and the relay, if there are any.
+    /// <summary>Starts the listeners of the agents, the control API and the relay, if any.
     /// </summary>
     private async Task StartOtherListenersAsync()
     {
@@ -359,10 +377,9 @@ public sealed class MasterServer : IAsyncDisposable
     private async Task StartControlAsync()
     {
         var options = _services.Options;
-        var socket = Bind(
-            "the control API",
-            new(options.ControlAddress ?? options.Address, options.ControlPort ?? options.Port),
-            "[control]");
+        var address = options.ControlAddress ?? options.Address;
+        var port = options.ControlPort ?? options.Port;
+        var socket = Bind("the control API", new IPEndPoint(address, port), "[control]");
         ControlEndPoint = (IPEndPoint)socket.LocalEndPoint!; // A bound socket has one.
         var application = new MasterApplication(
             EndpointTable.CreateControl(_services), _services.Pages);

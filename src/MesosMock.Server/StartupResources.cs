@@ -20,9 +20,9 @@ internal sealed class StartupResources : IAsyncDisposable
     {
         while (_parts.TryPop(out var part))
         {
-            if (part is IAsyncDisposable slow)
+            if (part is IAsyncDisposable disposable)
             {
-                await slow.DisposeAsync().ConfigureAwait(false);
+                await disposable.DisposeAsync().ConfigureAwait(false);
             }
             else
             {

@@ -14,16 +14,16 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
 
     private readonly List<KestrelServer> _servers = [];
 
-    /// <summary>What all of them speak TLS with; null without TLS.</summary>
+    /// <summary>The TLS layer of all web servers; null without TLS.</summary>
     public TlsServer? Tls { get; } = services.Options.Tls.IsEnabled
         ? new(services.Options, services.Logger, services.Streams.Time)
         : null;
 
-    /// <summary>Starts one that listens at a bound socket.</summary>
+    /// <summary>Starts a web server that listens at a bound socket.</summary>
     public Task StartAsync(Socket socket, MasterApplication application) =>
         StartAsync(KestrelFactory.Create(services.Options, socket, Tls, loggers), application);
 
-    /// <summary>Starts the one of all agents.</summary>
+    /// <summary>Starts the web server that all agents share.</summary>
     public Task StartAsync(AgentListeners agents, MasterApplication application) =>
         StartAsync(
             KestrelFactory.CreateForAgents(services.Options, agents, Tls, loggers), application);

@@ -24,7 +24,8 @@ internal sealed class AgentListeners(ILogger logger)
     private readonly Channel<ConnectionContext> _accepted =
         Channel.CreateBounded<ConnectionContext>(AcceptedMax);
 
-    private readonly SocketConnectionContextFactory _connections = new(new(), logger);
+    private readonly SocketConnectionContextFactory _connections =
+        new(new SocketConnectionFactoryOptions(), logger);
 
     /// <summary>The first address that could not be opened, and why; null if all could.</summary>
     public string? Problem { get; private set; }
@@ -42,7 +43,7 @@ internal sealed class AgentListeners(ILogger logger)
 
         try
         {
-            _open[change.EndPoint] = new(change, _connections, _accepted.Writer);
+            _open[change.EndPoint] = new AgentListener(change, _connections, _accepted.Writer);
         }
         catch (SocketException error)
         {
@@ -57,7 +58,7 @@ internal sealed class AgentListeners(ILogger logger)
         EndPoint endpoint, CancellationToken cancellationToken = default)
     {
         EndPoint = endpoint;
-        return new(this);
+        return ValueTask.FromResult<IConnectionListener>(this);
     }
 
     public async ValueTask<ConnectionContext?> AcceptAsync(
@@ -162,7 +163,7 @@ internal sealed class AgentListener : IDisposable
                 socket.NoDelay = true;
                 var connection = factory.Create(socket);
                 connection.Features.Set(_agent);
-                Remember(connection);
+                Track(connection);
                 await accepted.WriteAsync(connection).ConfigureAwait(false);
             }
         }
@@ -173,7 +174,7 @@ internal sealed class AgentListener : IDisposable
         }
     }
 
-    /// <summary>The next connection; null if there was none to be had for the moment.</summary>
+    /// <summary>The next connection; null if accepting it failed.</summary>
     private async Task<Socket?> TryAcceptAsync()
     {
         try
@@ -188,7 +189,7 @@ internal sealed class AgentListener : IDisposable
         }
     }
 
-    private void Remember(ConnectionContext connection)
+    private void Track(ConnectionContext connection)
     {
         _connections[connection] = true;
         connection.ConnectionClosed.Register(() => _connections.TryRemove(connection, out _));

@@ -7,11 +7,11 @@ namespace MesosMock.Server.Agents;
 internal static class AgentPorts
 {
     // No system gives these ports to outgoing connections, so they stay free.
-    private const int FirstMin = 20_000;
-    private const int FirstMax = 30_000;
+    private const int FirstPortMin = 20_000;
+    private const int FirstPortMax = 30_000;
 
     // For agents that are added later.
-    private const int Spare = 32;
+    private const int SparePorts = 32;
 
     private const int TriesMax = 100;
 
@@ -26,9 +26,9 @@ internal static class AgentPorts
             return options;
         }
 
-        var count = options.Agents.Sum(group => group.Count) + Spare;
+        var count = options.Agents.Sum(group => group.Count) + SparePorts;
 
-        // The agents of real tasks have addresses of their own, which the wildcard stands for.
+        // Agents of real tasks have their own addresses. Probing the wildcard covers all of them.
         var probed = options.RunsTasks ? IPAddress.Any : listening;
         return options with
         {
@@ -39,7 +39,7 @@ internal static class AgentPorts
     }
 
     /// <summary>
-    /// Others cannot connect to the address that means all addresses. Like an agent, take that of
+    /// Others cannot connect to a wildcard address. Like an agent, this uses the address of
     /// the host's name (3rdparty/libprocess/src/process.cpp, initialize).
     /// </summary>
     /// <returns>Null if the mock listens on one address.</returns>
@@ -65,8 +65,9 @@ internal static class AgentPorts
     {
         for (var i = 0; i < TriesMax; i++)
         {
-            var first = Random.Shared.Next(FirstMin, FirstMax);
-            if (Enumerable.Range(first, count).All(port => IsFree(new(address, port))))
+            var first = Random.Shared.Next(FirstPortMin, FirstPortMax);
+            var ports = Enumerable.Range(first, count);
+            if (ports.All(port => IsFree(new IPEndPoint(address, port))))
             {
                 return first;
             }

@@ -9,20 +9,30 @@ internal static class JsonLookup
     private static readonly JsonElement NoMembers = JsonElement.Parse("{}");
 
     /// <summary>Finds a member; null if there is none, or if this is no object.</summary>
-    public static JsonElement? Find(this JsonElement element, string name) =>
-        element.ValueKind == JsonValueKind.Object
-        && element.TryGetProperty(name, out var value)
-        && value.ValueKind != JsonValueKind.Null
-            ? value
-            : null;
+    public static JsonElement? Find(this JsonElement element, string name)
+    {
+        if (element.ValueKind != JsonValueKind.Object
+            || !element.TryGetProperty(name, out var value))
+        {
+            return null;
+        }
+
+        return value.ValueKind == JsonValueKind.Null ? null : value;
+    }
 
     /// <summary>The items of a list; none for other values.</summary>
-    public static JsonElement.ArrayEnumerator ItemsOf(this JsonElement element) =>
-        (element.ValueKind == JsonValueKind.Array ? element : NoItems).EnumerateArray();
+    public static JsonElement.ArrayEnumerator ItemsOf(this JsonElement element)
+    {
+        var array = element.ValueKind == JsonValueKind.Array ? element : NoItems;
+        return array.EnumerateArray();
+    }
 
     /// <summary>The members of an object; none for other values.</summary>
-    public static JsonElement.ObjectEnumerator MembersOf(this JsonElement element) =>
-        (element.ValueKind == JsonValueKind.Object ? element : NoMembers).EnumerateObject();
+    public static JsonElement.ObjectEnumerator MembersOf(this JsonElement element)
+    {
+        var members = element.ValueKind == JsonValueKind.Object ? element : NoMembers;
+        return members.EnumerateObject();
+    }
 
     /// <summary>The text of a string; null for other values.</summary>
     public static string? Text(this JsonElement element) =>

@@ -30,8 +30,10 @@ internal sealed class LineFile : IDisposable
     /// <exception cref="IOException">The file cannot be opened.</exception>
     /// <exception cref="UnauthorizedAccessException">Access to it is denied.</exception>
     public LineFile(string path, FileMode mode, Action<string> warn)
-        : this(Open(path, mode), reason => warn(WithoutPath(reason, path))) =>
+        : this(Open(path, mode), reason => warn(FormatError(reason, path)))
+    {
         _keepsOldContent = mode == FileMode.Create && _file is { CanSeek: true, Length: > 0 };
+    }
 
     /// <summary>Writes to a stream, which it owns.</summary>
     public LineFile(Stream file, Action<string> warn)
@@ -65,7 +67,7 @@ internal sealed class LineFile : IDisposable
     {
         if (_keepsOldContent)
         {
-            CutBackTo(0);
+            Truncate(0);
         }
 
         _keepsOldContent = false;
@@ -87,7 +89,7 @@ internal sealed class LineFile : IDisposable
         }
 
         // Another mock may have appended to the same file.
-        var before = _file.CanSeek ? _file.Seek(0, SeekOrigin.End) : 0;
+        var oldLength = _file.CanSeek ? _file.Seek(0, SeekOrigin.End) : 0;
         try
         {
             _file.Write(_waiting.WrittenSpan);
@@ -95,9 +97,9 @@ internal sealed class LineFile : IDisposable
         }
         catch (Exception error) when (error is IOException or ArgumentOutOfRangeException)
         {
-            // The second is .NET's word for a file above its size limit.
+            // .NET throws ArgumentOutOfRangeException for a file above its size limit.
             IsBroken = true;
-            CutBackTo(before);
+            Truncate(oldLength);
             _warn(error.Message);
         }
 
@@ -112,7 +114,7 @@ internal sealed class LineFile : IDisposable
     }
 
     [DllImport("libc", EntryPoint = "fcntl")]
-    private static extern int Control(int file, int command, int argument);
+    private static extern int Fcntl(int file, int command, int argument);
 
     private static void MakePrivate(FileStream file)
     {
@@ -130,7 +132,7 @@ internal sealed class LineFile : IDisposable
     }
 
     /// <summary>Removes the half line that a full disk may leave.</summary>
-    private void CutBackTo(long length)
+    private void Truncate(long length)
     {
         try
         {
@@ -149,7 +151,7 @@ internal sealed class LineFile : IDisposable
     private static FileStream Open(string path, FileMode mode)
     {
         // A killed process or an editor may have left the last line without its end.
-        var isCut = mode == FileMode.Append && File.Exists(path) && !EndsWithLine(path);
+        var lacksLineEnd = mode == FileMode.Append && File.Exists(path) && !EndsWithLine(path);
         var options = new FileStreamOptions
         {
             Mode = mode == FileMode.CreateNew ? mode : FileMode.OpenOrCreate,
@@ -166,15 +168,15 @@ internal sealed class LineFile : IDisposable
         if (mode == FileMode.Append && OperatingSystem.IsLinux())
         {
             // .NET writes at an offset of its own, also where another process has just written.
-            _ = Control((int)file.SafeFileHandle.DangerousGetHandle(), SetFlags, AppendFlag);
+            _ = Fcntl((int)file.SafeFileHandle.DangerousGetHandle(), SetFlags, AppendFlag);
         }
 
         if (mode == FileMode.Create)
         {
-            Reserve(file);
+            LockExclusively(file);
         }
 
-        if (isCut)
+        if (lacksLineEnd)
         {
             file.Seek(0, SeekOrigin.End);
             file.Write("\n"u8);
@@ -185,14 +187,14 @@ internal sealed class LineFile : IDisposable
 
     /// <summary>Keeps other mocks from writing the same record. Windows does that by itself.
     /// </summary>
-    private static void Reserve(FileStream file)
+    private static void LockExclusively(FileStream file)
     {
         try
         {
             if (OperatingSystem.IsLinux() && file.CanSeek
                 && !file.Name.StartsWith("/dev/", StringComparison.Ordinal))
             {
-                file.Lock(0, 1);
+                file.Lock(position: 0, length: 1);
             }
         }
         catch (IOException error) when (error.HResult == Locked)
@@ -228,8 +230,10 @@ internal sealed class LineFile : IDisposable
         }
     }
 
-    private static string WithoutPath(string reason, string path) =>
-        $"{path}: "
-        + reason.Replace($" : '{Path.GetFullPath(path)}'", "", StringComparison.Ordinal)
-            .TrimEnd('.');
+    private static string FormatError(string reason, string path)
+    {
+        var pathSuffix = $" : '{Path.GetFullPath(path)}'";
+        var cause = reason.Replace(pathSuffix, "", StringComparison.Ordinal).TrimEnd('.');
+        return $"{path}: {cause}";
+    }
 }

@@ -8,20 +8,29 @@ internal static class ProgramFinder
     /// </summary>
     /// <param name="name">The program as the user wrote it.</param>
     /// <param name="folder">The folder in which it is started; empty for the current one.</param>
-    public static string Complete(string name, string folder = "") => OperatingSystem.IsWindows()
-        ? Find(name, folder, ListOf("PATH", ""), ListOf("PATHEXT", ".EXE;.BAT;.CMD")) ?? name
-        : name;
+    public static string Complete(string name, string folder = "")
+    {
+        if (!OperatingSystem.IsWindows())
+        {
+            return name;
+        }
+
+        var path = SplitVariable("PATH", fallback: "");
+        var extensions = SplitVariable("PATHEXT", fallback: ".EXE;.BAT;.CMD");
+        return Find(name, folder, path, extensions) ?? name;
+    }
 
     public static string? Find(string name, string folder, string[] path, string[] extensions)
     {
-        string[] folders = Path.GetFileName(name) == name ? [folder, .. path] : [folder];
+        var isBareName = Path.GetFileName(name) == name;
+        string[] folders = isBareName ? [folder, .. path] : [folder];
         var files = from searched in folders
                     from extension in extensions
                     select Path.Combine(searched, name + extension);
         return files.FirstOrDefault(File.Exists) is { } file ? Path.GetFullPath(file) : null;
     }
 
-    private static string[] ListOf(string variable, string fallback) =>
+    private static string[] SplitVariable(string variable, string fallback) =>
         (Environment.GetEnvironmentVariable(variable) ?? fallback)
             .Split(';', StringSplitOptions.RemoveEmptyEntries);
 }

@@ -16,8 +16,10 @@ internal static class WireText
 
     /// <summary>The message that a text in JSON holds; null if it holds none.</summary>
     public static T? Read<T>(string json)
-        where T : class, IWireMessage<T> =>
-        WireCodec.TryRead<T>(Encoding.UTF8.GetBytes(json), WireFormat.Json, out var read, out _)
-            ? read
-            : null;
+        where T : class, IWireMessage<T>
+    {
+        var bytes = Encoding.UTF8.GetBytes(json);
+        var isValid = WireCodec.TryRead<T>(bytes, WireFormat.Json, out var message, out _);
+        return isValid ? message : null;
+    }
 }

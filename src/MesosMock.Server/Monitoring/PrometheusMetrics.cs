@@ -77,7 +77,9 @@ internal static class ProcessMetrics
             new DateTimeOffset(process.StartTime).ToUnixTimeMilliseconds() / 1000.0);
         text.Metric("process_threads", "Threads of the process.", process.Threads.Count);
         text.Metric(
-            "dotnet_heap_bytes", "Managed memory in use.", GC.GetTotalMemory(false));
+            "dotnet_heap_bytes",
+            "Managed memory in use.",
+            GC.GetTotalMemory(forceFullCollection: false));
         text.Metric(
             "dotnet_allocated_bytes_total",
             "Managed memory that was ever handed out.",
@@ -131,8 +133,11 @@ internal sealed class PrometheusText
     private string _name = "";
 
     /// <summary>Begins a counter if the name ends in <c>_total</c>, else a gauge.</summary>
-    public void Metric(string name, string help) => Begin(
-        name, name.EndsWith("_total", StringComparison.Ordinal) ? "counter" : "gauge", help);
+    public void Metric(string name, string help)
+    {
+        var type = name.EndsWith("_total", StringComparison.Ordinal) ? "counter" : "gauge";
+        Begin(name, type, help);
+    }
 
     /// <summary>Writes a metric with one value.</summary>
     public void Metric(string name, string help, double value)
@@ -142,25 +147,25 @@ internal sealed class PrometheusText
     }
 
     /// <summary>Writes a value of the current metric with a label.</summary>
-    public void Sample(string label, string of, double value) =>
-        Write(_name, $"{{{label}=\"{Escape(of)}\"}}", value);
+    public void Sample(string label, string labelValue, double value) =>
+        Write(_name, $"{{{label}=\"{Escape(labelValue)}\"}}", value);
 
     /// <summary>Writes values of the current metric, labelled with an enum's names.</summary>
     public void Samples<T>(string label, IReadOnlyList<KeyValuePair<T, long>> values)
         where T : struct, Enum
     {
-        foreach (var (of, value) in values)
+        foreach (var (labelValue, value) in values)
         {
-            Sample(label, EnumNames<T>.Name(of), value);
+            Sample(label, EnumNames<T>.Name(labelValue), value);
         }
     }
 
     /// <summary>Writes values of the current metric with labels.</summary>
     public void Samples(string label, IReadOnlyList<KeyValuePair<string, long>> values)
     {
-        foreach (var (of, value) in values)
+        foreach (var (labelValue, value) in values)
         {
-            Sample(label, of, value);
+            Sample(label, labelValue, value);
         }
     }
 

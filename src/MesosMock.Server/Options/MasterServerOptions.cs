@@ -112,9 +112,16 @@ public sealed record MasterServerOptions
     internal bool IsControlHere => IsControlEnabled && !HasControlListener;
 
     /// <summary>Whether the control API has a listener of its own.</summary>
-    internal bool HasControlListener => IsControlEnabled
-        && ((ControlAddress ?? Address).Equals(Address) is false
-            || (ControlPort ?? Port) != Port || ControlPort == 0);
+    internal bool HasControlListener
+    {
+        get
+        {
+            var hasOtherAddress = ControlAddress is not null && !ControlAddress.Equals(Address);
+            var hasOtherPort = ControlPort is { } port && port != Port;
+            var picksFreePort = ControlPort == 0;
+            return IsControlEnabled && (hasOtherAddress || hasOtherPort || picksFreePort);
+        }
+    }
 
     /// <summary>File that every command is written to, as JSON lines.</summary>
     /// <value>A path. Default null: nothing is recorded.</value>
