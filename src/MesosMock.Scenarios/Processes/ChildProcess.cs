@@ -97,14 +97,16 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     public ChildProcess(
         ProcessStartInfo start, FrameworkSettings settings, TimeProvider time, ChildOptions options)
     {
-        (_time, _onOutput) = (time, options.OnOutput);
+        _time = time;
+        _onOutput = options.OnOutput;
 
         // Arguments in one text cannot be combined with a list, and then it gets no group.
         if (options.MayHaveGroup && NewSession is not null && start.Arguments.Length == 0)
         {
             start.ArgumentList.Insert(0, "--");
             start.ArgumentList.Insert(1, start.FileName);
-            (start.FileName, _hasGroup) = (NewSession, true);
+            start.FileName = NewSession;
+            _hasGroup = true;
         }
 
         // The input stays open: some programs end at the end of it.
@@ -149,8 +151,12 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     /// <summary>Whether it, or a process that it started, can still write.</summary>
     public bool IsOutputOpen => !_reading.IsCompleted;
 
-    public int? ExitCode =>
-        _process is null ? NotFound : _process.HasExited ? _process.ExitCode : null;
+    public int? ExitCode => _process switch
+    {
+        null => NotFound,
+        { HasExited: true } => _process.ExitCode,
+        _ => null,
+    };
 
     /// <summary>The id of its first process; null if that does not run.</summary>
     public int? Id => ExitCode is null ? _process?.Id : null;
@@ -176,7 +182,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     public async Task WaitAsync()
     {
-        await (_process?.WaitForExitAsync() ?? Task.CompletedTask);
+        if (_process is not null)
+        {
+            await _process.WaitForExitAsync();
+        }
+
         await _reading.WaitAsync(DrainTime, _time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
@@ -215,11 +225,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         _isEnding = true;
         _descendants = _hasGroup || _process.HasExited ? [] : await FindDescendantsAsync(_process);
         var start = _time.GetTimestamp();
-        for (var signal = SignalTerminate;
-            Send(_process, signal) && _time.GetElapsedTime(start) < Grace;
-            signal = SignalNone)
+        var isAnyAlive = Send(_process, SignalTerminate);
+        while (isAnyAlive && _time.GetElapsedTime(start) < Grace)
         {
             await Task.Delay(Interval, _time);
+            isAnyAlive = Send(_process, SignalNone);
         }
 
         Kill(_process);
@@ -254,13 +264,23 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         return [.. found.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse)];
     }
 
-    private static Process? StartGuard(int group) => NewSession is null ? null : Process.Start(
-        new ProcessStartInfo(NewSession, ["--", "/bin/sh", "-c", Guard, $"{group}"])
+    private static Process? StartGuard(int group)
+    {
+        if (NewSession is null)
+        {
+            return null;
+        }
+
+        var start = new ProcessStartInfo(NewSession, ["--", "/bin/sh", "-c", Guard, $"{group}"])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-        });
+        };
+        return Process.Start(start);
+    }
+
+    private static bool TrySignal(int process, int signal) => SendSignal(process, signal) == 0;
 
     private void Kill(Process process)
     {
@@ -285,18 +305,28 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             return false;
         }
 
-        _descendants = Array.FindAll(_descendants, id => SendSignal(id, signal) == 0);
+        _descendants = Array.FindAll(_descendants, id => TrySignal(id, signal));
 
         // The number of an ended process is only given out again when its group is empty.
         var hasExited = process.HasExited;
-        if (hasExited && SendSignal(process.Id, SignalNone) == 0)
+        var isIdReused = hasExited && TrySignal(process.Id, SignalNone);
+        if (isIdReused)
         {
             return _descendants.Length > 0;
         }
 
-        return SendSignal(-process.Id, signal) == 0
-            || (!hasExited && SendSignal(process.Id, signal) == 0)
-            || _descendants.Length > 0;
+        // A negative id stands for the process group.
+        if (TrySignal(-process.Id, signal))
+        {
+            return true;
+        }
+
+        if (!hasExited && TrySignal(process.Id, signal))
+        {
+            return true;
+        }
+
+        return _descendants.Length > 0;
     }
 
     /// <summary>The terminal's signals do not reach another session. This passes on SIGQUIT, which
@@ -305,8 +335,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     {
         lock (_disposal)
         {
-            if (_process is not null && !_isDisposed
-                && (_isEnding || context.Signal == PosixSignal.SIGQUIT))
+            var mustKill = _isEnding || context.Signal == PosixSignal.SIGQUIT;
+            if (mustKill && _process is not null && !_isDisposed)
             {
                 Kill(_process);
             }
@@ -316,13 +346,19 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private async Task ReadAsync(StreamReader reader, bool isError)
     {
         var buffer = new char[4096];
-        while (await reader.ReadAsync(buffer).ConfigureAwait(false) is > 0 and var count)
+        while (true)
         {
+            var count = await reader.ReadAsync(buffer).ConfigureAwait(false);
+            if (count == 0)
+            {
+                return;
+            }
+
             lock (_output)
             {
                 _output.Append(buffer, 0, count);
                 _output.Remove(0, Math.Max(0, _output.Length - OutputLengthMax));
-                _onOutput?.Invoke(new(buffer, 0, count), isError);
+                _onOutput?.Invoke(new string(buffer, 0, count), isError);
             }
         }
     }

@@ -23,44 +23,29 @@ internal static partial class ProgramStart
     /// <summary>Fills in the places, each as the quotes around it need.</summary>
     public static string Fill(string line, Func<string, string> fill, bool isOfWindows)
     {
-        char? open = null;
-
-        // Inside $(…) the quotes begin anew.
-        var outer = new Stack<char?>();
-        return Token().Replace(line, token =>
+        var quotes = new QuoteTracker(isOfWindows);
+        return Token().Replace(line, match =>
         {
-            if (token.Value is [.., '}'])
+            var token = match.Value;
+            var isPlace = token.EndsWith('}');
+            if (!isPlace)
             {
-                var value = fill(token.Value);
-                return value == token.Value || Plain().IsMatch(value) ? value
-                    : !isOfWindows ? Quote(value, open)
-                    : open is null ? $"\"{value}\""
-                    : value;
+                quotes.Read(token);
+                return token;
             }
 
-            open = After(token.Value);
-            return token.Value;
+            var value = fill(token);
+            if (value == token || Plain().IsMatch(value))
+            {
+                return value;
+            }
+
+            return isOfWindows ? QuoteForWindows(value, quotes.Open) : Quote(value, quotes.Open);
         });
-
-        char? After(string token)
-        {
-            switch (token)
-            {
-                case [.., not '"'] when isOfWindows:
-                    return open;
-                case "$(" when open != '\'':
-                    outer.Push(open);
-                    return null;
-                case ")" when open is null:
-                    return outer.TryPop(out var around) ? around : null;
-                case [.., ('"' or '\'') and var quote]
-                    when isOfWindows || open == '\'' || token.Length % 2 == 1:
-                    return open is null ? quote : open == quote ? null : open;
-                default:
-                    return open;
-            }
-        }
     }
+
+    private static string QuoteForWindows(string value, char? open) =>
+        open is null ? $"\"{value}\"" : value;
 
     /// <summary>Ends the user's quotes, adds the value in single ones, and opens them again.
     /// </summary>
@@ -73,4 +58,57 @@ internal static partial class ProgramStart
 
     [GeneratedRegex(@"^[A-Za-z0-9_./:,=@+-]*\z")]
     private static partial Regex Plain();
+
+    /// <summary>Follows which quote is open while a line is read from left to right.</summary>
+    private sealed class QuoteTracker(bool isOfWindows)
+    {
+        // Inside $(…) the quotes begin anew.
+        private readonly Stack<char?> _outer = new();
+
+        /// <summary>Null outside quotes.</summary>
+        public char? Open { get; private set; }
+
+        public void Read(string token)
+        {
+            var last = token[^1];
+            if (isOfWindows)
+            {
+                // cmd.exe knows only double quotes, and a backslash does not escape them.
+                if (last == '"')
+                {
+                    Toggle(last);
+                }
+            }
+            else if (token == "$(" && Open != '\'')
+            {
+                _outer.Push(Open);
+                Open = null;
+            }
+            else if (token == ")" && Open is null && _outer.Count > 0)
+            {
+                Open = _outer.Pop();
+            }
+            else if (last is '"' or '\'')
+            {
+                var backslashes = token.Length - 1;
+                var isEscaped = Open != '\'' && int.IsOddInteger(backslashes);
+                if (!isEscaped)
+                {
+                    Toggle(last);
+                }
+            }
+        }
+
+        private void Toggle(char quote)
+        {
+            if (Open is null)
+            {
+                Open = quote;
+            }
+            else if (Open == quote)
+            {
+                Open = null;
+            }
+        }
+    }
 }

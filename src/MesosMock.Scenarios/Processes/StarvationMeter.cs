@@ -55,7 +55,8 @@ internal sealed class StarvationMeter(string root = "/proc")
             {
                 // The second number is the time in the run queue, in nanoseconds.
                 var waited = File.ReadAllText($"{thread}/schedstat").Split(' ')[1];
-                waits[thread] = long.Parse(waited, CultureInfo.InvariantCulture) / 100;
+                var nanoseconds = long.Parse(waited, CultureInfo.InvariantCulture);
+                waits[thread] = nanoseconds / TimeSpan.NanosecondsPerTick;
                 foreach (var child in ChildrenOf(thread).TakeWhile(_ => waits.Count < ThreadsMax))
                 {
                     Read(child, waits);
