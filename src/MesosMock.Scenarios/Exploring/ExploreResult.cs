@@ -4,57 +4,85 @@ namespace MesosMock.Scenarios.Exploring;
 
 /// <summary>What came of a run of <c>explore</c>.</summary>
 /// <param name="Facts">The framework.</param>
-/// <param name="Bursts">How many bursts got a verdict.</param>
+/// <param name="Sequences">How many sequences got a verdict.</param>
 /// <param name="Findings">One for each cause.</param>
 internal sealed record ExploreResult(
-    FrameworkFacts Facts, int Bursts, IReadOnlyList<ExploreFinding> Findings)
+    FrameworkFacts Facts, int Sequences, IReadOnlyList<ExploreFinding> Findings)
 {
-    /// <summary>How many failed bursts did not fail again.</summary>
+    /// <summary>How many failed sequences did not fail again.</summary>
     public int Unconfirmed { get; init; }
 
-    /// <summary>The troubles that never had an effect.</summary>
+    /// <summary>The faults that never had an effect.</summary>
     public IReadOnlyList<string> Unreached { get; init; } = [];
 
-    public int ExitCode => Facts.Seen.Info is null ? ExitCodes.NotReachable
-        : Findings.Count > 0 ? ExitCodes.Refused
-        : Bursts == 0 || Unconfirmed > 0 ? ExitCodes.Broken
-        : ExitCodes.Good;
+    public int ExitCode
+    {
+        get
+        {
+            if (Facts.Seen.Info is null)
+            {
+                return ExitCodes.NotReachable;
+            }
+
+            if (Findings.Count > 0)
+            {
+                return ExitCodes.Refused;
+            }
+
+            return Sequences == 0 || Unconfirmed > 0 ? ExitCodes.Broken : ExitCodes.Good;
+        }
+    }
 
     /// <param name="again">The words of the command that runs the file of a finding.</param>
     public IEnumerable<string> Summarize(Func<ExploreFinding, IEnumerable<string>> again) =>
     [
         "",
-        $"{Counts.Of(Findings.Count, "finding")} in {Counts.Of(Bursts, "burst")}",
+        $"{Counts.Of(Findings.Count, "finding")} in {Counts.Of(Sequences, "burst")}",
         .. Findings.SelectMany(finding => finding.Explain().Concat(Again(Indent, again(finding)))),
-        .. Notes().OfType<string>().SelectMany(note => Wrap("", note).Prepend("")),
+        .. Notes().SelectMany(note => Wrap("", note).Prepend("")),
     ];
 
-    // Why the framework was never steady has been told when that was seen.
-    private string?[] Notes() => Facts.AbortReason is not null ? []
-        : Facts.FindUnmetNeed(Needs.Tasks) is { } lack ? [lack]
-        :
-        [
-            Unconfirmed > 0
-                ? $"{Counts.Of(Unconfirmed, "burst")} failed once, and not again"
-                : null,
-            Unreached.Count > 0
-                ? $"never reached (not drawn, or without effect): {string.Join(", ", Unreached)}"
-                : null,
-            "faults that are never injected, since a correct framework may fail with them, or "
-                + "they need another setup: "
-                + string.Join(", ", Trouble.UnusedFaults),
-        ];
+    private List<string> Notes()
+    {
+        // The reason for an abort was printed when it happened.
+        if (Facts.AbortReason is not null)
+        {
+            return [];
+        }
+
+        if (Facts.FindUnmetNeed(Needs.Tasks) is { } lack)
+        {
+            return [lack];
+        }
+
+        var notes = new List<string>();
+        if (Unconfirmed > 0)
+        {
+            notes.Add($"{Counts.Of(Unconfirmed, "burst")} failed once, and not again");
+        }
+
+        if (Unreached.Count > 0)
+        {
+            var names = string.Join(", ", Unreached);
+            notes.Add($"never reached (not drawn, or without effect): {names}");
+        }
+
+        notes.Add("faults that are never injected, since a correct framework may fail with them, "
+            + $"or they need another setup: {string.Join(", ", ExploreFault.UnusedFaults)}");
+        return notes;
+    }
 }
 
-/// <summary>A burst that fails, as small as it could be made.</summary>
-/// <param name="Number">The number of the burst that it was shrunk from.</param>
-/// <param name="Burst">What is left of that.</param>
+/// <summary>A sequence that fails, as small as it could be made.</summary>
+/// <param name="Number">The number of the sequence that it was shrunk from.</param>
+/// <param name="Sequence">What is left of that.</param>
 /// <param name="Result">Its verdict.</param>
 /// <param name="File">The same as a scenario file.</param>
-internal sealed record ExploreFinding(int Number, Burst Burst, CheckResult Result, string File)
+internal sealed record ExploreFinding(
+    int Number, FaultSequence Sequence, CheckResult Result, string File)
 {
-    /// <summary>How many bursts failed with its cause.</summary>
-    public int Bursts { get; init; }
+    /// <summary>How many sequences failed with its cause.</summary>
+    public int Sequences { get; init; }
 
     /// <summary>How often its file was run; 0 if the run was interrupted before.</summary>
     public int Runs { get; init; }
@@ -64,9 +92,15 @@ internal sealed record ExploreFinding(int Number, Burst Burst, CheckResult Resul
     public string FileName => $"burst-{Number}.toml";
 
     /// <summary>The file with a comment that says what it shows.</summary>
-    public string Text =>
-        string.Concat(Wrap("# ", $"{Burst}: {Result.Sentence}. {Repetition}")
-            .Select(line => $"#{line[1..]}\n")) + File;
+    public string Text
+    {
+        get
+        {
+            // Each line is indented by two spaces, of which the first becomes a #.
+            var lines = Wrap("  ", $"{Sequence}: {Result.Sentence}. {Repetition}");
+            return string.Concat(lines.Select(line => $"#{line[1..]}\n")) + File;
+        }
+    }
 
     private string Repetition => Runs == 0
         ? "The run was interrupted before the file was tried."
@@ -75,11 +109,13 @@ internal sealed record ExploreFinding(int Number, Burst Burst, CheckResult Resul
     public IEnumerable<string> Explain() =>
     [
         "",
-        .. Wrap($"{Result.Word.ToUpperInvariant(),-9}", $"{Burst}: {Result.Sentence}"),
-        .. Burst.Parts.Where(part => part.Trouble.StopsProcess).SelectMany(part =>
-            Wrap(Indent, $"{part.Trouble.Name} stops its process: {part.Trouble.Step.Text}")),
+        .. Wrap($"{Result.Word.ToUpperInvariant(),-9}", $"{Sequence}: {Result.Sentence}"),
+        .. Sequence.Faults.Where(fault => fault.StopsProcess).SelectMany(ExplainStop),
         .. GradeText.Evidence(Result),
-        .. Wrap(Indent, $"{Counts.Of(Bursts, "burst")} failed like this. {Repetition} The "
+        .. Wrap(Indent, $"{Counts.Of(Sequences, "burst")} failed like this. {Repetition} The "
             + $"framework's output is in {Result.Check.Id}.log."),
     ];
+
+    private static IEnumerable<string> ExplainStop(ExploreFault fault) =>
+        Wrap(Indent, $"{fault.Name} stops its process: {fault.Step.Text}");
 }

@@ -2,10 +2,10 @@ using System.Collections.Concurrent;
 
 namespace MesosMock.Scenarios.Exploring;
 
-/// <summary>Plays bursts of trouble until the time is over, and shrinks those that fail.</summary>
+/// <summary>Plays fault sequences until the time is over, and shrinks those that fail.</summary>
 /// <param name="plan">The cluster, the seed and the jobs.</param>
 /// <param name="start">Starts a mock.</param>
-/// <param name="listener">Hears of the progress, on any thread.</param>
+/// <param name="listener">Is told of the progress, on any thread.</param>
 /// <param name="cancellationToken">Ends the run; the findings so far are kept.</param>
 internal sealed class Explorer(
     GradePlan plan, MockStarter start, IGradeListener listener, CancellationToken cancellationToken)
@@ -13,20 +13,20 @@ internal sealed class Explorer(
     private const int RepeatsMax = 3;
 
     private readonly Lock _lock = new();
-    private readonly ConcurrentDictionary<string, ExploreFinding> _findings = [];
-    private readonly ConcurrentDictionary<string, int> _failures = [];
+    private readonly ConcurrentDictionary<Symptom, ExploreFinding> _findings = [];
+    private readonly ConcurrentDictionary<Symptom, int> _failures = [];
     private readonly ConcurrentDictionary<string, bool> _reached = [];
     private FrameworkFacts _facts = FrameworkFacts.Unknown;
     private int _drawn;
     private int _judged;
     private int _unconfirmed;
 
-    /// <summary>The bursts that have a verdict.</summary>
+    /// <summary>The sequences that have a verdict.</summary>
     public int Judged => _judged;
 
     public int Causes => _failures.Count;
 
-    /// <param name="isOver">Whether no more bursts are to begin.</param>
+    /// <param name="isOver">Whether no more sequences are to begin.</param>
     public async Task<ExploreResult> RunAsync(Func<bool> isOver)
     {
         try
@@ -53,14 +53,14 @@ internal sealed class Explorer(
         }
 
         var findings = _findings.Values.OrderBy(finding => finding.Number).Select(finding =>
-            finding with { Bursts = _failures[finding.Result.Symptom] });
+            finding with { Sequences = _failures[finding.Result.Symptom] });
         return new(_facts, _judged, [.. findings])
         {
             Unconfirmed = _unconfirmed,
             Unreached =
             [
-                .. Trouble.All.Where(trouble => trouble.Step.Fits(_facts))
-                    .Select(trouble => trouble.Name).Except(_reached.Keys),
+                .. ExploreFault.All.Where(fault => fault.Step.Fits(_facts))
+                    .Select(fault => fault.Name).Except(_reached.Keys),
             ],
         };
     }
@@ -71,16 +71,18 @@ internal sealed class Explorer(
         try
         {
             var isAllowed = await LearnAsync(player);
-            using var bursts =
-                Burst.Draw(plan.Server.Cluster.Seed, isAllowed, _facts.JobTime).GetEnumerator();
-            await Task.WhenAll(Enumerable.Range(0, current.Jobs).Select(async _ =>
+            var generator =
+                new FaultSequenceGenerator(plan.Server.Cluster.Seed, isAllowed, _facts.JobTime);
+            await Task.WhenAll(Enumerable.Range(0, current.Jobs).Select(_ => RunJobAsync()));
+
+            async Task RunJobAsync()
             {
                 while (!isOver())
                 {
-                    var (number, burst) = Next(bursts);
-                    await TryAsync(number, burst, player);
+                    var (number, sequence) = Next(generator);
+                    await TryAsync(number, sequence, player);
                 }
-            }));
+            }
         }
         catch (OperationCanceledException) when (player.Conflict is { } why)
         {
@@ -91,84 +93,105 @@ internal sealed class Explorer(
         }
     }
 
-    /// <summary>A plain bug would fail most bursts, so its troubles are left out.</summary>
-    /// <returns>Whether a trouble may be drawn.</returns>
-    private async Task<Predicate<Trouble>> LearnAsync(FreshPlayer player)
+    /// <summary>A plain bug would fail most sequences, so its faults are left out.</summary>
+    /// <returns>Whether a fault may be drawn.</returns>
+    private async Task<Predicate<ExploreFault>> LearnAsync(FreshPlayer player)
     {
-        var checks = Trouble.All.Select(trouble => trouble.Requires).OfType<string>()
-            .Prepend(CheckCatalogue.TaskFailed.Id).Distinct().Select(CheckCatalogue.Find);
-        var results = await Task.WhenAll(checks.Select(async check =>
-            _facts.FindUnmetNeed(check.Needs) is { } lack
-                ? new(check, Verdict.NotApplicable, lack)
-                : await player.PlayAsync(check, _facts)));
+        var requiredIds = ExploreFault.All.Select(fault => fault.Requires).OfType<string>();
+        var ids = requiredIds.Prepend(CheckCatalogue.TaskFailed.Id).Distinct();
+        var results = await Task.WhenAll(ids.Select(id => PlayCheckAsync(id, player)));
         CheckResult[] failed = Array.FindAll(results, result => !result.HasRecovered);
         foreach (var result in failed)
         {
             listener.OnNote($"troubles like {result.Check.Id} are left out: {result.Sentence}");
         }
 
-        _facts = _facts with { ReplacesTasks = results[0].HasRecovered };
-        return trouble => trouble.Step.Fits(_facts) && (_facts.ReplacesTasks || !trouble.FailsTasks)
-            && !Array.Exists(failed, result => result.Check.Id == trouble.Requires);
+        var failedIds = failed.Select(result => result.Check.Id).ToHashSet();
+        _facts = _facts with { ReplacesTasks = !failedIds.Contains(CheckCatalogue.TaskFailed.Id) };
+        return fault =>
+        {
+            var losesTasks = fault.FailsTasks && !_facts.ReplacesTasks;
+            var needsFailedCheck = fault.Requires is { } id && failedIds.Contains(id);
+            return fault.Step.Fits(_facts) && !losesTasks && !needsFailedCheck;
+        };
     }
 
-    private (int Number, Burst Burst) Next(IEnumerator<Burst> bursts)
+    private async Task<CheckResult> PlayCheckAsync(string id, FreshPlayer player)
+    {
+        var check = CheckCatalogue.Find(id);
+        if (_facts.FindUnmetNeed(check.Needs) is { } lack)
+        {
+            return new CheckResult(check, Verdict.NotApplicable, lack);
+        }
+
+        return await player.PlayAsync(check, _facts);
+    }
+
+    private (int Number, FaultSequence Sequence) Next(FaultSequenceGenerator generator)
     {
         lock (_lock)
         {
-            bursts.MoveNext();
-            return (++_drawn, bursts.Current);
+            _drawn++;
+            return (_drawn, generator.Next());
         }
     }
 
-    private async Task TryAsync(int number, Burst burst, FreshPlayer player)
+    private async Task TryAsync(int number, FaultSequence sequence, FreshPlayer player)
     {
         var id = $"burst-{number}";
-        var result = await player.PlayAsync(burst.ToCheck(id), _facts);
+        var result = await player.PlayAsync(sequence.ToCheck(id), _facts);
         Interlocked.Increment(ref _judged);
-        NoteReached(burst, result);
-        if (result.Verdict == Verdict.Fail
-            && _failures.AddOrUpdate(result.Symptom, 1, (_, count) => count + 1) == 1)
+        NoteReached(sequence, result);
+        if (result.Verdict != Verdict.Fail)
         {
-            listener.OnNote($"{id} ({burst}) failed, and is being shrunk: {result.Sentence}");
-            await ConfirmAsync(number, burst, result, player);
+            return;
+        }
+
+        var failures = _failures.AddOrUpdate(result.Symptom, 1, (_, count) => count + 1);
+        if (failures == 1)
+        {
+            listener.OnNote($"{id} ({sequence}) failed, and is being shrunk: {result.Sentence}");
+            await ConfirmAsync(number, sequence, result, player);
         }
     }
 
-    private async Task ConfirmAsync(int number, Burst burst, CheckResult first, FreshPlayer player)
+    private async Task ConfirmAsync(
+        int number, FaultSequence sequence, CheckResult first, FreshPlayer player)
     {
         // Ctrl-C must not lose a failure that is still being shrunk.
-        var finding = _findings[first.Symptom] = FindingOf(number, burst, first);
+        var finding = FindingOf(number, sequence, first);
+        _findings[first.Symptom] = finding;
         var tries = 0;
         while (true)
         {
-            Burst[] smaller = [.. burst.Smaller()];
+            FaultSequence[] smaller = [.. sequence.Smaller()];
             var results = await Task.WhenAll(
                 smaller.Select(other => player.PlayAsync(other.ToCheck(NextId()), _facts)));
-            Array.ForEach([.. smaller.Zip(results)], pair => NoteReached(pair.First, pair.Second));
+            foreach (var (candidate, result) in smaller.Zip(results))
+            {
+                NoteReached(candidate, result);
+            }
+
             var at = Array.FindIndex(results, other => other.Symptom == first.Symptom);
             if (at < 0)
             {
                 break;
             }
 
-            burst = smaller[at];
-            finding = _findings[first.Symptom] = FindingOf(number, burst, results[at]);
+            sequence = smaller[at];
+            finding = FindingOf(number, sequence, results[at]);
+            _findings[first.Symptom] = finding;
         }
 
         // The file is run as the user will run it.
-        var runs = await Task.WhenAll(Enumerable.Range(0, RepeatsMax).Select(_ => player.UseAsync(
-            first.Check with { Id = NextId() },
-            async bed =>
-            {
-                await bed.StartAsync(_facts.Kind);
-                return await bed.PlayFileAsync(finding.File);
-            })));
+        var repeats = Enumerable.Range(0, RepeatsMax)
+            .Select(_ => player.UseAsync(first.Check with { Id = NextId() }, PlayFileAsync));
+        var runs = await Task.WhenAll(repeats);
         finding = finding with { Runs = runs.Length, Failures = runs.Count(run => run.HasFailure) };
         _findings[first.Symptom] = finding;
         if (finding.Failures == 0)
         {
-            // A later burst with this cause may repeat better.
+            // A later sequence with this cause may repeat better.
             _findings.TryRemove(first.Symptom, out _);
             _failures.TryRemove(first.Symptom, out _);
             Interlocked.Increment(ref _unconfirmed);
@@ -176,28 +199,38 @@ internal sealed class Explorer(
         }
 
         // The id names the file for the framework's output, which runs must not share.
-        string NextId() => $"{first.Check.Id}.{++tries}";
+        string NextId()
+        {
+            tries++;
+            return $"{first.Check.Id}.{tries}";
+        }
+
+        async Task<ScenarioResult> PlayFileAsync(TestBed bed)
+        {
+            await bed.StartAsync(_facts.Kind);
+            return await bed.PlayFileAsync(finding.File);
+        }
     }
 
-    private ExploreFinding FindingOf(int number, Burst burst, CheckResult result) =>
-        new(number, burst, result, FindingFile.Write(result, _facts, plan));
+    private ExploreFinding FindingOf(int number, FaultSequence sequence, CheckResult result) =>
+        new(number, sequence, result, FindingFile.Write(result, _facts, plan));
 
-    private void NoteReached(Burst burst, CheckResult result)
+    private void NoteReached(FaultSequence sequence, CheckResult result)
     {
-        if (result is not { HasFailedToStart: false, Played: { } played })
+        if (result.HasFailedToStart || result.Played is not { } played)
         {
             return;
         }
 
         var opening = new CheckFile(result.Check, _facts, plan) { IsSteady = true }.Opening.Count;
-        foreach (var ((_, trouble), step) in burst.Parts.Zip(played.Steps.Skip(opening)))
+        foreach (var (fault, step) in sequence.Faults.Zip(played.Steps.Skip(opening)))
         {
-            var isFault = trouble.Step.Text.Contains(
-                $"fault add {trouble.Name} ", StringComparison.Ordinal);
-            if (isFault ? played.Framework.Faults.Contains(trouble.Name)
-                : step is { Verdict: Verdict.Pass, IsLeftOut: false })
+            var hadEffect = fault.AddsRule
+                ? played.Framework.Faults.Contains(fault.Name)
+                : step is { Verdict: Verdict.Pass, IsLeftOut: false };
+            if (hadEffect)
             {
-                _reached[trouble.Name] = true;
+                _reached[fault.Name] = true;
             }
         }
     }

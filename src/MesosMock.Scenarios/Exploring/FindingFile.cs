@@ -7,38 +7,63 @@ internal static class FindingFile
     public static string Write(CheckResult result, FrameworkFacts facts, GradePlan plan)
     {
         var file = new CheckFile(result.Check, facts, plan) { IsSteady = true };
-        var isJob = facts.Kind == FrameworkKind.Batch;
+        var steps = SelectSteps(result, facts, file);
+        var server = plan.Server;
+        var tables = new List<string>();
+        if (facts.Kind == FrameworkKind.Batch)
+        {
+            var isByNumber = result.Played is { Framework.IsByNumber: true };
+            tables.AddRange(LinesOf(facts.Seen.Job, isByNumber));
+            server = GradeCluster.ForJobs(server);
+        }
 
-        // The liveness probe begins with a need, which only saves time.
-        CheckStep[] steps =
-        [
-            .. isJob ? file.Opening : OpeningOfService(facts),
-            .. result.Rule is { } rule ? [new($"never = 'lint({rule})'")] : (CheckStep[])[],
-            .. file.OwnSteps.Skip(file.Opening.Count),
-            .. result.HasRecovered || result.HasFailedLiveness ? file.Liveness.Skip(1) : [],
-            .. result.Rule is null ? [] : file.WaitForLinter,
-        ];
-        var server = isJob ? GradeCluster.ForJobs(plan.Server) : plan.Server;
-        var isByNumber = result.Played is { Framework.IsByNumber: true };
-        var tables = (isJob ? LinesOf(facts.Seen.Job, isByNumber) : [])
-            .Concat(GradeCluster.LinesOf(server));
+        tables.AddRange(GradeCluster.LinesOf(server));
         return $"seed = {plan.Server.Cluster.Seed}\n{CheckFile.Write(steps, file.Variables)}"
             + string.Concat(tables.Select(line => $"{line}\n"));
     }
 
-    private static CheckStep[] OpeningOfService(FrameworkFacts facts) =>
-    [
-        .. facts.NeedsWork ? [CheckFile.Work] : (CheckStep[])[],
-        new("wait = 'steady', within = '2m'"),
-    ];
+    private static List<CheckStep> SelectSteps(
+        CheckResult result, FrameworkFacts facts, CheckFile file)
+    {
+        var opening = facts.Kind == FrameworkKind.Batch ? file.Opening : OpeningOfService(facts);
+        List<CheckStep> steps = [.. opening];
+        if (result.Rule is not null)
+        {
+            steps.Add(new CheckStep($"never = 'lint({result.Rule})'"));
+        }
 
-    private static IEnumerable<string> LinesOf(JobOutcome job, bool isByNumber) =>
-    [
-        "",
-        "[job]",
-        isByNumber ? $"finishes = {job.Finished.Count}" : $"finishes = [{NamesOf(job)}]",
-        .. job.ExitCode is { } code ? [$"exit_code = {code}"] : (string[])[],
-    ];
+        steps.AddRange(file.OwnSteps.Skip(file.Opening.Count));
+        if (result.HasRecovered || result.HasFailedLiveness)
+        {
+            // The liveness probe begins with a need, which only saves time.
+            steps.AddRange(file.Liveness.Skip(1));
+        }
+
+        if (result.Rule is not null)
+        {
+            steps.AddRange(file.WaitForLinter);
+        }
+
+        return steps;
+    }
+
+    private static CheckStep[] OpeningOfService(FrameworkFacts facts)
+    {
+        var waitForSteady = new CheckStep("wait = 'steady', within = '2m'");
+        return facts.NeedsWork ? [CheckFile.Work, waitForSteady] : [waitForSteady];
+    }
+
+    private static List<string> LinesOf(JobOutcome job, bool isByNumber)
+    {
+        var finishes = isByNumber ? $"{job.Finished.Count}" : $"[{NamesOf(job)}]";
+        List<string> lines = ["", "[job]", $"finishes = {finishes}"];
+        if (job.ExitCode is { } code)
+        {
+            lines.Add($"exit_code = {code}");
+        }
+
+        return lines;
+    }
 
     private static string NamesOf(JobOutcome job) =>
         string.Join(", ", job.Finished.Select(task => TomlText.Quote(task.Name)));

@@ -26,23 +26,27 @@ internal static class ChangedKeys
     /// </summary>
     public static List<KeyValuePair<string, string>> Of(IEnumerable<ConfigurationRow> rows)
     {
-        var defaults = ConfigurationLoader.Load(null, []).Rows
-            .Select(row => (row.Path, row.Value)).ToHashSet();
-        ConfigurationRow[] changed =
-        [
-            .. rows.Where(row => !row.Section.Contains('[') && !IsAmong(row.Path, Unrelated)
-                && !defaults.Contains((row.Path, row.Value))),
-        ];
+        var defaultRows = ConfigurationLoader.Load(null, []).Rows;
+        var defaults = defaultRows.Select(row => (row.Path, row.Value)).ToHashSet();
+        var changed = rows
+            .Where(row => !IsInArrayOfTables(row) && !IsAmong(row.Path, Unrelated))
+            .Where(row => !defaults.Contains((row.Path, row.Value)))
+            .ToList();
 
         // Without its secrets nobody could authenticate, and without its files TLS would differ.
         var hasSecrets = changed.Any(row => Secrets.Contains(row.Path));
         var hasTlsFiles = changed.Any(row => TlsFiles.Contains(row.Path));
-        bool IsLeftOut(string path) => ScenarioReader.IgnoredKeys.Contains(path)
-            || Secrets.Contains(path) || IsAmong(path, Local)
-            || (hasSecrets && path.Contains("authenticat", StringComparison.Ordinal))
-            || (hasTlsFiles && path.StartsWith(Tls, StringComparison.Ordinal));
-        return [.. changed.Select(row => KeyValuePair.Create(
-            row.Path, IsLeftOut(row.Path) ? "" : row.Value))];
+        var keys = new List<KeyValuePair<string, string>>();
+        foreach (var row in changed)
+        {
+            var path = row.Path;
+            var needsSecrets = hasSecrets && path.Contains("authenticat", StringComparison.Ordinal);
+            var needsFiles = hasTlsFiles && path.StartsWith(Tls, StringComparison.Ordinal);
+            var value = IsPrivate(path) || needsSecrets || needsFiles ? "" : row.Value;
+            keys.Add(KeyValuePair.Create(path, value));
+        }
+
+        return keys;
     }
 
     /// <summary>The changed keys of a running cluster. Its options are newer than its configuration
@@ -51,7 +55,9 @@ internal static class ChangedKeys
     {
         var options = view.Options;
         var usual = new ClusterOptions();
-        var report = new ConfigurationReport(null, null, []);
+
+        // Reading an empty file with these options as its defaults gives a row for each key.
+        var report = new ConfigurationReport(fileName: null, document: null, flags: []);
         SettingsReader.Read(report, null, null, new()
         {
             Cluster = options with { Hostname = usual.Hostname, Agents = usual.Agents },
@@ -65,6 +71,11 @@ internal static class ChangedKeys
         var configured = (options.ChangedKeys ?? []).Where(key => !IsAmong(key.Key, OfOptions));
         return [.. Of(report.Rows).Concat(configured).DistinctBy(key => key.Key)];
     }
+
+    private static bool IsInArrayOfTables(ConfigurationRow row) => row.Section.Contains('[');
+
+    private static bool IsPrivate(string path) =>
+        ScenarioReader.IgnoredKeys.Contains(path) || Secrets.Contains(path) || IsAmong(path, Local);
 
     private static string[] FindIgnoredRules(LintView lint) =>
         [.. lint.Findings.Where(finding => finding.IsIgnored).Select(finding => finding.Rule)

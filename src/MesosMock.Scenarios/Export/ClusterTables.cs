@@ -10,27 +10,57 @@ internal static class ClusterTables
     {
         var options = view.Options;
         var single = FindSingle(options);
-        var keys = ChangedKeys.Of(view).Concat(single ?? []).ToLookup(key => key.Value.Length > 0);
+        var keys = ChangedKeys.Of(view);
+        keys.AddRange(single ?? []);
+        var leftOut = keys.Where(key => key.Value.Length == 0).Select(key => key.Key).ToList();
+        var exported = keys.Where(key => key.Value.Length > 0);
+
+        List<string> lines = [.. DescribeLeftOut(leftOut, options), .. TablesOf(exported)];
+        if (single is null)
+        {
+            lines.AddRange(options.Agents.SelectMany(TableOf));
+        }
+
+        lines.AddRange(options.Faults.SelectMany(TableOf));
 
         // Each scenario has the rule of --keep-tasks-running anyway.
-        var keeping = Of(new ClusterOptions().KeepingTasksRunning().TaskRules[0]);
-        return DescribeLeftOut([.. keys[false].Select(key => key.Key)], options)
-            .Concat(keys[true].GroupBy(key => key.Key[..(key.Key.LastIndexOf('.') + 1)])
-                .OrderBy(table => table.Key.Length > 0)
-                .SelectMany(table => Table(
-                    $"[{$"{Root}.{table.Key}".TrimEnd('.')}]",
-                    table.Select(key => (key.Key[table.Key.Length..], (string?)key.Value)))))
-            .Concat(single is null ? options.Agents.SelectMany(Of) : [])
-            .Concat(options.Faults.SelectMany(Of))
-            .Concat(options.TaskRules.Select(Of).Where(rule => !rule.SequenceEqual(keeping))
-                .SelectMany(rule => rule))
-            .Concat(options.ExecutorRules.SelectMany(Of));
+        var keepRunning = TableOf(new ClusterOptions().KeepingTasksRunning().TaskRules[0]);
+        foreach (var table in options.TaskRules.Select(TableOf))
+        {
+            if (!table.SequenceEqual(keepRunning))
+            {
+                lines.AddRange(table);
+            }
+        }
+
+        lines.AddRange(options.ExecutorRules.SelectMany(TableOf));
+        return lines;
+    }
+
+    /// <summary>Sorts keys such as <c>master.quorum</c> into tables, the root first.</summary>
+    private static List<string> TablesOf(IEnumerable<KeyValuePair<string, string>> keys)
+    {
+        var lines = new List<string>();
+        var tables = keys.GroupBy(key => PrefixOf(key.Key)).OrderBy(table => table.Key.Length > 0);
+        foreach (var table in tables)
+        {
+            var prefix = table.Key;
+            var name = $"{Root}.{prefix}".TrimEnd('.');
+            var entries = table.Select(key => (key.Key[prefix.Length..], (string?)key.Value));
+            lines.AddRange(Table($"[{name}]", entries));
+        }
+
+        return lines;
+
+        // Up to and including the last dot; empty without one.
+        static string PrefixOf(string path) => path[..(path.LastIndexOf('.') + 1)];
     }
 
     private static IEnumerable<string> DescribeLeftOut(List<string> keys, ClusterOptions options)
     {
-        if (options.Agents.Any(group => group is not
-            { Ip: null, Port: null, AdvertiseIp: null, AdvertisePort: null, Ids: "" }))
+        var areAgentsPlain = options.Agents.All(group =>
+            group is { Ip: null, Port: null, AdvertiseIp: null, AdvertisePort: null, Ids: "" });
+        if (!areAgentsPlain)
         {
             keys.Add("the addresses and ids of [[agents]]");
         }
@@ -54,17 +84,23 @@ internal static class ClusterTables
     private static KeyValuePair<string, string>[]? FindSingle(ClusterOptions options)
     {
         // The scenario will not have the key realistic, which changes the default host names.
-        var usual = AgentGroupReader.ReadSingle(
-            new(new(null, null, []), "mesos", null), options with { Agents = [] });
-        return options.Agents is not [var only] || only != usual with { Count = only.Count } ? null
-            : only.Count == new ClusterOptions().Agents[0].Count ? []
-            : [new($"mesos.{AgentGroupReader.SingleKeys[0]}", $"{only.Count}")];
+        var report = new ConfigurationReport(fileName: null, document: null, flags: []);
+        var emptySection = new SectionReader(report, "mesos", table: null);
+        var usual = AgentGroupReader.ReadSingle(emptySection, options with { Agents = [] });
+        if (options.Agents is not [var only] || only != usual with { Count = only.Count })
+        {
+            return null;
+        }
+
+        var usualCount = new ClusterOptions().Agents[0].Count;
+        var countKey = $"mesos.{AgentGroupReader.SingleKeys[0]}";
+        return only.Count == usualCount ? [] : [KeyValuePair.Create(countKey, $"{only.Count}")];
     }
 
-    private static IEnumerable<string> Of(AgentGroupOptions group) => Table(
+    private static IEnumerable<string> TableOf(AgentGroupOptions group) => Table(
         $"[[{Root}.agents]]", Changed(AgentGroupReader.ReadKeys, group, new() { Count = 0 }));
 
-    private static IEnumerable<string> Of(FaultOptions fault) => Table(
+    private static IEnumerable<string> TableOf(FaultOptions fault) => Table(
         $"[[{Root}.fault]]",
         [
             ("fault", ScenarioWriter.Quote(fault.Fault)),
@@ -72,7 +108,7 @@ internal static class ClusterTables
             ("parameters", Inline(fault.Parameters, ScenarioWriter.Quote)),
         ]);
 
-    private static IEnumerable<string> Of(TaskRuleOptions rule) => Table(
+    private static IEnumerable<string> TableOf(TaskRuleOptions rule) => Table(
         $"[[{Root}.task_rule]]",
         [
             ("match", ScenarioWriter.Quote(rule.Match)),
@@ -81,7 +117,7 @@ internal static class ClusterTables
             ("reason", Inline(rule.Reason, ScenarioWriter.Quote)),
         ]);
 
-    private static IEnumerable<string> Of(ExecutorRuleOptions rule) => Table(
+    private static IEnumerable<string> TableOf(ExecutorRuleOptions rule) => Table(
         $"[[{Root}.executor_rule]]",
         [
             ("match", ScenarioWriter.Quote(rule.Match)),

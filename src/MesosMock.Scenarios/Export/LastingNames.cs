@@ -33,19 +33,19 @@ internal sealed partial class LastingNames
     {
         _view = view;
         _frameworks = [.. view.Frameworks.Concat(view.CompletedFrameworks)];
-        _tested = _frameworks.Where(known => !known.IsPhantom)
-            .OrderBy(known => known.UnregisteredAt < first.Time
-                || known.DisconnectedAt < first.Time)
-            .ThenBy(known => known.RegisteredAt).FirstOrDefault();
-        TaskView[] tasks =
-        [
-            .. _frameworks.SelectMany(
-                    known =>
-                        known.Tasks.Concat(known.UnreachableTasks).Concat(known.CompletedTasks))
-                .Concat(view.AwaitedAgents.SelectMany(agent => agent.Tasks))
-                .DistinctBy(task => (task.FrameworkId, task.Id, task.LaunchedAt))
-                .OrderBy(task => task.LaunchedAt),
-        ];
+
+        // The oldest framework is under test, unless it had left before the first action.
+        _tested = _frameworks
+            .Where(known => !known.IsPhantom)
+            .OrderBy(known => HadLeftBefore(known, first.Time))
+            .ThenBy(known => known.RegisteredAt)
+            .FirstOrDefault();
+        var tasks = _frameworks
+            .SelectMany(PastRun.AllTasksOf)
+            .Concat(view.AwaitedAgents.SelectMany(agent => agent.Tasks))
+            .DistinctBy(task => (task.FrameworkId, task.Id, task.LaunchedAt))
+            .OrderBy(task => task.LaunchedAt)
+            .ToList();
         _byId = tasks.ToLookup(task => task.Id.Value);
         _byName = tasks.ToLookup(task => task.Info.Name);
         _byStem = tasks.ToLookup(task => StemOf(task.Id.Value));
@@ -56,8 +56,7 @@ internal sealed partial class LastingNames
             .. run.Changes.Where(change => change.Kind is ChangeKind.Ran or ChangeKind.RanAgain
                 && change.Entry.Sequence > first.Sequence).Select(change => change.Entry.Task),
         ];
-        _subscribed = run.HasGaps ? null : run.Changes.FirstOrDefault(
-            change => change.Kind == ChangeKind.Subscribed)?.Entry.Sequence;
+        _subscribed = run.HasGaps ? null : run.FirstSubscription?.Sequence;
     }
 
     /// <summary>The framework under test; null without one.</summary>
@@ -76,9 +75,12 @@ internal sealed partial class LastingNames
         foreach (var name in parsed.Arguments.Given)
         {
             var value = parsed.Arguments.Required(name);
-            Set(name, name == Target && Selector.TryParse(value, out var target, out _)
-                ? $"{Rename(target!, new(step))}" // valid, so parsed
-                : value);
+            if (name == Target && Selector.TryParse(value, out var target, out _))
+            {
+                value = $"{Rename(target!, new Targets(step))}"; // valid, so parsed
+            }
+
+            Set(name, value);
         }
 
         if (found.AreVague && !parsed.Arguments.Given.Contains(ActionNames.Mode.Name))
@@ -86,14 +88,21 @@ internal sealed partial class LastingNames
             Set(ActionNames.Mode.Name, $"{found.Count}");
         }
 
-        var rest = ActionFormatter.Of(parsed with { Selectors = [], Arguments = arguments });
-        step.Line = Escape(string.Join(' ', [step.Action.Name, .. selectors.Distinct()])
-            + rest[step.Action.Name.Length..]);
-        step.When = found.Awaited is { } awaited && $"count({awaited}) > 0" is var when
-            && WaitExpression.TryParse(when, out _, out _)
-                ? Escape(when)
-                : null;
-        if (step.Action.Entry.Sequence < _subscribed)
+        // The selectors go between the action's name and its options.
+        var bareLine = ActionFormatter.Of(parsed with { Selectors = [], Arguments = arguments });
+        var options = bareLine[step.Action.Name.Length..];
+        var head = string.Join(' ', [step.Action.Name, .. selectors.Distinct()]);
+        step.Line = Escape(head + options);
+        if (found.Awaited is { } awaited)
+        {
+            var condition = $"count({awaited}) > 0";
+            if (WaitExpression.TryParse(condition, out _, out _))
+            {
+                step.When = Escape(condition);
+            }
+        }
+
+        if (_subscribed is { } subscribed && step.Action.Entry.Sequence < subscribed)
         {
             step.Notes.Add("this was done before the framework subscribed");
         }
@@ -104,6 +113,9 @@ internal sealed partial class LastingNames
             arguments.Set(name, value);
         }
     }
+
+    private static bool HadLeftBefore(FrameworkView framework, Instant time) =>
+        framework.UnregisteredAt < time || framework.DisconnectedAt < time;
 
     private Selector Rename(Selector selector, Targets found)
     {
@@ -147,7 +159,7 @@ internal sealed partial class LastingNames
     }
 
     private static IEnumerable<Glob> Rename(IEnumerable<Glob> names, Func<string, string> rename) =>
-        names.Select(name => name.IsOpen ? name : new(rename(name.Text))).Distinct();
+        names.Select(name => name.IsOpen ? name : new Glob(rename(name.Text))).Distinct();
 
     private string NameOf(TargetKind kind, string name, Targets found)
     {
@@ -160,7 +172,8 @@ internal sealed partial class LastingNames
             case TargetKind.Offer:
                 found.Count++;
                 found.Awaited = "offer(*)";
-                found.Blur($"offer {ShortId.Of(name)} has another id next time, so any is taken");
+                found.MarkVague(
+                    $"offer {ShortId.Of(name)} has another id next time, so any is taken");
                 return "*";
             default:
                 return FrameworkOf(name, found.Step);
@@ -168,30 +181,39 @@ internal sealed partial class LastingNames
     }
 
     /// <summary>Agents of a saved state have ids that a scenario does not give them.</summary>
-    private string AgentOf(string name) => _view.Options.Agents.Any(group => group.Ids.Length > 0)
-        && _view.AllAgents.FirstOrDefault(agent => Names(name, agent.Id.Value)) is { } saved
-            ? saved.Hostname
-            : ShortId.Shorten(name);
+    private string AgentOf(string name)
+    {
+        var hasSavedIds = _view.Options.Agents.Any(group => group.Ids.Length > 0);
+        if (!hasSavedIds)
+        {
+            return ShortId.Shorten(name);
+        }
+
+        var saved = _view.AllAgents.FirstOrDefault(agent => RefersTo(name, agent.Id.Value));
+        return saved?.Hostname ?? ShortId.Shorten(name);
+    }
 
     private string FrameworkOf(string name, WrittenStep step)
     {
         var framework = Array.Find(
-            _frameworks, known => Names(name, known.Id.Value) || known.StreamId == name);
-        var whose = framework?.Info.Name ?? name;
-        if (whose != Framework)
+            _frameworks, known => RefersTo(name, known.Id.Value) || known.StreamId == name);
+        var frameworkName = framework?.Info.Name ?? name;
+        if (frameworkName != Framework)
         {
-            step.Notes.Add($"{ShortId.Shorten(whose)} is not the framework under test");
+            step.Notes.Add($"{ShortId.Shorten(frameworkName)} is not the framework under test");
         }
 
         // The variable keeps the first id, so one that came with a new id goes by its name.
-        return whose == Framework && (framework ?? _tested) == _tested ? _variable : whose;
+        var hasFirstId = framework is null || framework == _tested;
+        return frameworkName == Framework && hasFirstId ? _variable : frameworkName;
     }
 
     private string TaskOf(string id, Targets found, bool isId)
     {
         found.Count++;
         var stem = StemOf(id);
-        if (!_byId.Contains(id) && (_byName.Contains(id) || stem == id))
+        var looksLikeName = _byName.Contains(id) || stem == id;
+        if (looksLikeName && !_byId.Contains(id))
         {
             return id;
         }
@@ -199,73 +221,114 @@ internal sealed partial class LastingNames
         // A new master has forgotten the tasks that ended, but their successors tell the name.
         var task = _byId[id].LastOrDefault() ?? _byStem[stem].LastOrDefault();
         var name = task?.Info.Name ?? "";
-        var work = name == id && !Random().IsMatch(id) ? id
-            : !isId && IsWork(name, _byName) && IsLasting(name, id) ? name
-            : stem == id ? id
-            : $"{stem}*";
+        var work = ChooseTaskName(id, name, isId);
         if (work != id && work != name && !IsWork(stem, _byStem))
         {
-            found.Blur($"task {id} has another id next time, so any like it is taken");
+            found.MarkVague($"task {id} has another id next time, so any like it is taken");
         }
         else if (!_byId.Contains(id) && task is null)
         {
-            found.Blur($"task {id} is forgotten, so any like it is taken");
+            found.MarkVague($"task {id} is forgotten, so any like it is taken");
         }
-        else if (work == id && Random().IsMatch(id))
+        else if (work == id && RandomPart().IsMatch(id))
         {
             found.Step.Notes.Add($"task {id} may have another id next time");
         }
 
         // A task that was launched during the story may come later next time.
-        if (_ranLater.Contains(id) && task is not null
-            && (task.Id.Value != id || RanAt(task, found.Step.Action.Entry.Time)))
+        if (_ranLater.Contains(id) && task is not null)
         {
-            found.Awaited = $"task({SelectorWriter.Quote(work)},state=RUNNING)";
+            var isSuccessor = task.Id.Value != id;
+            if (isSuccessor || RanAt(task, found.Step.Action.Entry.Time))
+            {
+                found.Awaited = $"task({SelectorWriter.Quote(work)},state=RUNNING)";
+            }
         }
 
         return work;
     }
 
-    /// <summary>Whether the tasks under a key ran one after the other, and not side by side.
+    /// <summary>What selects a task next time: its id, its name, or the stem of its id.</summary>
+    private string ChooseTaskName(string id, string name, bool isId)
+    {
+        if (name == id && !RandomPart().IsMatch(id))
+        {
+            return id;
+        }
+
+        if (!isId && IsWork(name, _byName) && IsLasting(name, id))
+        {
+            return name;
+        }
+
+        var stem = StemOf(id);
+        return stem == id ? id : $"{stem}*";
+    }
+
+    /// <summary>Whether the tasks under a key ran one after the other, and not in parallel.
     /// </summary>
     private bool IsWork(string key, ILookup<string, TaskView> tasks)
     {
         if (!_isWork.TryGetValue((key, tasks), out var isWork))
         {
-            _isWork[(key, tasks)] = isWork = key.Length > 0 && tasks[key].Zip(tasks[key].Skip(1))
-                .All(pair => EndOf(pair.First) <= pair.Second.LaunchedAt + Rounding);
+            var successive = tasks[key].Zip(tasks[key].Skip(1));
+            isWork = key.Length > 0 && successive.All(pair => EndsBefore(pair.First, pair.Second));
+            _isWork[(key, tasks)] = isWork;
         }
 
         return isWork;
     }
 
+    private bool EndsBefore(TaskView task, TaskView next) =>
+        EndOf(task) is { } end && end <= next.LaunchedAt + Rounding;
+
     /// <summary>Whether a name is that of the work, and not made up for one launch.</summary>
-    private bool IsLasting(string name, string id) =>
-        !Random().IsMatch(name) && (_byId.Contains(id) || !_byId.Contains(name));
+    private bool IsLasting(string name, string id)
+    {
+        var isIdOfSuccessor = !_byId.Contains(id) && _byId.Contains(name);
+        return !RandomPart().IsMatch(name) && !isIdOfSuccessor;
+    }
 
     /// <summary>When a task ceased to be well; null if it never did. One that came back
     /// with its agent has no status of that, but the journal knows.</summary>
-    private Instant? EndOf(TaskView task) => Enumerable.Range(0, task.Statuses.Count)
-        .Where(place => task.Statuses[place].State
-            is not (TaskState.Staging or TaskState.Starting or TaskState.Running))
-        .Select(task.ReachedAt)
-        .Concat(_losses[task.Id.Value].Where(time => time >= task.LaunchedAt))
-        .Min(time => (Instant?)time);
+    private Instant? EndOf(TaskView task)
+    {
+        var ends = TimesOf(
+            task,
+            state => state is not (TaskState.Staging or TaskState.Starting or TaskState.Running));
+        var losses = _losses[task.Id.Value].Where(time => time >= task.LaunchedAt);
+        return ends.Concat(losses).Min(time => (Instant?)time);
+    }
 
-    private bool RanAt(TaskView task, Instant time) =>
-        Enumerable.Range(0, task.Statuses.Count).Any(place =>
-            task.Statuses[place].State == TaskState.Running && task.ReachedAt(place) < time)
-        && !(EndOf(task) + Rounding < time);
+    private bool RanAt(TaskView task, Instant time)
+    {
+        var starts = TimesOf(task, state => state == TaskState.Running);
+        var hadEnded = EndOf(task) is { } end && end + Rounding < time;
+        return starts.Any(start => start < time) && !hadEnded;
+    }
 
-    private static bool Names(string name, string id) =>
+    /// <summary>The times of a task's statuses with certain states.</summary>
+    private static IEnumerable<Instant> TimesOf(TaskView task, Predicate<TaskState> matches) =>
+        Enumerable.Range(0, task.Statuses.Count)
+            .Where(index => matches(task.Statuses[index].State))
+            .Select(task.ReachedAt);
+
+    private static bool RefersTo(string name, string id) =>
         name == id || name == SelectorMatcher.Suffix(id);
 
     /// <summary>An id up to a last part that only counts: <c>web-2.</c> of <c>web-2.17</c>.
     /// </summary>
-    private static string StemOf(string id) =>
-        WorkCensus.WithoutCounter(id) is [_, ..] stem
-            ? id[..Math.Min(id.Length, stem.Length + 1)]
-            : "";
+    private static string StemOf(string id)
+    {
+        var stem = WorkCensus.WithoutCounter(id);
+        if (string.IsNullOrEmpty(stem))
+        {
+            return "";
+        }
+
+        var lengthWithSeparator = Math.Min(id.Length, stem.Length + 1);
+        return id[..lengthWithSeparator];
+    }
 
     /// <summary>The form with parentheses, which a file needs no quotes for.</summary>
     private static string TextOf(Selector selector) =>
@@ -276,7 +339,7 @@ internal sealed partial class LastingNames
 
     // A part of a UUID, a hash or a timestamp.
     [GeneratedRegex("[0-9a-fA-F]{8}")]
-    private static partial Regex Random();
+    private static partial Regex RandomPart();
 
     [GeneratedRegex(@"^agent (\S+) ")]
     private static partial Regex OneAgent();
@@ -295,7 +358,7 @@ internal sealed partial class LastingNames
         /// <summary>A selector that must find something first; null for none.</summary>
         public string? Awaited { get; set; }
 
-        public void Blur(string why)
+        public void MarkVague(string why)
         {
             if (!AreVague)
             {

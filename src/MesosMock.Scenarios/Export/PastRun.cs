@@ -27,22 +27,28 @@ internal sealed class PastRun
 
     public PastRun(IClusterJournal journal, ClusterView view)
     {
-        var (page, after, last) = (new JournalEntry[PageSize], 0L, journal.Last);
-        while (after < last && journal.Read(after, page) is > 0 and var count)
+        var page = new JournalEntry[PageSize];
+        var after = 0L;
+        var last = journal.Last;
+        while (after < last)
         {
+            var count = journal.Read(after, page);
+            if (count == 0)
+            {
+                break;
+            }
+
             foreach (var entry in page.AsSpan(0, count))
             {
                 HasGaps |= entry.Sequence != after + 1;
                 after = entry.Sequence;
-                Take(entry);
+                Observe(entry);
             }
         }
 
         FrameworkView[] real =
             [.. view.Frameworks.Concat(view.CompletedFrameworks).Where(known => !known.IsPhantom)];
-        IsIdle = real.Length > 0 && _states.Count == 0 && real.All(
-            known =>
-                known.Tasks.Count + known.UnreachableTasks.Count + known.CompletedTasks.Count == 0);
+        IsIdle = real.Length > 0 && _states.Count == 0 && !real.SelectMany(AllTasksOf).Any();
     }
 
     /// <summary>The actions that were not refused, the oldest first.</summary>
@@ -57,7 +63,14 @@ internal sealed class PastRun
     /// <summary>Whether there was a framework, but never a task.</summary>
     public bool IsIdle { get; }
 
-    private void Take(in JournalEntry entry)
+    /// <summary>The oldest SUBSCRIBED; null for none.</summary>
+    public JournalEntry? FirstSubscription =>
+        _changes.Find(change => change.Kind == ChangeKind.Subscribed)?.Entry;
+
+    public static IEnumerable<TaskView> AllTasksOf(FrameworkView framework) =>
+        framework.Tasks.Concat(framework.UnreachableTasks).Concat(framework.CompletedTasks);
+
+    private void Observe(in JournalEntry entry)
     {
         switch (entry)
         {
@@ -78,12 +91,12 @@ internal sealed class PastRun
                 Add(ChangeKind.Subscribed, entry);
                 break;
             case { Kind: JournalKind.Event, Task: { } task, State: { } state }:
-                TakeUpdate(entry, task, state);
+                ObserveUpdate(entry, task, state);
                 break;
         }
     }
 
-    private void TakeUpdate(in JournalEntry entry, string task, string state)
+    private void ObserveUpdate(in JournalEntry entry, string task, string state)
     {
         // Reconciliation and missing acknowledgements repeat a state.
         var before = _states.GetValueOrDefault((entry.Framework, task));

@@ -12,6 +12,9 @@ internal static class ScenarioWriter
     private const string Connected = "count(framework(state=connected)) > 0";
     private const string Duel = "framework.duel";
 
+    // A shorter pause would be rounded to 0s.
+    private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(50);
+
     // What a scenario needs besides its pauses.
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(5);
 
@@ -20,21 +23,21 @@ internal static class ScenarioWriter
     /// <returns>The text, or why there is none.</returns>
     public static (ScenarioText? Scenario, string Problem) Write(ScenarioSource source)
     {
-        var (run, view) = (new PastRun(source.Journal, source.View), source.View);
+        var run = new PastRun(source.Journal, source.View);
+        var view = source.View;
         var steps = new StepList(run, view, source.Marked);
-        var bugs = new SeenBugs(steps, run, view, isMarked: source.Marked.Count > 0);
+        var isMarked = source.Marked.Count > 0;
+        var bugs = new SeenBugs(steps, run, view, isMarked);
         var count = steps.Steps.Count(step => step.Line is not null);
-        if (count == 0 && (source.Marked.Count > 0 || !bugs.HasAny))
+        var testsWithoutAction = bugs.HasAny && !isMarked;
+        if (count == 0 && !testsWithoutAction)
         {
-            return (null, steps.Steps is [{ Notes: [var note, ..] }, ..] ? $"no step; {note}"
-                : source.Marked.Count > 0 ? "no marked row is an action; \\ clears the marks"
-                : run.HasGaps ? "the journal has no action any more; see [journal] keep"
-                : "nothing was done or found yet; break something first");
+            return (Scenario: null, Problem: ExplainEmpty(steps, run, isMarked));
         }
 
-        var runLine = $"mesosmock scenario run {ShellWord(source.Path)} "
-            + (view.Options.RunsTasks ? "--run-tasks " : "")
-            + "-- YOUR-FRAMEWORK '{url}'";
+        var flags = view.Options.RunsTasks ? "--run-tasks " : "";
+        var runLine =
+            $"mesosmock scenario run {ShellWord(source.Path)} {flags}-- YOUR-FRAMEWORK '{{url}}'";
         string[] lines =
         [
             "# Exported from the console. To run it ({url} is the address of the mock):",
@@ -44,31 +47,67 @@ internal static class ScenarioWriter
             .. TimeoutOf(steps.RealTime + bugs.RealTime),
             "",
             "step = [",
+            .. OpeningOf(bugs, run, view).Select(line => $"  {line}"),
             .. StepsOf(steps, bugs, run, view).Select(line => $"  {line}"),
             "]",
             .. ClusterTables.LinesOf(view),
         ];
-        var what = count == 0 ? "a run without actions"
-            : Counts.Of(count, source.Marked.Count > 0 ? "marked action" : "action");
-        return (new($"{string.Join('\n', lines)}\n", what, runLine), "");
+        var noun = isMarked ? "marked action" : "action";
+        var what = count == 0 ? "a run without actions" : Counts.Of(count, noun);
+        var text = string.Join('\n', lines) + "\n";
+        return (new ScenarioText(text, what, runLine), Problem: "");
     }
 
     /// <summary>A TOML string on one line, in which nothing is invisible.</summary>
-    public static string Quote(string text) =>
-        text.Contains('"') && !text.Contains('\'') && Visible(text) == text
-            ? $"'{text}'"
-            : $"\"{Visible(text.Replace("\\", "\\\\").Replace("\"", "\\\""))}\"";
+    public static string Quote(string text)
+    {
+        var suitsSingleQuotes = text.Contains('"') && !text.Contains('\'') && Visible(text) == text;
+        if (suitsSingleQuotes)
+        {
+            return $"'{text}'";
+        }
+
+        var escaped = text.Replace("\\", "\\\\").Replace("\"", "\\\"");
+        return $"\"{Visible(escaped)}\"";
+    }
 
     /// <summary>Replaces characters that end a line or steer a terminal by their escapes.</summary>
-    public static string Visible(string text) => string.Concat(text.EnumerateRunes().Select(rune =>
-        Rune.GetUnicodeCategory(rune) is UnicodeCategory.Control or UnicodeCategory.Format
-            or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator
-            ? rune.IsBmp ? $"\\u{rune.Value:X4}" : $"\\U{rune.Value:X8}"
-            : $"{rune}"));
+    public static string Visible(string text) =>
+        string.Concat(text.EnumerateRunes().Select(EscapeIfInvisible));
 
     /// <summary>A duration in seconds, rounded to 0.1 s.</summary>
     public static string Seconds(TimeSpan span) =>
         string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.#}s");
+
+    private static string EscapeIfInvisible(Rune rune)
+    {
+        var isInvisible = Rune.GetUnicodeCategory(rune)
+            is UnicodeCategory.Control or UnicodeCategory.Format
+            or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator;
+        if (!isInvisible)
+        {
+            return $"{rune}";
+        }
+
+        return rune.IsBmp ? $"\\u{rune.Value:X4}" : $"\\U{rune.Value:X8}";
+    }
+
+    private static string ExplainEmpty(StepList steps, PastRun run, bool isMarked)
+    {
+        if (steps.Steps is [var first, ..] && first.Notes.Count > 0)
+        {
+            return $"no step; {first.Notes[0]}";
+        }
+
+        if (isMarked)
+        {
+            return "no marked row is an action; \\ clears the marks";
+        }
+
+        return run.HasGaps
+            ? "the journal has no action any more; see [journal] keep"
+            : "nothing was done or found yet; break something first";
+    }
 
     private static IEnumerable<string> WarningsOf(PastRun run, ClusterView view)
     {
@@ -90,18 +129,26 @@ internal static class ScenarioWriter
         }
     }
 
-    private static IEnumerable<string> TimeoutOf(TimeSpan pauses) =>
-        pauses + Margin is var needed && needed > ScenarioReader.TimeoutDefault
-            ? [$"timeout = \"{Math.Ceiling(needed.TotalMinutes):0}m\""]
-            : [];
-
-    private static IEnumerable<string> StepsOf(
-        StepList steps, SeenBugs bugs, PastRun run, ClusterView view)
+    private static IEnumerable<string> TimeoutOf(TimeSpan pauses)
     {
-        var healthy = run.IsIdle ? Connected : "steady";
-        foreach (var rule in view.Lint.IsEnabled ? bugs.Rules.Prepend("error") : [])
+        var needed = pauses + Margin;
+        if (needed > ScenarioReader.TimeoutDefault)
         {
-            yield return Table(("never", $"lint({rule})"));
+            yield return $"timeout = \"{Math.Ceiling(needed.TotalMinutes):0}m\"";
+        }
+    }
+
+    /// <summary>The expression for a framework that is well.</summary>
+    private static string HealthyExpressionOf(PastRun run) => run.IsIdle ? Connected : "steady";
+
+    private static IEnumerable<string> OpeningOf(SeenBugs bugs, PastRun run, ClusterView view)
+    {
+        if (view.Lint.IsEnabled)
+        {
+            foreach (var rule in bugs.Rules.Prepend("error"))
+            {
+                yield return Table(("never", $"lint({rule})"));
+            }
         }
 
         if (run.IsIdle)
@@ -112,14 +159,23 @@ internal static class ScenarioWriter
         // A framework that never got steady has failed; a wait would call the test broken.
         var verb = bugs.IsFoundAtStart ? "expect" : "wait";
         yield return Table(
-            ("after", PauseOf(bugs.FirstPause)), (verb, healthy), ("within", Within));
+            ("after", PauseOf(bugs.FirstPause)),
+            (verb, HealthyExpressionOf(run)),
+            ("within", Within));
+    }
+
+    private static IEnumerable<string> StepsOf(
+        StepList steps, SeenBugs bugs, PastRun run, ClusterView view)
+    {
+        var healthy = HealthyExpressionOf(run);
         var waited = TimeSpan.Zero;
         Dictionary<WrittenStep, string> ids = [];
         foreach (var step in steps.Steps)
         {
             if (step is { Line: not null, Story.Lapse: { } lapse })
             {
-                yield return Table(("never", lapse.Never), ("until", NameNext(step, steps, ids)));
+                var nextId = NameNext(step.Action.Entry.Time + lapse.After, steps, ids);
+                yield return Table(("never", lapse.Never), ("until", nextId));
             }
 
             var lines = LinesOf(step, waited, step.Id ?? ids.GetValueOrDefault(step));
@@ -128,22 +184,26 @@ internal static class ScenarioWriter
                 yield return line;
             }
 
-            waited = step.Line is null ? waited : TimeSpan.Zero;
-            if (step.Line?.StartsWith($"fault add {Duel} ", StringComparison.Ordinal) == true)
+            if (step.Line is not null)
+            {
+                waited = TimeSpan.Zero;
+            }
+
+            if (StartsDuel(step.Action.Parsed))
             {
                 healthy = $"fault({Duel})";
                 yield return Comment("The framework may leave now, but must not fight for its id.");
             }
 
-            if (bugs.FindUnrecovered(step) is { } trouble)
+            if (bugs.FindUnrecovered(step) is { } problem)
             {
                 // While the bug exists, this expect waits for its whole limit.
-                waited = trouble.From + (trouble.Length * steps.Speed);
-                yield return Comment($"{trouble.Text}; delete the next step if that is meant");
+                waited = problem.From + (problem.Length * steps.Speed);
+                yield return Comment($"{problem.Text}; delete the next step if that is meant");
                 yield return Table(
-                    ("after", PauseOf(trouble.From)),
+                    ("after", PauseOf(problem.From)),
                     ("expect", healthy),
-                    ("within", Seconds(trouble.Length)));
+                    ("within", Seconds(problem.Length)));
             }
         }
 
@@ -162,16 +222,27 @@ internal static class ScenarioWriter
         }
     }
 
+    private static bool StartsDuel(ParsedAction action)
+    {
+        // The fault's id is the first argument.
+        var hasOptions = action.Arguments.Given.Count > 1 || action.Pairs.Count > 0;
+        return action.AddsFault(Duel) && hasOptions;
+    }
+
     /// <summary>The actions that let a framework recover. A fault may have another number next
     /// time, and a doubt names only the first obstacle.</summary>
     private static IEnumerable<string> CuresOf(Doubt obstacle, ClusterView view)
     {
         yield return Doubt.HealAll;
-        foreach (var item in view.InForce.Where(item => item
-            is { Kind: InForceKind.Ratio, Until: null } or { Condition: AgentCondition.Deactivated }
-            or { Condition: AgentCondition.Draining or AgentCondition.Drained }))
+        foreach (var item in view.InForce)
         {
-            yield return item.EndLine;
+            var isLastingRatio = item is { Kind: InForceKind.Ratio, Until: null };
+            var isOutOfService = item.Condition
+                is AgentCondition.Deactivated or AgentCondition.Draining or AgentCondition.Drained;
+            if (isLastingRatio || isOutOfService)
+            {
+                yield return item.EndLine;
+            }
         }
 
         var gone = view.AllAgents.Count(
@@ -182,15 +253,22 @@ internal static class ScenarioWriter
         }
     }
 
-    /// <summary>Names the first step after the lapse of a step, since that may give a reason for
-    /// the same; null if there is none.</summary>
+    /// <summary>Gives an id to the first step after the framework's mistake. The <c>never</c> for
+    /// that mistake ends there, since the step may justify the same behaviour.</summary>
+    /// <returns>The id; null without such a step.</returns>
     private static string? NameNext(
-        WrittenStep step, StepList steps, Dictionary<WrittenStep, string> ids) =>
-        steps.Steps.FirstOrDefault(later => later.Line is not null
-            && later.Action.Entry.Time > step.Action.Entry.Time + step.Story?.Lapse?.After)
-            is { } next
-            ? ids[next] = next.Id ?? $"action-{next.Action.Entry.Sequence}"
-            : null;
+        Instant mistakeAt, StepList steps, Dictionary<WrittenStep, string> ids)
+    {
+        var next = steps.Steps.FirstOrDefault(
+            step => step.Line is not null && step.Action.Entry.Time > mistakeAt);
+        if (next is null)
+        {
+            return null;
+        }
+
+        ids[next] = next.Id ?? $"action-{next.Action.Entry.Sequence}";
+        return ids[next];
+    }
 
     /// <param name="step">The step.</param>
     /// <param name="waited">The part of its pause that the step before it has taken.</param>
@@ -218,8 +296,7 @@ internal static class ScenarioWriter
         }
     }
 
-    private static string? PauseOf(TimeSpan span) =>
-        span > TimeSpan.Zero && Seconds(span) is not "0s" and var text ? text : null;
+    private static string? PauseOf(TimeSpan span) => span >= PauseMin ? Seconds(span) : null;
 
     private static string Table(params (string Key, string? Value)[] keys)
     {

@@ -41,29 +41,32 @@ internal sealed class SeenBugs
         _findings =
         [
             .. view.Lint.From(Severity.Warning)
-                .Where(finding => finding.Framework == (framework?.Info.Name ?? finding.Framework)
-                    && (!isMarked || finding.Last >= begin))
-                .OrderBy(finding => finding.First).DistinctBy(finding => finding.Rule),
+                .Where(finding => framework is null || finding.Framework == framework.Info.Name)
+                .Where(finding => !isMarked || finding.Last >= begin)
+                .OrderBy(finding => finding.First)
+                .DistinctBy(finding => finding.Rule),
         ];
-        _left = _written.Length == 0
-            ? framework?.UnregisteredAt ?? framework?.DisconnectedAt
-            : null;
+        if (_written.Length == 0)
+        {
+            _left = framework?.UnregisteredAt ?? framework?.DisconnectedAt;
+        }
 
-        var subscribed = run.Changes.FirstOrDefault(
-            change => change.Kind == ChangeKind.Subscribed)?.Entry.Time ?? view.StartedAt;
-        var early = _findings.Where(finding => !isMarked && finding.First <= begin)
-            .Select(finding => (Instant?)finding.First).Append(_left).Max();
+        var subscribed = run.FirstSubscription?.Time ?? view.StartedAt;
+        var lastEarlyFinding =
+            isMarked ? null : _findings.LastOrDefault(finding => finding.First <= begin);
+        Instant?[] earlyBugs = [lastEarlyFinding?.First, _left];
+        var early = earlyBugs.Max();
         IsFoundAtStart = early is not null;
         FirstPause = early is { } time ? Pad(time - subscribed) : TimeSpan.Zero;
         LastPause = steps.End is { } end ? FindLastPause(end, run, isMarked) : TimeSpan.Zero;
         Obstacle = _written.Select(step => step.Story?.Judgement?.Doubt).LastOrDefault(
             doubt => doubt?.Kind is DoubtKind.NoRoom or DoubtKind.NoOffers or DoubtKind.NoLeader
                 or DoubtKind.FaultInForce);
-        if (Obstacle is not null && view.Now - steps.End is { } seen)
+        if (Obstacle is not null && steps.End is { } lastStepAt)
         {
             // The obstacle lasts about as long as the user has watched it.
-            var length = seen < RecoveryTime ? seen : RecoveryTime;
-            LastPause = length > LastPause ? length : LastPause;
+            var length = Durations.Min(view.Now - lastStepAt, RecoveryTime);
+            LastPause = Durations.Max(length, LastPause);
         }
     }
 
@@ -82,7 +85,7 @@ internal sealed class SeenBugs
     /// <summary>The pause before the first look, for bugs that need no action.</summary>
     public TimeSpan FirstPause { get; }
 
-    /// <summary>The pause before the last look, so that it does not come before the trouble.
+    /// <summary>The pause before the last look, so that it does not come before the problem.
     /// </summary>
     public TimeSpan LastPause { get; }
 
@@ -93,67 +96,88 @@ internal sealed class SeenBugs
     /// <summary>Says what the file should fail on, for its head.</summary>
     public IEnumerable<string> Describe()
     {
-        string[] reasons =
+        List<string> reasons =
         [
             .. _findings.Select(finding =>
                 $"lint {Severities.NameOf(finding.Severity)} {finding.Rule}"),
-            .. _written.Select(step => FindUnrecovered(step)?.Text
-                ?? (step == _written[^1] ? FindLasting(step)?.Text : null)).OfType<string>(),
+            .. _written.Select(DescribeProblem).OfType<string>(),
             .. _written.Select(step => step.Story?.Lapse?.Text).OfType<string>(),
-            .. _left is null ? [] : (string[])["the framework went away by itself"],
         ];
-        if (reasons is [] && _written is not [] && Array.TrueForAll(
-            _written, step => step.Story?.Judgement?.Doubt?.Kind == DoubtKind.NotInjected))
+        if (_left is not null)
         {
-            return ["Nothing was hit, so this scenario tests nothing, and ends as broken."];
+            reasons.Add("the framework went away by itself");
         }
 
-        return reasons.Length == 0
-            ? []
-            : ["Until the framework is fixed, this scenario should fail: "
-                + $"{string.Join("; ", reasons)}."];
+        if (reasons.Count > 0)
+        {
+            var list = string.Join("; ", reasons);
+            return [$"Until the framework is fixed, this scenario should fail: {list}."];
+        }
+
+        var hasHitNothing = _written.Length > 0
+            && _written.All(step => step.Story?.Judgement?.Doubt?.Kind == DoubtKind.NotInjected);
+        return hasHitNothing
+            ? ["Nothing was hit, so this scenario tests nothing, and ends as broken."]
+            : [];
     }
 
     /// <summary>
-    /// Trouble after a step that the last look would miss, because a later step or the cluster
+    /// A problem after a step that the last look would miss, because a later step or the cluster
     /// itself may end it. Its length is the time that a mended framework gets, in real time.
     /// </summary>
     public LastingTrouble? FindUnrecovered(WrittenStep step)
     {
-        if (FindLasting(step) is not { } trouble)
+        if (FindLasting(step) is not { } problem)
         {
             return null;
         }
 
-        var from = trouble.From + Moment;
+        var from = problem.From + Moment;
         var start = step.Action.Entry.Time + from;
-        var relief = _written.SelectMany(StepList.FindPlannedChanges)
-            .Where(time => time > start).Min(time => (TimeSpan?)(time - start) - Moment);
-        if (relief is null && step == _written[^1])
+        var laterChanges =
+            _written.SelectMany(StepList.FindPlannedChanges).Where(time => time > start).ToList();
+        if (laterChanges.Count == 0 && step == _written[^1])
         {
             return null;
         }
 
-        var length = relief / _steps.Speed is { } left && left < RecoveryTime ? left : RecoveryTime;
+        var length = RecoveryTime;
+        if (laterChanges.Count > 0)
+        {
+            var untilChange = laterChanges.Min() - start - Moment;
+            length = Durations.Min(untilChange / _steps.Speed, RecoveryTime);
+        }
+
         return length < LastingTrouble.LengthMin
             ? null
-            : trouble with { From = from, Length = length };
+            : problem with { From = from, Length = length };
     }
 
-    private static TimeSpan Pad(TimeSpan seen) => TimeSpan.FromSeconds(
-        Math.Ceiling(Math.Min(((seen * Slowness) + Margin).TotalSeconds, PauseMax.TotalSeconds)));
+    private static TimeSpan Pad(TimeSpan seen)
+    {
+        var padded = (seen * Slowness) + Margin;
+        return Durations.RoundUpToSeconds(Durations.Min(padded, PauseMax));
+    }
 
-    /// <summary>How long after its action a story's trouble began.</summary>
-    private static TimeSpan FindOnset(ActionStory story) => story.Lapse?.After
-        ?? story.Unmended?.From
-        ?? story.Steps.FirstOrDefault(told => told is { IsCaused: true, Kind: StoryStepKind.Told })
-            ?.After
-        ?? TimeSpan.Zero;
+    /// <summary>How long after its action a story's problem began.</summary>
+    private static TimeSpan FindOnset(ActionStory story)
+    {
+        var firstEvent =
+            story.Steps.FirstOrDefault(step => step.IsCaused && step.Kind == StoryStepKind.Told);
+        return story.Lapse?.After ?? story.Unmended?.From ?? firstEvent?.After ?? TimeSpan.Zero;
+    }
+
+    /// <summary>The problem after a step on which the scenario will fail; null for none.</summary>
+    private string? DescribeProblem(WrittenStep step)
+    {
+        var problem = step == _written[^1] ? FindLasting(step) : FindUnrecovered(step);
+        return problem?.Text;
+    }
 
     private LastingTrouble? FindLasting(WrittenStep step) =>
-        step.Story?.Unmended is { } trouble
-        && trouble.Length / _steps.Speed >= LastingTrouble.LengthMin
-            ? trouble
+        step.Story?.Unmended is { } problem
+        && problem.Length / _steps.Speed >= LastingTrouble.LengthMin
+            ? problem
             : null;
 
     private TimeSpan FindLastPause(Instant end, PastRun run, bool isMarked)
@@ -165,11 +189,12 @@ internal sealed class SeenBugs
             .Select(story => story.Time + FindOnset(story) - end);
         var found = _findings.Select(finding => isMarked ? finding.Last : finding.First)
             .Where(time => time >= _written[0].Action.Entry.Time)
-            .Select(time => Pad(time > end ? time - end : TimeSpan.Zero));
+            .Select(time => Pad(Durations.Max(time - end, TimeSpan.Zero)));
         var unseen = _findings.Length > 0 && run.Actions.Any(action => action.Name == "time pause")
             ? PausedLintTime * _steps.Speed
             : TimeSpan.Zero;
-        return planned.Concat(seen).Where(span => span > TimeSpan.Zero)
-            .Select(span => span + Moment).Concat(found).Append(unseen).Max();
+        var changes = planned.Concat(seen).Where(span => span > TimeSpan.Zero);
+        TimeSpan[] pauses = [.. changes.Select(span => span + Moment), .. found, unseen];
+        return pauses.Max();
     }
 }

@@ -26,10 +26,16 @@ internal sealed partial class StepList
 
     public StepList(PastRun run, ClusterView view, IReadOnlySet<long> marked)
     {
-        bool IsMeant(DoneAction action) => !action.Parsed.Action.Info.IsQuestion
-            && (marked.Count == 0 || marked.Contains(action.Entry.Sequence));
-        (_speed, _lastRule) = (view.Options.Speed, view.Options.Faults.Count);
-        _names = new(run, view, run.Actions.FirstOrDefault(IsMeant)?.Entry ?? default);
+        bool IsExported(DoneAction action)
+        {
+            var isChosen = marked.Count == 0 || marked.Contains(action.Entry.Sequence);
+            return isChosen && !action.Parsed.Action.Info.IsQuestion;
+        }
+
+        _speed = view.Options.Speed;
+        _lastRule = view.Options.Faults.Count;
+        var first = run.Actions.FirstOrDefault(IsExported);
+        _names = new LastingNames(run, view, first?.Entry ?? default);
         foreach (var number in Enumerable.Range(1, _lastRule))
         {
             _rules[number] = number;
@@ -37,7 +43,7 @@ internal sealed partial class StepList
 
         foreach (var action in run.Actions)
         {
-            Take(action, IsMeant(action));
+            Add(action, IsExported(action));
         }
 
         var stories = view.Stories.ToDictionary(story => story.Sequence);
@@ -62,15 +68,15 @@ internal sealed partial class StepList
     /// <summary>How long the pauses take.</summary>
     public TimeSpan RealTime { get; private set; }
 
-    /// <summary>When the trouble of a step comes and goes by itself.</summary>
+    /// <summary>When the fault of a step comes and goes by itself.</summary>
     public static IEnumerable<Instant> FindPlannedChanges(WrittenStep step) =>
         LengthsOf(step.Action).Select(span => step.Action.Entry.Time + span);
 
-    /// <summary>Whether a later step ends the trouble of a step.</summary>
+    /// <summary>Whether a later step ends the fault of a step.</summary>
     public bool IsEnded(WrittenStep step) => step.Id is not null || _steps.Exists(later =>
         later.Action.Name == "panic" && later.Action.Entry.Sequence > step.Action.Entry.Sequence);
 
-    private void Take(DoneAction action, bool isMeant)
+    private void Add(DoneAction action, bool isExported)
     {
         var undone = FindUndone(action);
         _standing.RemoveAll(done => ReferenceEquals(done, undone));
@@ -80,7 +86,7 @@ internal sealed partial class StepList
         }
 
         var rule = RuleOf(action);
-        if (!isMeant)
+        if (!isExported)
         {
             return;
         }
@@ -106,10 +112,13 @@ internal sealed partial class StepList
     private string? Write(WrittenStep step, DoneAction? undone)
     {
         var action = step.Action;
+        if (ActionLines.FindDanger(action.Line) is not null)
+        {
+            return "a scenario writes no file";
+        }
+
         switch (action.Name)
         {
-            case var _ when ActionLines.FindDanger(action.Line) is not null:
-                return "a scenario writes no file";
             case "time pause" or "time resume":
                 return "after needs the time to run";
             case "messages send" or "messages drop":
@@ -118,51 +127,93 @@ internal sealed partial class StepList
                 step.Line = $"time step {DurationText.Format(JumpOf(action))}";
                 return null;
             case "undo":
-                var first = _written.GetValueOrDefault(undone?.Entry.Sequence ?? 0);
-                step.Line = first is null ? null : $"undo {{{first.Id ??= IdOf(first.Action)}}}";
-                return first is null ? "it undoes an action that is not exported" : null;
+                if (undone is null || !_written.TryGetValue(undone.Entry.Sequence, out var first))
+                {
+                    return "it undoes an action that is not exported";
+                }
+
+                first.Id ??= IdOf(first.Action);
+                step.Line = $"undo {{{first.Id}}}";
+                return null;
             case "fault arm" or "fault fire" or "fault disarm" or "fault heal":
-                var isKnown = _rules.TryGetValue(action.Parsed.Arguments.Integer("n"), out var now);
-                step.Line = isKnown ? $"{action.Name} {now}" : null;
-                return isKnown ? null : "no exported step adds that fault";
+                if (!_rules.TryGetValue(action.Parsed.Arguments.Integer("n"), out var newNumber))
+                {
+                    return "no exported step adds that fault";
+                }
+
+                step.Line = $"{action.Name} {newNumber}";
+                return null;
             default:
                 _names.Write(step);
                 return null;
         }
     }
 
-    private DoneAction? FindUndone(DoneAction action) => action.Name != "undo" ? null
-        : action.Parsed.Arguments.Text("seq") is { } number
-            ? _standing.Find(done => $"{done.Entry.Sequence}" == number.TrimStart('0'))
-        : _standing.FindLast(
+    private DoneAction? FindUndone(DoneAction action)
+    {
+        if (action.Name != "undo")
+        {
+            return null;
+        }
+
+        if (action.Parsed.Arguments.Text("seq") is { } number)
+        {
+            return _standing.Find(done => $"{done.Entry.Sequence}" == number.TrimStart('0'));
+        }
+
+        return _standing.FindLast(
             done => action.Effect.StartsWith($"undid {done.Line}: ", StringComparison.Ordinal));
+    }
 
     /// <summary>The number of the rule that an action has added; null for none.</summary>
-    private int? RuleOf(DoneAction action) => action.Name == "master failover" ? ++_lastRule
-        : action.Parsed.Action is AddFault or FaultShortcut
-            && AddedRule().Match(action.Effect) is { Success: true } match
-            ? _lastRule = int.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture)
-        : null;
+    private int? RuleOf(DoneAction action)
+    {
+        if (action.Name == "master failover")
+        {
+            _lastRule++;
+            return _lastRule;
+        }
+
+        if (action.Parsed.Action is AddFault or FaultShortcut
+            && AddedRule().Match(action.Effect) is { Success: true } match)
+        {
+            _lastRule = int.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture);
+            return _lastRule;
+        }
+
+        return null;
+    }
 
     private string IdOf(DoneAction action)
     {
-        var word = action.Name.Split(' ') is [var noun, "add" or "set"] ? noun
-            : action.Name.Split(' ')[^1];
-        var count = _ids[word] = _ids.GetValueOrDefault(word) + 1;
+        // The verb names the step, unless it says as little as "add" or "set".
+        var words = action.Name.Split(' ');
+        var word = words is [var noun, "add" or "set"] ? noun : words[^1];
+        var count = _ids.GetValueOrDefault(word) + 1;
+        _ids[word] = count;
         return count == 1 ? word : $"{word}-{count}";
     }
 
     private void KeepTime(WrittenStep step)
     {
         var action = step.Action;
-        step.After = action.Entry.Time > _now ? action.Entry.Time - _now.Value : TimeSpan.Zero;
+        if (_now is { } previousEnd && action.Entry.Time > previousEnd)
+        {
+            step.After = action.Entry.Time - previousEnd;
+        }
+
         _now = action.Entry.Time + JumpOf(action);
         RealTime += step.After / _speed;
 
         // An undo may slow the time down again, so this stays on the safe side.
-        _speed = action.Name == "time speed" ? Math.Min(_speed, action.Parsed.Arguments.Number("x"))
-            : action.Name == "panic" ? Math.Min(_speed, 1)
-            : _speed;
+        if (action.Name == "time speed")
+        {
+            _speed = Math.Min(_speed, action.Parsed.Arguments.Number("x"));
+        }
+        else if (action.Name == "panic")
+        {
+            _speed = Math.Min(_speed, 1);
+        }
     }
 
     private static TimeSpan JumpOf(DoneAction action) =>
@@ -170,7 +221,7 @@ internal sealed partial class StepList
             ? SpanOf(action.Effect[Jumps.Length..].Split(' ')[0])
             : TimeSpan.Zero;
 
-    /// <summary>A duration, or a long draw of a distribution.</summary>
+    /// <summary>A duration, or the 99th percentile of a distribution.</summary>
     private static TimeSpan SpanOf(string text) =>
         DurationText.TryParse(text, out DurationDistribution? span, out _) && span is not null
             ? span.Sample(0.99)

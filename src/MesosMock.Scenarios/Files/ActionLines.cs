@@ -8,11 +8,21 @@ internal static class ActionLines
     private const int BadRequest = 400;
 
     /// <summary>Why a scenario must not run a line; null if it may.</summary>
-    public static string? FindDanger(string line) =>
-        ActionCatalogue.Read(line, out _)?.Name is ("record start" or "record stop" or "ratio save")
-            and var name
+    public static string? FindDanger(string line)
+    {
+        var name = Parse(line)?.Action.Info.Name;
+        return name is "record start" or "record stop" or "ratio save"
             ? $"{name} is about a file, and a scenario writes none"
             : null;
+    }
+
+    /// <returns>Null if the line is no valid action.</returns>
+    public static ParsedAction? Parse(string line) =>
+        ActionLineParser.Parse(line, out var parsed) is null ? parsed : null;
+
+    /// <summary>Whether an action is <c>fault add</c> for the fault with this id.</summary>
+    public static bool AddsFault(this ParsedAction action, string id) =>
+        action.Action is AddFault && action.Arguments.Text("id") == id;
 
     /// <summary>What is wrong with the pairs and the fault of a line; null for nothing.</summary>
     public static string? FindPairProblem(string action, ActionInfo info)
@@ -23,7 +33,8 @@ internal static class ActionLines
         }
 
         // Keys such as those of ratios are only checked by a run, here in a new cluster.
-        var reply = new Cluster(new(), Instant.Epoch).Apply(new Command.Act(action));
+        var cluster = new Cluster(new ClusterOptions(), Instant.Epoch);
+        var reply = cluster.Apply(new Command.Act(action));
         return reply.Status == BadRequest ? reply.Body : null;
     }
 }

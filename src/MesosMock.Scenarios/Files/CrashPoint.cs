@@ -7,9 +7,6 @@ internal static partial class CrashPoint
 {
     public static bool IsValid(string expression) => Form().IsMatch(expression);
 
-    public static bool IsEvent(string expression) =>
-        expression.TrimStart().StartsWith("event", StringComparison.Ordinal);
-
     [GeneratedRegex(@"^\s*(call|event)\s*\([^()]*\)\s*(>=?\s*\S+\s*)?\z")]
     private static partial Regex Form();
 }

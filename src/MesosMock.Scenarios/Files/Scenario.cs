@@ -71,6 +71,10 @@ internal sealed record Step(string Number, int Line, Verb Verb)
     /// <summary>The expression of its verb or of <c>when</c>; null for none.</summary>
     public string? Expression { get; init; }
 
+    /// <summary>The type of the event with which the expression begins, such as
+    /// <c>SUBSCRIBED</c>; null if it begins with something else.</summary>
+    public string? AwaitedEvent { get; init; }
+
     /// <summary>Names, and the selectors whose targets they count.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Counts { get; init; } = [];
 

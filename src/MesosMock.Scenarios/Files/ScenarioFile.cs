@@ -12,11 +12,21 @@ internal sealed class ScenarioFile(string path, TomlDocument document)
     public HashSet<string> Names { get; } = [];
 
     /// <summary>Why a new name is not allowed; null if it is.</summary>
-    public string? FindNameProblem(string name) =>
-        !Template.IsName(name) ? $"\"{name}\" is no name; allowed: letters, digits, _ and -"
-        : Template.ReadyMade.Contains(name) ? $"{{{name}}} is built in; choose another name"
-        : Variables.ContainsKey(name) || Names.Contains(name) ? $"\"{name}\" is taken already"
-        : null;
+    public string? FindNameProblem(string name)
+    {
+        if (!Template.IsName(name))
+        {
+            return $"\"{name}\" is no name; allowed: letters, digits, _ and -";
+        }
+
+        if (Template.BuiltIn.Contains(name))
+        {
+            return $"{{{name}}} is built in; choose another name";
+        }
+
+        var isTaken = Variables.ContainsKey(name) || Names.Contains(name);
+        return isTaken ? $"\"{name}\" is taken already" : null;
+    }
 }
 
 /// <summary>Reads the keys of one table of a scenario file, with their variables.</summary>
@@ -35,11 +45,14 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
     /// <summary>Refuses a bare number: seconds and milliseconds are both likely meant.</summary>
     public bool HasUnit(string key)
     {
-        var text = Find(key) is { } value and (TomlString or TomlInteger or TomlFloat)
-            && TomlText.TextOf(value) is { } raw
-            && Template.Fits(raw, _file.Variables.GetValueOrDefault)
-            ? Template.Fill(raw, _file.Variables.GetValueOrDefault)
-            : null;
+        var value = Find(key);
+        var raw = value is TomlString or TomlInteger or TomlFloat ? TomlText.TextOf(value) : null;
+        if (raw is null || !Template.Fits(raw, _file.Variables.GetValueOrDefault))
+        {
+            return true;
+        }
+
+        var text = Template.Fill(raw, _file.Variables.GetValueOrDefault);
         var isBare = double.TryParse(text, CultureInfo.InvariantCulture, out _);
         if (isBare)
         {
@@ -52,21 +65,27 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
     /// <summary>Fills in the variables; null if one is unknown.</summary>
     /// <param name="key">Names the text in messages.</param>
     /// <param name="text">The text.</param>
-    /// <param name="isOfRun">Whether it may have what only a run knows, for which 1 stands.</param>
+    /// <param name="isOfRun">Whether the text may use variables that only a run knows. They get a
+    /// sample value here.</param>
     public string? Fill(string key, TomlString text, bool isOfRun)
     {
         var isValid = true;
-        foreach (var name in Template.NamesIn(text.Value)
-            .Where(name => !_file.Variables.ContainsKey(name)))
+        foreach (var name in Template.NamesIn(text.Value).Except(_file.Variables.Keys))
         {
-            var isKnown = Template.ReadyMade.Contains(name) || _file.Names.Contains(name);
-            if (!isKnown || !isOfRun)
+            var isKnown = Template.BuiltIn.Contains(name) || _file.Names.Contains(name);
+            if (!isKnown)
             {
                 isValid = false;
-                Report(text.Span, isKnown
-                    ? $"{key}: {{{name}}} is only known during the run, and cannot be used here"
-                    : $"{{{name}}} is no variable" + NearestName.Suggest(
-                        name, [.. _file.Variables.Keys, .. _file.Names, .. Template.ReadyMade]));
+                var suggestion = NearestName.Suggest(
+                    name, [.. _file.Variables.Keys, .. _file.Names, .. Template.BuiltIn]);
+                Report(text.Span, $"{{{name}}} is no variable{suggestion}");
+            }
+            else if (!isOfRun)
+            {
+                isValid = false;
+                Report(
+                    text.Span,
+                    $"{key}: {{{name}}} is only known during the run, and cannot be used here");
             }
         }
 
@@ -77,9 +96,13 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
             return null;
         }
 
-        return isValid
-            ? Template.Fill(text.Value, name => _file.Variables.GetValueOrDefault(name, "1"))
-            : null;
+        if (!isValid)
+        {
+            return null;
+        }
+
+        return Template.Fill(
+            text.Value, name => _file.Variables.GetValueOrDefault(name, Template.SampleValue));
     }
 
     /// <summary>Fills in the variables, one of which may stand for a number.</summary>
@@ -90,10 +113,18 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
             return value;
         }
 
-        return Fill(key, text, isOfRun: false) is not { } filled ? null
-            : !takes(text) && filled != text.Value
-                && long.TryParse(filled, CultureInfo.InvariantCulture, out var number)
-                ? new TomlInteger(number, text.Span)
-            : new TomlString(filled, text.Span);
+        var filled = Fill(key, text, isOfRun: false);
+        if (filled is null)
+        {
+            return null;
+        }
+
+        var mayBeNumber = !takes(text) && filled != text.Value;
+        if (mayBeNumber && long.TryParse(filled, CultureInfo.InvariantCulture, out var number))
+        {
+            return new TomlInteger(number, text.Span);
+        }
+
+        return new TomlString(filled, text.Span);
     }
 }

@@ -70,27 +70,32 @@ internal static class ScenarioReader
             : Path.GetFileNameWithoutExtension(path);
         var timeout = root.ReadDuration("timeout") ?? TimeoutDefault;
         var cluster = ReadCluster(path, document, root, overrides.Seed);
-        var job = root.Table("job") is { } table ? ReadJob(new(file, table, "job: ")) : null;
-        var steps = new StepReader(
+        var jobTable = root.Table("job");
+        var job = jobTable is null ? null : ReadJob(new ScenarioTable(file, jobTable, "job: "));
+        var stepReader = new StepReader(
             file,
-            cluster.Settings?.Server.Lint.IsEnabled ?? true,
-            overrides.IsLearned || job is not null);
-        var all = steps.ReadAll(root);
+            hasLinter: cluster.Settings?.Server.Lint.IsEnabled ?? true,
+            isLearned: overrides.IsLearned || job is not null);
+        var steps = stepReader.ReadAll(root);
+
         string[] problems = [.. file.Problems, .. cluster.Problems];
-        var scenario = problems.Length > 0 || cluster.Settings is null
-            ? null
-            : new Scenario
+        Scenario? scenario = null;
+        if (problems.Length == 0 && cluster.Settings is not null)
+        {
+            scenario = new Scenario
             {
                 File = path,
                 Name = name,
                 Timeout = timeout,
                 Server = Prepare(cluster.Settings.Server),
                 Variables = file.Variables,
-                Steps = all,
-                NeedsProcess = steps.NeedsProcess || job?.ExitCode is not null,
+                Steps = steps,
+                NeedsProcess = stepReader.NeedsProcess || job?.ExitCode is not null,
                 Assumptions = job is null ? new() : new() { Kind = FrameworkKind.Batch, Job = job },
             };
-        return new(scenario, problems)
+        }
+
+        return new LoadedScenario(scenario, problems)
         {
             Warnings = [.. cluster.Warnings, .. WarnOfIgnored(cluster.Rows)],
             Variables = file.Variables.Keys,
@@ -150,8 +155,8 @@ internal static class ScenarioReader
                         + "number");
             }
 
-            file.Variables[entry.Key] = overrides.Variables.GetValueOrDefault(entry.Key)
-                ?? TomlText.TextOf(entry.Value) ?? "";
+            var ownValue = TomlText.TextOf(entry.Value) ?? "";
+            file.Variables[entry.Key] = overrides.Variables.GetValueOrDefault(entry.Key, ownValue);
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Files;
@@ -6,7 +7,7 @@ namespace MesosMock.Scenarios.Files;
 /// <param name="file">Collects names and mistakes.</param>
 /// <param name="hasLinter">Whether the cluster has a linter.</param>
 /// <param name="isLearned">Whether it is known from before what is healthy.</param>
-internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearned)
+internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool isLearned)
 {
     private const string StepKey = "step";
     private const string CountStart = "count(";
@@ -27,9 +28,12 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         ("crash", ["trigger", "following", "down", "within", "optional", "because"]),
     ];
 
+    private static readonly string[] VerbNames = [.. Verbs.Select(form => form.Verb)];
+
     private static readonly string[] AllKeys =
     [
-        .. Verbs.Select(form => form.Verb), .. ForAll,
+        .. VerbNames,
+        .. ForAll,
         .. Verbs.SelectMany(form => form.Keys).Distinct(),
     ];
 
@@ -52,9 +56,8 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         var steps = ReadSteps(root, "");
         foreach (var (table, id) in _awaited)
         {
-            table.Report(
-                "until", $"until: no later step has the id \"{id}\""
-                    + (_ids.Contains(id) ? "" : NearestName.Suggest(id, _ids)));
+            var suggestion = _ids.Contains(id) ? "" : NearestName.Suggest(id, _ids);
+            table.Report("until", $"until: no later step has the id \"{id}\"{suggestion}");
         }
 
         return steps;
@@ -63,8 +66,8 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
     private List<Step> ReadSteps(ScenarioTable parent, string prefix)
     {
         var value = parent.Find(StepKey);
-        if (value is not TomlArray { Items: [_, ..] items }
-            || !items.TrueForAll(item => item is TomlTable or TomlUnreadable))
+        var items = (value as TomlArray)?.Items ?? [];
+        if (items.Count == 0 || !items.TrueForAll(item => item is TomlTable or TomlUnreadable))
         {
             if (value is not TomlUnreadable)
             {
@@ -78,9 +81,14 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         var steps = new List<Step>();
         foreach (var (index, item) in items.Index())
         {
+            if (item is not TomlTable table)
+            {
+                continue;
+            }
+
             var number = $"{prefix}{index + 1}";
-            if (item is TomlTable table
-                && Read(new(file, table, $"step {number}: "), number) is { } step)
+            var step = Read(new ScenarioTable(file, table, $"step {number}: "), number);
+            if (step is not null)
             {
                 steps.Add(step);
             }
@@ -92,7 +100,7 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
     private Step? Read(ScenarioTable table, string number)
     {
         var areKnown = table.RefuseOthersThan(AllKeys);
-        string[] verbs = [.. table.Keys.Where(key => Verbs.Any(form => form.Verb == key))];
+        string[] verbs = [.. table.Keys.Where(key => VerbNames.Contains(key))];
         if (verbs.Length > 1)
         {
             table.Report(
@@ -100,17 +108,19 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         }
         else if (verbs.Length == 0 && areKnown)
         {
-            table.Report("", "has no verb; allowed: "
-                + string.Join(", ", Verbs.Select(form => form.Verb)));
+            table.Report("", $"has no verb; allowed: {string.Join(", ", VerbNames)}");
         }
 
-        var verb = (Verb)Math.Max(0, Array.FindIndex(Verbs, form => verbs.Contains(form.Verb)));
-        var step = ReadTimes(table, new(number, table.Line, verb));
+        // A step without a verb is read as a do, so that its other mistakes are found, too.
+        var verbIndex = Array.FindIndex(VerbNames, name => verbs.Contains(name));
+        var verb = verbIndex < 0 ? Verb.Do : (Verb)verbIndex;
+        var step = ReadTimes(table, new Step(number, table.Line, verb));
         step = ReadLinks(table, step);
         if (verbs.Length == 1)
         {
             CheckKeys(table, step);
             step = ReadVerb(table, step, verbs[0]);
+            step = step with { AwaitedEvent = ReadLeadingEvent(step.Expression ?? "") };
         }
 
         step = ReadId(table, step);
@@ -126,13 +136,30 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         Down = table.ReadDuration("down") ?? TimeSpan.Zero,
         IsOptional = table.TryRead("optional", OptionTypes.Boolean, out var isSet) && isSet,
         Hold = table.ReadDuration("hold") ?? TimeSpan.Zero,
-        Every = table.HasUnit("every")
-            && table.TryRead("every", OptionTypes.Distribution, out var every) ? every : null,
-        Times = table.TryRead(step.Verb == Verb.Repeat ? "repeat" : "times", Rounds, out var count)
-            ? count
-            : null,
+        Every = ReadInterval(table),
+        Times = ReadRounds(table, step.Verb),
         Otherwise = table.TryRead("otherwise", Otherwise, out var worst) ? worst : Verdict.Fail,
     };
+
+    private static DurationDistribution? ReadInterval(ScenarioTable table) =>
+        table.HasUnit("every") && table.TryRead("every", OptionTypes.Distribution, out var every)
+            ? every
+            : null;
+
+    private static int? ReadRounds(ScenarioTable table, Verb verb)
+    {
+        var key = verb == Verb.Repeat ? "repeat" : "times";
+        return table.TryRead(key, Rounds, out var count) ? count : null;
+    }
+
+    private static string? ReadLeadingEvent(string expression)
+    {
+        var match = LeadingEvent().Match(expression);
+        return match.Success ? match.Groups["type"].Value : null;
+    }
+
+    [GeneratedRegex(@"^\s*event\s*\(?(?<type>\w*)")]
+    private static partial Regex LeadingEvent();
 
     private Step ReadLinks(ScenarioTable table, Step step)
     {
@@ -175,10 +202,8 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         {
             var problem = key switch
             {
-                _ when !own.Contains(key) => $"{key} does not go with {verb}; it is for "
-                    + string.Join(
-                        ", ",
-                        Verbs.Where(form => form.Keys.Contains(key)).Select(form => form.Verb)),
+                _ when !own.Contains(key) =>
+                    $"{key} does not go with {verb}; it is for {ListVerbsWith(key)}",
                 "within" or "since" or "because"
                     when step.Verb == Verb.Do && table.Find("when") is null =>
                     $"{key} needs a when in a step with do",
@@ -195,10 +220,12 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         }
     }
 
+    private static string ListVerbsWith(string key) =>
+        string.Join(", ", Verbs.Where(form => form.Keys.Contains(key)).Select(form => form.Verb));
+
     private Step ReadVerb(ScenarioTable table, Step step, string verb) => step.Verb switch
     {
-        Verb.Do => CheckDown(table, ReadLines(
-            table, step with { Expression = ReadExpression(table, "when") }, verb)),
+        Verb.Do => ReadDo(table, step),
         Verb.Crash => ReadCrash(table, step),
         Verb.Let => step with { Counts = [.. ReadCounts(table)], NeedsFramework = true },
         Verb.Repeat =>
@@ -210,14 +237,18 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         },
     };
 
-    private static Step CheckDown(ScenarioTable table, Step step)
+    private Step ReadDo(ScenarioTable table, Step step)
     {
-        if (step.Lines.Contains(Step.Pause) && table.Find("down") is null)
+        step = step with { Expression = ReadExpression(table, "when") };
+        step = ReadLines(table, step, "do");
+
+        var hasDown = table.Find("down") is not null;
+        var stopsProcess = step.Lines.Any(line => line is Step.Restart or Step.Pause);
+        if (step.Lines.Contains(Step.Pause) && !hasDown)
         {
             table.Report("do", "pause needs its time, as in down = \"20s\"");
         }
-        else if (table.Find("down") is not null && step.Lines.Count > 0
-            && !step.Lines.Any(line => line is Step.Restart or Step.Pause))
+        else if (hasDown && step.Lines.Count > 0 && !stopsProcess)
         {
             table.Report("down", "down needs restart or pause in a step with do");
         }
@@ -234,7 +265,8 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
         }
 
         step = step with { Expression = point, Following = ReadExpression(table, "following") };
-        (NeedsProcess, _isDisturbed) = (true, true);
+        NeedsProcess = true;
+        _isDisturbed = true;
         step = ReadLines(table, step, "trigger") with { NeedsFramework = true };
         if (step.Lines.FirstOrDefault(line => line is Step.Restart or Step.Pause) is { } stop)
         {
@@ -260,9 +292,8 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
             {
                 needsFramework = true;
                 NeedsProcess |= line != Step.Work;
-                return values.Any(value => (value as TomlString)?.Value == line)
-                    ? null
-                    : $"{line} cannot come from a variable";
+                var isLiteral = values.OfType<TomlString>().Any(value => value.Value == line);
+                return isLiteral ? null : $"{line} cannot come from a variable";
             }
 
             if (ActionLineParser.Parse(line, out var parsed) is { } refusal)
@@ -277,42 +308,68 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
     }
 
     private string? ReadExpression(ScenarioTable table, string key) =>
-        ReadText(table, key, table.Find(key), text =>
-        {
-            if (!WaitExpression.TryParse(text, isOfScenario: true, out var parsed, out var error))
-            {
-                return error;
-            }
+        ReadText(table, key, table.Find(key), text => CheckExpression(key, text));
 
-            var words = parsed!.Words; // valid, so parsed
-            NeedsProcess |= words.Contains(ProcessCondition.Word);
-            return parsed.NeedsLinter && !hasLinter
-                ? "lint(…) needs the linter, and [lint] enabled is false"
-                : !words.Contains(SteadyCondition.Word) ? null
-                : key == "never" ? "steady cannot be used in a never: each do makes it false"
-                : Learn(SteadyCondition.Word);
-        });
+    /// <returns>The mistake in the expression; null for none.</returns>
+    private string? CheckExpression(string key, string text)
+    {
+        if (!WaitExpression.TryParse(text, isOfScenario: true, out var parsed, out var error))
+        {
+            return error;
+        }
+
+        var words = parsed!.Words; // valid, so parsed
+        NeedsProcess |= words.Contains(ProcessCondition.Word);
+        if (parsed.NeedsLinter && !hasLinter)
+        {
+            return "lint(…) needs the linter, and [lint] enabled is false";
+        }
+
+        if (!words.Contains(SteadyCondition.Word))
+        {
+            return null;
+        }
+
+        if (key == "never")
+        {
+            return "steady cannot be used in a never: each do makes it false";
+        }
+
+        return Learn(SteadyCondition.Word);
+    }
 
     private IEnumerable<KeyValuePair<string, string>> ReadCounts(ScenarioTable table)
     {
         foreach (var entry in table.Table("let")?.Entries ?? [])
         {
-            var text = ReadText(table, "let", entry.Value, text =>
-                !IsCount(text) || entry.Value is not TomlString { Value: var raw } || !IsCount(raw)
-                    ? $"{entry.Key} must be a count, such as \"count(task(state=RUNNING))\""
-                    : WaitExpression.TryParse($"{text} > 0", out _, out var error)
-                        && Selector.TryParse(text[CountStart.Length..^1], out _, out error) ? null
-                    : error);
+            var text = ReadText(
+                table, "let", entry.Value, filled => CheckCount(entry.Key, entry.Value, filled));
             AddName(table, "let", entry.Key);
             if (text is not null)
             {
-                yield return new(entry.Key, text[CountStart.Length..^1]);
+                yield return KeyValuePair.Create(entry.Key, SelectorOfCount(text));
             }
         }
-
-        static bool IsCount(string text) =>
-            text.StartsWith(CountStart, StringComparison.Ordinal) && text.EndsWith(')');
     }
+
+    /// <returns>The mistake in a value of <c>let</c>; null for none.</returns>
+    private static string? CheckCount(string name, TomlValue written, string filled)
+    {
+        var isCount = written is TomlString raw && IsCount(raw.Value) && IsCount(filled);
+        if (!isCount)
+        {
+            return $"{name} must be a count, such as \"count(task(state=RUNNING))\"";
+        }
+
+        var isValid = WaitExpression.TryParse($"{filled} > 0", out _, out var error)
+            && Selector.TryParse(SelectorOfCount(filled), out _, out error);
+        return isValid ? null : error;
+    }
+
+    private static bool IsCount(string text) =>
+        text.StartsWith(CountStart, StringComparison.Ordinal) && text.EndsWith(')');
+
+    private static string SelectorOfCount(string count) => count[CountStart.Length..^1];
 
     /// <summary>Reads a text that is filled in during the run.</summary>
     /// <returns>The text as it stands in the file; null without a valid one.</returns>
@@ -334,8 +391,12 @@ internal sealed class StepReader(ScenarioFile file, bool hasLinter, bool isLearn
             return null;
         }
 
-        var problem = check(filled)
-            ?? (Template.NamesIn(text.Value).Contains(Template.Level) ? Learn("{level}") : null);
+        var problem = check(filled);
+        if (problem is null && Template.NamesIn(text.Value).Contains(Template.Replicas))
+        {
+            problem = Learn("{level}");
+        }
+
         if (problem is not null)
         {
             table.Report(text.Span, $"{key}: {problem}");

@@ -8,13 +8,16 @@ internal static partial class Template
     public const string Framework = "framework";
     public const string Agent = "agent";
     public const string Task = "task";
-    public const string Level = "level";
+    public const string Replicas = "level";
+
+    /// <summary>Stands for the value of a variable when a text is parsed before the run.</summary>
+    public const string SampleValue = "1";
 
     /// <summary>How many letters the values of variables may add to one text.</summary>
     public const int FilledLengthMax = 100_000;
 
     /// <summary>The variables that a run finds out by itself.</summary>
-    public static readonly string[] ReadyMade = [Framework, Agent, Task, Level];
+    public static readonly string[] BuiltIn = [Framework, Agent, Task, Replicas];
 
     public static bool IsName(string text) => Name().IsMatch(text);
 
@@ -24,16 +27,27 @@ internal static partial class Template
         .Select(name => name.Value).Distinct();
 
     /// <summary>Whether the values stay within <see cref="FilledLengthMax"/>.</summary>
-    public static bool Fits(string text, Func<string, string?> valueOf) => Place().Matches(text)
-        .Sum(match => (long)(valueOf(match.Groups[1].Value)?.Length ?? 0)) <= FilledLengthMax;
+    public static bool Fits(string text, Func<string, string?> valueOf)
+    {
+        var values = Place().Matches(text).Select(match => valueOf(match.Groups[1].Value) ?? "");
+        return values.Sum(value => (long)value.Length) <= FilledLengthMax;
+    }
 
     /// <summary>Fills in values, which are not searched for names themselves.</summary>
     /// <param name="text">The text.</param>
     /// <param name="valueOf">The value of a name; null leaves the name as it is.</param>
     public static string Fill(string text, Func<string, string?> valueOf) =>
-        Place().Replace(text, match => match.Groups[1].Success
-            ? valueOf(match.Groups[1].Value) ?? match.Value
-            : match.Value[..1]);
+        Place().Replace(text, match =>
+        {
+            var name = match.Groups[1];
+            if (!name.Success)
+            {
+                // A doubled brace stands for a single one.
+                return match.Value[..1];
+            }
+
+            return valueOf(name.Value) ?? match.Value;
+        });
 
     [GeneratedRegex("""\{\{|\}\}|\{([^{}]*)\}""")]
     private static partial Regex Place();

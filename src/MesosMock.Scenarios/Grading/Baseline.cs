@@ -34,7 +34,13 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
         var entries = new Dictionary<string, KnownFailure>();
         foreach (var id in root.Keys)
         {
-            if (root.Table(id) is { } table && Read(new(file, table, $"{id}: ")) is { } known)
+            if (root.Table(id) is not { } table)
+            {
+                continue;
+            }
+
+            var known = Read(new TableReader(file, table, $"{id}: "));
+            if (known is not null)
             {
                 entries[id] = known;
             }
@@ -48,13 +54,20 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
 
     /// <summary>The entry that knows of this result or a worse one; null if there is none.
     /// </summary>
-    public KnownFailure? Excuse(CheckResult result) =>
-        Entries.GetValueOrDefault(result.Check.Id) is { } known && WordOf(result) is { } word
-        && (word == CheckResult.Unclear
+    public KnownFailure? Excuse(CheckResult result)
+    {
+        var known = Entries.GetValueOrDefault(result.Check.Id);
+        var word = WordOf(result);
+        if (known is null || word is null)
+        {
+            return null;
+        }
+
+        var isCovered = result.Verdict == Verdict.Unclear
             ? known.Verdict == word
-            : Array.IndexOf(Scale, known.Verdict) >= Array.IndexOf(Scale, word))
-            ? known
-            : null;
+            : Array.IndexOf(Scale, known.Verdict) >= Array.IndexOf(Scale, word);
+        return isCovered ? known : null;
+    }
 
     /// <summary>This baseline after a grade. Reasons stay, and so do checks that were not judged.
     /// </summary>
@@ -66,7 +79,7 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
             var id = result.Check.Id;
             if (grade.Fails(result) && WordOf(result) is { } word)
             {
-                entries[id] = new(word, entries.GetValueOrDefault(id)?.Because ?? "");
+                entries[id] = new KnownFailure(word, entries.GetValueOrDefault(id)?.Because ?? "");
             }
             else if (result.Verdict == Verdict.Pass)
             {
@@ -80,10 +93,12 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
     /// <summary>The text of its file.</summary>
     public string Write() =>
         "# Failures that mesosmock grade --baseline knows. Say why each is bearable.\n"
-        + string.Concat(CheckCatalogue.All.Where(Has).Select(check =>
-            $"\n# {check.Description}\n[{check.Id}]\n"
-            + $"verdict = {TomlText.Quote(Entries[check.Id].Verdict)}\n"
-            + $"because = {TomlText.Quote(Entries[check.Id].Because)}\n"));
+        + string.Concat(CheckCatalogue.All.Where(Has).Select(WriteEntry));
+
+    private string WriteEntry(Check check) =>
+        $"\n# {check.Description}\n[{check.Id}]\n"
+        + $"verdict = {TomlText.Quote(Entries[check.Id].Verdict)}\n"
+        + $"because = {TomlText.Quote(Entries[check.Id].Because)}\n";
 
     private static KnownFailure? Read(TableReader table)
     {

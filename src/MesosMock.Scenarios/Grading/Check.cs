@@ -8,6 +8,9 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="Steps">The steps between the first <c>steady</c> and the last.</param>
 internal sealed record Check(string Id, Profile Profile, string Description, CheckStep[] Steps)
 {
+    // Roughly how long a correct framework takes to start, and to be found steady at the end.
+    private static readonly TimeSpan Overhead = TimeSpan.FromSeconds(12);
+
     /// <summary>The name of its file, which its variants share.</summary>
     public string Family { get; init; } = "";
 
@@ -27,9 +30,9 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// <summary>How long a careful framework waits on purpose before it recovers.</summary>
     public TimeSpan Grace { get; init; }
 
-    /// <summary>How long a correct framework may take, whatever the patience. Only the profile
+    /// <summary>How long a correct framework may take, whatever the timeout. Only the profile
     /// <c>full</c> waits for it.</summary>
-    public TimeSpan PatienceOfFull { get; init; }
+    public TimeSpan TimeoutOfFull { get; init; }
 
     public Ending Ending { get; init; }
 
@@ -64,7 +67,7 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     public bool CausesBackoff { get; init; }
 
     /// <summary>Roughly how long it takes with a correct framework, with its start.</summary>
-    public TimeSpan Estimate => TimeSpan.FromSeconds(12) + (Lasts > Grace ? Lasts : Grace);
+    public TimeSpan Estimate => Overhead + Durations.Max(Lasts, Grace);
 }
 
 internal enum Profile
@@ -115,6 +118,13 @@ internal enum Ending
 /// <param name="Damage">What it costs if the step fails.</param>
 internal sealed record CheckStep(string Text, Damage Damage = Damage.Wrong)
 {
+    /// <summary>Whether its verb is <c>crash</c>. Only steps from a file have this.</summary>
+    public bool IsCrash { get; init; }
+
+    /// <summary>The actions of its <c>do</c> or <c>trigger</c>, with sample values for variables.
+    /// Only steps from a file have them.</summary>
+    public IEnumerable<ParsedAction> Actions { get; init; } = [];
+
     /// <summary>Whether it forbids to kill or to replace a healthy task.</summary>
     public bool IsGuard { get; init; }
 

@@ -31,7 +31,7 @@ internal static class CheckCatalogue
     public static IReadOnlyList<Check> All { get; } = [.. Files.SelectMany(CheckReader.Read)];
 
     /// <summary>It always runs first. Its findings are not held against other checks.</summary>
-    public static Check Peace { get; } = Find("peace");
+    public static Check Baseline { get; } = Find("peace");
 
     /// <summary>It shows whether a framework has <see cref="Needs.Retry"/>.</summary>
     public static Check TaskFailed { get; } = Find("task-failed");

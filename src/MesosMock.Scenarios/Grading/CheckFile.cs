@@ -3,7 +3,7 @@ namespace MesosMock.Scenarios.Grading;
 /// <summary>A check as a scenario file for one framework.</summary>
 /// <param name="check">The check.</param>
 /// <param name="facts">The framework.</param>
-/// <param name="plan">Has the patience and the cluster.</param>
+/// <param name="plan">Has the timeout and the cluster.</param>
 internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan plan)
 {
     /// <summary>The expression for a framework that has a running task.</summary>
@@ -39,12 +39,12 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// <summary>Whether the scenario before it has just found the framework steady.</summary>
     public bool IsSteady { get; init; }
 
-    /// <summary>The steps before the trouble.</summary>
+    /// <summary>The steps before the fault.</summary>
     public IReadOnlyList<CheckStep> Opening => facts.Kind switch
     {
         FrameworkKind.Batch => OpeningOfJob(facts.NeedsWork),
         _ when check.Delay > TimeSpan.Zero => [Pause(check.Delay)],
-        _ when check == CheckCatalogue.Peace || check.IsFromStart || IsSteady => [],
+        _ when check == CheckCatalogue.Baseline || check.IsFromStart || IsSteady => [],
         _ => [new("wait = 'steady', within = '60s', hold = '1s'")],
     };
 
@@ -54,18 +54,35 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     /// <summary>The last steps in <c>full</c>. A framework that sits still is steady, too, and
     /// only a restart shows what it has stored.</summary>
-    public IReadOnlyList<CheckStep> Liveness =>
-        plan.Profile != Profile.Full
-        || facts is not { Kind: FrameworkKind.Service, ReplacesTasks: true }
-        || check.Ending == Ending.Open || check == CheckCatalogue.TaskFailed
-            ? []
-            :
-            [
-                .. LastTrouble(
-                    "do = 'tasks force task(state=RUNNING,framework={framework}) FAILED "
-                        + $"--mode one'{(facts.Seen.HasPods ? ", id = 'failure'" : "")}"),
-                .. facts.SurvivesRestart && check.IsDeep ? LastTrouble("do = 'restart'") : [],
-            ];
+    public IReadOnlyList<CheckStep> Liveness
+    {
+        get
+        {
+            var canBeProbed = facts is { Kind: FrameworkKind.Service, ReplacesTasks: true };
+            var needsProbe = plan.Profile == Profile.Full
+                && check.Ending != Ending.Open
+                && check != CheckCatalogue.TaskFailed;
+            if (!canBeProbed || !needsProbe)
+            {
+                return [];
+            }
+
+            var failTask =
+                "do = 'tasks force task(state=RUNNING,framework={framework}) FAILED --mode one'";
+            if (facts.Seen.HasPods)
+            {
+                failTask += ", id = 'failure'";
+            }
+
+            var steps = ProbeLiveness(failTask);
+            if (facts.SurvivesRestart && check.IsDeep)
+            {
+                steps.AddRange(ProbeLiveness("do = 'restart'"));
+            }
+
+            return steps;
+        }
+    }
 
     /// <summary>The linter waits 15 s before it calls a volume abandoned.</summary>
     public IReadOnlyList<CheckStep> WaitForLinter =>
@@ -75,11 +92,10 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     public IReadOnlyList<CheckStep> Steps => [.. OwnSteps, .. Liveness, .. WaitForLinter];
 
-    /// <summary>How long the framework may take to recover, from the end of the trouble.</summary>
-    public TimeSpan Patience => Extra
-        + (plan.Profile == Profile.Full && check.PatienceOfFull > plan.Patience
-            ? check.PatienceOfFull
-            : plan.Patience);
+    /// <summary>How long the framework may take to recover, from the end of the fault.</summary>
+    public TimeSpan Timeout => plan.Profile == Profile.Full
+        ? Extra + Durations.Max(check.TimeoutOfFull, plan.Patience)
+        : Extra + plan.Patience;
 
     /// <summary>How long it may take without being slow.</summary>
     public TimeSpan Prompt => Extra + (plan.Patience / 4);
@@ -90,62 +106,93 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         get
         {
             var noticed = (HeartbeatsMissed * plan.Server.Cluster.HeartbeatInterval) + Margin;
-            var deaf = ((TimeSpan[])[noticed + Margin, FixedHeartbeatTimeout]).Max();
-            (string Name, TimeSpan Value)[] limits =
+            var deaf = Durations.Max(noticed + Margin, FixedHeartbeatTimeout);
+            return
             [
-                ("prompt", Prompt + Steadiness.CalmTime),
-                ("patience", Patience + Steadiness.CalmTime),
-                ("noticed", noticed), ("deaf", deaf), ("silence", deaf + (2 * Margin)),
+                ("prompt", DurationText.Format(Prompt + Steadiness.CalmTime)),
+                ("patience", DurationText.Format(Timeout + Steadiness.CalmTime)),
+                ("noticed", DurationText.Format(noticed)),
+                ("deaf", DurationText.Format(deaf)),
+                ("silence", DurationText.Format(deaf + (2 * Margin))),
+                ("end", IsJob ? "FINISHED" : "FAILED"),
+                ("tasks", $"{facts.Seen.Replicas}"),
             ];
-            return limits.Select(limit => (limit.Name, DurationText.Format(limit.Value)))
-                .Append(("end", IsJob ? "FINISHED" : "FAILED"))
-                .Append(("tasks", $"{facts.Seen.Level}"));
         }
     }
 
-    /// <summary>Whether the patience ends before a correct framework must have recovered.</summary>
-    public bool IsImpatient => Patience - Extra < check.PatienceOfFull;
+    /// <summary>Whether the timeout ends before a correct framework must have recovered.</summary>
+    public bool IsTimeoutTooShort => Timeout - Extra < check.TimeoutOfFull;
 
     /// <summary>Whether it is only weak to be still waiting at the end.</summary>
-    public bool MayWait => check.Ending == Ending.SteadyOrWaiting || IsImpatient
-        || (check.LosesVolumes && facts.Seen.HasVolumes);
+    public bool MayWait => check.Ending == Ending.SteadyOrWaiting || IsTimeoutTooShort || LosesData;
+
+    private bool LosesData => check.LosesVolumes && facts.Seen.HasVolumes;
 
     private bool IsJob => facts.Kind == FrameworkKind.Batch;
 
-    /// <summary>A job may be over before the trouble is, so that time is part of its limits.
+    /// <summary>A job may be over before the fault is, so that time is part of its limits.
     /// </summary>
-    private TimeSpan Extra => check.Grace + (IsJob
-        ? check.Lasts + TimeSpan.FromSeconds(Math.Ceiling(facts.JobTime.TotalSeconds))
-        : TimeSpan.Zero);
+    private TimeSpan Extra => IsJob
+        ? check.Grace + check.Lasts + Durations.RoundUpToSeconds(facts.JobTime)
+        : check.Grace;
 
     /// <summary>Only a service surely has no reason of its own to launch or kill.</summary>
-    private CheckStep[] Guards =>
-        !check.KeepsTasks || facts.Kind != FrameworkKind.Service || facts.HasTimeLimit ? []
+    private CheckStep[] Guards
+    {
+        get
+        {
+            if (!check.KeepsTasks || facts.Kind != FrameworkKind.Service || facts.HasTimeLimit)
+            {
+                return [];
+            }
 
-        // The other containers of a pod must be killed when one of them fails.
-        : facts.Seen.HasPods && check.Needs.HasFlag(Needs.Retry) ? [NoCopy]
-        : facts.Seen.HasPods && Liveness is not []
-            ? [NoKill with { Text = $"{NoKill.Text}, until = 'failure'" }, NoCopy]
-        : [NoKill, NoCopy];
+            // The other containers of a pod must be killed when one of them fails.
+            if (facts.Seen.HasPods && check.Needs.HasFlag(Needs.Retry))
+            {
+                return [NoCopy];
+            }
 
-    private CheckStep[] Closing => check.Ending == Ending.Open
-        ? []
-        :
-        [
-            new((check.Lasts > TimeSpan.Zero && !IsJob
-                    ? $"after = '{DurationText.Format(check.Lasts)}', "
-                    : "")
-                + "expect = 'steady', within = '{prompt}', late = '{patience}'"
-                + (MayWait ? ", otherwise = 'weak'" : "")),
-        ];
+            if (facts.Seen.HasPods && Liveness.Count > 0)
+            {
+                return [NoKill with { Text = $"{NoKill.Text}, until = 'failure'" }, NoCopy];
+            }
+
+            return [NoKill, NoCopy];
+        }
+    }
+
+    private CheckStep[] Closing
+    {
+        get
+        {
+            if (check.Ending == Ending.Open)
+            {
+                return [];
+            }
+
+            var text = "expect = 'steady', within = '{prompt}', late = '{patience}'";
+            if (check.Lasts > TimeSpan.Zero && !IsJob)
+            {
+                text = $"after = '{DurationText.Format(check.Lasts)}', {text}";
+            }
+
+            if (MayWait)
+            {
+                text += ", otherwise = 'weak'";
+            }
+
+            return [new CheckStep(text)];
+        }
+    }
 
     /// <summary>The steps up to the first running task of a job that has just been started.
     /// </summary>
-    public static IReadOnlyList<CheckStep> OpeningOfJob(bool needsWork) =>
-    [
-        .. needsWork ? [Work] : (CheckStep[])[],
-        new($"wait = '{Runs}', within = '60s', because = 'no task ran in 60 s'"),
-    ];
+    public static IReadOnlyList<CheckStep> OpeningOfJob(bool needsWork)
+    {
+        var waitForTask =
+            new CheckStep($"wait = '{Runs}', within = '60s', because = 'no task ran in 60 s'");
+        return needsWork ? [Work, waitForTask] : [waitForTask];
+    }
 
     /// <summary>A step that only lets time pass.</summary>
     public static CheckStep Pause(TimeSpan time) =>
@@ -156,12 +203,12 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         IReadOnlyList<CheckStep> steps, IEnumerable<(string Name, string Value)> variables)
     {
         var used = steps.SelectMany(step => Template.NamesIn(step.Text)).ToHashSet();
+        var tables = steps.Select(step => $"  {{ {step.Text} }},\n");
         var values = variables.Where(limit => used.Contains(limit.Name))
             .Select(limit => $"variables.{limit.Name} = '{limit.Value}'\n");
 
         // Each wait has a limit of its own, and so has the command of --work.
-        return $"timeout = '24h'\n{string.Concat(values)}"
-            + $"step = [\n{string.Concat(steps.Select(step => $"  {{ {step.Text} }},\n"))}]\n";
+        return $"timeout = '24h'\n{string.Concat(values)}step = [\n{string.Concat(tables)}]\n";
     }
 
     /// <summary>The file of <c>--show</c>. It has steps for what <c>grade</c> asks the linter.
@@ -175,11 +222,14 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             + string.Concat(GradeCluster.LinesOf(plan.Server).Select(line => $"{line}\n"));
     }
 
-    private CheckStep[] LastTrouble(string step) =>
-    [
-        new("need = 'steady', within = '0s'"),
-        new(step),
-        new("expect = 'steady', within = '{patience}'"
-            + (check.CausesBackoff ? ", otherwise = 'weak'" : "")),
-    ];
+    private List<CheckStep> ProbeLiveness(string fault)
+    {
+        var otherwise = check.CausesBackoff ? ", otherwise = 'weak'" : "";
+        return
+        [
+            new CheckStep("need = 'steady', within = '0s'"),
+            new CheckStep(fault),
+            new CheckStep("expect = 'steady', within = '{patience}'" + otherwise),
+        ];
+    }
 }

@@ -9,7 +9,7 @@ internal interface ICheckPlayer
 /// <summary>Gives each check a new mock and a new process of the framework.</summary>
 /// <param name="plan">Says how many run at one time.</param>
 /// <param name="start">Starts a mock.</param>
-/// <param name="listener">Hears when a check begins.</param>
+/// <param name="listener">Is told when a check begins.</param>
 /// <param name="cancellationToken">Ends all checks, which then throw.</param>
 internal sealed class FreshPlayer(
     GradePlan plan, MockStarter start, IGradeListener listener, CancellationToken cancellationToken)
@@ -23,7 +23,7 @@ internal sealed class FreshPlayer(
     // A job that was cut short may have noted its progress outside its folder for state.
     private bool _isJobHalfDone;
 
-    /// <summary>Why copies of the framework cannot run side by side; null if they seem to. Once
+    /// <summary>Why copies of the framework cannot run in parallel; null if they seem to. Once
     /// that is known, all checks are cancelled.</summary>
     public string? Conflict { get; private set; }
 
@@ -36,22 +36,29 @@ internal sealed class FreshPlayer(
         {
             var isInDoubt = _isJobHalfDone;
             var first = await PlayAsync(bed, check, facts);
-            return isInDoubt && first.Verdict != Verdict.Pass
-                ? await PlayAsync(bed, check, facts)
-                : first;
+            if (isInDoubt && first.Verdict != Verdict.Pass)
+            {
+                // The first run may only have done the rest of the job before it.
+                return await PlayAsync(bed, check, facts);
+            }
+
+            return first;
         });
         if (plan.Jobs > 1 && result.HasFailedToStart)
         {
             // One failed start may be the fault of a busy computer.
             result = await UseAsync(check, bed => PlayAsync(bed, check, facts));
-            await StopIfAsync(result.HasFailedToStart, "a copy of it does not start beside the "
-                + $"others, as if it had a fixed port: {CheckVerdict.WhyStopped(result.Played!)}");
+            var reason = CheckVerdict.WhyStopped(result.Played!); // it was played
+            await StopIfAsync(
+                result.HasFailedToStart,
+                "a copy of it does not start beside the others, as if it had a fixed port: "
+                    + reason);
         }
 
         return result;
     }
 
-    /// <summary>Runs something on a bed of its own, as soon as fewer than the jobs run.</summary>
+    /// <summary>Waits for a free slot, and runs a function on a new test bed.</summary>
     public async Task<T> UseAsync<T>(Check check, Func<TestBed, Task<T>> use)
     {
         await _slots.WaitAsync(_stop.Token);
@@ -96,7 +103,7 @@ internal sealed class FreshPlayer(
         await CheckStateAsync(started);
         return started.Verdict == Verdict.Pass
             ? await bed.PlayAsync(check, facts, isSteady: true)
-            : CheckVerdict.OfFailedStart(check, started);
+            : CheckVerdict.JudgeFailedStart(check, started);
     }
 
     private Task CheckStateAsync(ScenarioResult result) => StopIfAsync(
@@ -116,7 +123,7 @@ internal sealed class FreshPlayer(
 
 /// <summary>Plays all checks on one mock, because a person has started the framework.</summary>
 /// <param name="bed">The mock, whose framework is steady.</param>
-/// <param name="listener">Hears when a check begins.</param>
+/// <param name="listener">Is told when a check begins.</param>
 internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : ICheckPlayer
 {
     private readonly Lock _lock = new();
@@ -150,22 +157,36 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
         }
 
         return await bed.PlayAsync(
-            assumptions, new("do = 'panic'"), new("wait = 'steady', within = '{patience}'"));
+            assumptions,
+            new CheckStep("do = 'panic'"),
+            new CheckStep("wait = 'steady', within = '{patience}'"));
     }
 
     private async Task<CheckResult> PlayAfterAsync(Task earlier, Check check, FrameworkFacts facts)
     {
         await earlier;
         listener.OnBegin(check);
-        _abortReason ??= _last is null ? null : await FindAbortReasonAsync(_last, facts);
-        var result = _abortReason is null
-            ? _last = await bed.PlayAsync(check, facts, isSteady: false)
-            : _last?.Check.Ending == Ending.Open
-                ? new(check, Verdict.NotApplicable, "the framework left, which the last check "
-                    + "allows")
-                : new(check, Verdict.Unclear, _abortReason);
+        var result = await PlayUnlessAbortedAsync(check, facts);
         listener.OnEnd(check);
         return result;
+    }
+
+    private async Task<CheckResult> PlayUnlessAbortedAsync(Check check, FrameworkFacts facts)
+    {
+        if (_abortReason is null && _last is not null)
+        {
+            _abortReason = await FindAbortReasonAsync(_last, facts);
+        }
+
+        if (_abortReason is null)
+        {
+            _last = await bed.PlayAsync(check, facts, isSteady: false);
+            return _last;
+        }
+
+        return _last?.Check.Ending == Ending.Open
+            ? new(check, Verdict.NotApplicable, "the framework left, which the last check allows")
+            : new(check, Verdict.Unclear, _abortReason);
     }
 
     /// <returns>Why the framework is not steady again; null if it is.</returns>
@@ -182,7 +203,7 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
 /// <summary>Keeps a mock until a check fails, because the service's state outlives a mock.
 /// </summary>
 /// <param name="bed">The mock on which the service has built its state.</param>
-/// <param name="listener">Hears when a check begins.</param>
+/// <param name="listener">Is told when a check begins.</param>
 internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
     : ICheckPlayer, IDisposable
 {
@@ -215,24 +236,37 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
 
     private async Task<CheckResult> PlayInTurnAsync(Check check, FrameworkFacts facts)
     {
-        if (_last is { Verdict: Verdict.Fail } or { HasFailedToStart: true }
-            || (await SharedPlayer.HealAsync(bed, _last, facts)).Verdict != Verdict.Pass)
+        if (!await TryHealAsync(facts))
         {
-            return _last = await PlayOnNewMockAsync(check, facts);
+            _last = await PlayOnNewMockAsync(check, facts);
+            return _last;
         }
 
         var result = await bed.PlayAsync(check, facts, isSteady: true);
         _last = result;
 
-        // Earlier checks may have made its pauses long. A database needs the volumes of this mock.
-        if (facts.Seen.HasVolumes
-            || result is not ({ Verdict: Verdict.Fail } or { WeakReason: WeakReason.Slow }))
+        // Earlier checks may have lengthened the framework's backoff, so a bad result is tried
+        // again on a new mock. That is not possible for a database, whose volumes are on this one.
+        var isBad = result.Verdict == Verdict.Fail || result.WeakReason == WeakReason.Slow;
+        if (!isBad || facts.Seen.HasVolumes)
         {
             return result;
         }
 
         _last = await PlayOnNewMockAsync(check, facts);
         return _last.Verdict is Verdict.Unclear or Verdict.NotApplicable ? result : _last;
+    }
+
+    /// <returns>Whether the next check can use the same mock.</returns>
+    private async Task<bool> TryHealAsync(FrameworkFacts facts)
+    {
+        if (_last is { Verdict: Verdict.Fail } or { HasFailedToStart: true })
+        {
+            return false;
+        }
+
+        var healed = await SharedPlayer.HealAsync(bed, _last, facts);
+        return healed.Verdict == Verdict.Pass;
     }
 
     private async Task<CheckResult> PlayOnNewMockAsync(Check check, FrameworkFacts facts)
@@ -245,6 +279,6 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
 
         return _newStart.Verdict == Verdict.Pass
             ? await bed.PlayAsync(check, facts, isSteady: true)
-            : CheckVerdict.OfFailedStart(check, _newStart);
+            : CheckVerdict.JudgeFailedStart(check, _newStart);
     }
 }

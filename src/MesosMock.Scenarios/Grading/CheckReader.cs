@@ -57,10 +57,13 @@ internal static class CheckReader
             TextFile.Decode(TextFile.ReadEmbedded(typeof(CheckReader), name)));
         var report = new ConfigurationReport(name, document, []);
         report.AddSyntaxErrors();
-        var content = read(new(report, "", document.Root), document);
-        return report.Problems is [_, ..] problems
-            ? throw new InvalidOperationException(string.Join("; ", problems))
-            : content;
+        var content = read(new SectionReader(report, "", document.Root), document);
+        if (report.Problems is [_, ..] problems)
+        {
+            throw new InvalidOperationException(string.Join("; ", problems));
+        }
+
+        return content;
     }
 
     /// <summary>The keys of a scenario stay as they are written; its reader checks them.</summary>
@@ -72,16 +75,38 @@ internal static class CheckReader
     {
         var keys = step.Keys.Except([DamageKey, OnlyForKey, .. others])
             .Select(key => $"{key} = {TextOf(step.Find(key)!)}"); // one of its keys
-        return new(
-            string.Join(", ", keys),
-            step.TryRead(DamageKey, WordOf<Damage>(), out var damage) ? damage : Damage.Wrong)
+        var damage = step.TryRead(DamageKey, WordOf<Damage>(), out var cost) ? cost : Damage.Wrong;
+        return new CheckStep(string.Join(", ", keys), damage)
         {
             Fits = step.TryRead(OnlyForKey, OnlyFor, out var fits) ? fits : _ => true,
+            IsCrash = step.Find("crash") is not null,
+            Actions = ReadActions(step.Find("do") ?? step.Find("trigger")),
         };
 
-        string TextOf(TomlValue value) => value is TomlArray array
-            ? $"[\n{string.Concat(array.Items.Select(item => $"    {TextOf(item)},\n"))}  ]"
-            : document.Text[value.Span.Start..value.Span.End];
+        string TextOf(TomlValue value)
+        {
+            if (value is not TomlArray array)
+            {
+                return document.Text[value.Span.Start..value.Span.End];
+            }
+
+            var items = array.Items.Select(item => $"    {TextOf(item)},\n");
+            return $"[\n{string.Concat(items)}  ]";
+        }
+    }
+
+    /// <summary>Parses the lines on demand, since few are ever asked for.</summary>
+    private static IEnumerable<ParsedAction> ReadActions(TomlValue? value)
+    {
+        TomlValue?[] lines = value is TomlArray array ? [.. array.Items] : [value];
+        foreach (var line in lines.OfType<TomlString>())
+        {
+            var filled = Template.Fill(line.Value, _ => Template.SampleValue);
+            if (ActionLines.Parse(filled) is { } action)
+            {
+                yield return action;
+            }
+        }
     }
 
     private static Check[] Read(string id, SectionReader root, TomlDocument document)
@@ -97,7 +122,7 @@ internal static class CheckReader
             Requires = table.Read("requires", [], Ids),
             Lasts = table.Read("lasts", TimeSpan.Zero, OptionTypes.Duration),
             Grace = table.Read("grace", TimeSpan.Zero, OptionTypes.Duration),
-            PatienceOfFull = table.Read("patience_of_full", TimeSpan.Zero, OptionTypes.Duration),
+            TimeoutOfFull = table.Read("patience_of_full", TimeSpan.Zero, OptionTypes.Duration),
             Ending = table.Read("ending", Ending.Steady, Endings),
             MayGiveUp = table.Read("may_give_up", false, OptionTypes.Boolean),
             Family = id,
@@ -110,19 +135,27 @@ internal static class CheckReader
         table.Finish();
         root.RefuseOthersThan(["check", "step", "variant"]);
         Check[] variants = [.. root.Sections("variant").Select(part => ReadVariant(part, check))];
-        return pending is not null ? Interrupt(check, pending)
-            : variants is [] ? [check]
-            : variants;
+        if (pending is not null)
+        {
+            return [.. Interrupt(check, pending)];
+        }
+
+        return variants.Length == 0 ? [check] : variants;
     }
 
-    private static Check[] Interrupt(Check check, string pending) => Array.ConvertAll(
-        Interruptions,
-        by => Fill(check, name => name == "interruption" ? by.Line : null) with
+    private static IEnumerable<Check> Interrupt(Check check, string pending)
+    {
+        foreach (var interruption in Interruptions)
         {
-            Id = $"{check.Id}-{by.Id}",
-            Description = $"{pending}, and {by.Text}.",
-            Requires = [.. check.Requires.Prepend(by.Check).Distinct()],
-        });
+            var filled = Fill(check, name => name == "interruption" ? interruption.Line : null);
+            yield return filled with
+            {
+                Id = $"{check.Id}-{interruption.Id}",
+                Description = $"{pending}, and {interruption.Text}.",
+                Requires = [.. check.Requires.Prepend(interruption.Check).Distinct()],
+            };
+        }
+    }
 
     private static Check Fill(Check check, Func<string, string?> value) => check with
     {

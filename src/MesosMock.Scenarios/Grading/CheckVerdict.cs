@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>Turns what came of a check's scenario into its verdict.</summary>
@@ -7,9 +5,12 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="file">Its steps and limits.</param>
 /// <param name="facts">The framework.</param>
 /// <param name="result">What came of the steps.</param>
-internal sealed partial class CheckVerdict(
+internal sealed class CheckVerdict(
     Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
 {
+    // A shorter time to recover is reported as none.
+    private static readonly TimeSpan RecoveryTimeMin = TimeSpan.FromSeconds(0.5);
+
     private bool IsJob => facts.Kind == FrameworkKind.Batch;
 
     private SeenFramework Framework => result.Framework;
@@ -17,44 +18,61 @@ internal sealed partial class CheckVerdict(
     /// <summary>The last step before those of the liveness probe.</summary>
     private StepResult Closing => result.Steps[file.OwnSteps.Count - 1];
 
-    private bool HasDied => Framework.HasExited && !check.MayExit
-        && (!IsJob || Framework.ExitCode != facts.Seen.ExitCode);
+    private bool HasDied => Framework.HasExited && !check.MayExit && !HasExitedAsUsual;
+
+    private bool HasExitedAsUsual => IsJob && Framework.ExitCode == facts.Seen.ExitCode;
 
     /// <summary>The findings about the framework under test that fail something.</summary>
-    public static IEnumerable<ProvenFinding> FindingsOf(ScenarioResult result) =>
-        result.Findings.Where(proven => !proven.Finding.IsIgnored
-            && proven.Finding.Framework == (result.Framework.Name ?? proven.Finding.Framework));
+    public static IEnumerable<ProvenFinding> FindingsOf(ScenarioResult result)
+    {
+        var name = result.Framework.Name;
+        return result.Findings
+            .Where(proven => !proven.Finding.IsIgnored)
+            .Where(proven => name is null || proven.Finding.Framework == name);
+    }
 
     /// <summary>Why a scenario did not get to its end.</summary>
-    public static string WhyStopped(ScenarioResult result) =>
-        result.Steps.FirstOrDefault(step => step.Verdict >= Verdict.Unclear) is not { } step
-            ? result.AbortReason ?? ""
-            : step.Doubt?.Text ?? step.Problem?.Text ?? ExitOf(result.Framework) ?? step.Because
-                ?? $"{step.Text}: {string.Join("; ", step.Details)}";
+    public static string WhyStopped(ScenarioResult result)
+    {
+        var step = result.Steps.FirstOrDefault(step => step.Verdict >= Verdict.Unclear);
+        if (step is null)
+        {
+            return result.AbortReason ?? "";
+        }
 
-    /// <summary>The verdict on the time in which the framework was got to know.</summary>
-    public static CheckResult JudgePeace(FrameworkFacts facts, ScenarioResult result)
+        var judged = step.Doubt?.Text ?? step.Problem?.Text;
+        var exit = ExitOf(result.Framework);
+        var details = $"{step.Text}: {string.Join("; ", step.Details)}";
+        return judged ?? exit ?? step.Because ?? details;
+    }
+
+    /// <summary>The verdict on the baseline, in which no fault was injected.</summary>
+    public static CheckResult JudgeBaseline(FrameworkFacts facts, ScenarioResult result)
     {
         ProvenFinding[] findings = [.. FindingsOf(result)];
-        var calm = Of(CheckCatalogue.Peace, result, findings);
+        var calm = CreateResult(CheckCatalogue.Baseline, result, findings);
         if (facts.AbortReason is not { } abortReason)
         {
-            return ByFindings(calm, findings, Severity.Error)
-                ?? ByFindings(calm, findings, Severity.Warning)
+            return JudgeFindings(calm, findings, Severity.Error)
+                ?? JudgeFindings(calm, findings, Severity.Warning)
                 ?? calm with { Sentence = "no error and no warning" };
         }
 
-        return result.Framework.HasExited
-            ? Failed(calm, Damage.Dead, abortReason)
-            : ByFindings(calm, findings, Severity.Error) ?? Unclear(calm, abortReason);
+        if (result.Framework.HasExited)
+        {
+            return Failed(calm, Damage.Dead, abortReason);
+        }
+
+        return JudgeFindings(calm, findings, Severity.Error) ?? Unclear(calm, abortReason);
     }
 
     /// <summary>The verdict on a check whose framework did not get steady before it.</summary>
-    public static CheckResult OfFailedStart(Check check, ScenarioResult start)
+    public static CheckResult JudgeFailedStart(Check check, ScenarioResult start)
     {
         var advice = StaleState.IsShownBy(start.Framework) ? $"; {StaleState.Advice}" : "";
         var doubt = new Doubt(DoubtKind.NotSteadyBefore, WhyStopped(start) + advice);
-        return Unclear(Of(check, start, []), doubt) with { HasFailedToStart = true };
+        var plain = CreateResult(check, start, findings: []);
+        return Unclear(plain, doubt) with { HasFailedToStart = true };
     }
 
     public CheckResult Judge()
@@ -63,18 +81,14 @@ internal sealed partial class CheckVerdict(
 
         // A warning may be about the framework's reaction to the standstill.
         return result.Standstill is { } doubt && judged.Verdict is Verdict.Weak or Verdict.Unclear
-            ? Unclear(Of(check, result, []), doubt)
+            ? Unclear(CreateResult(check, result, findings: []), doubt)
             : judged;
     }
 
     private CheckResult JudgeSteps()
     {
-        ProvenFinding[] findings =
-        [
-            .. FindingsOf(result).Where(proven => !facts.RulesOfPeace.TryGetValue(
-                proven.Finding.Rule, out var usual) || proven.Finding.Severity > usual),
-        ];
-        var plain = Of(check, result, findings) with
+        ProvenFinding[] findings = [.. FindingsOf(result).Where(IsWorseThanBaseline)];
+        var plain = CreateResult(check, result, findings) with
         {
             HasRecovered = check.Ending != Ending.Open
                 && Closing is { Verdict: Verdict.Pass or Verdict.Weak, Problem: null },
@@ -82,26 +96,46 @@ internal sealed partial class CheckVerdict(
         if (result.HasNoFramework
             || result.Steps.Take(file.Opening.Count).Any(step => step.Verdict != Verdict.Pass))
         {
-            return OfFailedStart(check, result);
+            return JudgeFailedStart(check, result);
         }
 
-        var steps = result.Steps.Zip(file.OwnSteps).Select(pair => JudgeStep(plain, pair));
-        CheckResult?[] all =
-        [
-            HasDied ? JudgeExit(plain) : null, .. HasDied ? [] : steps,
-            HasDied || !plain.HasRecovered ? null : JudgeLiveness(plain),
-            WithOwnAnswer(ByFindings(plain, findings, Severity.Error)),
-            WithOwnAnswer(ByFindings(plain, findings, Severity.Warning)),
-        ];
+        var candidates = new List<CheckResult?>();
+        if (HasDied)
+        {
+            candidates.Add(JudgeExit(plain));
+        }
+        else
+        {
+            foreach (var (step, source) in result.Steps.Zip(file.OwnSteps))
+            {
+                candidates.Add(JudgeStep(plain, step, source));
+            }
 
-        // What has failed stays failed, although the scenario could not go on.
-        return all.OfType<CheckResult>()
-            .MaxBy(judged => (judged.Verdict == Verdict.Fail, judged.Verdict, judged.Damage))
-            ?? plain with { Sentence = DescribeRecovery() + DescribeMethod() };
+            if (plain.HasRecovered)
+            {
+                candidates.Add(JudgeLiveness(plain));
+            }
+        }
+
+        candidates.Add(MentionRecovery(JudgeFindings(plain, findings, Severity.Error)));
+        candidates.Add(MentionRecovery(JudgeFindings(plain, findings, Severity.Warning)));
+
+        var worst = candidates.OfType<CheckResult>().MaxBy(RankOf);
+        return worst ?? plain with { Sentence = DescribeRecovery() + DescribeMethod() };
+    }
+
+    /// <summary>A failure ranks highest, although the scenario could not go on.</summary>
+    private static (bool IsFailure, Verdict Verdict, Damage? Damage) RankOf(CheckResult judged) =>
+        (judged.Verdict == Verdict.Fail, judged.Verdict, judged.Damage);
+
+    private bool IsWorseThanBaseline(ProvenFinding proven)
+    {
+        var isInBaseline = facts.BaselineRules.TryGetValue(proven.Finding.Rule, out var usual);
+        return !isInBaseline || proven.Finding.Severity > usual;
     }
 
     /// <summary>A finding must not hide that the framework has recovered.</summary>
-    private CheckResult? WithOwnAnswer(CheckResult? judged) => judged is { HasRecovered: true }
+    private CheckResult? MentionRecovery(CheckResult? judged) => judged is { HasRecovered: true }
         ? judged with { Sentence = $"{DescribeRecovery()}, but {judged.Sentence}" }
         : judged;
 
@@ -113,20 +147,20 @@ internal sealed partial class CheckVerdict(
             .. result.Steps.Skip(file.OwnSteps.Count)
                 .Where(step => step is { Step.Verb: Verb.Expect }),
         ];
-        if (Array.Find(steps, step => step.Doubt is not null)?.Doubt is { } doubt)
+        var doubtful = Array.Find(steps, step => step.Doubt is not null);
+        if (doubtful?.Doubt is { } doubt)
         {
             return Unclear(plain, doubt);
         }
 
-        if (Array.Find(steps, step => step.Verdict is Verdict.Weak or Verdict.Fail) is not
-            { Problem: { } problem } step)
+        var step = Array.Find(steps, step => step.Verdict is Verdict.Weak or Verdict.Fail);
+        if (step?.Problem is not { } problem)
         {
             return null;
         }
 
-        var sentence = "it seemed to have recovered, but then "
-            + (step == steps[0] ? "a task failed" : "its process was restarted")
-            + $": {Describe(problem)}";
+        var fault = step == steps[0] ? "a task failed" : "its process was restarted";
+        var sentence = $"it seemed to have recovered, but then {fault}: {Describe(problem)}";
         plain = plain with
         {
             Problem = problem,
@@ -140,7 +174,7 @@ internal sealed partial class CheckVerdict(
             : Weak(plain, WeakReason.Other, $"{sentence}; that may be its backoff");
     }
 
-    private static CheckResult Of(
+    private static CheckResult CreateResult(
         Check check, ScenarioResult result, IReadOnlyList<ProvenFinding> findings) =>
         new(check, Verdict.Pass, "")
         {
@@ -153,25 +187,28 @@ internal sealed partial class CheckVerdict(
             Output = result.Framework.HasExited || result.HasNoFramework ? result.Output : [],
         };
 
-    private static CheckResult? ByFindings(
+    private static CheckResult? JudgeFindings(
         CheckResult plain, IEnumerable<ProvenFinding> findings, Severity severity)
     {
         ProvenFinding[] found =
             [.. findings.Where(proven => !proven.IsLate && proven.Finding.Severity == severity)];
-        if (found.MaxBy(proven => DamageOf(proven.Finding.Rule)) is not ({ } finding, var evidence))
+        var worst = found.MaxBy(proven => DamageOf(proven.Finding.Rule));
+        if (worst is null)
         {
             return null;
         }
 
-        var sentence = $"{finding.Message} ({finding.Rule})"
-            + (found.Length > 1 ? $", and {Counts.Of(found.Length - 1, "more finding")}" : "");
+        var (finding, evidence) = worst;
+        var sentence = $"{finding.Message} ({finding.Rule})";
+        if (found.Length > 1)
+        {
+            sentence += $", and {Counts.Of(found.Length - 1, "more finding")}";
+        }
 
         // The finding's own entries do not show the failure that led to it.
-        var context = plain.Evidence.Select(entry => entry with
-        {
-            IsDecisive = entry.IsDecisive
-                && (evidence is [] || entry.Sequence <= evidence[^1].Sequence),
-        });
+        var lastEntry = evidence.Count > 0 ? evidence[^1].Sequence : long.MaxValue;
+        var context = plain.Evidence.Select(
+            entry => entry with { IsDecisive = entry.IsDecisive && entry.Sequence <= lastEntry });
         plain = plain with
         {
             Evidence =
@@ -208,119 +245,181 @@ internal sealed partial class CheckVerdict(
     private static CheckResult Unclear(CheckResult plain, Doubt doubt) =>
         Unclear(plain, doubt.Text) with { Doubt = doubt };
 
-    private CheckResult JudgeExit(CheckResult plain) =>
-        IsJob && check.MayGiveUp && Framework.ExitCode != 0
-            ? plain with
+    private CheckResult JudgeExit(CheckResult plain)
+    {
+        if (IsJob && check.MayGiveUp && Framework.ExitCode != 0)
+        {
+            return plain with
             {
                 Sentence = $"the job gave up, and reported that by exit code {Framework.ExitCode}",
-            }
-            : Failed(plain, Damage.Dead, ExitOf(Framework)!) with // it has exited
-            {
-                Problem = Framework.Problem,
             };
+        }
+
+        var sentence = ExitOf(Framework)!; // it has exited
+        return Failed(plain, Damage.Dead, sentence) with
+        {
+            Problem = Framework.Problem,
+            DecidingProblem = ProblemKind.ProcessEnded,
+        };
+    }
 
     /// <returns>Null if the step has nothing to tell.</returns>
-    private CheckResult? JudgeStep(CheckResult plain, (StepResult, CheckStep) pair) => pair switch
+    private CheckResult? JudgeStep(CheckResult plain, StepResult step, CheckStep source)
     {
-        ({ Verdict: <= Verdict.Pass }, _) => null,
-        ({ Doubt: { } doubt, Verdict: Verdict.Unclear } step, _) when !WaitsForVolume(step) =>
-            Unclear(plain, doubt) with { Problem = step.Problem },
-        ({ Problem: { } problem }, _) => JudgeProblem(plain, problem),
+        if (step.Verdict <= Verdict.Pass)
+        {
+            return null;
+        }
+
+        if (step.Verdict == Verdict.Unclear && step.Doubt is { } doubt && !WaitsForVolume(step))
+        {
+            return Unclear(plain, doubt) with { Problem = step.Problem };
+        }
+
+        if (step.Problem is { } problem)
+        {
+            return JudgeProblem(plain, problem);
+        }
 
         // A framework that the first failure has ended cannot meet the second.
-        ({ Verdict: >= Verdict.Unclear }, _) when !check.MayExit && !Framework.HasExited
-            && Framework is { Problem: { } death } && Framework.DeadFor >= file.Prompt =>
-            Failed(plain with { Problem = death }, Damage.Dead, death.Text),
+        var isHung = !check.MayExit && !Framework.HasExited && Framework.DeadFor >= file.Prompt;
+        if (step.Verdict >= Verdict.Unclear && isHung && Framework.Problem is { } death)
+        {
+            plain = plain with { Problem = death, DecidingProblem = death.Kind };
+            return Failed(plain, Damage.Dead, death.Text);
+        }
 
         // A short job may end before it meets the fault.
-        ({ Verdict: not Verdict.Weak }, _) when IsJob && Framework.HasExited
-            && check.Ending != Ending.Open => JudgeEarlyEnd(plain),
-        ({ Verdict: Verdict.NotApplicable } step, _) =>
-            plain with { Verdict = step.Verdict, Sentence = step.Because ?? step.Details[0] },
-        ({ Verdict: Verdict.Unclear }, _) =>
-            Unclear(plain, $"the failure could not be injected: {WhyStopped(result)}") with
-            {
-                Doubt = new(DoubtKind.NotInjected),
-            },
-        ({ Verdict: Verdict.Fail } step, var source) =>
-            Failed(plain, source.Damage, Explain(step) + DescribeLaunches(source.Damage)) with
-            {
-                HasReplacedHealthyTask = source.IsGuard,
-                Problem = Framework.Problem is { EndsByItself: false } seen ? seen : null,
-            },
-        ({ Step.Late: null } step, _) => Weak(plain, WeakReason.Other, Explain(step)),
-        ({ Because: not null } step, _) => Weak(plain, WeakReason.Slow, Explain(step)),
-        var (step, _) => Weak(
-            plain,
-            WeakReason.Slow,
-            $"{DescribeRecovery(step)}; the limit for a pass is "
-                + DurationText.Format(file.Prompt)),
-    };
+        var hasJobEnded = IsJob && Framework.HasExited && check.Ending != Ending.Open;
+        if (hasJobEnded && step.Verdict != Verdict.Weak)
+        {
+            return JudgeEarlyEnd(plain);
+        }
+
+        plain = plain with { DecidingClaim = step.Step.Because };
+        return step.Verdict switch
+        {
+            Verdict.NotApplicable =>
+                plain with { Verdict = step.Verdict, Sentence = step.Because ?? step.Details[0] },
+            Verdict.Unclear => JudgeNotInjected(plain),
+            Verdict.Fail => JudgeFailedStep(plain, step, source),
+            _ => JudgeWeakStep(plain, step),
+        };
+    }
+
+    private CheckResult JudgeNotInjected(CheckResult plain)
+    {
+        var sentence = $"the failure could not be injected: {WhyStopped(result)}";
+        return Unclear(plain, sentence) with { Doubt = new Doubt(DoubtKind.NotInjected) };
+    }
+
+    private CheckResult JudgeFailedStep(CheckResult plain, StepResult step, CheckStep source)
+    {
+        var sentence = Explain(step) + DescribeLaunches(source.Damage);
+        return Failed(plain, source.Damage, sentence) with
+        {
+            HasReplacedHealthyTask = source.IsGuard,
+            Problem = Framework.Problem is { EndsByItself: false } lasting ? lasting : null,
+        };
+    }
+
+    private CheckResult JudgeWeakStep(CheckResult plain, StepResult step)
+    {
+        if (step.Step.Late is null)
+        {
+            return Weak(plain, WeakReason.Other, Explain(step));
+        }
+
+        if (step.Because is not null)
+        {
+            return Weak(plain, WeakReason.Slow, Explain(step));
+        }
+
+        var limit = DurationText.Format(file.Prompt);
+        var sentence = $"{DescribeRecovery(step)}; the limit for a pass is {limit}";
+        return Weak(plain, WeakReason.Slow, sentence);
+    }
 
     /// <summary>Where a check allows waiting, a database may wait for the agent of its volume.
     /// </summary>
     private bool WaitsForVolume(StepResult step) =>
         step.Doubt is { Kind: DoubtKind.NoRoom } && facts.Seen.HasVolumes && file.MayWait;
 
-    /// <summary>An N in the sentence of a step stands for what its expression has counted.
-    /// </summary>
-    private static string? Reason(StepResult step) => step.Because?.Replace(
-        " N ",
-        $" {Counted().Match(string.Concat(step.Details)).Groups[1].Value} ",
-        StringComparison.Ordinal);
-
-    [GeneratedRegex(" came ([0-9]+) times")]
-    private static partial Regex Counted();
-
-    private static string Explain(StepResult step) => Reason(step) + step switch
+    private static string Explain(StepResult step)
     {
-        { Step.Verb: Verb.Never } or { Step.Within.Ticks: 0 } => "",
-        { Verdict: Verdict.Weak, Step.Late: not null } => $"; it took {Watch.Text(step.Duration)}",
-        _ => $"; waited for {Watch.Text(step.Duration)}",
-    };
+        // An N in the sentence of a step stands for what its expression has counted.
+        var because = step.Because ?? "";
+        var reason = because.Replace(" N ", $" {step.EntryCount} ", StringComparison.Ordinal);
+        if (step.Step.Verb == Verb.Never || step.Step.Within == TimeSpan.Zero)
+        {
+            return reason;
+        }
+
+        var time = Watch.Text(step.Duration);
+        var wasLate = step.Verdict == Verdict.Weak && step.Step.Late is not null;
+        return wasLate ? $"{reason}; it took {time}" : $"{reason}; waited for {time}";
+    }
 
     private CheckResult JudgeProblem(CheckResult plain, Problem problem)
     {
         var sentence = Describe(problem);
+        var isWorkDamaged = problem.Damage is Damage.Lost or Damage.Twice;
+        var isFinalForService = problem.IsFinal && !IsJob;
         plain = plain with
         {
             Problem = problem,
+            DecidingProblem = problem.Kind,
             HasReplacedHealthyTask = problem.IsOfHealthyTask,
-            IsAboutWork =
-                problem.Damage is Damage.Lost or Damage.Twice && (IsJob || !problem.IsFinal),
+            IsAboutWork = isWorkDamaged && !isFinalForService,
         };
-        if (problem is not { Damage: Damage.Lost, IsFinal: false })
+        if (problem.Damage != Damage.Lost || problem.IsFinal)
         {
             return Failed(plain, problem.Damage, sentence);
         }
 
         var isLast = Closing.Problem is not null;
-        if (isLast && (file.MayWait || (IsJob && check.MayGiveUp)))
+        var mayGiveUp = IsJob && check.MayGiveUp;
+        var isExcused = file.MayWait || mayGiveUp;
+        if (isLast && isExcused)
         {
-            return Weak(plain, WeakReason.Other, sentence + (file.IsImpatient
-                ? $"; --profile full waits for {DurationText.Format(check.PatienceOfFull)}"
-                : "; that may be its policy"));
+            var excuse = file.IsTimeoutTooShort
+                ? $"--profile full waits for {DurationText.Format(check.TimeoutOfFull)}"
+                : "that may be its policy";
+            return Weak(plain, WeakReason.Other, $"{sentence}; {excuse}");
         }
 
         return Failed(plain, Damage.Lost, $"{sentence}; {DescribeOffers()}");
     }
 
-    private string Describe(Problem problem) => problem.Text
-        + (problem.IsFinal ? "" : $"; waited for {DurationText.Format(file.Patience)}");
+    private string Describe(Problem problem) => problem.IsFinal
+        ? problem.Text
+        : $"{problem.Text}; waited for {DurationText.Format(file.Timeout)}";
 
-    private CheckResult JudgeEarlyEnd(CheckResult plain) =>
-        Framework.Job.CompareWith(facts.Seen.Job, Framework.Name ?? "") is { } problem
-            ? Failed(plain with { IsAboutWork = true }, problem.Damage, problem.Text)
-            : plain with
-            {
-                Verdict = Verdict.NotApplicable,
-                Sentence = "its work was over before the fault could show",
-            };
+    private CheckResult JudgeEarlyEnd(CheckResult plain)
+    {
+        var problem = Framework.Job.CompareWith(facts.Seen.Job, Framework.Name ?? "");
+        if (problem is not null)
+        {
+            return Failed(plain with { IsAboutWork = true }, problem.Damage, problem.Text);
+        }
 
-    private string DescribeLaunches(Damage damage) =>
-        damage == Damage.Twice && result.Timeline.Launches.ToList() is [_, ..] launches
-            ? $"; new: {JudgementText.List(launches.ConvertAll(lane => lane.Name))}"
-            : "";
+        return plain with
+        {
+            Verdict = Verdict.NotApplicable,
+            Sentence = "its work was over before the fault could show",
+        };
+    }
+
+    private string DescribeLaunches(Damage damage)
+    {
+        if (damage != Damage.Twice)
+        {
+            return "";
+        }
+
+        var tasks = result.Timeline.Launches.Select(lane => lane.Name).ToList();
+        return tasks.Count > 0 ? $"; new: {JudgementText.List(tasks)}" : "";
+    }
 
     /// <summary>Tells a framework that has forgotten its work from one that got no offer.</summary>
     private string DescribeOffers()
@@ -339,22 +438,31 @@ internal sealed partial class CheckVerdict(
     {
         if (check.Ending == Ending.Open)
         {
-            return check.PassSentence + (ExitOf(Framework) is { } exit ? $"; {exit}" : "");
+            var exit = ExitOf(Framework) is { } text ? $"; {text}" : "";
+            return check.PassSentence + exit;
         }
 
-        if (check.PassSentence is { } note && !IsJob
-            && result.Timeline.Launches.Count() <= (file.Liveness is [] ? 0 : 1))
+        if (IsJob)
+        {
+            return DescribeRecovery(Closing);
+        }
+
+        // The liveness probe fails one task, and so causes one launch.
+        var launchesOfProbe = file.Liveness.Count > 0 ? 1 : 0;
+        if (check.PassSentence is { } note && result.Timeline.Launches.Count() <= launchesOfProbe)
         {
             return note;
         }
 
-        var subscription = result.Steps.FirstOrDefault(step =>
-            step.Step.Expression?.StartsWith("event(SUBSCRIBED", StringComparison.Ordinal) == true);
-        return subscription is null || IsJob
-            ? DescribeRecovery(Closing)
-            : "subscribed again "
-                + $"{Watch.Text(subscription.Duration + (subscription.Step.After ?? default))} "
-                + "after the failure began";
+        var subscription =
+            result.Steps.FirstOrDefault(step => step.Step.AwaitedEvent == "SUBSCRIBED");
+        if (subscription is null)
+        {
+            return DescribeRecovery(Closing);
+        }
+
+        var time = subscription.Duration + (subscription.Step.After ?? TimeSpan.Zero);
+        return $"subscribed again {Watch.Text(time)} after the failure began";
     }
 
     private string DescribeRecovery(StepResult step)
@@ -370,7 +478,7 @@ internal sealed partial class CheckVerdict(
         }
 
         var time = step.Duration - calm;
-        return time.TotalSeconds < 0.5
+        return time < RecoveryTimeMin
             ? "recovered as soon as the failure was over"
             : $"recovered {Watch.Text(time)} after the failure";
     }

@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using Finding = MesosMock.Simulation.Lint.Finding;
 
 namespace MesosMock.Scenarios.Grading;
 
@@ -10,15 +11,15 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>The one for which <c>--show</c> writes a check: all steps fit it.</summary>
     public static FrameworkFacts Typical { get; } = new(FrameworkKind.Service, "")
     {
-        Seen = new(
-            new()
+        Seen = new SeenFramework(
+            new FrameworkInfo
             {
                 Name = "",
                 User = "",
                 Capabilities = [new() { Type = FrameworkInfoCapabilityType.PartitionAware }],
             },
-            Level: 3,
-            null)
+            Replicas: 3,
+            Naming: null)
         {
             HasProcess = true,
         },
@@ -26,27 +27,27 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
         SurvivesRestart = true,
     };
 
-    /// <summary>Of a run that was interrupted before it knew the framework.</summary>
+    /// <summary>The facts of a run that was interrupted before it knew the framework.</summary>
     public static FrameworkFacts Unknown { get; } =
         new(FrameworkKind.Service, "") { AbortReason = "interrupted" };
 
-    /// <summary>The framework at the end of its time without trouble.</summary>
-    public SeenFramework Seen { get; init; } = new(null, null, null);
+    /// <summary>The framework at the end of its time without faults.</summary>
+    public SeenFramework Seen { get; init; } = SeenFramework.None;
 
     /// <summary>Whether it runs tasks only after the command of <c>--work</c>.</summary>
     public bool NeedsWork { get; init; }
 
-    /// <summary>How long a batch job takes without trouble, from its first running task.</summary>
+    /// <summary>How long a batch job takes without faults, from its first running task.</summary>
     public TimeSpan JobTime { get; init; }
 
     /// <summary>Why no check can be done; null if they can.</summary>
     public string? AbortReason { get; init; }
 
-    /// <summary>The rules that it breaks without any trouble, and how badly.</summary>
-    public IReadOnlyDictionary<string, Severity> RulesOfPeace { get; init; } =
+    /// <summary>The rules that it breaks without any fault, and how badly.</summary>
+    public IReadOnlyDictionary<string, Severity> BaselineRules { get; init; } =
         new Dictionary<string, Severity>();
 
-    /// <summary>The types of the calls that it made without any trouble.</summary>
+    /// <summary>The types of the calls that it made without any fault.</summary>
     public IReadOnlyList<string> Calls { get; init; } = [];
 
     /// <summary>Whether it is known to replace a failed task.</summary>
@@ -55,7 +56,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>Whether it is known to survive a restart of its process.</summary>
     public bool SurvivesRestart { get; init; }
 
-    /// <summary>Whether it is known to kill healthy tasks without any trouble, as a cron with a
+    /// <summary>Whether it is known to kill healthy tasks without any fault, as a cron with a
     /// time limit does.</summary>
     public bool HasTimeLimit { get; init; }
 
@@ -64,20 +65,24 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
 
     public bool HasProcess => Seen.HasProcess;
 
-    public bool IsPartitionAware => Seen.Info?.Capabilities
-        .Any(capability => capability.Type == FrameworkInfoCapabilityType.PartitionAware) == true;
+    public bool IsPartitionAware => Seen.Info is { } info && info.Capabilities.Any(
+        capability => capability.Type == FrameworkInfoCapabilityType.PartitionAware);
 
     /// <summary>What it is, such as <c>a service: keeps 6 tasks running</c>.</summary>
     public string Text => Kind switch
     {
         _ when ReferenceEquals(this, Unknown) => "not yet known",
         _ when AbortReason is not null => "never steady",
-        FrameworkKind.Service => $"a service: keeps {Counts.Of(Seen.Level ?? 0, "task")} running",
-        FrameworkKind.Batch => $"a batch job: finishes {Counts.Of(Seen.Job.Finished.Count, "task")}"
-            + $" in {Watch.Text(JobTime)}"
-            + (Seen.Job.ExitCode is { } code ? $" and exits with {code}" : " and stays"),
+        FrameworkKind.Service =>
+            $"a service: keeps {Counts.Of(Seen.Replicas ?? 0, "task")} running",
+        FrameworkKind.Batch => DescribeJob(),
         _ => "idle: runs no task",
     };
+
+    public static Dictionary<string, Severity> WorstSeverityByRule(IEnumerable<Finding> findings) =>
+        findings
+            .GroupBy(finding => finding.Rule, finding => finding.Severity)
+            .ToDictionary(severities => severities.Key, severities => severities.Max());
 
     /// <summary>Why a check does not apply; null if it does, or if only trying can tell.</summary>
     public string? FindUnmetNeed(Needs needs) => needs switch
@@ -91,7 +96,16 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
             "its process was not started by mesosmock",
         Needs.Start when NeedsWork => "it launches nothing at its start",
         Needs.Signals when OperatingSystem.IsWindows() => "Windows cannot suspend a process",
-        Needs.Restart when Seen.Info?.FailoverTimeout is not > 0 => "its failover_timeout is 0",
+        Needs.Restart when !HasFailoverTimeout() => "its failover_timeout is 0",
         _ => null,
     };
+
+    private bool HasFailoverTimeout() => Seen.Info is { FailoverTimeout: > 0 };
+
+    private string DescribeJob()
+    {
+        var tasks = Counts.Of(Seen.Job.Finished.Count, "task");
+        var end = Seen.Job.ExitCode is { } code ? $"exits with {code}" : "stays";
+        return $"a batch job: finishes {tasks} in {Watch.Text(JobTime)} and {end}";
+    }
 }

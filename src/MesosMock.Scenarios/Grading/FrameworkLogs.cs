@@ -8,7 +8,7 @@ namespace MesosMock.Scenarios.Grading;
 internal sealed class FrameworkLogs(string folder, TextWriter errors)
 {
     /// <summary>A file gets no more than this.</summary>
-    public const int BytesMax = 16 << 20;
+    public const int BytesMax = 16 * 1024 * 1024;
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, long> _lengths = [];
@@ -26,18 +26,26 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors)
                 File.Delete(path);
             }
         });
-        return text => Guard(() => Append(path, text));
+        return Write;
+
+        void Write(string text) => Guard(() => Append(path, text));
     }
 
     private void Append(string path, string text)
     {
-        if (_lengths[path] <= BytesMax)
+        if (_lengths[path] > BytesMax)
         {
-            var length = _lengths[path] += Encoding.UTF8.GetByteCount(text);
-            Directory.CreateDirectory(folder);
-            File.AppendAllText(
-                path, text + (length > BytesMax ? "\nmesosmock: the rest is left out\n" : ""));
+            return;
         }
+
+        _lengths[path] += Encoding.UTF8.GetByteCount(text);
+        if (_lengths[path] > BytesMax)
+        {
+            text += "\nmesosmock: the rest is left out\n";
+        }
+
+        Directory.CreateDirectory(folder);
+        File.AppendAllText(path, text);
     }
 
     private void Guard(Action change)

@@ -2,7 +2,7 @@ using MesosMock.Simulation;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>The cluster of <c>grade</c>: like a real one, quick, and without trouble of its own.
+/// <summary>The cluster of <c>grade</c>: like a real one, quick, and without faults of its own.
 /// </summary>
 internal static class GradeCluster
 {
@@ -31,37 +31,47 @@ internal static class GradeCluster
     /// <summary>Reads the configuration.</summary>
     /// <param name="path">The file of <c>--config</c>; null for none.</param>
     /// <param name="seed">The value of <c>--seed</c>; null without it.</param>
-    public static LoadedConfiguration Load(string? path, string? seed) => ConfigurationLoader.Load(
-        path,
-        [
-            new("seed", "--seed", seed ?? "1", IsNumber: true) { IsFallback = seed is null },
-            .. Defaults.Select(key =>
-                new FlagValue(key.Key, "grade", key.Value, IsNumber: false) { IsFallback = true }),
-        ]);
+    public static LoadedConfiguration Load(string? path, string? seed)
+    {
+        var seedFlag = new FlagValue("seed", "--seed", seed ?? "1", IsNumber: true)
+        {
+            IsFallback = seed is null,
+        };
+        var defaults = Defaults.Select(pair =>
+            new FlagValue(pair.Key, "grade", pair.Value, IsNumber: false) { IsFallback = true });
+        return ConfigurationLoader.Load(path, [seedFlag, .. defaults]);
+    }
 
     /// <summary>One line for each kind of key in the file that is left out.</summary>
     public static IEnumerable<string> WarnOfIgnored(LoadedConfiguration loaded)
     {
-        var usual = Load(null, null).Rows.Select(row => (row.Path, row.Value)).ToHashSet();
+        var usualRows = Load(path: null, seed: null).Rows;
+        var usual = usualRows.Select(row => (row.Path, row.Value)).ToHashSet();
         var isStarving = loaded.Settings is { } settings
             && !HasLimitedCompetitors(settings.Server.Cluster.Resources);
-        return
-            from row in loaded.Rows
-            where row.Source != ConfigurationRow.DefaultSource
-                && !usual.Contains((row.Path, row.Value))
-            let kind = FindDropped(row)
-            where kind >= 0 || ScenarioReader.IgnoredKeys.Contains(row.Path)
-                || (isStarving && row.Path == Competitors)
-            group row by kind >= 0 ? $"{kind}" : row.Path into same
-            select $"{same.First().Source}: {same.First().Path} is ignored, like all keys that "
-                + "inject failures, end tasks, write files or set addresses";
+        var changed = loaded.Rows.Where(row =>
+            row.Source != ConfigurationRow.DefaultSource && !usual.Contains((row.Path, row.Value)));
+        var warnedKinds = new HashSet<string>();
+        foreach (var row in changed)
+        {
+            var pattern = FindDropped(row);
+            var starvesFramework = isStarving && row.Path == Competitors;
+            var isIgnored = pattern is not null
+                || starvesFramework
+                || ScenarioReader.IgnoredKeys.Contains(row.Path);
+            if (isIgnored && warnedKinds.Add(pattern ?? row.Path))
+            {
+                yield return $"{row.Source}: {row.Path} is ignored, like all keys that "
+                    + "inject failures, end tasks, write files or set addresses";
+            }
+        }
     }
 
     /// <summary>The mock of a configuration, with the keys that a written scenario needs.</summary>
     public static MasterServerOptions ServerOf(LoadedConfiguration loaded)
     {
         var server = Calm(loaded.Settings?.Server ?? new());
-        var kept = ChangedKeys.Of(loaded.Rows.Where(row => FindDropped(row) < 0));
+        var kept = ChangedKeys.Of(loaded.Rows.Where(row => FindDropped(row) is null));
         return server with { Cluster = server.Cluster with { ChangedKeys = kept } };
     }
 
@@ -126,9 +136,9 @@ internal static class GradeCluster
         },
     };
 
-    /// <returns>The index of its pattern; -1 for a key that is kept.</returns>
-    private static int FindDropped(ConfigurationRow row) =>
-        Array.FindIndex(Dropped, pattern => pattern.Matches(row.Path, false));
+    /// <returns>The pattern that drops a key; null for a key that is kept.</returns>
+    private static string? FindDropped(ConfigurationRow row) =>
+        Dropped.Where(glob => glob.Matches(row.Path)).Select(glob => glob.Text).FirstOrDefault();
 
     /// <summary>A competitor without a limit takes all, and leaves the framework no room.</summary>
     private static bool HasLimitedCompetitors(ResourceEmulationOptions resources) =>

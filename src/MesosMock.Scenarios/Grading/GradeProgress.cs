@@ -8,6 +8,9 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
 {
     private const int StatusLengthMax = 79;
 
+    // A check that is overdue is expected to take this long yet.
+    private const double SecondsLeftMin = 5;
+
     private static readonly TimeSpan LivenessTime = TimeSpan.FromSeconds(7);
 
     // Where the status cannot be redrawn, it is printed after so long a silence.
@@ -27,17 +30,31 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
 
     public GradeProgress(GradePlan plan, TextWriter output, bool isTerminal, TimeProvider time)
     {
-        (_plan, _output, _isTerminal, _time) = (plan, output, isTerminal, time);
-        (_open, _jobs, _printedAt) = ([.. plan.Checks], plan.Jobs, time.GetTimestamp());
-        _timer = time.CreateTimer(_ => Show([]), null, TimeSpan.Zero, TimeSpan.FromSeconds(1));
+        _plan = plan;
+        _output = output;
+        _isTerminal = isTerminal;
+        _time = time;
+        _open = [.. plan.Checks];
+        _jobs = plan.Jobs;
+        _printedAt = time.GetTimestamp();
+        _timer = time.CreateTimer(
+            _ => Show([]), state: null, dueTime: TimeSpan.Zero, period: TimeSpan.FromSeconds(1));
     }
 
     /// <summary>Replaces the number of checks and the time that is left; null for those.</summary>
     public Func<string>? Status { get; set; }
 
-    public static string Text(TimeSpan span) => span.TotalSeconds < 90
-        ? $"{Math.Max(1, Math.Round(span.TotalSeconds / 10)) * 10} s"
-        : $"{Math.Round(span.TotalMinutes)} min";
+    /// <summary>A rough time: in steps of 10 s, and from 90 s on in minutes.</summary>
+    public static string Text(TimeSpan span)
+    {
+        if (span.TotalSeconds >= 90)
+        {
+            return $"{Math.Round(span.TotalMinutes)} min";
+        }
+
+        var tens = Math.Max(1, Math.Round(span.TotalSeconds / 10));
+        return $"{tens * 10} s";
+    }
 
     public void OnNote(string text) => Show(Wrap("", text));
 
@@ -48,30 +65,41 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     {
         OnNote(GradeText.DescribeFramework(facts));
         _open.RemoveWhere(check => facts.FindUnmetNeed(check.Needs) is not null);
-        if (facts.AbortReason is null && _open.Count > 1)
+        if (facts.AbortReason is not null || _open.Count <= 1)
         {
-            OnNote($"{Counts.Of(_open.Count, "check")} will take about {Text(Estimate(_jobs))}"
-                + (_jobs > 1 || _plan.IsByHand ? "" : $", or {Text(Estimate(_open.Count))} with "
-                    + $"--jobs {_open.Count} if the framework has no fixed port and keeps its "
-                    + "state in {state_dir}"));
+            return;
         }
+
+        var note = $"{Counts.Of(_open.Count, "check")} will take about {Text(Estimate(_jobs))}";
+        if (_jobs <= 1 && !_plan.IsByHand)
+        {
+            note += $", or {Text(Estimate(_open.Count))} with --jobs {_open.Count} if the "
+                + "framework has no fixed port and keeps its state in {state_dir}";
+        }
+
+        OnNote(note);
     }
 
-    public void OnBegin(Check check) => Show(
-        _plan.Checks is [] || _plan.Checks.Any(other => other.Id == check.Id)
-            ? []
-            : [$"running {check.Id} first, which the chosen checks build on"],
-        () => _running.Add((check, _time.GetTimestamp())));
+    public void OnBegin(Check check)
+    {
+        var isChosen = _plan.Checks.Count == 0 || _plan.Checks.Any(other => other.Id == check.Id);
+        string[] lines =
+            isChosen ? [] : [$"running {check.Id} first, which the chosen checks build on"];
+        Show(lines, () => _running.Add((check, _time.GetTimestamp())));
+    }
 
-    public void OnEnd(Check check) => Show(
-        [], () => _running.RemoveAt(_running.FindIndex(other => other.Check == check)));
+    public void OnEnd(Check check) => Show([], () => _running.RemoveAt(IndexOfRunning(check)));
 
     public void OnResult(CheckResult result) =>
         Show(GradeText.Progress(result), () => _open.Remove(result.Check));
 
     public void OnConflict(string why) => Show(
         Wrap("", $"starting again with --jobs 1, since {why}"),
-        () => (_open, _jobs) = ([.. _plan.Checks], 1));
+        () =>
+        {
+            _open = [.. _plan.Checks];
+            _jobs = 1;
+        });
 
     public void Dispose()
     {
@@ -79,29 +107,51 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         Show([], _running.Clear);
     }
 
+    private int IndexOfRunning(Check check) => _running.FindIndex(other => other.Check == check);
+
     private TimeSpan Estimate(int jobs)
     {
-        var extra = _plan.Profile == Profile.Full ? LivenessTime : TimeSpan.Zero;
-        double[] rests =
-        [
-            .. _open.Select(check => Math.Max(5, (check.Estimate + (extra * (check.IsDeep ? 2 : 1))
-                - (_running.Find(other => other.Check == check) is { Check: not null } begun
-                    ? _time.GetElapsedTime(begun.Start)
-                    : -WaitFor(check, jobs))).TotalSeconds)),
-        ];
-        return TimeSpan.FromSeconds(Math.Max(rests.Sum() / jobs, rests.DefaultIfEmpty().Max()));
+        double[] secondsLeft = [.. _open.Select(check => EstimateSecondsLeft(check, jobs))];
+        var longest = secondsLeft.DefaultIfEmpty().Max();
+        return TimeSpan.FromSeconds(Math.Max(secondsLeft.Sum() / jobs, longest));
     }
 
-    /// <summary>Side by side, a check cannot begin before those that it requires.</summary>
-    private TimeSpan WaitFor(Check check, int jobs) => check.Requires.Select(CheckCatalogue.Find)
-        .Where(other => jobs > 1 && _open.Contains(other))
-        .Select(other => other.Estimate).DefaultIfEmpty().Max();
+    private double EstimateSecondsLeft(Check check, int jobs)
+    {
+        var left = check.Estimate;
+        if (_plan.Profile == Profile.Full)
+        {
+            var livenessProbes = check.IsDeep ? 2 : 1;
+            left += LivenessTime * livenessProbes;
+        }
+
+        var index = IndexOfRunning(check);
+        if (index >= 0)
+        {
+            left -= _time.GetElapsedTime(_running[index].Start);
+        }
+        else if (jobs > 1)
+        {
+            left += EstimateWait(check);
+        }
+
+        return Math.Max(SecondsLeftMin, left.TotalSeconds);
+    }
+
+    /// <summary>In a parallel run, a check waits for the checks that it requires.</summary>
+    private TimeSpan EstimateWait(Check check)
+    {
+        var awaited = check.Requires.Select(CheckCatalogue.Find).Where(_open.Contains);
+        return awaited.Select(other => other.Estimate).DefaultIfEmpty().Max();
+    }
 
     private string DescribeRunning()
     {
-        var line = (Status?.Invoke() ?? $"{_plan.Checks.Count - _open.Count} of "
-                + $"{_plan.Checks.Count} done, about {Text(Estimate(_jobs))} left")
-            + $"; running: {string.Join(", ", _running.Select(other => other.Check.Id))}";
+        var total = _plan.Checks.Count;
+        var progress = Status?.Invoke()
+            ?? $"{total - _open.Count} of {total} done, about {Text(Estimate(_jobs))} left";
+        var ids = string.Join(", ", _running.Select(other => other.Check.Id));
+        var line = $"{progress}; running: {ids}";
         var rest = $"… ({_running.Count})";
         return line.Length <= StatusLengthMax
             ? line
@@ -116,12 +166,30 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
             var status = _running.Count > 0 ? DescribeRunning() : "";
             var isSilent = !_isTerminal && status.Length > 0
                 && _time.GetElapsedTime(_printedAt) > SilenceMax;
-            string[] all = [.. lines, .. isSilent ? [status] : (string[])[]];
-            _output.Write(_statusLength > 0 ? $"\r{new string(' ', _statusLength)}\r" : "");
+            List<string> all = [.. lines];
+            if (isSilent)
+            {
+                all.Add(status);
+            }
+
+            if (_statusLength > 0)
+            {
+                // Spaces erase the old status.
+                _output.Write($"\r{new string(' ', _statusLength)}\r");
+            }
+
             Print(_output, all);
-            _printedAt = all.Length > 0 ? _time.GetTimestamp() : _printedAt;
-            _statusLength = _isTerminal ? status.Length : 0;
-            _output.Write(_isTerminal ? status : "");
+            if (all.Count > 0)
+            {
+                _printedAt = _time.GetTimestamp();
+            }
+
+            if (_isTerminal)
+            {
+                _statusLength = status.Length;
+                _output.Write(status);
+            }
+
             _output.Flush();
         }
     }

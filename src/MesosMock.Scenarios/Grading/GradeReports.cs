@@ -24,7 +24,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteStartObject("framework");
         json.WriteString("name", Facts.Seen.Name);
         json.WriteString("kind", Facts.AbortReason is null ? Kind : null);
-        json.Write("level", Facts.Seen.Level);
+        json.Write("level", Facts.Seen.Replicas);
         json.WriteString("found_out", Facts.How);
         json.WriteString("compared_by", Facts.Seen.Naming);
         json.Write("others", Facts.Seen.Others);
@@ -38,14 +38,14 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         stream,
         Title,
         [
-            new(
+            new JUnitSuite(
                 Title,
                 grade.Duration,
                 [
                     ("framework", Facts.Seen.Name ?? ""),
                     ("seed", $"{grade.Plan.Server.Cluster.Seed}"),
                     ("kind", Kind),
-                    ("level", $"{Facts.Seen.Level}"),
+                    ("level", $"{Facts.Seen.Replicas}"),
                 ],
                 [.. grade.Checks.Select(CaseOf), .. CasesOfRun()],
                 GradeText.Summary(grade)),
@@ -55,8 +55,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         stream,
         $"{Title}: {grade.Name}",
         [
-            string.Join("; ", GradeText.Tally(grade).Select(row =>
-                $"{row.What} {row.Number}" + (row.Parts.Length > 0 ? $" ({row.Parts})" : ""))),
+            string.Join("; ", GradeText.Tally(grade).Select(DescribeTally)),
             GradeText.DescribeFramework(Facts),
             GradeText.Settings(grade),
             .. GradeText.Rest(grade),
@@ -69,10 +68,10 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         var kinds = grade.FailedOrWeak
             .Concat(grade.Checks.Where(check => check.Verdict == Verdict.Unclear))
             .Where(check => grade.Baseline.Excuse(check) is null)
-            .GroupBy(check =>
-                check.Verdict == Verdict.Weak && !grade.Fails(check) ? "warning" : "error");
+            .GroupBy(AnnotationKindOf);
         foreach (var kind in kinds)
         {
+            // If there are too many, the last annotation counts the rest.
             var shown = kind.Count() > AnnotationsMax ? AnnotationsMax - 1 : AnnotationsMax;
             foreach (var check in kind.Take(shown))
             {
@@ -90,6 +89,14 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         static string Escape(string text) =>
             SafeText.Of(text).Replace("%", "%25", StringComparison.Ordinal);
     }
+
+    private static string DescribeTally((string What, string Number, string Parts) row) =>
+        row.Parts.Length > 0
+            ? $"{row.What} {row.Number} ({row.Parts})"
+            : $"{row.What} {row.Number}";
+
+    private string AnnotationKindOf(CheckResult check) =>
+        check.Verdict == Verdict.Weak && !grade.Fails(check) ? "warning" : "error";
 
     private void Write(Utf8JsonWriter json, CheckResult result)
     {
@@ -114,14 +121,17 @@ internal sealed class GradeReports(GradeResult grade) : IReports
     }
 
     /// <summary>Skipped checks alone would look like a pass.</summary>
-    private JUnitCase[] CasesOfRun() => !grade.IsInterrupted ? [] :
-    [
-        new("grade", "run", grade.Duration, JUnitOutcome.Error)
+    private IEnumerable<JUnitCase> CasesOfRun()
+    {
+        if (grade.IsInterrupted)
         {
-            Type = "interrupted",
-            Message = "the run was interrupted",
-        },
-    ];
+            yield return new JUnitCase("grade", "run", grade.Duration, JUnitOutcome.Error)
+            {
+                Type = "interrupted",
+                Message = "the run was interrupted",
+            };
+        }
+    }
 
     private JUnitCase CaseOf(CheckResult result)
     {
@@ -134,7 +144,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             _ => known is null ? JUnitOutcome.Failure : JUnitOutcome.Skipped,
         };
         var id = result.Check.Id;
-        return new($"grade.{id.Split('-')[0]}", id, result.Duration, outcome)
+        var family = id.Split('-')[0];
+        return new JUnitCase($"grade.{family}", id, result.Duration, outcome)
         {
             Type = result.Word,
             Message = known?.Text ?? result.Sentence,
@@ -150,7 +161,11 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             ? result.Word
             : $"{result.VerdictWord}: {result.Word}";
         var known = grade.Baseline.Excuse(result);
-        word += known is null ? "" : " (known)";
+        if (known is not null)
+        {
+            word += " (known)";
+        }
+
         string?[] notes =
         [
             known?.Text,

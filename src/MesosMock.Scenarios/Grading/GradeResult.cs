@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>What came of a grade: all that its reports are made of.</summary>
@@ -31,7 +29,12 @@ internal sealed record GradeResult(
     /// <summary>The words of the command that repeats a check.</summary>
     public Func<Check, IReadOnlyList<string>> Again { get; init; } = _ => [];
 
-    public string Name => Facts.Seen.Name ?? (HasNoFramework ? "no framework" : "the framework");
+    public string Name => Facts.Seen.Name switch
+    {
+        { } name => name,
+        null when HasNoFramework => "no framework",
+        null => "the framework",
+    };
 
     /// <summary>The checks that failed or were weak, the worst first.</summary>
     public IEnumerable<CheckResult> FailedOrWeak => Checks
@@ -40,38 +43,60 @@ internal sealed record GradeResult(
 
     /// <summary>The checks whose evidence a report shows first. If the framework was never steady,
     /// that is among them.</summary>
-    public IEnumerable<CheckResult> Noteworthy => FailedOrWeak.Concat(Checks
-        .Where(check => check.Check == CheckCatalogue.Peace && check.Verdict == Verdict.Unclear))
-        .Concat(Unplanned);
+    public IEnumerable<CheckResult> Noteworthy =>
+        [.. FailedOrWeak, .. Checks.Where(IsUnclearBaseline), .. Unplanned];
 
     /// <summary>The same, with those of one cause together. Known failures stay apart.</summary>
-    public IEnumerable<IReadOnlyList<CheckResult>> Causes => Noteworthy
-        .GroupBy(check => Baseline.Excuse(check) is null ? check.Cause : check.Check.Id)
-        .Select(checks => (IReadOnlyList<CheckResult>)[.. checks]);
+    public IEnumerable<IReadOnlyList<CheckResult>> Causes =>
+        Noteworthy.GroupBy(GroupOf).Select(checks => checks.ToList());
 
     /// <summary>The checks of the baseline that pass now.</summary>
     public IEnumerable<CheckResult> NowPassing =>
         Checks.Where(check => check.Verdict == Verdict.Pass && Baseline.Has(check.Check));
 
-    public int ExitCode =>
-        IsInterrupted ? ExitCodes.Interrupted
-        : HasNoFramework ? ExitCodes.NotReachable
-        : Checks.Any(check => Fails(check) && Baseline.Excuse(check) is null) ? ExitCodes.Refused
-        : Checks.Any(check => check.Verdict == Verdict.Unclear && Baseline.Excuse(check) is null)
-            ? ExitCodes.Broken
-        : ExitCodes.Good;
+    public int ExitCode
+    {
+        get
+        {
+            if (IsInterrupted)
+            {
+                return ExitCodes.Interrupted;
+            }
+
+            if (HasNoFramework)
+            {
+                return ExitCodes.NotReachable;
+            }
+
+            var unexcused = Checks.Where(check => Baseline.Excuse(check) is null).ToList();
+            if (unexcused.Exists(Fails))
+            {
+                return ExitCodes.Refused;
+            }
+
+            var isUnclear = unexcused.Exists(check => check.Verdict == Verdict.Unclear);
+            return isUnclear ? ExitCodes.Broken : ExitCodes.Good;
+        }
+    }
 
     public bool Fails(CheckResult check) =>
         check.Verdict == Verdict.Fail || check.Verdict == FailOn;
 
     public int Count(Verdict verdict) => Checks.Count(check => check.Verdict == verdict);
+
+    private static bool IsUnclearBaseline(CheckResult result) =>
+        result.Check == CheckCatalogue.Baseline && result.Verdict == Verdict.Unclear;
+
+    private Cause GroupOf(CheckResult result) => Baseline.Excuse(result) is null
+        ? result.Cause
+        : new Cause(Symptom: null, Situation: result.Check.Id);
 }
 
 /// <summary>What came of a check.</summary>
 /// <param name="Check">The check.</param>
 /// <param name="Verdict">Its verdict; reports call <see cref="Verdict.Unclear"/> unclear.</param>
 /// <param name="Sentence">Why, with names and times.</param>
-internal sealed partial record CheckResult(Check Check, Verdict Verdict, string Sentence)
+internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence)
 {
     public const string Unclear = "unclear";
 
@@ -104,6 +129,12 @@ internal sealed partial record CheckResult(Check Check, Verdict Verdict, string 
     /// <summary>The lint rule that has decided the verdict; null for none.</summary>
     public string? Rule { get; init; }
 
+    /// <summary>The kind of the problem that has decided the verdict; null for none.</summary>
+    public ProblemKind? DecidingProblem { get; init; }
+
+    /// <summary>The <c>because</c> of the step that has decided it; null for none.</summary>
+    public string? DecidingClaim { get; init; }
+
     /// <summary>Its scenario; null if none was played.</summary>
     public ScenarioResult? Played { get; init; }
 
@@ -127,13 +158,12 @@ internal sealed partial record CheckResult(Check Check, Verdict Verdict, string 
     /// <summary>Whether its only symptom is work that is missing or doubled.</summary>
     public bool IsAboutWork { get; init; }
 
-    /// <summary>What the failure looks like, without ids, counts and times.</summary>
-    public string Symptom => $"{Word} " + (IsAboutWork ? "" : Rule ?? WordWithDigit().Replace(
-        $"{Sentence.Split(';')[0]} {(ExitCode is null ? "" : string.Concat(Output.TakeLast(1)))}",
-        ""));
+    public Symptom Symptom => Symptom.From(this);
 
     /// <summary>Missing work may have many causes, so there the situation counts, too.</summary>
-    public string Cause => Symptom + (IsAboutWork && !HasFailedLiveness ? Check.Family : "");
+    public Cause Cause => IsAboutWork && !HasFailedLiveness
+        ? new Cause(Symptom, Check.Family)
+        : new Cause(Symptom, Situation: null);
 
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
@@ -151,13 +181,12 @@ internal sealed partial record CheckResult(Check Check, Verdict Verdict, string 
         Verdict == Verdict.Unclear ? Unclear : ScenarioResult.WordOf(Verdict);
 
     /// <summary>The most telling word: the damage, the weakness, or else the verdict.</summary>
-    public string Word =>
-        Damage is { } damage ? TextTypes.WordOf(damage)
-        : Verdict == Verdict.Weak && WeakReason != WeakReason.Other ? TextTypes.WordOf(WeakReason)
-        : VerdictWord;
-
-    [GeneratedRegex(@"\S*\d\S*")]
-    private static partial Regex WordWithDigit();
+    public string Word => this switch
+    {
+        { Damage: { } damage } => TextTypes.WordOf(damage),
+        { Verdict: Verdict.Weak, WeakReason: not WeakReason.Other } => TextTypes.WordOf(WeakReason),
+        _ => VerdictWord,
+    };
 }
 
 /// <summary>What it has cost a framework to survive.</summary>

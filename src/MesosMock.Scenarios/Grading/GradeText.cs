@@ -24,25 +24,42 @@ internal static class GradeText
     public static IEnumerable<string> Progress(CheckResult result) =>
         Wrap($"  {result.VerdictWord,-7} {result.Check.Id.PadRight(IdWidth)}", result.Sentence);
 
-    /// <summary>Its kind and its level, and how they were found out.</summary>
-    public static string DescribeFramework(FrameworkFacts facts) => facts.AbortReason
-        ?? $"{facts.Seen.Name} is {facts.Text} ({facts.How})"
-            + (facts.Seen.Naming is { } naming ? $"; work is compared by {naming}" : "")
-            + (facts.Seen.Others is { Count: > 0 } others
-                ? $"; not judged: {JudgementText.List(others)}"
-                : "");
+    /// <summary>Its kind and its replicas, and how they were found out.</summary>
+    public static string DescribeFramework(FrameworkFacts facts)
+    {
+        if (facts.AbortReason is { } reason)
+        {
+            return reason;
+        }
 
-    public static string Settings(GradeResult grade) =>
-        (grade.Plan.IsSelection
+        var text = $"{facts.Seen.Name} is {facts.Text} ({facts.How})";
+        if (facts.Seen.Naming is { } naming)
+        {
+            text += $"; work is compared by {naming}";
+        }
+
+        if (facts.Seen.Others.Count > 0)
+        {
+            text += $"; not judged: {JudgementText.List(facts.Seen.Others)}";
+        }
+
+        return text;
+    }
+
+    public static string Settings(GradeResult grade)
+    {
+        var checks = grade.Plan.IsSelection
             ? Counts.Of(grade.Checks.Count, "check")
-            : TextTypes.WordOf(grade.Plan.Profile))
-        + $", seed {grade.Plan.Server.Cluster.Seed}, "
-        + $"{(int)grade.Duration.TotalMinutes}m {grade.Duration.Seconds}s";
+            : TextTypes.WordOf(grade.Plan.Profile);
+        var time = $"{(int)grade.Duration.TotalMinutes}m {grade.Duration.Seconds}s";
+        return $"{checks}, seed {grade.Plan.Server.Cluster.Seed}, {time}";
+    }
 
     /// <summary>How many checks it survived and failed.</summary>
     public static IEnumerable<(string What, string Number, string Parts)> Tally(GradeResult grade)
     {
-        var (passed, weak) = (grade.Count(Verdict.Pass), grade.Count(Verdict.Weak));
+        var passed = grade.Count(Verdict.Pass);
+        var weak = grade.Count(Verdict.Weak);
         var failed = grade.Count(Verdict.Fail);
         yield return (
             "survived",
@@ -51,13 +68,14 @@ internal static class GradeText
         if (failed > 0)
         {
             yield return ("failed", $"{failed}", Parts(
-                (Of(Damage.Dead), "left it dead"),
-                (Of(Damage.Lost), "lost work"),
-                (Of(Damage.Twice), "ran work twice"),
-                (Of(Damage.Wrong), "did other harm")));
+                (CountOf(Damage.Dead), "left it dead"),
+                (CountOf(Damage.Lost), "lost work"),
+                (CountOf(Damage.Twice), "ran work twice"),
+                (CountOf(Damage.Wrong), "did other harm")));
         }
 
-        if (grade.Checks.Count - passed - weak - failed is > 0 and var rest)
+        var rest = grade.Checks.Count - passed - weak - failed;
+        if (rest > 0)
         {
             yield return ("unjudged", $"{rest}", Parts(
                 (grade.Count(Verdict.Unclear), CheckResult.Unclear),
@@ -65,22 +83,39 @@ internal static class GradeText
                 (grade.Count(Verdict.Skipped), "not run")));
         }
 
-        int Of(Damage damage) => grade.Checks.Count(check => check.Damage == damage);
+        int CountOf(Damage damage) => grade.Checks.Count(check => check.Damage == damage);
     }
 
     /// <summary>All that is to say at the end, the worst first.</summary>
-    public static IEnumerable<string> Summary(GradeResult grade) =>
-    [
-        "",
-        .. Wrap("", $"{grade.Name}   {grade.Facts.Text}   {Settings(grade)}"),
-        "",
-        .. Tally(grade).SelectMany(row => Wrap($"  {row.What,-10}{row.Number,-11}", row.Parts))
-            .Select(line => line.TrimEnd()),
-        .. grade.Causes.SelectMany(checks => Explain(grade, checks[0]).Prepend("").Concat(
-            checks.Count == 1 ? [] : Wrap(Indent, "the same in " + string.Join(
-                ", ", checks.Skip(1).Select(other => other.Check.Id))))),
-        .. Rest(grade).SelectMany(paragraph => Wrap("", paragraph).Prepend("")),
-    ];
+    public static IEnumerable<string> Summary(GradeResult grade)
+    {
+        var heading = Wrap("", $"{grade.Name}   {grade.Facts.Text}   {Settings(grade)}");
+        List<string> lines = ["", .. heading, ""];
+        foreach (var (what, number, parts) in Tally(grade))
+        {
+            var row = Wrap($"  {what,-10}{number,-11}", parts);
+            lines.AddRange(row.Select(line => line.TrimEnd()));
+        }
+
+        foreach (var checks in grade.Causes)
+        {
+            lines.Add("");
+            lines.AddRange(Explain(grade, checks[0]));
+            if (checks.Count > 1)
+            {
+                var others = string.Join(", ", checks.Skip(1).Select(other => other.Check.Id));
+                lines.AddRange(Wrap(Indent, $"the same in {others}"));
+            }
+        }
+
+        foreach (var paragraph in Rest(grade))
+        {
+            lines.Add("");
+            lines.AddRange(Wrap("", paragraph));
+        }
+
+        return lines;
+    }
 
     /// <summary>Why a check did not pass, with its evidence.</summary>
     public static IEnumerable<string> Explain(GradeResult grade, CheckResult result)
@@ -92,38 +127,52 @@ internal static class GradeText
             return [.. head, .. Wrap(Indent, known.Text)];
         }
 
-        string?[] notes =
-        [
-            result is { Damage: Damage.Dead, ExitCode: not null } && !grade.Plan.IsSupervised
-                ? SupervisorAdvice
-                : null,
-            result.Repetition,
-        ];
-        return
-        [
-            .. head,
-            .. result.Verdict == Verdict.Fail ? Wrap(Indent, result.Check.Description) : [],
-            .. Evidence(result),
-            .. notes.OfType<string>().SelectMany(note => Wrap(Indent, note)),
-            .. Again(Indent, grade.Again(result.Check)),
-        ];
+        List<string> lines = [.. head];
+        if (result.Verdict == Verdict.Fail)
+        {
+            lines.AddRange(Wrap(Indent, result.Check.Description));
+        }
+
+        lines.AddRange(Evidence(result));
+        if (result is { Damage: Damage.Dead, ExitCode: not null } && !grade.Plan.IsSupervised)
+        {
+            lines.AddRange(Wrap(Indent, SupervisorAdvice));
+        }
+
+        if (result.Repetition is { } repetition)
+        {
+            lines.AddRange(Wrap(Indent, repetition));
+        }
+
+        lines.AddRange(Again(Indent, grade.Again(result.Check)));
+        return lines;
     }
 
     /// <summary>The decisive entries, the linter's remedies, and the last output.</summary>
     public static IEnumerable<string> Evidence(CheckResult result)
     {
-        var isWeak = result.Verdict == Verdict.Weak;
-        var output = isWeak ? [] : result.Output;
-        return
-        [
-            .. Of(result.Evidence.Where(entry => entry.IsDecisive && !isWeak)
-                .TakeLast(EvidenceShown).Select(entry => entry with { LeftOut = 0 })),
-            .. result.Findings.Where(proven => proven.Finding.Severity > Severity.Hint)
-                .DistinctBy(proven => proven.Finding.Rule)
-                .SelectMany(proven =>
-                    Wrap(Indent, $"{proven.Finding.Rule}: {proven.Finding.Remedy}")),
-            .. OutputOf(output.Count > 0 ? result.ExitCode : null, output).Skip(1),
-        ];
+        var remedies = result.Findings
+            .Select(proven => proven.Finding)
+            .Where(finding => finding.Severity > Severity.Hint)
+            .DistinctBy(finding => finding.Rule)
+            .SelectMany(finding => Wrap(Indent, $"{finding.Rule}: {finding.Remedy}"));
+        if (result.Verdict == Verdict.Weak)
+        {
+            return remedies;
+        }
+
+        var decisive = result.Evidence
+            .Where(entry => entry.IsDecisive)
+            .TakeLast(EvidenceShown)
+            .Select(entry => entry with { LeftOut = 0 });
+        List<string> lines = [.. FormatEvidence(decisive), .. remedies];
+        if (result.Output.Count > 0)
+        {
+            // The output begins with an empty line, which is not wanted here.
+            lines.AddRange(OutputOf(result.ExitCode, result.Output).Skip(1));
+        }
+
+        return lines;
     }
 
     /// <summary>What was not judged, and what the baseline no longer needs.</summary>
@@ -136,10 +185,11 @@ internal static class GradeText
         ];
         foreach (var (title, verdict) in kinds.Where(kind => grade.Count(kind.Verdict) > 0))
         {
-            yield return $"{title}: " + string.Join("; ", grade.Checks
+            var idsByReason = grade.Checks
                 .Where(check => check.Verdict == verdict)
-                .GroupBy(check => check.Sentence, check => check.Check.Id)
-                .Select(ids => $"{JudgementText.List([.. ids])} ({ids.Key})"));
+                .GroupBy(check => check.Sentence, check => check.Check.Id);
+            var groups = idsByReason.Select(ids => $"{JudgementText.List([.. ids])} ({ids.Key})");
+            yield return $"{title}: {string.Join("; ", groups)}";
         }
 
         if (grade.Unplanned.Count > 0)

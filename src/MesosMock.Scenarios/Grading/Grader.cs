@@ -3,7 +3,7 @@ namespace MesosMock.Scenarios.Grading;
 /// <summary>Puts a framework through checks. It prints nothing.</summary>
 /// <param name="plan">What is to be done.</param>
 /// <param name="start">Starts a mock.</param>
-/// <param name="listener">Hears of the progress, on any thread.</param>
+/// <param name="listener">Is told of the progress, on any thread.</param>
 /// <param name="cancellationToken">Ends the run; the results so far are kept.</param>
 internal sealed class Grader(
     GradePlan plan, MockStarter start, IGradeListener listener, CancellationToken cancellationToken)
@@ -12,7 +12,7 @@ internal sealed class Grader(
 
     private readonly Dictionary<Check, Task<CheckResult>> _results = [];
     private FrameworkFacts _facts = FrameworkFacts.Unknown;
-    private CheckResult? _peace;
+    private CheckResult? _baseline;
 
     private IEnumerable<CheckResult> Results =>
         _results.Values.Where(task => task.IsCompletedSuccessfully).Select(task => task.Result);
@@ -20,15 +20,16 @@ internal sealed class Grader(
     /// <summary>Does all checks. After a cancellation the rest of them is skipped.</summary>
     public async Task<GradeResult> RunAsync()
     {
-        await using var bed = new TestBed(plan, start, CheckCatalogue.Peace.Id, cancellationToken);
+        await using var bed =
+            new TestBed(plan, start, CheckCatalogue.Baseline.Id, cancellationToken);
         var findings = bed.Findings;
         try
         {
             var probe = new Probe(plan, bed, listener);
             _facts = await probe.RunAsync();
-            _peace = CheckVerdict.JudgePeace(_facts, probe.Result);
+            _baseline = CheckVerdict.JudgeBaseline(_facts, probe.Result);
             listener.OnProbed(_facts);
-            ProvenFinding[] ofPeace = [.. bed.Findings];
+            ProvenFinding[] ofBaseline = [.. bed.Findings];
             if (plan.IsByHand && _facts.Kind != FrameworkKind.Batch)
             {
                 await JudgeAllAsync(new SharedPlayer(bed, listener), isParallel: false);
@@ -43,7 +44,7 @@ internal sealed class Grader(
             else
             {
                 // The restart that looked for state is no check, so its findings are not told.
-                findings = ofPeace;
+                findings = ofBaseline;
                 await bed.DisposeAsync();
                 await JudgeFreshAsync(plan);
             }
@@ -52,7 +53,7 @@ internal sealed class Grader(
         {
             // Ctrl-C stops the run, and the results so far are reported.
         }
-        catch (IOException error) when (_peace is not null)
+        catch (IOException error) when (_baseline is not null)
         {
             // The command of --reset has failed. That must not lose the results so far.
             return Conclude(findings, Verdict.Unclear, error.Message);
@@ -66,7 +67,7 @@ internal sealed class Grader(
         using var player = new FreshPlayer(current, start, listener, cancellationToken);
         try
         {
-            await JudgeAllAsync(player, current.Jobs > 1);
+            await JudgeAllAsync(player, isParallel: current.Jobs > 1);
             await RepeatFailuresAsync(player);
         }
         catch (OperationCanceledException) when (player.Conflict is { } why)
@@ -79,11 +80,15 @@ internal sealed class Grader(
     private async Task JudgeAllAsync(ICheckPlayer player, bool isParallel)
     {
         _results.Clear();
-        _results[CheckCatalogue.Peace] = Task.FromResult(Tell(_peace!)); // set by the probe
+        var baseline = Report(_baseline!); // set by the probe
+        _results[CheckCatalogue.Baseline] = Task.FromResult(baseline);
         foreach (var check in plan.Checks)
         {
             var result = ResultOfAsync(check, player);
-            await (isParallel ? Task.CompletedTask : result);
+            if (!isParallel)
+            {
+                await result;
+            }
         }
 
         await Task.WhenAll(_results.Values);
@@ -92,25 +97,29 @@ internal sealed class Grader(
     /// <summary>Runs one check of each cause again, to tell how well its failure repeats.</summary>
     private async Task RepeatFailuresAsync(FreshPlayer player)
     {
-        CheckResult[] failures =
-        [
-            .. plan.Checks.Select(check => _results[check].Result)
-                .Where(result => result.Verdict == Verdict.Fail && result.Check != _peace?.Check
-                    && plan is { Checks.Count: > 1, IsByHand: false }
-                    && plan.Known.Excuse(result) is null)
-                .DistinctBy(result => result.Cause),
-        ];
+        if (plan.Checks.Count <= 1 || plan.IsByHand)
+        {
+            return;
+        }
+
+        var failures = plan.Checks
+            .Where(check => check != CheckCatalogue.Baseline)
+            .Select(check => _results[check].Result)
+            .Where(result => result.Verdict == Verdict.Fail && plan.Known.Excuse(result) is null)
+            .DistinctBy(result => result.Cause)
+            .ToArray();
         if (failures.Length > 0)
         {
             listener.OnNote($"running {Counts.Of(failures.Length, "failed check")} again, to see "
                 + "whether the failure repeats; Ctrl-C skips that");
         }
 
-        var repeated = await Task.WhenAll(failures.Select(async first => first with
+        var secondRuns = await Task.WhenAll(
+            failures.Select(first => player.PlayAsync(first.Check, first.Facts ?? _facts)));
+        foreach (var (first, second) in failures.Zip(secondRuns))
         {
-            SecondRun = await player.PlayAsync(first.Check, first.Facts ?? _facts),
-        }));
-        Array.ForEach(repeated, result => _results[result.Check] = Task.FromResult(result));
+            _results[first.Check] = Task.FromResult(first with { SecondRun = second });
+        }
     }
 
     /// <summary>The checks without a result get a verdict and its reason.</summary>
@@ -119,11 +128,11 @@ internal sealed class Grader(
         var results = Results.ToDictionary(result => result.Check);
         var counted = Results.SelectMany(result => result.Findings)
             .Where(proven => !proven.IsLate).Select(proven => proven.Finding.Rule).ToHashSet();
-        var checks =
-            plan.Checks.Select(check => results.GetValueOrDefault(check) ?? new(check, rest, why));
+        var checks = plan.Checks.Select(
+            check => results.GetValueOrDefault(check) ?? new CheckResult(check, rest, why));
         return new(plan, _facts, [.. checks])
         {
-            HasNoFramework = _peace is not null && _facts.Seen.Info is null,
+            HasNoFramework = _baseline is not null && _facts.Seen.Info is null,
             Unplanned =
             [
                 .. Results.Where(result => !plan.Checks.Contains(result.Check)
@@ -140,28 +149,36 @@ internal sealed class Grader(
     /// <summary>Only the caller's thread adds results, so the dictionary needs no lock.</summary>
     private Task<CheckResult> ResultOfAsync(Check check, ICheckPlayer player)
     {
-        if (_results.GetValueOrDefault(check) is { } known)
+        if (!_results.TryGetValue(check, out var result))
         {
-            return known;
+            result = StartCheckAsync(check, player);
+            _results[check] = result;
         }
 
-        var refusal = _facts.AbortReason is { } why
-            ? new CheckResult(check, Verdict.Unclear, $"it was never steady: {why}")
-            : _facts.FindUnmetNeed(check.Needs) is { } lack
-                ? new(check, Verdict.NotApplicable, lack)
-                : null;
-        if (refusal is not null)
+        return result;
+    }
+
+    private Task<CheckResult> StartCheckAsync(Check check, ICheckPlayer player)
+    {
+        if (_facts.AbortReason is { } why)
         {
-            return _results[check] = Task.FromResult(Tell(refusal));
+            var unclear = new CheckResult(check, Verdict.Unclear, $"it was never steady: {why}");
+            return Task.FromResult(Report(unclear));
         }
 
-        Check[] required =
-        [
-            .. check.Requires.Select(CheckCatalogue.Find),
-            .. check.Needs == Needs.Retry ? [CheckCatalogue.TaskFailed] : (Check[])[],
-        ];
+        if (_facts.FindUnmetNeed(check.Needs) is { } lack)
+        {
+            return Task.FromResult(Report(new CheckResult(check, Verdict.NotApplicable, lack)));
+        }
+
+        var required = check.Requires.Select(CheckCatalogue.Find).ToList();
+        if (check.Needs == Needs.Retry)
+        {
+            required.Add(CheckCatalogue.TaskFailed);
+        }
+
         Task<CheckResult>[] earlier = [.. required.Select(other => ResultOfAsync(other, player))];
-        return _results[check] = JudgeAsync(check, player, earlier, FactsForAsync(check, player));
+        return JudgeAsync(check, player, earlier, FactsForAsync(check, player));
     }
 
     /// <summary>Adds what the last steps of a check in <c>full</c> may demand.</summary>
@@ -185,51 +202,61 @@ internal sealed class Grader(
     private async Task<CheckResult> JudgeAsync(
         Check check, ICheckPlayer player, Task<CheckResult>[] earlier, Task<FrameworkFacts> known)
     {
-        if (FindLack(check, await Task.WhenAll(earlier)) is { } lack)
+        var required = await Task.WhenAll(earlier);
+        if (FindUnmetRequirement(check, required) is { } lack)
         {
-            return Tell(new(check, Verdict.NotApplicable, lack));
+            return Report(new CheckResult(check, Verdict.NotApplicable, lack));
         }
 
         var facts = await known;
         var result = await player.PlayAsync(check, facts);
-        if (result.HasReplacedHealthyTask && await KillsWithoutTroubleAsync(result, player))
+        if (result.HasReplacedHealthyTask && await KillsWithoutFaultAsync(result, player))
         {
             result = await player.PlayAsync(check, facts with { HasTimeLimit = true });
         }
 
-        return Tell(result);
+        return Report(result);
     }
 
-    /// <summary>One bug is to fail one check, and not all that build on it.</summary>
-    private string? FindLack(Check check, CheckResult[] earlier)
+    /// <summary>Why a check does not apply after those that it requires; null if it does. One bug
+    /// should fail one check, and not all that build on it.</summary>
+    private string? FindUnmetRequirement(Check check, CheckResult[] earlier)
     {
-        var calls = earlier.SelectMany(result => result.Timeline.Messages).Select(call => call.Text)
-            .Concat(_facts.Calls);
-        return Array.Find(earlier, result => result.Verdict != Verdict.Unclear
-            && (!result.HasRecovered || result.Damage > Damage.Wrong)) switch
+        var unrecovered = earlier
+            .Where(result => result.Verdict != Verdict.Unclear)
+            .FirstOrDefault(result => !result.HasRecovered || result.Damage is > Damage.Wrong);
+        if (unrecovered is not null)
         {
-            { Verdict: Verdict.NotApplicable } other => other.Sentence,
-            { } other => $"the framework does not recover from {other.Check.Id}",
-            _ when check.ShownBy is { } call && !calls.Contains(call) => $"it sends no {call}",
-            _ => null,
-        };
+            return unrecovered.Verdict == Verdict.NotApplicable
+                ? unrecovered.Sentence
+                : $"the framework does not recover from {unrecovered.Check.Id}";
+        }
+
+        var messages = earlier.SelectMany(result => result.Timeline.Messages);
+        var calls = messages.Select(message => message.Text).Concat(_facts.Calls);
+        return check.ShownBy is { } call && !calls.Contains(call) ? $"it sends no {call}" : null;
     }
 
-    /// <summary>A framework that kills as soon without any trouble has a time limit for its tasks.
-    /// </summary>
-    private async Task<bool> KillsWithoutTroubleAsync(CheckResult result, ICheckPlayer player)
+    /// <summary>Runs the framework for the same time without a fault. If it kills a task then, too,
+    /// it has a time limit for its tasks.</summary>
+    private async Task<bool> KillsWithoutFaultAsync(CheckResult result, ICheckPlayer player)
     {
-        var time = TimeSpan.FromSeconds(Math.Ceiling(result.Duration.TotalSeconds)) + ControlMargin;
-        var control =
-            new Check(result.Check.Id, Profile.Quick, "", [CheckFile.NoKill, CheckFile.Pause(time)])
-            {
-                Ending = Ending.Open,
-            };
-        return player is not SharedPlayer
-            && (await player.PlayAsync(control, _facts)).HasReplacedHealthyTask;
+        if (player is SharedPlayer)
+        {
+            return false;
+        }
+
+        var time = Durations.RoundUpToSeconds(result.Duration) + ControlMargin;
+        CheckStep[] steps = [CheckFile.NoKill, CheckFile.Pause(time)];
+        var control = new Check(result.Check.Id, Profile.Quick, Description: "", steps)
+        {
+            Ending = Ending.Open,
+        };
+        var controlResult = await player.PlayAsync(control, _facts);
+        return controlResult.HasReplacedHealthyTask;
     }
 
-    private CheckResult Tell(CheckResult result)
+    private CheckResult Report(CheckResult result)
     {
         if (_facts.AbortReason is null && plan.Checks.Contains(result.Check))
         {
@@ -240,7 +267,7 @@ internal sealed class Grader(
     }
 }
 
-/// <summary>Hears how a run goes on.</summary>
+/// <summary>Is told how a run goes on.</summary>
 internal interface IGradeListener
 {
     /// <summary>Something that the user should know, such as why the run takes longer.</summary>

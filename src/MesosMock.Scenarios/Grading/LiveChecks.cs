@@ -13,42 +13,54 @@ internal sealed record LiveChecks(
     /// <summary>The common failures first, and those last that may end the framework.</summary>
     public static IReadOnlyList<Check> All { get; } =
     [
-        .. CheckCatalogue.All.OrderBy(MayEndFramework).ThenBy(check => check.Profile)
-            .ThenBy(check => check != CheckCatalogue.TaskFailed)
-            .ThenBy(check => check == CheckCatalogue.Peace),
+        .. CheckCatalogue.All
+            .OrderBy(MayEndFramework)
+            .ThenBy(check => check.Profile)
+            .ThenByDescending(check => check == CheckCatalogue.TaskFailed) // first of its profile
+            .ThenBy(check => check == CheckCatalogue.Baseline), // last of its profile
     ];
 
     public static bool MayEndFramework(Check check) =>
-        check.Ending == Ending.Open && check != CheckCatalogue.Peace;
+        check.Ending == Ending.Open && check != CheckCatalogue.Baseline;
 
     /// <summary>Why a check does not apply; null if it does.</summary>
-    public static string? FindObstacle(Check check, LiveFramework framework) =>
-        NeedsProcess(check) ? "it stops the framework's process, which only mesosmock grade can do"
-        : check.Needs == Needs.Nothing || framework.Facts.Kind == FrameworkKind.Service
-            ? framework.Facts.FindUnmetNeed(check.Needs)
-        : framework.HasJobs
+    public static string? FindObstacle(Check check, LiveFramework framework)
+    {
+        if (NeedsProcess(check))
+        {
+            return "it stops the framework's process, which only mesosmock grade can do";
+        }
+
+        if (check.Needs == Needs.Nothing || framework.Facts.Kind == FrameworkKind.Service)
+        {
+            return framework.Facts.FindUnmetNeed(check.Needs);
+        }
+
+        return framework.HasJobs
             ? "all tasks end by themselves; add a [[task_rule]] with run_for = \"24h\", or use "
                 + "mesosmock grade"
-        : "the framework runs no task";
+            : "the framework runs no task";
+    }
 
     /// <summary>All checks, each with the reason why it does not apply, or null.</summary>
     public async Task<IReadOnlyList<(Check Check, string? Obstacle)>> ListAsync(FrameworkId id)
     {
         var framework = new LiveFramework(id);
         var isKnown = await Server.ReadAsync(cluster => framework.Describe(cluster.Simulator));
-        return
-        [
-            .. All.Select(check => (
-                check,
-                isKnown ? FindObstacle(check, framework) : "the framework has been removed")),
-        ];
+        return [.. All.Select(check => (check, ObstacleOf(check)))];
+
+        string? ObstacleOf(Check check) =>
+            isKnown ? FindObstacle(check, framework) : "the framework has been removed";
     }
 
-    public LiveRunner CreateRunner(LiveFramework framework) =>
-        new(new(Server, Setup, new(null, null), Time), framework);
+    public LiveRunner CreateRunner(LiveFramework framework, Action<long, string> onAction)
+    {
+        var plan = new RunPlan(Command: null, Work: null) { OnAction = onAction };
+        return new LiveRunner(new ScenarioRunner(Server, Setup, plan, Time), framework);
+    }
 
     private static bool NeedsProcess(Check check) =>
         check.Needs is Needs.Restart or Needs.Signals
         || check.Requires.Select(CheckCatalogue.Find).Any(NeedsProcess)
-        || check.Steps.Any(step => step.Text.Contains("crash = ", StringComparison.Ordinal));
+        || check.Steps.Any(step => step.IsCrash);
 }

@@ -26,7 +26,7 @@ internal sealed class LiveFramework(FrameworkId id)
     /// <summary>The names of some services, for a selector.</summary>
     public string ServiceNames { get; private set; } = "";
 
-    /// <summary>The ready-made variables of a scenario, which then aim at a service.</summary>
+    /// <summary>The built-in variables of a scenario, which then aim at a service.</summary>
     public Dictionary<string, string> Variables { get; } = [];
 
     /// <summary>Looks at the framework as it is now.</summary>
@@ -41,33 +41,32 @@ internal sealed class LiveFramework(FrameworkId id)
         ClusterTask[] services = [.. ServicesOf(framework, simulator)];
         HasJobs = framework.Tasks.Concat(framework.CompletedTasks)
             .Any(task => !task.IsService(simulator));
-        Facts = new(services.Length > 0 ? FrameworkKind.Service : FrameworkKind.Idle, "")
+        var kind = services.Length > 0 ? FrameworkKind.Service : FrameworkKind.Idle;
+        Facts = new FrameworkFacts(kind, How: "")
         {
-            Seen = new(framework.Info, services.Length, null)
+            Seen = new SeenFramework(framework.Info, services.Length, Naming: null)
             {
-                HasPods = services.Any(
-                    task => task.Executor?.Info.Type == ExecutorInfoType.Default),
-                HasVolumes = services.Any(
-                    task => task.Info.Resources.Any(part => part.Disk?.Persistence is not null)),
+                HasPods = services.Any(TaskTraits.IsInPod),
+                HasVolumes = services.Any(TaskTraits.HasVolume),
             },
 
             // It may have reasons of its own to kill a job.
             HasTimeLimit = HasJobs,
         };
-        Aim(services);
+        SetVariables(services);
         return true;
     }
 
-    private void Aim(ClusterTask[] services)
+    private void SetVariables(ClusterTask[] services)
     {
-        ServiceNames = string.Join(',', services.Select(task => task.Info.Name).Distinct()
-            .Take(NamesMax).Select(SelectorWriter.Quote));
+        var names = services.Select(task => task.Info.Name).Distinct().Take(NamesMax);
+        ServiceNames = string.Join(',', names.Select(SelectorWriter.Quote));
         Variables[Template.Framework] = SelectorWriter.Quote(id.Value);
         if (services is [var first, ..])
         {
             Variables[Template.Task] = SelectorWriter.Quote(first.Id.Value);
-            Variables[Template.Agent] = SelectorMatcher.ShortIdOf(
-                services.CountBy(task => task.Agent).MaxBy(agent => agent.Value).Key);
+            var busiest = services.CountBy(task => task.Agent).MaxBy(count => count.Value).Key;
+            Variables[Template.Agent] = SelectorMatcher.ShortIdOf(busiest);
         }
     }
 

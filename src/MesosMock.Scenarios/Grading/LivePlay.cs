@@ -1,33 +1,39 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>
-/// One play of a check on a mock that a person uses. That cluster may have trouble of its own, so
+/// One play of a check on a mock that a person uses. That cluster may have faults of its own, so
 /// a bad verdict counts only if nothing else can have caused it.
 /// </summary>
 /// <param name="live">The mock.</param>
 /// <param name="check">The check.</param>
 /// <param name="id">The framework.</param>
-/// <param name="onProgress">Hears when the learning is over, and of the failure's story.</param>
+/// <param name="onProgress">Is told when the learning is over, and of the failure's story.</param>
 internal sealed class LivePlay(
     LiveChecks live, Check check, FrameworkId id, Action<long?> onProgress)
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
 
+    // A mock that is shutting down never replies to an action.
+    private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(5);
+
     // The steps that tidy up, or keep the cluster as large as it was.
     private static readonly string[] SideActions = ["agents add", "agents reactivate"];
 
     private readonly LiveFramework _framework = new(id);
-    private LiveRunner? _runner;
+
+    // The check's own actions by their sequence numbers. Another thread adds them.
+    private readonly ConcurrentDictionary<long, ActionInfo?> _ownActions = [];
     private long? _firstEntry;
     private double _speed = 1;
     private bool _wasPaused;
 
     private MasterServer Server => live.Server;
 
-    /// <summary>Plays the check, and heals what it has left in force.</summary>
+    /// <summary>Plays the check, and heals what it has left active.</summary>
     /// <returns>The verdict; <see cref="Verdict.Skipped"/> if it was cancelled.</returns>
     public async Task<CheckResult> RunAsync(CancellationToken cancellationToken)
     {
@@ -51,26 +57,40 @@ internal sealed class LivePlay(
         }
     }
 
-    private static string NameOf(string line) => string.Join(' ', line.Split(' ').Take(2));
+    private static bool HealsAll(CheckStep step) =>
+        step.Actions.Any(action => action.Action.Info.Name == "panic");
+
+    private void OnAction(long sequence, string line) =>
+        _ownActions[sequence] = ActionLines.Parse(line)?.Action.Info;
 
     /// <summary>Follows the clock and the stories until it is stopped.</summary>
     private async Task WatchAsync(CancellationTokenSource stop)
     {
         while (!stop.IsCancellationRequested)
         {
-            var (clock, stories) = await Server.ReadAsync(cluster => (
-                cluster.Simulator.Clock,
-                _firstEntry is null ? null : cluster.Simulator.Stories.Views));
-            _speed = clock.Speed is 1 ? _speed : clock.Speed;
+            var (clock, stories) = await Server.ReadAsync(cluster =>
+            {
+                var views = _firstEntry is null ? null : cluster.Simulator.Stories.Views;
+                return (cluster.Simulator.Clock, views);
+            });
+            if (clock.Speed is not 1)
+            {
+                _speed = clock.Speed;
+            }
+
             _wasPaused = clock.IsPaused;
             if (stories is not null)
             {
                 onProgress(FindFailure(stories));
             }
 
-            await (clock.IsPaused
-                    ? stop.CancelAsync()
-                    : Task.Delay(LookInterval, live.Time, stop.Token))
+            if (clock.IsPaused)
+            {
+                await stop.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                return;
+            }
+
+            await Task.Delay(LookInterval, live.Time, stop.Token)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -86,8 +106,8 @@ internal sealed class LivePlay(
         var plan = new GradePlan(live.Options, [check]);
 
         // The bed owns the runner, and ends it.
-        _runner = live.CreateRunner(_framework);
-        var started = Task.FromResult<IScenarioRunner>(_runner);
+        var runner = live.CreateRunner(_framework, OnAction);
+        var started = Task.FromResult<IScenarioRunner>(runner);
         await using var bed = new TestBed(plan, (_, _, _) => started, check.Id, cancellationToken);
         await bed.StartAsync(_framework.Facts.Kind);
 
@@ -97,7 +117,7 @@ internal sealed class LivePlay(
             new CheckStep("wait = 'steady', within = '60s'"));
         if (learned.Verdict != Verdict.Pass)
         {
-            return CheckVerdict.OfFailedStart(check, learned);
+            return CheckVerdict.JudgeFailedStart(check, learned);
         }
 
         await Server.ReadAsync(cluster => _framework.Describe(cluster.Simulator));
@@ -107,50 +127,80 @@ internal sealed class LivePlay(
         }
 
         var before = await Server.TakeViewAsync();
-        var facts = _framework.Facts with { RulesOfPeace = FindUsualRules(before, start) };
+        var facts = _framework.Facts with { BaselineRules = FindUsualRules(before, start) };
         _firstEntry = Server.Journal.Last;
         try
         {
-            var result = await bed.PlayAsync(WithoutPanic(), facts, isSteady: true);
-            return Weigh(result, before, await Server.TakeViewAsync());
+            var result = await bed.PlayAsync(WithoutHealAll(), facts, isSteady: true);
+            return Weigh(result, before, await TakeViewAsync(runner));
         }
         finally
         {
-            await HealAsync(before);
+            await HealAsync(before, await TakeViewAsync(runner));
         }
     }
 
+    /// <summary>A scenario may end before its last action has a reply. That action must not be
+    /// taken for the user's, so this waits for its sequence number.</summary>
+    private async Task<ClusterView> TakeViewAsync(LiveRunner runner)
+    {
+        var view = await Server.TakeViewAsync();
+        await runner.LastAction.WaitAsync(ReplyTimeout, live.Time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return view;
+    }
+
     /// <summary><c>panic</c> would also end the user's faults, and reset the speed.</summary>
-    private Check WithoutPanic() =>
-        Array.FindAll(check.Steps, step => step.Text != "do = 'panic'") is var steps
-        && steps.Length < check.Steps.Length
-            ? check with { Steps = steps }
-            : check;
+    private Check WithoutHealAll()
+    {
+        var steps = Array.FindAll(check.Steps, step => !HealsAll(step));
+        return steps.Length == check.Steps.Length ? check : check with { Steps = steps };
+    }
 
     /// <summary>The rules that it broke before any action, or during the learning.</summary>
-    private Dictionary<string, Severity> FindUsualRules(ClusterView view, Instant start) => view
-        .Lint.Findings
-        .Where(finding => check != CheckCatalogue.Peace
-            && finding.Framework == _framework.Facts.Seen.Name
-            && (finding.Last >= start
-                || view.Stories is not [var first, ..] || finding.First < first.Time))
-        .GroupBy(finding => finding.Rule)
-        .ToDictionary(rule => rule.Key, rule => rule.Max(finding => finding.Severity));
-
-    private CheckResult Weigh(CheckResult result, ClusterView before, ClusterView after) =>
-        result switch
+    private Dictionary<string, Severity> FindUsualRules(ClusterView view, Instant start)
+    {
+        if (check == CheckCatalogue.Baseline)
         {
-            { Verdict: Verdict.Pass, Sentence: "" } =>
-                result with { Sentence = "no error and no warning" },
+            return [];
+        }
 
-            // No doubt hides a crash or a lint error.
-            { Verdict: Verdict.Pass } or { Doubt.Kind: not DoubtKind.NotInjected }
-                or { Problem.Damage: Damage.Dead } or { Verdict: Verdict.Fail, Rule: not null } =>
-                result,
-            _ when FindDoubt(result, before, after) is { } doubt =>
-                new(check, Verdict.Unclear, $"{doubt.Text}: {result.Sentence}") { Doubt = doubt },
-            _ => result,
-        };
+        var usual = view.Lint.Findings
+            .Where(finding => finding.Framework == _framework.Facts.Seen.Name)
+            .Where(finding => finding.Last >= start || IsBeforeAnyAction(finding.First));
+        return FrameworkFacts.WorstSeverityByRule(usual);
+
+        bool IsBeforeAnyAction(Instant time) =>
+            view.Stories.Count == 0 || time < view.Stories[0].Time;
+    }
+
+    /// <summary>Makes a bad verdict unclear if something else can have caused it.</summary>
+    private CheckResult Weigh(CheckResult result, ClusterView before, ClusterView after)
+    {
+        if (result.Verdict == Verdict.Pass)
+        {
+            return result.Sentence.Length == 0
+                ? result with { Sentence = "no error and no warning" }
+                : result;
+        }
+
+        // No doubt hides a crash or a lint error.
+        var hasCrashed = result.Problem is { Damage: Damage.Dead };
+        var hasLintError = result.Verdict == Verdict.Fail && result.Rule is not null;
+        var isExcused = result.Doubt is { Kind: not DoubtKind.NotInjected };
+        if (hasCrashed || hasLintError || isExcused)
+        {
+            return result;
+        }
+
+        var doubt = FindDoubt(result, before, after);
+        if (doubt is null)
+        {
+            return result;
+        }
+
+        return new(check, Verdict.Unclear, $"{doubt.Text}: {result.Sentence}") { Doubt = doubt };
+    }
 
     /// <summary>The judge does not know that a check's steps assume a cluster of their own.
     /// </summary>
@@ -163,40 +213,42 @@ internal sealed class LivePlay(
             return new(DoubtKind.ClockChanged, speed);
         }
 
-        if (Sort(after.Stories).Others is [var story, ..])
+        if (after.Stories.FirstOrDefault(IsUserAction) is { } story)
         {
             return new(DoubtKind.OtherAction, $"action #{story.Sequence}");
         }
 
         var name = _framework.Facts.Seen.Name;
-        if (before.Frameworks.Any(one => one.IsConnected && one.Id != id && one.Info.Name == name))
+        var others = before.Frameworks.Where(other => other.IsConnected && other.Id != id);
+        if (others.Any(other => other.Info.Name == name))
         {
             return new(DoubtKind.SameName, name ?? "");
         }
 
         // An agent that stays away was away when the steady state was learned.
-        var trouble = before.InForce.FirstOrDefault(item => item
-            is not ({ Kind: InForceKind.Clock } or { Kind: InForceKind.Agent, Until: null }));
-        return trouble is null || result.Problem is not null
+        var fault = before.InForce
+            .Where(item => item.Kind != InForceKind.Clock)
+            .FirstOrDefault(item => item is not { Kind: InForceKind.Agent, Until: null });
+        return fault is null || result.Problem is not null
             ? null
-            : new(DoubtKind.FaultInForce, trouble.Text);
+            : new Doubt(DoubtKind.FaultInForce, fault.Text);
     }
 
-    /// <summary>Ends what the check has left in force. If the user has acted meanwhile, some of
+    /// <summary>Ends what the check has left active. If the user has acted meanwhile, some of
     /// that may be theirs, and all of it stays.</summary>
-    private async Task HealAsync(ClusterView before)
+    private async Task HealAsync(ClusterView before, ClusterView view)
     {
-        var view = await Server.TakeViewAsync();
         onProgress(FindFailure(view.Stories));
-        if (Sort(view.Stories) is not ([_, ..], []))
+        if (!view.Stories.Any(IsOwnAction) || view.Stories.Any(IsUserAction))
         {
             return;
         }
 
-        foreach (var line in view.InForce
-            .Where(item => item.Kind is InForceKind.Fault or InForceKind.Framework
-                || item.Condition is AgentCondition.CutOff or AgentCondition.Deactivated)
-            .Select(item => item.EndLine).Except(before.InForce.Select(item => item.EndLine)))
+        var healable = view.InForce.Where(item =>
+            item.Kind is InForceKind.Fault or InForceKind.Framework
+            || item.Condition is AgentCondition.CutOff or AgentCondition.Deactivated);
+        var linesBefore = before.InForce.Select(item => item.EndLine);
+        foreach (var line in healable.Select(item => item.EndLine).Except(linesBefore))
         {
             var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             Server.Console.Act(line, _ => done.SetResult());
@@ -206,20 +258,15 @@ internal sealed class LivePlay(
 
     /// <summary>The story of the check's last action that breaks something; null for none.
     /// </summary>
-    private long? FindFailure(IReadOnlyList<ActionStory> stories) => Sort(stories).Own
-        .LastOrDefault(story => !SideActions.Contains(NameOf(story.Line)))?.Sequence;
+    private long? FindFailure(IReadOnlyList<ActionStory> stories) =>
+        stories.LastOrDefault(IsOwnFailure)?.Sequence;
 
-    /// <summary>Tells the stories of the check's actions from those of the user's.</summary>
-    private (List<ActionStory> Own, List<ActionStory> Others) Sort(
-        IReadOnlyList<ActionStory> stories)
-    {
-        List<string> planned = [.. _runner?.Lines.Select(NameOf) ?? []];
-        (List<ActionStory> Own, List<ActionStory> Others) sorted = ([], []);
-        foreach (var story in stories.Where(story => story.Sequence > _firstEntry))
-        {
-            (planned.Remove(NameOf(story.Line)) ? sorted.Own : sorted.Others).Add(story);
-        }
+    private bool IsOwnFailure(ActionStory story) =>
+        _ownActions.TryGetValue(story.Sequence, out var info) && !SideActions.Contains(info?.Name);
 
-        return sorted;
-    }
+    private bool IsOwnAction(ActionStory story) => _ownActions.ContainsKey(story.Sequence);
+
+    /// <summary>Whether the user did an action while the check was playing.</summary>
+    private bool IsUserAction(ActionStory story) =>
+        _firstEntry is { } first && story.Sequence > first && !IsOwnAction(story);
 }

@@ -4,28 +4,26 @@ namespace MesosMock.Scenarios.Grading;
 /// only these.</summary>
 internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework) : IScenarioRunner
 {
-    /// <summary>The action lines of the newest scenario.</summary>
-    public IReadOnlyList<string> Lines { get; private set; } = [];
+    /// <inheritdoc cref="ScenarioRunner.LastAction"/>
+    public Task LastAction => runner.LastAction;
 
     public Task<ScenarioResult> PlayAsync(Scenario scenario, CancellationToken cancellationToken)
     {
-        Lines = [.. scenario.Steps.SelectMany(step => step.Lines)];
-        return runner.PlayAsync(
-            scenario with
-            {
-                Steps = [.. scenario.Steps.Select(Aim)],
-                Variables = scenario.Variables.Concat(framework.Variables)
-                    .DistinctBy(variable => variable.Key).ToDictionary(),
-                Assumptions = scenario.Assumptions with { Id = framework.Id, IgnoresJobs = true },
-            },
-            cancellationToken);
+        var variables = scenario.Variables.UnionBy(framework.Variables, variable => variable.Key);
+        var aimed = scenario with
+        {
+            Steps = [.. scenario.Steps.Select(RestrictToServices)],
+            Variables = variables.ToDictionary(),
+            Assumptions = scenario.Assumptions with { Id = framework.Id, IgnoresJobs = true },
+        };
+        return runner.PlayAsync(aimed, cancellationToken);
     }
 
     public ValueTask DisposeAsync() => runner.DisposeAsync();
 
     /// <summary>A line must hit neither a job, nor another framework's task with the same id.
     /// </summary>
-    private Step Aim(Step step)
+    private Step RestrictToServices(Step step)
     {
         var services = framework.HasJobs ? $"{framework.ServiceNames}," : "";
         var lines = step.Lines.Select(line => line

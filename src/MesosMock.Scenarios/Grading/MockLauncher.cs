@@ -3,7 +3,7 @@ using System.Net.Sockets;
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>Starts the real mocks and processes of a run.</summary>
-/// <param name="plan">Says whether they run side by side.</param>
+/// <param name="plan">Says whether they run in parallel.</param>
 /// <param name="run">The programs.</param>
 /// <param name="logs">Gets the framework's output.</param>
 /// <param name="time">Real time.</param>
@@ -22,9 +22,17 @@ internal sealed class MockLauncher(
     private ScenarioRunner? _newest;
 
     /// <inheritdoc cref="GradePlan.HasStatePerMock"/>
-    public bool HasStatePerMock() => run.Reset is not null || run.Mentions("{state_dir}")
-        || (_newest?.FindStateFolder() is { } folder && Directory.Exists(folder)
-            && Directory.EnumerateFileSystemEntries(folder, "*", AllEntries).Any());
+    public bool HasStatePerMock()
+    {
+        if (run.Reset is not null || run.Mentions("{state_dir}"))
+        {
+            return true;
+        }
+
+        var folder = _newest?.FindStateFolder();
+        return Directory.Exists(folder)
+            && Directory.EnumerateFileSystemEntries(folder, "*", AllEntries).Any();
+    }
 
     /// <summary>A <see cref="MockStarter"/>.</summary>
     public async Task<IScenarioRunner> StartAsync(
@@ -35,10 +43,11 @@ internal sealed class MockLauncher(
         try
         {
             var own = run with { OnOutput = logs.Open(name) };
-            return runner = plan.Jobs == 1
+            runner = plan.Jobs == 1
                 ? await StartOnSamePortsAsync(options, own, cancellationToken)
                 : await ScenarioRunner.StartAsync(
                     WithOwnNode(options), own, time, cancellationToken);
+            return runner;
         }
         finally
         {
@@ -53,11 +62,17 @@ internal sealed class MockLauncher(
         Starts.Release();
     }
 
-    /// <summary>Mocks that run side by side must not elect each other in ZooKeeper.</summary>
-    private MasterServerOptions WithOwnNode(MasterServerOptions options) =>
-        options.ZooKeeper is { } url
-            ? options with { ZooKeeper = $"{url.TrimEnd('/')}/{Interlocked.Increment(ref _count)}" }
-            : options;
+    /// <summary>Mocks that run in parallel must not elect each other in ZooKeeper.</summary>
+    private MasterServerOptions WithOwnNode(MasterServerOptions options)
+    {
+        if (options.ZooKeeper is not { } url)
+        {
+            return options;
+        }
+
+        var number = Interlocked.Increment(ref _count);
+        return options with { ZooKeeper = $"{url.TrimEnd('/')}/{number}" };
+    }
 
     /// <summary>Each mock has the ports of the first one, as far as that is possible.</summary>
     private async Task<ScenarioRunner> StartOnSamePortsAsync(
@@ -66,7 +81,11 @@ internal sealed class MockLauncher(
         ScenarioRunner runner;
         try
         {
-            _port = _port == 0 ? options.Port : _port;
+            if (_port == 0)
+            {
+                _port = options.Port;
+            }
+
             var cluster = options.Cluster with
             {
                 FollowerPorts = _followerPorts ?? options.Cluster.FollowerPorts,

@@ -2,7 +2,7 @@ using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Gets to know a framework: its kind, its level, and the rules that it always breaks.
+/// <summary>Gets to know a framework: its kind, its replicas, and the rules that it always breaks.
 /// </summary>
 internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener)
 {
@@ -23,13 +23,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     public ScenarioResult Result => _seen[^1] with
     {
         Duration = _seen.Aggregate(TimeSpan.Zero, (sum, result) => sum + result.Duration),
-        Findings =
-        [
-            .. _seen.SelectMany(result => result.Findings).Reverse()
-                .DistinctBy(proven =>
-                    (proven.Finding.Rule, proven.Finding.Framework, proven.Finding.Subject))
-                .Reverse().Select(proven => proven with { IsLate = false }),
-        ],
+        Findings = [.. NewestFindings().Select(proven => proven with { IsLate = false })],
     };
 
     private ScenarioResult Last => _seen[^1];
@@ -39,90 +33,118 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     public static async Task<ScenarioResult> StartAsync(TestBed bed, FrameworkFacts facts)
     {
         await bed.StartAsync(facts.Kind);
-        return await bed.PlayAsync(
-            new Assumptions { Kind = facts.Kind, LearnsAnew = true, Level = facts.Seen.Level },
-            facts.NeedsWork ? [CheckFile.Work, Steady] : [Steady]);
+        var assumptions =
+            new Assumptions { Kind = facts.Kind, LearnsAnew = true, Level = facts.Seen.Replicas };
+        CheckStep[] steps = facts.NeedsWork ? [CheckFile.Work, Steady] : [Steady];
+        return await bed.PlayAsync(assumptions, steps);
     }
 
     /// <summary>Leaves a service or an idle framework steady.</summary>
     public async Task<FrameworkFacts> RunAsync()
     {
         _needsWork = plan is { Kind: FrameworkKind.Batch, HasWork: true };
-        var facts = plan.Kind == FrameworkKind.Batch
-            ? await RunWholeJobAsync(Given) ?? Aborted(NoEnd)
-            : await ObserveAsync();
+        var facts = await ObserveAsync();
         if (StaleState.IsShownBy(_seen[0].Framework) && !plan.IsByHand)
         {
             // With old state it may do less than it is meant to, or nothing.
             listener.OnNote($"warning: {StaleState.Advice}");
-            facts = facts.Kind == FrameworkKind.Idle && plan.Kind is null
-                ? Aborted($"no task ran, and {StaleState.Advice}")
-                : facts;
+            if (facts.Kind == FrameworkKind.Idle && plan.Kind is null)
+            {
+                facts = Aborted($"no task ran, and {StaleState.Advice}");
+            }
         }
 
+        var messages = _seen.SelectMany(result => result.Timeline.Messages);
+        var findings = CheckVerdict.FindingsOf(Result).Select(proven => proven.Finding);
         facts = facts with
         {
             Seen = Last.Framework,
-            Calls =
-            [
-                .. _seen.SelectMany(result => result.Timeline.Messages)
-                    .Select(call => call.Text).Distinct(),
-            ],
+            Calls = [.. messages.Select(call => call.Text).Distinct()],
             NeedsWork = _needsWork,
-            RulesOfPeace = CheckVerdict.FindingsOf(Result).GroupBy(proven => proven.Finding.Rule)
-                .ToDictionary(
-                    rule => rule.Key, rule => rule.Max(proven => proven.Finding.Severity)),
+            BaselineRules = FrameworkFacts.WorstSeverityByRule(findings),
         };
-        return plan.Jobs > 1 && MayHaveCheckpoint(facts)
-            ? facts with { SharesCheckpoint = await StaleState.SharesCheckpointAsync(bed, facts) }
-            : facts;
+        if (plan.Jobs > 1 && MayHaveCheckpoint(facts))
+        {
+            var sharesCheckpoint = await StaleState.SharesCheckpointAsync(bed, facts);
+            return facts with { SharesCheckpoint = sharesCheckpoint };
+        }
+
+        return facts;
+    }
+
+    /// <summary>The last occurrence of each finding in all scenarios, the oldest first.</summary>
+    private IEnumerable<ProvenFinding> NewestFindings()
+    {
+        var newestFirst = _seen.SelectMany(result => result.Findings).Reverse();
+        var distinct = newestFirst.DistinctBy(
+            proven => (proven.Finding.Rule, proven.Finding.Framework, proven.Finding.Subject));
+        return distinct.Reverse();
     }
 
     private async Task<FrameworkFacts> ObserveAsync()
     {
+        if (plan.Kind == FrameworkKind.Batch)
+        {
+            return await RunWholeJobAsync(Given) ?? Aborted(NoEnd);
+        }
+
         await bed.StartAsync(FrameworkKind.Service);
         if (plan.Kind == FrameworkKind.Idle)
         {
-            return await LearnLevelAsync(new(FrameworkKind.Idle, Given));
+            return await LearnReplicasAsync(new FrameworkFacts(FrameworkKind.Idle, Given));
         }
 
         var hasTasks = await RunsWithinAsync(plan.HasWork ? "15s" : "60s");
         if (!hasTasks && plan.HasWork && Last.Verdict == Verdict.NotApplicable)
         {
             _needsWork = true;
-            hasTasks = await HoldsAsync(new(), CheckFile.Work) && await RunsWithinAsync("60s");
+            if (await HoldsAsync(new Assumptions(), CheckFile.Work))
+            {
+                hasTasks = await RunsWithinAsync("60s");
+            }
         }
 
         if (!hasTasks)
         {
-            return Last.Verdict == Verdict.NotApplicable && plan is { Kind: null, Level: null }
-                && !Last.Framework.HasExited
-                ? await LearnLevelAsync(new(FrameworkKind.Idle, "no task ran in 60 s"))
-                : await TryAsJobAsync(Aborted());
+            var mayBeIdle = plan.Kind is null && plan.Level is null;
+            if (mayBeIdle && Last.Verdict == Verdict.NotApplicable && !Last.Framework.HasExited)
+            {
+                var idle = new FrameworkFacts(FrameworkKind.Idle, "no task ran in 60 s");
+                return await LearnReplicasAsync(idle);
+            }
+
+            return await TryAsJobAsync(Aborted());
         }
 
-        var service = await LearnLevelAsync(new(FrameworkKind.Service, Given));
+        var service = await LearnReplicasAsync(new FrameworkFacts(FrameworkKind.Service, Given));
         return service.AbortReason is null && plan.Kind is null
             ? await FinishOneAsync()
             : await TryAsJobAsync(service);
     }
 
-    /// <summary>Real tasks finish by themselves, so a batch job does not hold a level.</summary>
-    private async Task<FrameworkFacts> TryAsJobAsync(FrameworkFacts facts) =>
-        plan is { Kind: null, IsByHand: false }
-        && _seen.SelectMany(result => result.Timeline.Lanes).SelectMany(lane => lane.Stretches)
-            .Any(stretch => stretch.State == "TASK_FINISHED")
-            ? await RunWholeJobAsync(RealEnd) ?? facts
-            : facts;
+    /// <summary>Real tasks finish by themselves, so a batch job keeps no replicas.</summary>
+    private async Task<FrameworkFacts> TryAsJobAsync(FrameworkFacts facts)
+    {
+        var hasFinishedTask = _seen
+            .SelectMany(result => result.Timeline.Lanes)
+            .SelectMany(lane => lane.Stretches)
+            .Any(stretch => stretch.State == "TASK_FINISHED");
+        if (plan.Kind is not null || plan.IsByHand || !hasFinishedTask)
+        {
+            return facts;
+        }
 
-    /// <summary>Learns the level, again and again while the framework still grows.</summary>
+        return await RunWholeJobAsync(RealEnd) ?? facts;
+    }
+
+    /// <summary>Learns the replicas, again and again while the framework still grows.</summary>
     /// <returns>The facts, with a reason to abort if it was never steady.</returns>
-    private async Task<FrameworkFacts> LearnLevelAsync(FrameworkFacts facts)
+    private async Task<FrameworkFacts> LearnReplicasAsync(FrameworkFacts facts)
     {
         var learning = new Assumptions { Kind = facts.Kind, LearnsAnew = true, Level = plan.Level };
         for (var round = 0; round < RoundsMax; round++)
         {
-            if (await HoldsAsync(learning, CheckCatalogue.Peace.Steps))
+            if (await HoldsAsync(learning, CheckCatalogue.Baseline.Steps))
             {
                 return facts;
             }
@@ -140,9 +162,9 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     private async Task<FrameworkFacts> FinishOneAsync()
     {
         var isAsBefore = await HoldsAsync(
-            new(),
-            new("do = 'tasks force task({task}) FINISHED'"),
-            new("need = 'steady', within = '35s'"));
+            new Assumptions(),
+            new CheckStep("do = 'tasks force task({task}) FINISHED'"),
+            new CheckStep("need = 'steady', within = '35s'"));
         var finished = Last.Timeline.Lanes.FirstOrDefault(
             lane => lane.Kind == LaneKind.Task && lane.HasEnded)?.Work;
         if (isAsBefore && Last.Framework.Naming != WorkCensus.NumbersOnly
@@ -162,8 +184,13 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             + "--kind service";
         if (await RunJobAsync(How) is { } job)
         {
-            // A job that notes outside its folder what is done had one task less to do.
-            return job.AbortReason is null ? await RunJobAsync(How) ?? Aborted(NoEnd) : job;
+            if (job.AbortReason is not null)
+            {
+                return job;
+            }
+
+            // A job that saves its progress elsewhere had one task less to do, so it runs again.
+            return await RunJobAsync(How) ?? Aborted(NoEnd);
         }
 
         var queue = new FrameworkFacts(
@@ -172,7 +199,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             NeedsWork = _needsWork,
         };
         _seen.Add(await StartAsync(bed, queue));
-        return Last.Verdict == Verdict.Pass ? await LearnLevelAsync(queue) : Aborted();
+        return Last.Verdict == Verdict.Pass ? await LearnReplicasAsync(queue) : Aborted();
     }
 
     private bool MayHaveCheckpoint(FrameworkFacts? facts) =>
@@ -192,7 +219,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     {
         await bed.StartAsync(FrameworkKind.Batch);
         var isOver = await HoldsAsync(
-            new() { Kind = FrameworkKind.Batch },
+            new Assumptions { Kind = FrameworkKind.Batch },
             [.. CheckFile.OpeningOfJob(_needsWork), EndOfJob]);
         var job = Last.Framework.Job;
         if (Last is { Verdict: Verdict.Unclear, Framework: { HasExited: true, ExitCode: 0 } })
@@ -219,11 +246,16 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
 
         var quiet = Last.Framework.HasExited ? TimeSpan.Zero : Steadiness.JobEndTime;
         var time = Last.Steps[^1].Duration;
-        return new(FrameworkKind.Batch, how) { JobTime = time > quiet ? time - quiet : time };
+        if (time > quiet)
+        {
+            time -= quiet;
+        }
+
+        return new(FrameworkKind.Batch, how) { JobTime = time };
     }
 
     private Task<bool> RunsWithinAsync(string limit) => HoldsAsync(
-        new(),
+        new Assumptions(),
         new CheckStep($"need = '{CheckFile.Runs}', within = '{limit}', because = 'no task ran'"));
 
     private async Task<bool> HoldsAsync(

@@ -20,19 +20,21 @@ internal static partial class StaleState
     public static async Task<bool> WouldOutliveAsync(
         TestBed bed, FrameworkFacts facts, GradePlan plan)
     {
-        if (facts is not { Kind: FrameworkKind.Service, AbortReason: null }
-            || facts.FindUnmetNeed(Needs.Restart) is not null
-            || !IdOfMaster().IsMatch(facts.Seen.Info?.Id?.Value ?? "")
-            || plan.HasStatePerMock())
+        var isRestartableService = facts is { Kind: FrameworkKind.Service, AbortReason: null }
+            && facts.FindUnmetNeed(Needs.Restart) is null;
+        var hasIdOfMaster = IdOfMaster().IsMatch(facts.Seen.Info?.Id?.Value ?? "");
+        if (!isRestartableService || !hasIdOfMaster || plan.HasStatePerMock())
         {
             return false;
         }
 
-        var restarted = await bed.PlayAsync(
-            new Assumptions { Kind = facts.Kind },
+        CheckStep[] steps =
+        [
             new("do = 'restart'"),
             new("need = 'event(SUBSCRIBED, framework={framework})', within = '60s'"),
-            new("need = 'count(framework({framework},state=connected)) == 1', within = '0s'"));
+            new("need = 'count(framework({framework},state=connected)) == 1', within = '0s'"),
+        ];
+        var restarted = await bed.PlayAsync(new Assumptions { Kind = facts.Kind }, steps);
         return restarted.Verdict == Verdict.Pass;
     }
 

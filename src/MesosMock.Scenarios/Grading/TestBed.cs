@@ -24,18 +24,15 @@ internal sealed class TestBed(
     /// <summary>The worst finding of each rule so far, also from between the checks.</summary>
     public IEnumerable<ProvenFinding> Findings => _findings.Values;
 
-    private TimeSpan LearningTime =>
-        plan.Patience > LearningTimeMin ? plan.Patience : LearningTimeMin;
+    private TimeSpan LearningTime => Durations.Max(plan.Patience, LearningTimeMin);
 
     /// <summary>Starts a mock. The next scenario starts the framework.</summary>
     public async Task StartAsync(FrameworkKind kind)
     {
         await DisposeAsync();
         cancellationToken.ThrowIfCancellationRequested();
-        _runner = await start(
-            kind == FrameworkKind.Batch ? GradeCluster.ForJobs(plan.Server) : plan.Server,
-            name,
-            cancellationToken);
+        var server = kind == FrameworkKind.Batch ? GradeCluster.ForJobs(plan.Server) : plan.Server;
+        _runner = await start(server, name, cancellationToken);
     }
 
     /// <summary>Plays steps whose only variable is <c>{patience}</c>, the time to get steady.
@@ -68,7 +65,7 @@ internal sealed class TestBed(
 
     /// <summary>Plays a file as <c>scenario run</c> does, on a mock that was just started.
     /// </summary>
-    public Task<ScenarioResult> PlayFileAsync(string text) => PlayAsync(null, text);
+    public Task<ScenarioResult> PlayFileAsync(string text) => PlayAsync(assumptions: null, text);
 
     private async Task<ScenarioResult> PlayAsync(Assumptions? assumptions, string text)
     {
@@ -84,13 +81,18 @@ internal sealed class TestBed(
         foreach (var proven in CheckVerdict.FindingsOf(result))
         {
             var known = _findings.GetValueOrDefault(proven.Finding.Rule);
-            _findings[proven.Finding.Rule] =
-                known?.Finding.Severity >= proven.Finding.Severity ? known : proven;
+            if (known is null || proven.Finding.Severity > known.Finding.Severity)
+            {
+                _findings[proven.Finding.Rule] = proven;
+            }
         }
 
-        return result.IsInternalError
-            ? throw new InvalidOperationException(result.AbortReason)
-            : result;
+        if (result.IsInternalError)
+        {
+            throw new InvalidOperationException(result.AbortReason);
+        }
+
+        return result;
     }
 
     public async ValueTask DisposeAsync()

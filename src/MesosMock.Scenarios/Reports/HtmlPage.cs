@@ -93,6 +93,7 @@ internal static class HtmlPage
     {
         foreach (var (finding, _) in findings.Take(FindingsMax))
         {
+            var times = finding.Count > 1 ? $" ({finding.Count} times)" : "";
             var tone = finding.Severity switch
             {
                 Severity.Error => "bad",
@@ -102,7 +103,7 @@ internal static class HtmlPage
             html.Add($"""
                 <p class="finding {tone}">
                 <b>{Severities.NameOf(finding.Severity)} {finding.Rule}</b>
-                {finding.Message}{(finding.Count > 1 ? $" ({finding.Count} times)" : "")}<br>
+                {finding.Message}{times}<br>
                 Remedy: {finding.Remedy}</p>
                 """);
         }
@@ -121,7 +122,8 @@ internal static class HtmlPage
             return;
         }
 
-        html.Add($"<details{(isOpen ? " open" : "")}><summary>{title}</summary><pre>");
+        var open = isOpen ? " open" : "";
+        html.Add($"<details{open}><summary>{title}</summary><pre>");
         foreach (var line in lines)
         {
             html.Add($"{HtmlText.Cut(line, LineLengthMax)}");
@@ -130,11 +132,15 @@ internal static class HtmlPage
         html.AddMarkup("</pre></details>");
     }
 
-    private static string[] LinesOf(Evidence entry) =>
-    [
-        .. entry.LeftOut > 0 ? [$"… {entry.LeftOut} more"] : (string[])[],
-        $"{entry.Clock}  {entry.Text}",
-    ];
+    private static IEnumerable<string> LinesOf(Evidence entry)
+    {
+        if (entry.LeftOut > 0)
+        {
+            yield return $"… {entry.LeftOut} more";
+        }
+
+        yield return $"{entry.Clock}  {entry.Text}";
+    }
 
     private static string ToneOf(Verdict verdict) => verdict switch
     {

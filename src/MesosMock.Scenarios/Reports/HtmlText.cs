@@ -13,15 +13,29 @@ internal sealed class HtmlText
     private readonly StringBuilder _html = new();
 
     /// <summary>Shortens a text, and says so.</summary>
-    public static string Cut(string text, int lettersMax) =>
-        text.Length <= lettersMax ? text
-        : char.IsLowSurrogate(text[lettersMax - 1]) ? $"{text[..(lettersMax - 2)]}…"
-        : $"{text[..(lettersMax - 1)]}…";
+    public static string Cut(string text, int lettersMax)
+    {
+        if (text.Length <= lettersMax)
+        {
+            return text;
+        }
+
+        // The ellipsis takes one place, and a surrogate pair must stay whole.
+        var end = lettersMax - 1;
+        if (char.IsLowSurrogate(text[end]))
+        {
+            end--;
+        }
+
+        return $"{text[..end]}…";
+    }
 
     /// <summary>Adds a line of markup, and escapes its values.</summary>
-    public void Add(FormattableString markup) => _html.AppendFormat(
-        CultureInfo.InvariantCulture, markup.Format, [.. markup.GetArguments().Select(Escape)])
-        .Append('\n');
+    public void Add(FormattableString markup)
+    {
+        var values = Array.ConvertAll(markup.GetArguments(), Escape);
+        _html.AppendFormat(CultureInfo.InvariantCulture, markup.Format, values).Append('\n');
+    }
 
     /// <summary>Adds markup of this program, which has no values.</summary>
     public void AddMarkup(string markup) => _html.Append(markup).Append('\n');

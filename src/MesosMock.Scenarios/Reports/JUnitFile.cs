@@ -9,8 +9,9 @@ internal static class JUnitFile
 {
     public static void Write(Stream stream, string name, IEnumerable<JUnitSuite> suites)
     {
-        using var xml = XmlWriter.Create(
-            stream, new() { Indent = true, Encoding = new UTF8Encoding(false) });
+        var encoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
+        var settings = new XmlWriterSettings { Indent = true, Encoding = encoding };
+        using var xml = XmlWriter.Create(stream, settings);
         Start(xml, "testsuites", ("name", name));
         foreach (var suite in suites)
         {
@@ -32,8 +33,8 @@ internal static class JUnitFile
             ("skipped", Count(JUnitOutcome.Skipped)),
             ("time", Seconds(suite.Duration)));
         Start(xml, "properties");
-        foreach (var (name, value) in suite.Properties.Where(pair => pair.Value.Length > 0)
-            .Append(("version", ProgramVersion.Text)))
+        var properties = suite.Properties.Where(pair => pair.Value.Length > 0);
+        foreach (var (name, value) in properties.Append(("version", ProgramVersion.Text)))
         {
             Start(xml, "property", ("name", name), ("value", value));
             xml.WriteEndElement();

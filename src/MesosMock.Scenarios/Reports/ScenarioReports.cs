@@ -10,8 +10,7 @@ internal sealed class ScenarioReports(
 {
     private const string Title = "mesosmock scenario";
 
-    public void WriteJson(Stream stream) => JsonParts.WriteReport(
-        stream, json => json.WriteAll("scenarios", results, result => Write(json, result)));
+    public void WriteJson(Stream stream) => JsonParts.WriteReport(stream, WriteScenarios);
 
     /// <summary>A file is a suite, and its claims are the cases.</summary>
     public void WriteJUnit(Stream stream) => JUnitFile.Write(
@@ -22,13 +21,16 @@ internal sealed class ScenarioReports(
             result.Duration,
             [
                 ("seed", $"{result.Scenario.Server.Cluster.Seed}"),
-                ("level", $"{result.Framework.Level}"),
+                ("level", $"{result.Framework.Replicas}"),
             ],
             [.. CasesOf(result)],
             TextReport.End(result, again(result.Scenario)))));
 
     public void WriteHtml(Stream stream) => HtmlPage.Write(
         stream, Title, [.. results.Select(TextReport.Summarize)], [.. results.Select(SectionOf)]);
+
+    private void WriteScenarios(Utf8JsonWriter json) =>
+        json.WriteAll("scenarios", results, result => Write(json, result));
 
     private void Write(Utf8JsonWriter json, ScenarioResult result)
     {
@@ -42,7 +44,7 @@ internal sealed class ScenarioReports(
         json.Write(result.Evidence);
         json.WriteStartObject("framework");
         json.WriteString("name", result.Framework.Name);
-        json.Write("level", result.Framework.Level);
+        json.Write("level", result.Framework.Replicas);
         json.WriteString("compared_by", result.Framework.Naming);
         json.Write("exit_code", result.Framework.ExitCode);
         json.Write("output", result.Output);
@@ -63,12 +65,14 @@ internal sealed class ScenarioReports(
     }
 
     /// <summary>GitLab keeps only one of two cases with the same names.</summary>
-    private string NameOf(Scenario scenario) => results.Any(
-        other => other.Scenario.Name == scenario.Name && other.Scenario.File != scenario.File)
-            ? $"{scenario.Name} ({scenario.File})"
-            : scenario.Name;
+    private string NameOf(Scenario scenario)
+    {
+        var isAmbiguous = results.Any(
+            other => other.Scenario.Name == scenario.Name && other.Scenario.File != scenario.File);
+        return isAmbiguous ? $"{scenario.Name} ({scenario.File})" : scenario.Name;
+    }
 
-    /// <summary>Other steps are cases only where they ended the scenario.</summary>
+    /// <summary>Each expect and never is a case, and any other step that did not pass.</summary>
     private IEnumerable<JUnitCase> CasesOf(ScenarioResult result)
     {
         var className = $"scenario.{NameOf(result.Scenario)}";
@@ -94,13 +98,13 @@ internal sealed class ScenarioReports(
             };
         }
 
-        if (result.AbortReason is { } trouble
+        if (result.AbortReason is { } reason
             && result.Steps.All(step => step.Verdict != Verdict.Unclear))
         {
             yield return new(className, "run", result.Duration, JUnitOutcome.Error)
             {
                 Type = ScenarioResult.WordOf(Verdict.Unclear),
-                Message = trouble,
+                Message = reason,
             };
         }
         else if (!steps.Any())
@@ -111,12 +115,15 @@ internal sealed class ScenarioReports(
     }
 
     private static string Why(StepResult step) =>
-        (step.Verdict == Verdict.Unclear ? null : step.Because) ?? string.Join("; ", step.Details);
+        step.Verdict != Verdict.Unclear && step.Because is { } because
+            ? because
+            : string.Join("; ", step.Details);
 
     private HtmlSection SectionOf(ScenarioResult result)
     {
-        var worst = result.Steps.Where(step => step.Verdict > Verdict.Pass)
-            .MaxBy(step => step.Verdict == result.Verdict);
+        var notPassed = result.Steps.Where(step => step.Verdict > Verdict.Pass).ToList();
+        var deciding = notPassed.Find(step => step.Verdict == result.Verdict);
+        var worst = deciding ?? notPassed.FirstOrDefault();
         var sentence = worst is null
             ? result.AbortReason ?? "all steps passed"
             : $"step {worst.Step.Number}: {Why(worst)}";

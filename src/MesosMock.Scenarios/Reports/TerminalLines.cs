@@ -11,6 +11,8 @@ internal static partial class TerminalLines
     private const int Columns = 80;
     private const int WrappedLengthMax = 4000;
     private const int FindingsMax = 10;
+    private const int RowsPerOutputLineMax = 3;
+    private const string Continuation = " \\";
 
     public static void Print(TextWriter writer, IEnumerable<string> lines)
     {
@@ -30,60 +32,68 @@ internal static partial class TerminalLines
         var width = Math.Max(Columns / 4, Columns - start.Length);
         while (rest.Length > width)
         {
-            var space = rest.LastIndexOf(' ', width);
-            var end = space > 0 ? space : char.IsLowSurrogate(rest[width]) ? width - 1 : width;
+            var end = FindBreak(rest, width);
             yield return start + rest[..end];
-            (start, rest) = (new(' ', start.Length), rest[end..].TrimStart());
+            start = new string(' ', start.Length);
+            rest = rest[end..].TrimStart();
         }
 
         yield return start + rest;
     }
 
-    public static IEnumerable<string> Of(IEnumerable<Evidence> evidence) =>
-        evidence.SelectMany(entry => (string[])
-        [
-            .. entry.LeftOut > 0 ? [$"{Indent}... {entry.LeftOut} more"] : (string[])[],
-            .. Wrap($"{Indent}{entry.Clock}  ", entry.Text),
-        ]);
+    public static IEnumerable<string> FormatEvidence(IEnumerable<Evidence> evidence)
+    {
+        var lines = new List<string>();
+        foreach (var entry in evidence)
+        {
+            if (entry.LeftOut > 0)
+            {
+                lines.Add($"{Indent}... {entry.LeftOut} more");
+            }
 
-    public static IEnumerable<string> Of(IEnumerable<ProvenFinding> findings)
+            lines.AddRange(Wrap($"{Indent}{entry.Clock}  ", entry.Text));
+        }
+
+        return lines;
+    }
+
+    public static IEnumerable<string> FormatFindings(IEnumerable<ProvenFinding> findings)
     {
         Finding[] counted =
             [.. findings.Select(item => item.Finding).Where(item => !item.IsIgnored)];
+        var lines = new List<string>();
         foreach (var finding in counted.Take(FindingsMax))
         {
-            string[] lines =
-            [
-                "",
-                .. Wrap(
-                    "lint     ",
-                    $"{Severities.NameOf(finding.Severity)} {finding.Rule}: {finding.Message}"
-                        + (finding.Count > 1 ? $" ({finding.Count} times)" : "")),
-                .. Wrap($"{Indent}remedy: ", finding.Remedy),
-            ];
-            foreach (var line in lines)
-            {
-                yield return line;
-            }
+            var severity = Severities.NameOf(finding.Severity);
+            var times = finding.Count > 1 ? $" ({finding.Count} times)" : "";
+            var text = $"{severity} {finding.Rule}: {finding.Message}{times}";
+            lines.Add("");
+            lines.AddRange(Wrap("lint     ", text));
+            lines.AddRange(Wrap($"{Indent}remedy: ", finding.Remedy));
         }
 
         if (counted.Length > FindingsMax)
         {
-            yield return $"lint     {counted.Length - FindingsMax} more; --json has all";
+            lines.Add($"lint     {counted.Length - FindingsMax} more; --json has all");
         }
+
+        return lines;
     }
 
     public static IEnumerable<string> OutputOf(int? exitCode, IReadOnlyList<string> output)
     {
-        var exit = exitCode is { } code ? $"exited with code {code}" : null;
-        return output.Count == 0
-            ? exit is null ? [] : ["", $"The framework {exit} and wrote nothing."]
-            :
-            [
-                "",
-                $"The framework {(exit is null ? "" : $"{exit}. It ")}wrote last:",
-                .. output.SelectMany(line => Wrap("  | ", line).Take(3)),
-            ];
+        if (output.Count == 0)
+        {
+            return exitCode is null
+                ? []
+                : ["", $"The framework exited with code {exitCode} and wrote nothing."];
+        }
+
+        var heading = exitCode is null
+            ? "The framework wrote last:"
+            : $"The framework exited with code {exitCode}. It wrote last:";
+        var rows = output.SelectMany(line => Wrap("  | ", line).Take(RowsPerOutputLineMax));
+        return ["", heading, .. rows];
     }
 
     /// <summary>Words as one line for a POSIX shell, or on Windows for PowerShell.</summary>
@@ -96,9 +106,10 @@ internal static partial class TerminalLines
         List<string> lines = [$"{indent}again:"];
         foreach (var word in words.Select(word => SafeText.Of(Quote(word))))
         {
-            if (lines[^1].Length + word.Length + 3 > Columns && !OperatingSystem.IsWindows())
+            var extended = $"{lines[^1]} {word}{Continuation}";
+            if (extended.Length > Columns && !OperatingSystem.IsWindows())
             {
-                lines[^1] += " \\";
+                lines[^1] += Continuation;
                 lines.Add($"{indent}  ");
             }
 
@@ -108,11 +119,38 @@ internal static partial class TerminalLines
         return lines;
     }
 
-    private static string Quote(string word) =>
-        PlainWord().IsMatch(word) ? word
-        : OperatingSystem.IsWindows() ? QuoteForWindows(word)
-        : word.Any(char.IsControl) ? $"$'{string.Concat(word.Select(Escape))}'"
-        : $"'{word.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+    /// <summary>The last space that fits, or else the end of the last whole character.</summary>
+    private static int FindBreak(string text, int width)
+    {
+        var space = text.LastIndexOf(' ', width);
+        if (space > 0)
+        {
+            return space;
+        }
+
+        return char.IsLowSurrogate(text[width]) ? width - 1 : width;
+    }
+
+    private static string Quote(string word)
+    {
+        if (PlainWord().IsMatch(word))
+        {
+            return word;
+        }
+
+        if (OperatingSystem.IsWindows())
+        {
+            return QuoteForWindows(word);
+        }
+
+        if (word.Any(char.IsControl))
+        {
+            return $"$'{string.Concat(word.Select(Escape))}'";
+        }
+
+        var escaped = word.Replace("'", @"'\''", StringComparison.Ordinal);
+        return $"'{escaped}'";
+    }
 
     /// <summary>Double quotes suit cmd.exe too, but PowerShell expands some signs in them.
     /// </summary>
@@ -120,10 +158,12 @@ internal static partial class TerminalLines
         ? $"'{word.Replace("'", "''", StringComparison.Ordinal)}'"
         : $"\"{word}\"";
 
-    private static string Escape(char character) =>
-        character is '\'' or '\\' ? $"\\{character}"
-        : char.IsControl(character) ? $"\\u{(int)character:x4}"
-        : $"{character}";
+    private static string Escape(char character) => character switch
+    {
+        '\'' or '\\' => $"\\{character}",
+        _ when char.IsControl(character) => $"\\u{(int)character:x4}",
+        _ => $"{character}",
+    };
 
     // Braces need quotes in PowerShell.
     [GeneratedRegex(@"^[A-Za-z0-9_./:=@%+-]+\z")]

@@ -21,22 +21,31 @@ internal static class TextReport
         var lines = new List<string>();
         foreach (var step in result.Steps)
         {
-            lines.AddRange(step.Verdict > Verdict.Pass
-                ? ["", .. Explain(result, step)]
-                : step.Details.SelectMany(note => Wrap($"  step {step.Step.Number}: ", note)));
+            if (step.Verdict > Verdict.Pass)
+            {
+                lines.AddRange(["", .. Explain(result, step)]);
+            }
+            else
+            {
+                var start = $"  step {step.Step.Number}: ";
+                lines.AddRange(step.Details.SelectMany(note => Wrap(start, note)));
+            }
         }
 
-        if (result.AbortReason is { } trouble
-            && !result.Steps.Any(step => step.Details.Contains(trouble)))
+        if (result.AbortReason is { } reason && !result.Steps.Any(step => step.IsAborted))
         {
-            lines.AddRange(["", .. Wrap("BROKEN   ", trouble), .. Of(result.Evidence)]);
+            lines.AddRange(["", .. Wrap("BROKEN   ", reason), .. FormatEvidence(result.Evidence)]);
         }
 
-        lines.AddRange(Of(result.Findings));
+        lines.AddRange(FormatFindings(result.Findings));
         var output = OutputOf(result.Framework.ExitCode, result.Output);
         if (result.Verdict != Verdict.Pass)
         {
-            lines.AddRange([.. output, "", .. again.Count > 0 ? Again("", again) : []]);
+            lines.AddRange([.. output, ""]);
+            if (again.Count > 0)
+            {
+                lines.AddRange(Again("", again));
+            }
         }
         else if (result.Framework.ExitCode is not (null or 0))
         {
@@ -47,29 +56,54 @@ internal static class TextReport
     }
 
     /// <summary>The last line after several scenarios.</summary>
-    public static IEnumerable<string> Total(IReadOnlyList<ScenarioResult> results, int files) =>
-        files == 1 ? [] : Wrap("", $"{files} scenarios: " + string.Join(", ", results
+    public static IEnumerable<string> Total(IReadOnlyList<ScenarioResult> results, int files)
+    {
+        if (files == 1)
+        {
+            return [];
+        }
+
+        var counts = results
             .CountBy(result => result.Verdict)
             .OrderBy(count => count.Key)
             .Select(count => $"{count.Value} {ScenarioResult.WordOf(count.Key)}")
-            .Concat(files > results.Count ? [$"{files - results.Count} not run"] : [])));
+            .ToList();
+        if (files > results.Count)
+        {
+            counts.Add($"{files - results.Count} not run");
+        }
+
+        return Wrap("", $"{files} scenarios: {string.Join(", ", counts)}");
+    }
 
     /// <summary>Why a step did not pass, with its evidence.</summary>
-    public static IEnumerable<string> Explain(ScenarioResult result, StepResult step) =>
-    [
-        .. Wrap(
-            $"{ScenarioResult.WordOf(step.Verdict).ToUpperInvariant(),-9}",
-            $"{result.Scenario.File}:{step.Step.Line}: step {step.Step.Number}: {step.Text}"),
-        .. step.Because is { } because ? Wrap($"{Indent}because: ", because) : [],
-        .. step.Details.SelectMany(detail => Wrap(Indent, detail)),
-        .. Of(step.Evidence),
-    ];
+    public static IEnumerable<string> Explain(ScenarioResult result, StepResult step)
+    {
+        var word = ScenarioResult.WordOf(step.Verdict).ToUpperInvariant();
+        var place = $"{result.Scenario.File}:{step.Step.Line}: step {step.Step.Number}";
+        List<string> lines = [.. Wrap($"{word,-9}", $"{place}: {step.Text}")];
+        if (step.Because is { } because)
+        {
+            lines.AddRange(Wrap($"{Indent}because: ", because));
+        }
+
+        lines.AddRange(step.Details.SelectMany(detail => Wrap(Indent, detail)));
+        lines.AddRange(FormatEvidence(step.Evidence));
+        return lines;
+    }
 
     /// <summary>The verdict, and what was learned of the framework.</summary>
-    public static string Summarize(ScenarioResult result) =>
-        $"{result.Scenario.Name}: {ScenarioResult.WordOf(result.Verdict)} after "
-        + Watch.Text(result.Duration)
-        + (result.Framework is { Level: { } level, Name: var name, Naming: var naming }
-            ? $"; {name} kept {Counts.Of(level, "task")} running, compared by {naming}"
-            : "");
+    public static string Summarize(ScenarioResult result)
+    {
+        var word = ScenarioResult.WordOf(result.Verdict);
+        var text = $"{result.Scenario.Name}: {word} after {Watch.Text(result.Duration)}";
+        var framework = result.Framework;
+        if (framework.Replicas is { } replicas)
+        {
+            var tasks = Counts.Of(replicas, "task");
+            text += $"; {framework.Name} kept {tasks} running, compared by {framework.Naming}";
+        }
+
+        return text;
+    }
 }

@@ -15,6 +15,12 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     private const int BarHeight = 16;
     private const int LetterWidth = 7;
     private const int SlotWidth = 10;
+    private const int TextPadding = 8;
+    private const int GapAfterEndSign = 3;
+    private const int GapBeforeDamage = 5;
+    private const int CallBarHeightMax = 6;
+    private const int TicksMax = 10;
+    private const int TickSecondsMax = 1_000_000_000;
 
     // More than these make no picture, only a large page.
     private const int AgentsMax = 4;
@@ -68,7 +74,10 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         }
 
         var (rows, calm, leftOut) = Arrange();
-        var bottom = Top + ((rows.Count + (calm > 0 ? 2 : 1)) * RowHeight);
+
+        // Below the lanes comes one row for all calm tasks, if any, and one for the calls.
+        var extraRows = calm > 0 ? 2 : 1;
+        var bottom = Top + ((rows.Count + extraRows) * RowHeight);
         var marks = GroupMarks();
         html.Add($"""
             <div class="picture" tabindex="0"><svg viewBox="0 0 {Width} {bottom + 22}" role="img">
@@ -78,7 +87,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         foreach (var (index, row) in rows.Index())
         {
             var y = Top + (index * RowHeight);
-            DrawLabel(index > 0 && rows[index - 1].Label == row.Label ? "" : row.Label, y);
+            var repeatsLabel = index > 0 && rows[index - 1].Label == row.Label;
+            DrawLabel(repeatsLabel ? "" : row.Label, y);
             row.Lanes.ForEach(lane => Draw(lane, y, row));
         }
 
@@ -102,14 +112,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     private (List<Row> Rows, int Calm, int LeftOut) Arrange()
     {
         var lanes = timeline.Lanes.ToLookup(lane => lane.Kind);
-        Lane[] tasks =
-        [
-            // A task that only ran is of interest if another one did the same work.
-            .. lanes[LaneKind.Task].GroupBy(lane => lane.Work).SelectMany(work =>
-                work.Count(IsCalm) == 1 && work.Count() > 1
-                    ? work
-                    : work.Where(lane => !IsCalm(lane))),
-        ];
+        var tasks = lanes[LaneKind.Task].GroupBy(lane => lane.Work).SelectMany(ShownOf).ToArray();
         List<Row> rows =
         [
             .. lanes[LaneKind.Stream].Select(lane => new Row("event stream", [lane])),
@@ -119,21 +122,39 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         foreach (var lane in tasks.Take(BarsMax))
         {
             // Tasks of one piece of work share a row, unless they ran at the same time.
-            var free = rows.Find(row => IsOfTasks(row) && row.Label == lane.Work
-                && row.Lanes[^1].Stretches[^1] is { Phase: Phase.Ended } end
-                && end.From <= lane.Stretches[0].From);
-            free?.Lanes.Add(lane);
-            rows.AddRange(free is null ? [new(lane.Work, [lane])] : []);
+            var free = rows.Find(row => CanAppend(row, lane));
+            if (free is null)
+            {
+                rows.Add(new Row(lane.Work, [lane]));
+            }
+            else
+            {
+                free.Lanes.Add(lane);
+            }
         }
 
-        return (
-            rows,
-            lanes[LaneKind.Task].Count() - tasks.Length,
-            Math.Max(0, tasks.Length - BarsMax)
-                + Math.Max(0, lanes[LaneKind.Agent].Count() - AgentsMax));
+        var calm = lanes[LaneKind.Task].Count() - tasks.Length;
+        var tasksLeftOut = Math.Max(0, tasks.Length - BarsMax);
+        var agentsLeftOut = Math.Max(0, lanes[LaneKind.Agent].Count() - AgentsMax);
+        return (rows, calm, tasksLeftOut + agentsLeftOut);
+    }
 
-        static bool IsCalm(Lane lane) =>
-            lane is { Damage: null, Stretches: [{ Phase: Phase.Well, From: 0 }] };
+    /// <summary>A task that only ran is of interest if another one did the same work.</summary>
+    private static IEnumerable<Lane> ShownOf(IGrouping<string, Lane> work) =>
+        work.Count(IsCalm) == 1 && work.Count() > 1 ? work : work.Where(lane => !IsCalm(lane));
+
+    private static bool IsCalm(Lane lane) =>
+        lane.Damage is null && lane.Stretches is [{ Phase: Phase.Well, From: 0 }];
+
+    private static bool CanAppend(Row row, Lane task)
+    {
+        if (!IsOfTasks(row) || row.Label != task.Work)
+        {
+            return false;
+        }
+
+        var last = row.Lanes[^1].Stretches[^1];
+        return last.Phase == Phase.Ended && last.From <= task.Stretches[0].From;
     }
 
     private double X(double seconds) =>
@@ -141,8 +162,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
 
     private void DrawAxis(int bottom)
     {
-        var step = Ticks.FirstOrDefault(
-            tick => timeline.Seconds / tick <= 10, (int)Math.Min(timeline.Seconds / 5, 1e9));
+        var stepOfLongRun = (int)Math.Min(timeline.Seconds / (TicksMax / 2), TickSecondsMax);
+        var step = Ticks.FirstOrDefault(tick => timeline.Seconds / tick <= TicksMax, stepOfLongRun);
         for (long second = 0; second <= timeline.Seconds; second += step)
         {
             html.Add($"""
@@ -159,7 +180,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     {
         foreach (var (stretch, until) in StretchesOf(lane))
         {
-            var (from, to) = (X(stretch.From), X(until));
+            var from = X(stretch.From);
+            var to = X(until);
             var title = stretch.Phase == Phase.Well
                 ? $"{NameOf(lane)}: {stretch.State}"
                 : $"{stretch.State} from {TextOf(stretch.From)}";
@@ -171,30 +193,35 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
             {
                 var next = row.Lanes.ElementAtOrDefault(row.Lanes.IndexOf(lane) + 1);
                 to = next is null ? Width : X(next.Stretches[0].From);
-                var (style, sign) = stretch.State == Finished ? ("end done", "✓") : ("end", "×");
+                var style = stretch.State == Finished ? "end done" : "end";
+                var sign = stretch.State == Finished ? "✓" : "×";
                 html.Add($"""
                     <text class="{style}" x="{from}" y="{y + 13}">{sign}
                     <title>{title}</title></text>
                     """);
-                from += 3;
+                from += GapAfterEndSign;
             }
             else
             {
                 DrawBar(TextTypes.WordOf(stretch.Phase), (from, to), y, title);
             }
 
-            if (lane.Damage is { } damage && stretch == lane.Stretches[^1])
+            var shownDamage = stretch == lane.Stretches[^1] ? lane.Damage : null;
+            if (shownDamage is { } damage)
             {
                 // After an end, the damage is the time in which the work does not run.
-                from += stretch.Phase == Phase.Ended ? 5 : 0;
+                if (stretch.Phase == Phase.Ended)
+                {
+                    from += GapBeforeDamage;
+                }
+
                 text = $"{text}: {TextTypes.WordOf(damage)}";
                 DrawBar("damage", (from, Right), y, $"{NameOf(lane)}: {text}");
             }
 
-            if (to - from > (text.Length * LetterWidth) + 8)
+            if (to - from > (text.Length * LetterWidth) + TextPadding)
             {
-                var style = stretch.Phase == Phase.Well || (lane.Damage is not null
-                    && stretch == lane.Stretches[^1]) ? "on" : "in";
+                var style = stretch.Phase == Phase.Well || shownDamage is not null ? "on" : "in";
                 html.Add($"""<text class="{style}" x="{from + 5}" y="{y + 12}">{text}</text>""");
             }
         }
@@ -215,12 +242,12 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         foreach (var slot in slots)
         {
             var x = slot.Key * SlotWidth;
-            var letters = string.Concat(
-                slot.Select(call => Letters.GetValueOrDefault(call.Text)).Distinct()
-                    .Except(['\0']));
-            if (slot.Count(call => !Letters.ContainsKey(call.Text)) is > 0 and var others)
+            var types = slot.Select(call => call.Text).Distinct().Where(Letters.ContainsKey);
+            var letters = string.Concat(types.Select(type => Letters[type]));
+            var others = slot.Count(call => !Letters.ContainsKey(call.Text));
+            if (others > 0)
             {
-                var height = Math.Min(6, others + 1);
+                var height = Math.Min(CallBarHeightMax, others + 1);
                 html.Add($"""<path class="many" d="M{x} {y + 20}h8v-{height}h-8z"/>""");
             }
 
@@ -275,14 +302,15 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         }
 
         html.AddMarkup("</ol>");
-        if (leftOut > 0 || timeline.IsIncomplete || timeline.Marks.Count > MarksMax
-            || rows.Exists(row => row.Lanes.Exists(lane => lane.Stretches.Count > StretchesMax)))
+        var lanes = rows.SelectMany(row => row.Lanes).ToList();
+        var hasCutLane = lanes.Exists(lane => lane.Stretches.Count > StretchesMax);
+        if (leftOut > 0 || timeline.IsIncomplete || timeline.Marks.Count > MarksMax || hasCutLane)
         {
             html.AddMarkup("""<p class="quiet">More happened than the picture has room for.</p>""");
         }
 
         html.AddMarkup("<details><summary>The timeline as text</summary><ul>");
-        foreach (var lane in rows.SelectMany(row => row.Lanes))
+        foreach (var lane in lanes)
         {
             var states = StretchesOf(lane)
                 .Select(part => $"{part.Stretch.State} from {TextOf(part.Stretch.From)}");
@@ -294,12 +322,18 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         html.Add($"<li>calls: {string.Join(", ", calls.DefaultIfEmpty("none"))}</ul></details>");
     }
 
-    private IEnumerable<(Stretch Stretch, double Until)> StretchesOf(Lane lane) => lane.Stretches
-        .Zip(lane.Stretches.Skip(1).Select(next => next.From).Append(timeline.Seconds))
-        .Take(StretchesMax);
+    private IEnumerable<(Stretch Stretch, double Until)> StretchesOf(Lane lane)
+    {
+        var ends = lane.Stretches.Skip(1).Select(next => next.From).Append(timeline.Seconds);
+        return lane.Stretches.Zip(ends).Take(StretchesMax);
+    }
 
-    private static string NameOf(Lane lane) => HtmlText.Cut(lane.Name, NameLengthMax)
-        + (lane.Agent.Length > 0 ? $" on {HtmlText.Cut(lane.Agent, NameLengthMax)}" : "");
+    private static string NameOf(Lane lane)
+    {
+        var name = HtmlText.Cut(lane.Name, NameLengthMax);
+        var agent = HtmlText.Cut(lane.Agent, NameLengthMax);
+        return agent.Length > 0 ? $"{name} on {agent}" : name;
+    }
 
     private static string TextOf(double seconds) => Watch.Text(TimeSpan.FromSeconds(seconds));
 

@@ -30,23 +30,25 @@ internal sealed class CrashWatch(Step step, Func<string, Watch?> start, Action<s
     /// <summary>Whether the process is to be killed in this turn.</summary>
     public bool IsDue(in WaitFacts facts, Instant now)
     {
-        if (_watch?.Holds(facts) != true)
+        if (_watch is null || !_watch.Holds(facts))
         {
-            return now > _reactionEnd;
+            return IsNear && now > _reactionEnd;
         }
 
         if (_isFollowing)
         {
-            (_watch, _isFollowing) = (start(step.Expression ?? ""), false);
+            _watch = start(step.Expression ?? "");
+            _isFollowing = false;
             return false;
         }
 
-        if (IsNear || !CrashPoint.IsEvent(step.Expression ?? ""))
+        if (IsNear || step.AwaitedEvent is null)
         {
             return true;
         }
 
-        (_watch, _reactionEnd) = (start("fault(call.hang)"), now + ReactionTime);
+        _watch = start("fault(call.hang)");
+        _reactionEnd = now + ReactionTime;
         act(DropNextCall);
         return false;
     }

@@ -27,7 +27,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     private string? _firstId;
     private bool _hasCalled;
 
-    /// <summary>That of the current scenario.</summary>
+    /// <summary>The assumptions of the current scenario.</summary>
     public Assumptions Assumptions { get; private set; } = new();
 
     /// <summary>What it has subscribed with; null until it has.</summary>
@@ -37,7 +37,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     public string? Name => Info?.Name;
 
     /// <summary>How many tasks it keeps running; null until that is learned.</summary>
-    public int? Level => _judge?.Steady?.Level;
+    public int? Replicas => _judge?.Steady?.Level;
 
     public KnownWork? KnownWork => _judge?.Steady?.Known;
 
@@ -52,9 +52,15 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         ? Job.IsByNumber(usual)
         : _judge?.Steady is { IsByNumber: true };
 
-    /// <summary>That the mock has stood still in this scenario; null if it has not.</summary>
-    public Doubt? Standstill => _simulator.RealTime.Standstill - _standstillBefore
-        is { Ticks: > 0 } lost ? new(DoubtKind.TooSlow, SpanText.Rough(lost)) : null;
+    /// <summary>Says how long the mock has stalled in this scenario; null if it has not.</summary>
+    public Doubt? Standstill
+    {
+        get
+        {
+            var lost = _simulator.RealTime.Standstill - _standstillBefore;
+            return lost > TimeSpan.Zero ? new Doubt(DoubtKind.TooSlow, SpanText.Rough(lost)) : null;
+        }
+    }
 
     public bool IsStarted => host.IsStarted;
 
@@ -67,10 +73,11 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     public bool IsDetached { get; private set; }
 
     /// <summary>Whether the framework has gone with its process.</summary>
-    public bool HasExited =>
-        Name is not null && _exitedAt is not null && !IsDetached && Record?.CanAnswer != true;
+    public bool HasExited => Name is not null && _exitedAt is not null && !IsDetached && !CanAnswer;
 
     public Timeline Timeline => _recorder.Close();
+
+    private bool CanAnswer => Record is { CanAnswer: true };
 
     private JobOutcome Job => new([.. _recorder.Finished], IsDetached ? null : ExitCode);
 
@@ -90,10 +97,15 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     {
         Assumptions = assumptions;
         _simulator = simulator;
-        _recorder = new(simulator.Now, keepsFinished: assumptions.Kind == FrameworkKind.Batch);
+        _recorder = new TimelineRecorder(
+            simulator.Now, keepsFinished: assumptions.Kind == FrameworkKind.Batch);
         _standstillBefore = simulator.RealTime.Standstill;
         _wasStopped = false;
-        _isDisturbed &= !assumptions.LearnsAnew;
+        if (assumptions.LearnsAnew)
+        {
+            _isDisturbed = false;
+        }
+
         _judge?.Expect(assumptions, assumptions.LearnsAnew);
     }
 
@@ -101,10 +113,10 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// <param name="isDown">Whether the scenario has killed or paused its process.</param>
     public void Observe(bool isDown)
     {
-        if (_judge is null && Clients.FirstOrDefault(IsMeant) is { } first)
+        if (_judge is null && Clients.FirstOrDefault(IsUnderTest) is { } first)
         {
             Info = first.Info;
-            _judge = new(first, _simulator);
+            _judge = new Judge(first, _simulator);
             _judge.Expect(Assumptions, learnsAnew: false);
         }
 
@@ -114,10 +126,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             [.. _simulator.FrameworkTable.Known.Where(known => known.Info.Name == Name)],
             KnownWork);
         var exitCode = ExitCode;
-        _exitedAt = exitCode is null ? null : _exitedAt ?? Now;
-        IsDetached |= exitCode == 0 && Record?.CanAnswer == true
-            && Now - _exitedAt > Steadiness.ExitTime;
-        _facts = new()
+        ObserveExit(exitCode);
+        _facts = new HostFacts
         {
             HasProcess = IsStarted && !IsDetached,
             IsStopped = isDown,
@@ -151,14 +161,14 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
 
     public bool? IsSteady(out string whyNot)
     {
-        var isLearning = Level is null && Assumptions.Kind != FrameworkKind.Batch;
+        var isLearning = Replicas is null && Assumptions.Kind != FrameworkKind.Batch;
         if (isLearning && _isDisturbed)
         {
             whyNot = "its level was not learned before the first do";
             return null;
         }
 
-        if (_judge is not { Problem: null })
+        if (_judge is null || Problem is not null)
         {
             whyNot = Problem?.Text ?? "the framework is not subscribed";
             return false;
@@ -167,9 +177,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         if (isLearning)
         {
             _judge.Learn();
-            _hasPods = Running.Any(task => task.Executor?.Info.Type == ExecutorInfoType.Default);
-            _hasVolumes = Running.Any(
-                task => task.Info.Resources.Any(part => part.Disk?.Persistence is not null));
+            _hasPods = Running.Any(TaskTraits.IsInPod);
+            _hasVolumes = Running.Any(TaskTraits.HasVolume);
         }
 
         whyNot = "";
@@ -185,9 +194,15 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// </summary>
     public StepResult Weigh(StepResult result)
     {
-        if (result.Verdict is not (Verdict.Weak or Verdict.Fail) || Standstill is not { } doubt
-            || result.Problem is { Kind: not ProblemKind.Removed } || HasExited
-            || _simulator.Linter?.View.From(Severity.Error).Any() == true)
+        var isBad = result.Verdict is Verdict.Weak or Verdict.Fail;
+        if (!isBad || Standstill is not { } doubt)
+        {
+            return result;
+        }
+
+        var isJudged = result.Problem is { Kind: not ProblemKind.Removed };
+        var hasLintError = _simulator.Linter is { } lint && lint.View.From(Severity.Error).Any();
+        if (isJudged || HasExited || hasLintError)
         {
             return result;
         }
@@ -199,25 +214,28 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     public Timeline MarkDamage()
     {
         var timeline = Timeline;
-        var problem = Problem is { EndsByItself: false } ? Problem : null;
-        var named = timeline.Lanes.Where(lane => problem switch
+        if (Problem is not { } problem || problem.EndsByItself)
         {
-            { Damage: Damage.Dead } => lane.Kind == LaneKind.Stream,
-            { Tasks: var tasks } => tasks.Contains(lane.Name) || tasks.Contains(lane.Work),
-            null => false,
-        });
-        foreach (var lane in problem?.Damage == Damage.Lost
-            ? named.GroupBy(lane => lane.Work).Select(work => work.Last())
-            : named)
+            return timeline;
+        }
+
+        var damaged = timeline.Lanes.Where(lane => ShowsProblem(lane, problem));
+        if (problem.Damage == Damage.Lost)
         {
-            lane.Damage = problem?.Damage;
+            // Only the newest task of each piece of work shows that the work is missing.
+            damaged = damaged.GroupBy(lane => lane.Work).Select(work => work.Last());
+        }
+
+        foreach (var lane in damaged)
+        {
+            lane.Damage = problem.Damage;
         }
 
         return timeline;
     }
 
     /// <summary>What is known of it now.</summary>
-    public SeenFramework Describe() => new(Info, Level, _judge?.Steady?.Naming)
+    public SeenFramework Describe() => new(Info, Replicas, _judge?.Steady?.Naming)
     {
         Problem = Problem,
         DeadFor = Now - _blamelessAt,
@@ -239,19 +257,50 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         ? $" under the name {Assumptions.Name}; only {JudgementText.List(others)} has"
         : "";
 
-    /// <summary>The value of a ready-made variable now; null if it has none yet.</summary>
+    /// <summary>The value of a built-in variable now; null if it has none yet.</summary>
     public string? Find(string variable) => variable switch
     {
         Template.Framework => _judge is { Framework.Id: var id }
             ? SelectorWriter.Quote(id.Value)
             : null,
-        Template.Agent => Running.CountBy(task => task.Agent)
-            .OrderByDescending(agent => agent.Value).ThenBy(agent => agent.Key.Index)
-            .Select(agent => SelectorMatcher.ShortIdOf(agent.Key)).FirstOrDefault(),
+        Template.Agent => FindBusiestAgent(),
         Template.Task =>
             Running.Select(task => SelectorWriter.Quote(task.Id.Value)).FirstOrDefault(),
-        _ => Level is not null || IsSteady(out _) == true ? $"{Level}" : null,
+        _ => LearnReplicas(),
     };
+
+    private static bool ShowsProblem(Lane lane, Problem problem) => problem.Damage == Damage.Dead
+        ? lane.Kind == LaneKind.Stream
+        : problem.Tasks.Contains(lane.Name) || problem.Tasks.Contains(lane.Work);
+
+    private string? FindBusiestAgent() => Running
+        .CountBy(task => task.Agent)
+        .OrderByDescending(count => count.Value)
+        .ThenBy(count => count.Key.Index)
+        .Select(count => SelectorMatcher.ShortIdOf(count.Key))
+        .FirstOrDefault();
+
+    private string? LearnReplicas()
+    {
+        // IsSteady learns the replicas when it first holds.
+        var isLearned = Replicas is not null || IsSteady(out _) == true;
+        return isLearned ? $"{Replicas}" : null;
+    }
+
+    private void ObserveExit(int? exitCode)
+    {
+        if (exitCode is null)
+        {
+            _exitedAt = null;
+            return;
+        }
+
+        _exitedAt ??= Now;
+        if (exitCode == 0 && CanAnswer && Now - _exitedAt > Steadiness.ExitTime)
+        {
+            IsDetached = true;
+        }
+    }
 
     private void Observe(JournalEntry entry)
     {
@@ -266,14 +315,22 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         if (entry.Kind == JournalKind.Call && !_hasCalled)
         {
             // The first call is a SUBSCRIBE, whose detail is the id that it asks for.
-            (_hasCalled, _firstId) = (true, entry.Detail);
+            _hasCalled = true;
+            _firstId = entry.Detail;
         }
     }
 
     /// <summary>A batch job that has succeeded is not started again.</summary>
-    private bool IsRestartedAfter(int code) => Assumptions.IsSupervised && Name is not null
-        && (code != 0 || Assumptions.Kind != FrameworkKind.Batch);
+    private bool IsRestartedAfter(int code)
+    {
+        var isFinishedJob = code == 0 && Assumptions.Kind == FrameworkKind.Batch;
+        return Assumptions.IsSupervised && Name is not null && !isFinishedJob;
+    }
 
-    private bool IsMeant(Framework framework) => (Assumptions.Id ?? framework.Id) == framework.Id
-        && (Assumptions.Name ?? framework.Info.Name) == framework.Info.Name;
+    private bool IsUnderTest(Framework framework)
+    {
+        var matchesId = Assumptions.Id is null || Assumptions.Id == framework.Id;
+        var matchesName = Assumptions.Name is null || Assumptions.Name == framework.Info.Name;
+        return matchesId && matchesName;
+    }
 }

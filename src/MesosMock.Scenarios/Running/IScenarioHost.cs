@@ -10,7 +10,7 @@ internal interface IScenarioHost
     int? ExitCode { get; }
 
     /// <summary>How long a framework may take to subscribe; null for no limit of its own.</summary>
-    TimeSpan? Patience { get; }
+    TimeSpan? SubscribeTimeout { get; }
 
     /// <summary>The cluster is ready for the framework. Called once.</summary>
     void StartFramework();
@@ -32,4 +32,10 @@ internal interface IScenarioHost
 /// <summary>What came of a line.</summary>
 /// <param name="Sequence">The number of its entry in the journal; null without one.</param>
 /// <param name="Refusal">Why it was not done; null if it was.</param>
-internal sealed record LineOutcome(long? Sequence, string? Refusal);
+internal sealed record LineOutcome(long? Sequence, string? Refusal)
+{
+    /// <summary>The line was done, and has no entry in the journal.</summary>
+    public static LineOutcome Done { get; } = new(Sequence: null, Refusal: null);
+
+    public static LineOutcome Refused(string reason) => new(Sequence: null, reason);
+}

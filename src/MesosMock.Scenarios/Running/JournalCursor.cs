@@ -9,27 +9,38 @@ namespace MesosMock.Scenarios.Running;
 /// <param name="after">The entry before the first that is read.</param>
 internal sealed class JournalCursor(IClusterJournal journal, long after)
 {
-    private const int EvidenceMax = 20;
+    private const int EvidenceAtEachEnd = 10;
+    private const int DecisiveActionsMax = 4;
+    private const int DecisiveEntriesMax = 5;
+    private const int DecisiveStreamEntriesMax = 2;
 
     private readonly JournalEntry[] _buffer = new JournalEntry[64];
     private long _seen = after;
 
-    /// <summary>Hands on the new entries.</summary>
-    /// <returns>Whether there were none that the journal has forgotten.</returns>
-    public bool Read(Action<JournalEntry> take)
+    /// <summary>Passes each new entry to a callback.</summary>
+    /// <returns>False if the journal has dropped some of them.</returns>
+    public bool Read(Action<JournalEntry> onEntry)
     {
-        var isWhole = true;
-        while (journal.Read(_seen, _buffer) is > 0 and var count)
+        var isComplete = true;
+        while (true)
         {
-            isWhole &= _buffer[0].Sequence == _seen + 1;
+            var count = journal.Read(_seen, _buffer);
+            if (count == 0)
+            {
+                return isComplete;
+            }
+
+            if (_buffer[0].Sequence != _seen + 1)
+            {
+                isComplete = false;
+            }
+
             _seen = _buffer[count - 1].Sequence;
             foreach (var entry in _buffer.AsSpan(0, count))
             {
-                take(entry);
+                onEntry(entry);
             }
         }
-
-        return isWhole;
     }
 
     /// <summary>The first, the last and the decisive ones of the new entries.</summary>
@@ -39,34 +50,31 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         var all = new List<JournalEntry>();
         Read(entry =>
         {
-            if (IsTelling(entry))
+            if (IsRelevant(entry))
             {
                 all.Add(entry);
             }
         });
-        var places = Enumerable.Range(0, all.Count).ToList();
-        HashSet<int> decisive =
-        [
-            .. places.Where(at => all[at].Kind == JournalKind.Action).Take(4),
-            .. places.Where(at => tasks.Contains(all[at].Task)).TakeLast(5),
-            .. places.Where(at => all[at].Kind
-                is JournalKind.Stream or JournalKind.End or JournalKind.Refusal).TakeLast(2),
-            .. places.Where(at => all[at].Kind == JournalKind.Note).TakeLast(1),
-            .. places.TakeLast(tasks.Count > 0 ? 0 : 5),
-        ];
-        int[] kept =
-        [
-            .. decisive.Union(places.Take(EvidenceMax / 2)).Union(places.TakeLast(EvidenceMax / 2))
-                .Order(),
-        ];
-        return
-        [
-            .. kept.Zip(kept.Prepend(-1), (at, before) => EvidenceOf(all[at]) with
+
+        var decisive = FindDecisive(all, tasks);
+        var evidence = new List<Evidence>();
+        var leftOut = 0;
+        foreach (var (index, entry) in all.Index())
+        {
+            var isDecisive = decisive.Contains(entry.Sequence);
+            var isAtAnEnd = index < EvidenceAtEachEnd || index >= all.Count - EvidenceAtEachEnd;
+            if (isDecisive || isAtAnEnd)
             {
-                LeftOut = at - before - 1,
-                IsDecisive = decisive.Contains(at),
-            }),
-        ];
+                evidence.Add(EvidenceOf(entry) with { LeftOut = leftOut, IsDecisive = isDecisive });
+                leftOut = 0;
+            }
+            else
+            {
+                leftOut++;
+            }
+        }
+
+        return evidence;
     }
 
     /// <summary>The findings that were made or repeated in the time of the new entries.</summary>
@@ -82,25 +90,51 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         {
             // A repetition keeps the evidence of the first time.
             var isOfEarlier = finding.Evidence is [.., var last] && last <= _seen;
-            return isOfEarlier && finding.Count > counts.GetValueOrDefault(finding.Number, 1)
-                ? new(finding, [])
-                : new(finding, [.. finding.Evidence.SelectMany(Find).Select(EvidenceOf)])
-                {
-                    IsLate = isOfEarlier,
-                };
+            var isRepeated = finding.Count > counts.GetValueOrDefault(finding.Number, 1);
+            if (isOfEarlier && isRepeated)
+            {
+                return new ProvenFinding(finding, Evidence: []);
+            }
+
+            var evidence = finding.Evidence.SelectMany(Find).Select(EvidenceOf);
+            return new ProvenFinding(finding, [.. evidence]) { IsLate = isOfEarlier };
         }
     }
 
+    /// <summary>The sequence numbers of the few entries that explain a verdict.</summary>
+    private static HashSet<long> FindDecisive(List<JournalEntry> all, IReadOnlyList<string> tasks)
+    {
+        var actions = all.Where(entry => entry.Kind == JournalKind.Action);
+        var ofTasks = tasks.Count > 0 ? all.Where(entry => tasks.Contains(entry.Task)) : all;
+        var ofStream = all.Where(
+            entry => entry.Kind is JournalKind.Stream or JournalKind.End or JournalKind.Refusal);
+        var notes = all.Where(entry => entry.Kind == JournalKind.Note);
+        JournalEntry[] decisive =
+        [
+            .. actions.Take(DecisiveActionsMax),
+            .. ofTasks.TakeLast(DecisiveEntriesMax),
+            .. ofStream.TakeLast(DecisiveStreamEntriesMax),
+            .. notes.TakeLast(1),
+        ];
+        return [.. decisive.Select(entry => entry.Sequence)];
+    }
+
     /// <returns>None if the journal has forgotten it.</returns>
-    private JournalEntry[] Find(long sequence) =>
-        journal.Read(sequence - 1, _buffer.AsSpan(0, 1)) == 1 && _buffer[0].Sequence == sequence
-            ? [_buffer[0]]
-            : [];
+    private JournalEntry[] Find(long sequence)
+    {
+        var count = journal.Read(sequence - 1, _buffer.AsSpan(0, 1));
+        var entry = _buffer[0];
+        return count == 1 && entry.Sequence == sequence ? [entry] : [];
+    }
 
-    private static Evidence EvidenceOf(JournalEntry entry) =>
-        new(entry.Sequence, DateTime.UnixEpoch.AddTicks(entry.Time.Ticks), TextOf(entry), 0);
+    private static Evidence EvidenceOf(JournalEntry entry)
+    {
+        var time = DateTime.UnixEpoch.AddTicks(entry.Time.Ticks);
+        var text = PrefixOf(entry.Kind) + ShortId.Shorten(Shorten(entry).Text);
+        return new Evidence(entry.Sequence, time, text, LeftOut: 0);
+    }
 
-    private static bool IsTelling(JournalEntry entry) => entry.Kind switch
+    private static bool IsRelevant(JournalEntry entry) => entry.Kind switch
     {
         JournalKind.Call => entry.Type is not ("ACKNOWLEDGE" or "DECLINE"),
         JournalKind.Event => entry.Type is not ("OFFERS" or "HEARTBEAT")
@@ -115,7 +149,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
     };
 
     /// <summary>The arrows are those of the framework's side: calls go out.</summary>
-    private static string TextOf(JournalEntry entry) => entry.Kind switch
+    private static string PrefixOf(JournalKind kind) => kind switch
     {
         JournalKind.Call => "-> ",
         JournalKind.Event => "<- ",
@@ -124,15 +158,23 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         JournalKind.Lint => "lint ",
         JournalKind.Stream or JournalKind.End => "stream: ",
         _ => "",
-    } + ShortId.Shorten(Shorten(entry).Text);
+    };
 
     /// <summary>Ids of agents and offers lose the master's id, as in selectors.</summary>
-    private static JournalEntry Shorten(JournalEntry entry) => entry with
+    private static JournalEntry Shorten(JournalEntry entry)
     {
-        Agent = entry.Agent is { } agent ? SelectorMatcher.Suffix(agent) : null,
-        Detail = entry is { Kind: JournalKind.Call, Type: "ACCEPT", Detail: not null }
-            or { Kind: JournalKind.Event, Type: "RESCIND", Detail: not null }
-                ? SelectorMatcher.Suffix(entry.Detail)
-                : entry.Detail,
-    };
+        if (entry.Agent is { } agent)
+        {
+            entry = entry with { Agent = SelectorMatcher.Suffix(agent) };
+        }
+
+        var namesOffer = entry is { Kind: JournalKind.Call, Type: "ACCEPT" }
+            or { Kind: JournalKind.Event, Type: "RESCIND" };
+        if (namesOffer && entry.Detail is { } offer)
+        {
+            entry = entry with { Detail = SelectorMatcher.Suffix(offer) };
+        }
+
+        return entry;
+    }
 }

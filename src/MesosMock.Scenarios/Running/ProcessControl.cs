@@ -15,14 +15,14 @@ internal sealed class ProcessControl(IScenarioHost host)
     public void Advance(TimeSpan now)
     {
         _now = now;
-        if (_backAt <= now)
+        if (IsDown && _backAt <= now)
         {
             _ = ContinueAsync(); // the host awaits its changes when a scenario ends
         }
     }
 
-    /// <summary>Completes at once, or without a time to stay down when the process is back.
-    /// </summary>
+    /// <summary>Stops the process for a time. If that time is zero, the task completes when the
+    /// process is back; otherwise it completes at once.</summary>
     public Task<LineOutcome> StopAsync(bool isPause, TimeSpan down)
     {
         if (IsDown && _isPaused && !isPause)
@@ -30,19 +30,33 @@ internal sealed class ProcessControl(IScenarioHost host)
             _ = ContinueAsync(); // the host keeps its changes in order
         }
 
-        // A process that is down already only stays down longer.
-        if (!IsDown && host.Stop(_isPaused = isPause) is { } refusal)
+        if (!IsDown)
         {
-            return Task.FromResult(new LineOutcome(null, refusal));
+            _isPaused = isPause;
+            if (host.Stop(isPause) is { } refusal)
+            {
+                return Task.FromResult(LineOutcome.Refused(refusal));
+            }
         }
 
-        _backAt = _backAt > _now + down ? _backAt : _now + down;
-        return OutcomeOfAsync(_backAt == _now ? ContinueAsync() : Task.CompletedTask);
+        // A process that is down already only stays down longer.
+        var backAt = _now + down;
+        if (_backAt is null || _backAt < backAt)
+        {
+            _backAt = backAt;
+        }
+
+        if (_backAt == _now)
+        {
+            return OutcomeOfAsync(ContinueAsync());
+        }
+
+        return Task.FromResult(LineOutcome.Done);
 
         static async Task<LineOutcome> OutcomeOfAsync(Task change)
         {
             await change.ConfigureAwait(false);
-            return new(null, null);
+            return LineOutcome.Done;
         }
     }
 

@@ -21,12 +21,12 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>Whether the mock itself failed.</summary>
     public bool IsInternalError { get; init; }
 
-    /// <summary>That the mock stood still; null if it did not.</summary>
+    /// <summary>Says how long the mock has stalled; null if it has not.</summary>
     public Doubt? Standstill { get; init; }
 
     public TimeSpan Duration { get; init; }
 
-    public SeenFramework Framework { get; init; } = new(null, null, null);
+    public SeenFramework Framework { get; init; } = SeenFramework.None;
 
     public Timeline Timeline { get; init; } = Timeline.Empty;
 
@@ -35,20 +35,46 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>The last lines that the framework's process wrote.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 
-    /// <summary>A need that is not met does not take back a failure before it.</summary>
-    public Verdict Verdict => Steps.Select(step => step.Verdict)
-        .Where(verdict => verdict != Verdict.NotApplicable || !HasFailure)
-        .Append(AbortReason is null ? Verdict.Pass : Verdict.Unclear).Max();
+    /// <summary>The worst verdict of its steps. An abort makes it at least unclear.</summary>
+    public Verdict Verdict
+    {
+        get
+        {
+            var verdicts = Steps.Select(step => step.Verdict).ToHashSet();
+            if (HasFailure)
+            {
+                // A need that is not met does not take back a failure before it.
+                verdicts.Remove(Verdict.NotApplicable);
+            }
+
+            verdicts.Add(AbortReason is null ? Verdict.Pass : Verdict.Unclear);
+            return verdicts.Max();
+        }
+    }
 
     public bool HasFailure => Steps.Any(step => step.Verdict == Verdict.Fail);
 
     /// <summary>The exit code of the program after these scenarios.</summary>
-    public static int ExitCodeOf(IReadOnlyList<ScenarioResult> results) =>
-        results.Any(result => result.IsInternalError) ? ExitCodes.Internal
-        : results.Any(result => result.HasFailure) ? ExitCodes.Refused
-        : results.Any(result => result.HasNoFramework) ? ExitCodes.NotReachable
-        : results.Any(result => result.Verdict == Verdict.Unclear) ? ExitCodes.Broken
-        : ExitCodes.Good;
+    public static int ExitCodeOf(IReadOnlyList<ScenarioResult> results)
+    {
+        if (results.Any(result => result.IsInternalError))
+        {
+            return ExitCodes.Internal;
+        }
+
+        if (results.Any(result => result.HasFailure))
+        {
+            return ExitCodes.Refused;
+        }
+
+        if (results.Any(result => result.HasNoFramework))
+        {
+            return ExitCodes.NotReachable;
+        }
+
+        var isUnclear = results.Any(result => result.Verdict == Verdict.Unclear);
+        return isUnclear ? ExitCodes.Broken : ExitCodes.Good;
+    }
 
     /// <summary>The word of reports for a verdict.</summary>
     public static string WordOf(Verdict verdict) => verdict switch
@@ -61,10 +87,12 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 
 /// <summary>The framework under test at the end of a scenario.</summary>
 /// <param name="Info">What it has subscribed with; null if none subscribed.</param>
-/// <param name="Level">How many tasks it keeps running; null if that was not learned.</param>
+/// <param name="Replicas">How many tasks it keeps running; null if that was not learned.</param>
 /// <param name="Naming">How its work was told apart; null if that was not learned.</param>
-internal sealed record SeenFramework(FrameworkInfo? Info, int? Level, string? Naming)
+internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string? Naming)
 {
+    public static SeenFramework None { get; } = new(Info: null, Replicas: null, Naming: null);
+
     public string? Name => Info?.Name;
 
     /// <summary>Why it was not steady; null if it was.</summary>
@@ -98,7 +126,7 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Level, string? Na
     public bool HasVolumes { get; init; }
 
     /// <summary>The work that has finished, if it is a batch job.</summary>
-    public JobOutcome Job { get; init; } = new([], null);
+    public JobOutcome Job { get; init; } = new(Finished: [], ExitCode: null);
 
     /// <summary>The names of the frameworks that were not judged.</summary>
     public IReadOnlyList<string> Others { get; init; } = [];
@@ -125,6 +153,12 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
 
     /// <summary>Whether it is optional, and could not be done.</summary>
     public bool IsLeftOut { get; init; }
+
+    /// <summary>Whether the scenario was aborted during this step. The details say why.</summary>
+    public bool IsAborted { get; init; }
+
+    /// <summary>How many entries its unmet condition has counted; null without one.</summary>
+    public int? EntryCount { get; init; }
 
     /// <summary>Why its <c>steady</c> never held; null for other steps.</summary>
     public Problem? Problem { get; init; }

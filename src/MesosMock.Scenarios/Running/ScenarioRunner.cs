@@ -54,8 +54,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     public ScenarioRunner(MasterServer server, ClientSetup setup, RunPlan plan, TimeProvider time)
     {
         _setup = setup;
-        (_server, _plan, _time, _start) = (server, plan, time, time.GetTimestamp());
-        _subject = new(this, server.Journal);
+        _server = server;
+        _plan = plan;
+        _time = time;
+        _start = time.GetTimestamp();
+        _subject = new FrameworkUnderTest(this, server.Journal);
         server.Watch(AfterTurn);
     }
 
@@ -66,8 +69,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     /// <summary>Completes when the framework has subscribed, or this runner has ended.</summary>
     public Task Subscribed => _subscribed.Task;
 
-    public TimeSpan? Patience =>
+    public TimeSpan? SubscribeTimeout =>
         _plan is { Command: null, StartFramework: null } ? _plan.PatienceByHand : SubscribeTime;
+
+    /// <summary>Completes when the newest action has its reply.</summary>
+    public Task LastAction { get; private set; } = Task.CompletedTask;
 
     public IPEndPoint EndPoint => _server.EndPoint;
 
@@ -106,14 +112,20 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         };
         var refusals = new RefusalLog();
         var server = await MasterServer.StartAsync(options, refusals, time);
-        var runner = new ScenarioRunner(server, new(options, server), plan, time)
+        var setup = new ClientSetup(options, server);
+        var runner = new ScenarioRunner(server, setup, plan, time)
         {
             Refusals = refusals,
             OwnsServer = true,
             ZooKeeper = server.ZooKeeperRelayUrl?.Reveal() ?? options.ZooKeeper,
         };
-        if (plan.Reset is { } reset
-            && await runner.RunShellAsync("--reset", reset, cancellationToken) is { } failure)
+        if (plan.Reset is null)
+        {
+            return runner;
+        }
+
+        var failure = await runner.RunShellAsync("--reset", plan.Reset, cancellationToken);
+        if (failure is not null)
         {
             await runner.DisposeAsync();
             cancellationToken.ThrowIfCancellationRequested();
@@ -128,7 +140,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     {
         _result = null;
         _isInterrupted = cancellationToken.IsCancellationRequested;
-        _interpreter = new(scenario, this, _server.Journal, _subject);
+        _interpreter = new ScenarioInterpreter(scenario, this, _server.Journal, _subject);
         using var ticks = new PeriodicTimer(TickInterval, _time);
         while (_result is null && !_server.Fault.IsCompleted)
         {
@@ -140,7 +152,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
         RunDeferred();
         await _changes;
-        var result = _result ?? new(scenario, [])
+        var result = _result ?? new ScenarioResult(scenario, Steps: [])
         {
             AbortReason = $"stopped by an internal error: {await _server.Fault}",
             IsInternalError = true,
@@ -160,10 +172,22 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     public async ValueTask DisposeAsync()
     {
-        // While the mock is there, so that the framework can take its leave.
-        IFrameworkProcess?[] children = [.. _workers.Keys.Where(TryTake), _framework];
-        await Task.WhenAll(
-            children.OfType<IFrameworkProcess>().Select(child => child.DisposeAsync().AsTask()));
+        // The processes end before the mock does, so that the framework can unsubscribe.
+        var children = new List<IFrameworkProcess>();
+        foreach (var worker in _workers.Keys)
+        {
+            if (TryTake(worker))
+            {
+                children.Add(worker);
+            }
+        }
+
+        if (_framework is { } framework)
+        {
+            children.Add(framework);
+        }
+
+        await Task.WhenAll(children.Select(child => child.DisposeAsync().AsTask()));
         _state.Dispose();
         _subscribed.TrySetResult();
         if (OwnsServer)
@@ -189,11 +213,19 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         }
 
         var done = new TaskCompletionSource<LineOutcome>();
+        LastAction = done.Task;
         _server.Console.Act(line, reply =>
         {
-            done.SetResult(reply.Content is ReplyContent.Action { Result: var result }
-                ? new(result.Sequence, null)
-                : new(null, reply.Body));
+            if (reply.Content is ReplyContent.Action { Result: var result })
+            {
+                _plan.OnAction?.Invoke(result.Sequence, line);
+                done.SetResult(new LineOutcome(result.Sequence, Refusal: null));
+            }
+            else
+            {
+                done.SetResult(new LineOutcome(Sequence: null, reply.Body));
+            }
+
             _server.Tick();
         });
         return done.Task;
@@ -202,37 +234,36 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     public string? Stop(bool isPause)
     {
         // The kill comes later, outside the turn. A suspended process does nothing until then.
-        var isSuspended = _framework?.TrySuspend(true);
-        if (!IsStarted || (isPause && isSuspended == false))
+        var cannotSuspend = _framework is { } framework && !framework.TrySuspend(isSuspended: true);
+        if (!IsStarted)
         {
-            return IsStarted
-                ? "pause needs a framework in a process of its own, and a system with signals"
-                : "restart, pause and crash need the framework's command after --";
+            return "restart, pause and crash need the framework's command after --";
+        }
+
+        if (isPause && cannotSuspend)
+        {
+            return "pause needs a framework in a process of its own, and a system with signals";
         }
 
         // On a busy computer a kill takes seconds, in which the stream is still open.
         _isPaused = isPause;
-        _server.PauseLinter(true);
-        Interlocked.Add(ref _kills, isPause ? 0 : 1);
-        _ = ChangeAsync(isPause ? () => Task.FromResult(_framework?.TrySuspend(true)) : KillAsync);
+        _server.PauseLinter(isPaused: true);
+
+        // PlayAsync awaits these changes at its end.
+        if (isPause)
+        {
+            _ = ChangeAsync(SuspendAsync);
+        }
+        else
+        {
+            Interlocked.Increment(ref _kills);
+            _ = ChangeAsync(KillAsync);
+        }
+
         return null;
     }
 
-    public Task ContinueAsync()
-    {
-        return _isPaused
-            ? ChangeAsync(() =>
-            {
-                _server.PauseLinter(false);
-                return Task.FromResult(_framework?.TrySuspend(false));
-            })
-            : ChangeAsync(() =>
-            {
-                StartProcess();
-                Interlocked.Decrement(ref _kills);
-                return Task.CompletedTask;
-            });
-    }
+    public Task ContinueAsync() => ChangeAsync(_isPaused ? ResumeAsync : RestartAsync);
 
     public void Report(StepResult result) => _deferred.Enqueue(() => _plan.OnStep(result));
 
@@ -298,19 +329,23 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             // One slow evaluation, as on a busy computer, must not cause a long pause.
             var end = _time.GetElapsedTime(_start);
             var rest = (end - now) * PauseFactor;
-            _nextLookAt = end + (rest < TickInterval ? rest : TickInterval);
+            _nextLookAt = end + Durations.Min(rest, TickInterval);
         }
     }
 
     private void StartProcess()
     {
-        _framework = _plan.Command is { } words
-            ? new ChildProcess(
-                ProgramStart.Of([.. words.Select(Settings.FillWithAddress)]),
-                Settings,
-                _time,
-                new() { OnOutput = (text, _) => _plan.OnOutput?.Invoke(text) })
-            : _plan.StartFramework?.Invoke();
+        if (_plan.Command is { } words)
+        {
+            var start = ProgramStart.Of([.. words.Select(Settings.FillWithAddress)]);
+            var options = new ChildOptions { OnOutput = (text, _) => _plan.OnOutput?.Invoke(text) };
+            _framework = new ChildProcess(start, Settings, _time, options);
+        }
+        else
+        {
+            _framework = _plan.StartFramework?.Invoke();
+        }
+
         IsStarted |= _framework is not null;
     }
 
@@ -318,7 +353,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private Task ChangeAsync(Func<Task> change)
     {
         var started = new TaskCompletionSource<Task>();
-        _deferred.Enqueue(() => started.SetResult(_changes = RunAsync(_changes)));
+        _deferred.Enqueue(() =>
+        {
+            _changes = RunAsync(_changes);
+            started.SetResult(_changes);
+        });
         return started.Task.Unwrap();
 
         async Task RunAsync(Task earlier)
@@ -328,26 +367,60 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         }
     }
 
+    private Task SuspendAsync()
+    {
+        _framework?.TrySuspend(isSuspended: true);
+        return Task.CompletedTask;
+    }
+
+    private Task ResumeAsync()
+    {
+        _server.PauseLinter(isPaused: false);
+        _framework?.TrySuspend(isSuspended: false);
+        return Task.CompletedTask;
+    }
+
+    private Task RestartAsync()
+    {
+        StartProcess();
+        Interlocked.Decrement(ref _kills);
+        return Task.CompletedTask;
+    }
+
     private async Task KillAsync()
     {
         var old = _framework;
         _framework = null;
-        await (old?.KillAsync() ?? ValueTask.CompletedTask);
+        if (old is not null)
+        {
+            await old.KillAsync();
+        }
+
         _server.PauseLinter(_isPaused);
     }
 
-    private async Task<LineOutcome> WorkAsync() => new(
-        null,
-        _plan.GiveWork is { } give ? await give()
-        : _plan.Work is { } line ? await RunShellAsync("--work", line, CancellationToken.None)
-        : "work needs --work CMD");
+    private async Task<LineOutcome> WorkAsync()
+    {
+        if (_plan.GiveWork is { } giveWork)
+        {
+            return new LineOutcome(Sequence: null, Refusal: await giveWork());
+        }
+
+        if (_plan.Work is null)
+        {
+            return LineOutcome.Refused("work needs --work CMD");
+        }
+
+        var failure = await RunShellAsync("--work", _plan.Work, CancellationToken.None);
+        return new LineOutcome(Sequence: null, failure);
+    }
 
     /// <returns>Why the command of an option has failed; null if it has not.</returns>
     private async Task<string?> RunShellAsync(
         string option, string line, CancellationToken cancellationToken)
     {
         var start = ProgramStart.OfShell(line, Settings.FillWithAddress);
-        var worker = new ChildProcess(start, Settings, _time, new());
+        var worker = new ChildProcess(start, Settings, _time, new ChildOptions());
         _workers[worker] = true;
         await worker.WaitAsync().WaitAsync(_plan.WorkTimeMax, _time, cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -357,10 +430,14 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
                 + $"{DurationText.Format(_plan.WorkTimeMax)}; it must do its job and exit";
         }
 
-        var failure = worker.ExitCode is not 0 and var code
-            ? $"the command of {option} exited with code {code}"
-                + (worker.LastLines is [.., var last] ? $": {last}" : "")
-            : null;
+        var code = worker.ExitCode;
+        string? failure = null;
+        if (code != 0)
+        {
+            var output = worker.LastLines is [.., var last] ? $": {last}" : "";
+            failure = $"the command of {option} exited with code {code}{output}";
+        }
+
         if (worker.IsGone && TryTake(worker))
         {
             await worker.DisposeAsync();
@@ -369,12 +446,24 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         return failure;
     }
 
-    /// <summary>Who takes a worker ends it.</summary>
+    /// <summary>Removes a worker from the list. The caller that gets true must end it.</summary>
     private bool TryTake(ChildProcess worker) => _workers.TryRemove(worker, out _);
 
-    private string DescribeAddress() => string.Join(", ", _setup.Masters)
-        + (_setup.CaFile is { } authority ? $" with the authority in {authority}" : "")
-        + (_setup.CertFile is { } client ? $" and a client's certificate in {client}" : "");
+    private string DescribeAddress()
+    {
+        var text = string.Join(", ", _setup.Masters);
+        if (_setup.CaFile is { } authority)
+        {
+            text += $" with the authority in {authority}";
+        }
+
+        if (_setup.CertFile is { } client)
+        {
+            text += $" and a client's certificate in {client}";
+        }
+
+        return text;
+    }
 }
 
 /// <summary>The programs of a run, and who hears of its progress.</summary>
@@ -417,6 +506,13 @@ internal sealed record RunPlan(IReadOnlyList<string>? Command, string? Work)
     /// <summary>Gets each verdict of a step as it comes.</summary>
     public Action<StepResult> OnStep { get; init; } = _ => { };
 
-    public bool Mentions(string placeholder) => string.Concat([.. Command ?? [], Work, Reset])
-        .Contains(placeholder, StringComparison.Ordinal);
+    /// <summary>Gets the sequence number and the line of each action that was done, on any thread;
+    /// null for nobody.</summary>
+    public Action<long, string>? OnAction { get; init; }
+
+    public bool Mentions(string placeholder)
+    {
+        var allCommands = string.Concat(Command ?? []) + Work + Reset;
+        return allCommands.Contains(placeholder, StringComparison.Ordinal);
+    }
 }

@@ -4,7 +4,7 @@ namespace MesosMock.Scenarios.Running;
 
 /// <summary>The variables of a running scenario.</summary>
 /// <param name="given">Those of its file.</param>
-/// <param name="subject">Knows the ready-made ones.</param>
+/// <param name="subject">Knows the built-in ones.</param>
 internal sealed partial class ScenarioVariables(
     IReadOnlyDictionary<string, string> given, FrameworkUnderTest subject)
 {
@@ -12,26 +12,51 @@ internal sealed partial class ScenarioVariables(
 
     public void Set(string name, long number) => _values[name] = $"{number}";
 
-    /// <summary>The ready-made variables of a step that have no value yet.</summary>
+    /// <summary>The built-in variables of a step that have no value yet.</summary>
     /// <param name="step">The step.</param>
     /// <param name="withLines">Whether those of its action lines count.</param>
-    public IEnumerable<string> FindOpen(Step step, bool withLines = true) =>
-        (withLines ? step.Lines : []).Concat(step.Counts.Select(count => count.Value))
-            .Append(step.Expression ?? "").Append(step.Following ?? "").Append(step.Because ?? "")
-            .SelectMany(Template.NamesIn)
-            .Where(name => Template.ReadyMade.Contains(name) && !_values.ContainsKey(name));
+    public IEnumerable<string> FindUnresolved(Step step, bool withLines = true)
+    {
+        var texts = new List<string?>();
+        if (withLines)
+        {
+            texts.AddRange(step.Lines);
+        }
 
-    /// <summary>Gives a ready-made variable its value for the rest of the run.</summary>
+        texts.AddRange(step.Counts.Select(count => count.Value));
+        texts.AddRange([step.Expression, step.Following, step.Because]);
+        var names = texts.OfType<string>().SelectMany(Template.NamesIn);
+        return names.Where(name => Template.BuiltIn.Contains(name) && !_values.ContainsKey(name));
+    }
+
+    /// <summary>Gives the built-in variables of a step their values, in order.</summary>
+    /// <returns>The first that has no value yet; null if all have one.</returns>
+    public string? ResolveAll(Step step, bool withLines)
+    {
+        foreach (var name in FindUnresolved(step, withLines))
+        {
+            if (!TryResolve(name))
+            {
+                return name;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Gives a built-in variable its value for the rest of the run.</summary>
     /// <returns>Whether it has one by now.</returns>
-    public bool TryFix(string name) =>
+    public bool TryResolve(string name) =>
         subject.Find(name) is { } value && _values.TryAdd(name, value);
 
     public string Fill(string text) => Template.Fill(text, _values.GetValueOrDefault);
 
     /// <summary>The journal knows a framework by its name, and a selector does, too.</summary>
-    public string FillExpression(string text) => Fill(FrameworkField().Replace(
-        text,
-        _ => $"framework={(subject.Name is [_, ..] name ? NoLetter().Replace(name, "?") : "*")}"));
+    public string FillExpression(string text)
+    {
+        var glob = string.IsNullOrEmpty(subject.Name) ? "*" : NoLetter().Replace(subject.Name, "?");
+        return Fill(FrameworkField().Replace(text, $"framework={glob}"));
+    }
 
     [GeneratedRegex("""\bframework\s*=\s*\{framework\}""")]
     private static partial Regex FrameworkField();

@@ -15,41 +15,47 @@ internal sealed class StepResults(
     public void Begin(Scenario scenario)
     {
         _start = journal.Last;
-        var expectsOnlySteady = scenario.AllSteps.All(
-            step => step is { Verb: not Verb.Expect } or { Expression: SteadyCondition.Word });
+        var expectsOnlySteady = scenario.AllSteps
+            .Where(step => step.Verb == Verb.Expect)
+            .All(step => step.Expression == SteadyCondition.Word);
         var last = scenario.Steps.LastOrDefault(
             step => step.Verb is Verb.Expect or Verb.Do or Verb.Crash or Verb.Repeat);
         _closing = expectsOnlySteady && last is { Verb: Verb.Expect } ? last : null;
     }
 
-    /// <summary>Of the rounds of a step, the first of the worst is kept.</summary>
+    /// <summary>Reports a result, and keeps it if it is the step's worst so far.</summary>
     public void Record(StepResult result)
     {
         result = subject.Weigh(result);
         if (result.Verdict == Verdict.Pass && ReferenceEquals(result.Step, _closing)
             && subject.IsUntested(_start))
         {
-            result = result.AsUnclear(new(DoubtKind.NotInjected));
+            result = result.AsUnclear(new Doubt(DoubtKind.NotInjected));
         }
 
         host.Report(result);
-        if (!(_results.GetValueOrDefault(result.Step.Number)?.Verdict >= result.Verdict))
+        var earlier = _results.GetValueOrDefault(result.Step.Number);
+        if (earlier is null || result.Verdict > earlier.Verdict)
         {
             _results[result.Step.Number] = result;
         }
     }
 
     /// <summary>Says how the later rounds of a step with <c>every</c> have gone.</summary>
-    public void NoteRounds(Step step, int rounds, int refused, string reason) =>
-        _results[step.Number] = _results[step.Number] with
+    public void NoteRounds(Step step, int rounds, int refused, string reason)
+    {
+        var note = $"{rounds} rounds";
+        if (refused > 0)
         {
-            Details = [$"{rounds} rounds"
-                + (refused > 0 ? $"; {refused} refused, the last: {reason}" : "")],
-        };
+            note += $"; {refused} refused, the last: {reason}";
+        }
 
-    /// <summary>The entry that events count from is evidence, too.</summary>
+        _results[step.Number] = _results[step.Number] with { Details = [note] };
+    }
+
+    /// <summary>The evidence from an entry on, including that entry.</summary>
     public IReadOnlyList<Evidence> EvidenceSince(long since) =>
-        new JournalCursor(journal, Math.Max(0, since - 1)).ReadEvidence([]);
+        new JournalCursor(journal, after: Math.Max(0, since - 1)).ReadEvidence(tasks: []);
 
     /// <summary>What came of the scenario, without its findings.</summary>
     /// <param name="scenario">The scenario.</param>

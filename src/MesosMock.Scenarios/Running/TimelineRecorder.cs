@@ -47,7 +47,9 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     {
         _now = (simulator.Now - start).TotalSeconds;
         var isConnected = frameworks.Any(framework => framework.CanAnswer);
-        Move(_stream, isConnected ? Phase.Well : Phase.Away, isConnected ? "connected" : "away");
+        var phase = isConnected ? Phase.Well : Phase.Away;
+        var state = isConnected ? "connected" : "away";
+        SetState(_stream, phase, state);
         foreach (var agent in simulator.AgentTable.All)
         {
             Observe(agent);
@@ -56,12 +58,13 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         foreach (var task in frameworks.SelectMany(framework => framework.Tasks).Where(IsNew))
         {
             var work = WorkCensus.PieceOf(task, known);
-            var lane = _live[task] = new(LaneKind.Task, task.Id.Value, work)
+            var lane = new Lane(LaneKind.Task, task.Id.Value, work)
             {
                 Agent = SelectorMatcher.ShortIdOf(task.Agent),
                 IsLaunch = _hasLooked,
             };
-            Keep(_tasks, lane, LanesMax);
+            _live[task] = lane;
+            AddUpTo(_tasks, lane, LanesMax);
         }
 
         foreach (var (task, lane) in _live)
@@ -71,8 +74,11 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
         _hasLooked = true;
 
-        bool IsNew(ClusterTask task) =>
-            !_live.ContainsKey(task) && (_hasLooked || !task.State.IsTerminal());
+        bool IsNew(ClusterTask task)
+        {
+            var hasEndedBeforeStart = !_hasLooked && task.State.IsTerminal();
+            return !_live.ContainsKey(task) && !hasEndedBeforeStart;
+        }
     }
 
     /// <summary>Takes note of an entry of the journal.</summary>
@@ -83,21 +89,21 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         var at = Math.Max(0, (entry.Time - start).TotalSeconds);
         if (entry.Kind == JournalKind.Action)
         {
-            Keep(_marks, new(at, entry.Text), MarksMax);
+            AddUpTo(_marks, new Moment(at, entry.Text), MarksMax);
         }
         else if (entry is { Kind: JournalKind.Fault, Type: not Failover }
             && entry.State == EnumNames<FaultMoment>.Name(FaultMoment.Expired))
         {
-            Keep(_marks, new(at, $"{entry.Type} ends"), MarksMax);
+            AddUpTo(_marks, new Moment(at, $"{entry.Type} ends"), MarksMax);
         }
-        else if (isOwn && entry is { Kind: JournalKind.Call } or { Type: Timeline.Offers })
+        else if (isOwn && IsCallOrOffers(entry))
         {
-            Keep(_messages, new(at, entry.Type), CallsMax);
+            AddUpTo(_messages, new Moment(at, entry.Type), CallsMax);
         }
     }
 
     /// <summary>Takes note of a line that the journal knows nothing of.</summary>
-    public void Mark(string line) => Keep(_marks, new(_now, line), MarksMax);
+    public void Mark(string line) => AddUpTo(_marks, new Moment(_now, line), MarksMax);
 
     /// <summary>What there is so far. Agents that were always well are left out.</summary>
     public Timeline Close() => new(
@@ -111,6 +117,24 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         _messages,
         _isIncomplete);
 
+    private static bool IsCallOrOffers(in JournalEntry entry) =>
+        entry.Kind == JournalKind.Call || entry.Type == Timeline.Offers;
+
+    private static Phase PhaseOf(ClusterTask task)
+    {
+        if (task.State.IsTerminal() && task.Place != TaskPlace.Unreachable)
+        {
+            return Phase.Ended;
+        }
+
+        if (task.Place != TaskPlace.Tracked || task.State == TaskState.Unreachable)
+        {
+            return Phase.Away;
+        }
+
+        return task.State == TaskState.Running ? Phase.Well : Phase.Changing;
+    }
+
     private void Observe(Agent agent)
     {
         var state = SelectorMatcher.StatesOf(agent).First();
@@ -121,29 +145,31 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
                 return;
             }
 
-            // It was well until now, unless it was like this from the start.
-            lane = _agents[agent] = new(LaneKind.Agent, SelectorMatcher.ShortIdOf(agent), "");
-            lane.Stretches.AddRange(_hasLooked ? [new(0, Phase.Well, Registered)] : []);
+            lane = new Lane(LaneKind.Agent, SelectorMatcher.ShortIdOf(agent), Work: "");
+            _agents[agent] = lane;
+
+            // The agent was registered until now, unless it was in this state from the start.
+            if (_hasLooked)
+            {
+                lane.Stretches.Add(new Stretch(From: 0, Phase.Well, Registered));
+            }
         }
 
-        Move(lane, state == Registered ? Phase.Well : Phase.Away, state);
+        SetState(lane, state == Registered ? Phase.Well : Phase.Away, state);
     }
 
     private void Observe(ClusterTask task, Lane lane)
     {
-        var hasEnded = task.State.IsTerminal() && task.Place != TaskPlace.Unreachable;
-        var phase = hasEnded ? Phase.Ended
-            : task.Place != TaskPlace.Tracked || task.State == TaskState.Unreachable ? Phase.Away
-            : task.State == TaskState.Running ? Phase.Well
-            : Phase.Changing;
+        var phase = PhaseOf(task);
+        var hasEnded = phase == Phase.Ended;
         if (keepsFinished && task.State == TaskState.Finished)
         {
             // If its agent goes before the update is acknowledged, the framework may never hear.
             var key = (task.Id, task.LaunchedAt);
-            _finished[key] = new(
-                task.Info.Name,
-                lane.WasLost || task.Agent.Status != AgentStatus.Registered
-                    || _finished.GetValueOrDefault(key)?.WasLost == true);
+            var wasLost = lane.WasLost
+                || task.Agent.Status != AgentStatus.Registered
+                || _finished.GetValueOrDefault(key) is { WasLost: true };
+            _finished[key] = new FinishedTask(task.Info.Name, wasLost);
         }
 
         lane.HasEnded = task.State == TaskState.Finished || hasEnded;
@@ -151,7 +177,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
         // A new master has not heard of the task yet, and so has no state for it.
         var isAwaited = phase == Phase.Away && task.Agent.Status == AgentStatus.Awaited;
-        Move(lane, phase, isAwaited ? "awaited" : EnumNames<TaskState>.Name(task.State));
+        SetState(lane, phase, isAwaited ? "awaited" : EnumNames<TaskState>.Name(task.State));
 
         // An ended task stays in its framework's list until its end is acknowledged.
         if (hasEnded && task.Place != TaskPlace.Tracked)
@@ -160,20 +186,24 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         }
     }
 
-    private void Move(Lane lane, Phase phase, string state)
+    private void SetState(Lane lane, Phase phase, string state)
     {
-        if (lane.Stretches is not [.., var last] || (last.Phase, last.State) != (phase, state))
+        var last = lane.Stretches.LastOrDefault();
+        if (last is null || last.Phase != phase || last.State != state)
         {
-            Keep(lane.Stretches, new(_now, phase, state), StretchesMax);
+            AddUpTo(lane.Stretches, new Stretch(_now, phase, state), StretchesMax);
         }
     }
 
-    private void Keep<T>(List<T> list, T item, int countMax)
+    private void AddUpTo<T>(List<T> list, T item, int countMax)
     {
-        _isIncomplete |= list.Count == countMax;
         if (list.Count < countMax)
         {
             list.Add(item);
+        }
+        else
+        {
+            _isIncomplete = true;
         }
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Running;
@@ -9,7 +10,7 @@ namespace MesosMock.Scenarios.Running;
 /// <param name="journal">The journal.</param>
 /// <param name="since">The entry after which events and calls count.</param>
 /// <param name="began">Real time at its start.</param>
-internal sealed class Watch(
+internal sealed partial class Watch(
     Step step, WaitExpression expression, IClusterJournal journal, long since, TimeSpan began)
 {
     // Nothing that these ask for changes once the framework has exited.
@@ -49,9 +50,22 @@ internal sealed class Watch(
     /// <summary>What was missing at the last look.</summary>
     public IReadOnlyList<string> Unmet => expression.DescribeUnmet();
 
+    /// <summary>How many entries its first unmet condition on the journal has counted; null
+    /// without such a condition.</summary>
+    public int? EntryCount
+    {
+        get
+        {
+            var count = CountInUnmet().Match(string.Concat(Unmet)).Groups[1];
+            return count.Success ? int.Parse(count.Value, CultureInfo.InvariantCulture) : null;
+        }
+    }
+
     /// <summary>A measured time, such as <c>12.4 s</c>.</summary>
     public static string Text(TimeSpan span) =>
         string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.0} s");
+
+    private TimeSpan Limit => step.Late ?? step.Within;
 
     public bool Holds(in WaitFacts facts)
     {
@@ -70,9 +84,8 @@ internal sealed class Watch(
     /// <returns>The verdict, which is <see cref="Verdict.Open"/> while it waits.</returns>
     public Verdict Decide(in WaitFacts facts, FrameworkUnderTest subject, bool mayRevive)
     {
-        var limit = step.Late ?? step.Within;
         var time = facts.Simulator!.RealTime; // a scenario has its cluster
-        _deadline ??= new(new(step.Within, limit), time);
+        _deadline ??= new Deadline(new Limits(step.Within, Limit), time);
         if (Holds(facts))
         {
             return DecideMet(_deadline, subject);
@@ -80,39 +93,73 @@ internal sealed class Watch(
 
         _hasBrokenOff |= _heldFrom is not null;
         _heldFrom = null;
+        return DecideUnmet(_deadline, subject, mayRevive);
+    }
+
+    [GeneratedRegex(" came ([0-9]+) times")]
+    private static partial Regex CountInUnmet();
+
+    private Verdict DecideUnmet(Deadline deadline, FrameworkUnderTest subject, bool mayRevive)
+    {
         var asksJudge = expression.Words.Contains(SteadyCondition.Word) && !IsForgotten;
         var problem = asksJudge && IsOnlySteady ? subject.Problem : null;
-        var judgement =
-            _deadline.DecideUnmet(mayRevive ? null : problem, asksJudge ? subject.Doubt : null);
-        var isHopeless = !mayRevive && subject.HasExited
-            && (subject.Assumptions.EndsAtFailure || expression.Words.IsSubsetOf(OfFramework));
-        if (judgement.Verdict != Verdict.Fail && !isHopeless
-            && (judgement.Verdict == Verdict.Open || !_deadline.IsOverdue))
+        var doubt = asksJudge ? subject.Doubt : null;
+        var judgement = deadline.DecideUnmet(mayRevive ? null : problem, doubt);
+        var isTimeUp = judgement.Verdict switch
+        {
+            Verdict.Fail => true,
+            Verdict.Open => false,
+            _ => deadline.IsOverdue,
+        };
+        var isDecidedByExit = !mayRevive && subject.HasExited && EndsAtExit(subject);
+        if (!isTimeUp && !isDecidedByExit)
         {
             return Verdict.Open;
         }
 
         Problem = problem;
-        Doubt = isHopeless && judgement.Doubt is not { IsFinal: true } ? null : judgement.Doubt;
-        var what = _hasBrokenOff
-            ? $"it did not hold for {DurationText.Format(step.Hold)} without a break"
-            : "it did not hold";
-        var why = _deadline.Elapsed < limit
-            ? "it can no longer hold"
-            : $"{what} within {DurationText.Format(limit)}";
+        Doubt = judgement.Doubt;
+        if (isDecidedByExit && Doubt is { IsFinal: false })
+        {
+            // Only a final doubt excuses an exit.
+            Doubt = null;
+        }
+
         var verdict = step.Verb switch
         {
             Verb.Expect when !IsForgotten && Doubt is null => step.Otherwise,
             Verb.Need when !IsForgotten => Verdict.NotApplicable,
             _ => Verdict.Unclear,
         };
-        return End(verdict, [Doubt is null ? why : $"unclear: {Doubt.Text}", .. Unmet]);
+        return End(verdict, [ExplainUnmet(deadline), .. Unmet]);
+    }
+
+    private bool EndsAtExit(FrameworkUnderTest subject) =>
+        subject.Assumptions.EndsAtFailure || expression.Words.IsSubsetOf(OfFramework);
+
+    private string ExplainUnmet(Deadline deadline)
+    {
+        if (Doubt is not null)
+        {
+            return $"unclear: {Doubt.Text}";
+        }
+
+        if (deadline.Elapsed < Limit)
+        {
+            return "it can no longer hold";
+        }
+
+        var limit = DurationText.Format(Limit);
+        return _hasBrokenOff
+            ? $"it did not hold for {DurationText.Format(step.Hold)} without a break within {limit}"
+            : $"it did not hold within {limit}";
     }
 
     private Verdict DecideMet(Deadline deadline, FrameworkUnderTest subject)
     {
         var verdict = deadline.DecideMet().Verdict;
-        var from = _heldFrom ??= deadline.Elapsed;
+        _heldFrom ??= deadline.Elapsed;
+        var from = _heldFrom.Value;
         if (deadline.Elapsed - from < step.Hold)
         {
             return Verdict.Open;
@@ -140,6 +187,7 @@ internal sealed class Watch(
     private Verdict End(Verdict verdict, params string[] details)
     {
         Details = details;
-        return Verdict = verdict;
+        Verdict = verdict;
+        return verdict;
     }
 }

@@ -63,7 +63,7 @@ public sealed class CheckTests
     {
         var grade = await RunAsync(new(bug), Plain() with { Jobs = 8 });
 
-        Assert.Equal(OfServices[bug], Trouble(grade));
+        Assert.Equal(OfServices[bug], Problems(grade));
     }
 
     [Theory]
@@ -105,7 +105,7 @@ public sealed class CheckTests
     {
         var grade = await RunAsync(new() { IsPartitionAware = isPartitionAware }, Full(seed));
 
-        Assert.Equal(("", 0), (Trouble(grade), grade.ExitCode));
+        Assert.Equal(("", 0), (Problems(grade), grade.ExitCode));
         Assert.Equal(
             ["offer-held", "crash-suppress", "crash-teardown"],
             grade.Checks.Where(check => check.Verdict != Verdict.Pass)
@@ -123,7 +123,7 @@ public sealed class CheckTests
     {
         var grade = await RunAsync(new() { Name = name, TaskName = name }, Plain());
 
-        Assert.Equal(("", 36), (Trouble(grade), grade.Count(Verdict.Pass)));
+        Assert.Equal(("", 36), (Problems(grade), grade.Count(Verdict.Pass)));
     }
 
     [Fact]
@@ -236,7 +236,8 @@ public sealed class CheckTests
             + text[text.IndexOf("<!-- end of checks -->", StringComparison.Ordinal)..];
         if (Environment.GetEnvironmentVariable("MESOSMOCK_REWRITE") == "1")
         {
-            File.WriteAllText(path, text = expected);
+            text = expected;
+            File.WriteAllText(path, text);
         }
 
         Assert.Equal(expected, text);

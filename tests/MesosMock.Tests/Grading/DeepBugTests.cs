@@ -66,7 +66,7 @@ public sealed class DeepBugTests
 
         var grade = await RunAsync(new(bug, purpose), Only(Found[bug].Split(' ')[0]));
 
-        Assert.Equal(Found[bug], Trouble(grade));
+        Assert.Equal(Found[bug], Problems(grade));
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class DeepBugTests
         var grade = await RunAsync(
             new(Bug.ForgetsItsId), Only("scheduler-restart", "crash-accept", "down-failover"));
 
-        Assert.Equal("scheduler-restart lost", Trouble(grade));
+        Assert.Equal("scheduler-restart lost", Problems(grade));
         Assert.EndsWith("does not recover from scheduler-restart", grade.Checks[1].Sentence);
     }
 }

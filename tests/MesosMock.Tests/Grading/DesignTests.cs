@@ -38,7 +38,7 @@ public sealed class DesignTests
     {
         var grade = await GradeAsync(name, Full());
 
-        Assert.True(grade.ExitCode == 0, Trouble(grade));
+        Assert.True(grade.ExitCode == 0, Problems(grade));
         Golden.Verify(
             $"Designs/{name.Replace(' ', '-')}.txt",
             $"{grade.Facts.Kind}: {grade.Count(Verdict.Pass)} pass\n"
@@ -72,7 +72,7 @@ public sealed class DesignTests
 
         var grade = await RunAsync(traits, Only("task-failed") with { Jobs = 2 });
 
-        Assert.Equal("task-failed unclear", Trouble(grade));
+        Assert.Equal("task-failed unclear", Problems(grade));
         Assert.EndsWith(StaleState.Advice, grade.Checks[0].Sentence);
     }
 

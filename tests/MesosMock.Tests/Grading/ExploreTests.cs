@@ -28,9 +28,9 @@ public sealed class ExploreTests
         var result = await ExploreAsync(traits, minutes: 1, Plan);
 
         var finding = Assert.Single(result.Findings);
-        Assert.StartsWith("crash-", $"{finding.Burst}");
-        Assert.Equal((1, 3, 1), (finding.Burst.Parts.Count, finding.Failures, result.ExitCode));
-        Assert.True(finding.Bursts > 1);
+        Assert.StartsWith("crash-", $"{finding.Sequence}");
+        Assert.Equal((1, 3, 1), (finding.Sequence.Parts.Count, finding.Failures, result.ExitCode));
+        Assert.True(finding.Sequences > 1);
         Assert.Equal(3, finding.File.Split("\n  { ").Length - 1);
         Assert.Equal(Verdict.Fail, await PlayAsync(finding, traits));
         Assert.Equal(Verdict.Pass, await PlayAsync(finding, new()));
@@ -42,8 +42,11 @@ public sealed class ExploreTests
         Assert.Equal(Draw(1), Draw(1));
         Assert.NotEqual(Draw(1), Draw(2));
 
-        static string[] Draw(ulong seed) =>
-            [.. Burst.Draw(seed, _ => true).Take(20).Select(burst => $"{burst}")];
+        static string[] Draw(ulong seed)
+        {
+            var generator = new FaultSequenceGenerator(seed, _ => true, jobTime: TimeSpan.Zero);
+            return [.. Enumerable.Range(0, 20).Select(_ => $"{generator.Next()}")];
+        }
     }
 
     [Fact]

@@ -85,8 +85,13 @@ internal abstract class FlawedClient(
     public void Disconnect()
     {
         master.Close();
-        Id = Has(Bug.DropsIdAtBrokenHandshake) && _hasStream && !_isSubscribed ? null : Id;
-        (_hasStream, _isSubscribed) = (false, false);
+        if (Has(Bug.DropsIdAtBrokenHandshake) && _hasStream && !_isSubscribed)
+        {
+            Id = null;
+        }
+
+        _hasStream = false;
+        _isSubscribed = false;
         _subscribeAt = Has(Bug.NeverResubscribes) ? Never : Now + 0.5;
         _breaks.Add(Now);
         OnDisconnected();
@@ -163,7 +168,11 @@ internal abstract class FlawedClient(
             Subscribe = new() { FrameworkInfo = info },
         });
         _refusals = _hasStream ? 0 : _refusals + 1;
-        Id = Has(Bug.DropsIdWhenRefusedAtStart) && !_hasStream && Subscriptions == 0 ? null : Id;
+        if (Has(Bug.DropsIdWhenRefusedAtStart) && !_hasStream && Subscriptions == 0)
+        {
+            Id = null;
+        }
+
         var pause = Math.Min(1 << _refusals, 30) / 2;
         _subscribeAt = Now + (Has(Bug.ResubscribesWithoutPause) ? 1.5 : pause);
         ExitIf(Has(Bug.QuitsAtFifthRefusal) && _refusals == 5);
@@ -172,7 +181,11 @@ internal abstract class FlawedClient(
     private void OnError(string text)
     {
         ExitIf(text.Contains("failed over") && !Has(Bug.FightsForItsId));
-        Id = text.Contains("removed") && !Has(Bug.InsistsOnRemovedId) ? null : Id;
+        if (text.Contains("removed") && !Has(Bug.InsistsOnRemovedId))
+        {
+            Id = null;
+        }
+
         Disconnect();
     }
 }

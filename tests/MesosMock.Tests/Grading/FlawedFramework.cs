@@ -40,7 +40,11 @@ internal sealed class FlawedFramework(
     private double _pollAt;
     private double _askAllAt = Never;
 
-    public void TakeWork() => _hasWork = Store.HasWork = true;
+    public void TakeWork()
+    {
+        Store.HasWork = true;
+        _hasWork = true;
+    }
 
     protected override void OnTick()
     {
@@ -103,10 +107,15 @@ internal sealed class FlawedFramework(
             _slots.ForEach(slot => Free(slot, 0));
         }
 
-        (Id, _reviveAt) = (id, 0);
+        Id = id;
+        _reviveAt = 0;
         var keepsSavedId = Has(Bug.SavesIdAtFirstUpdate)
             || (Has(Bug.SavesOnlyItsFirstId) && Store.Id is not null);
-        Store.Id = keepsSavedId ? Store.Id : Id;
+        if (!keepsSavedId)
+        {
+            Store.Id = Id;
+        }
+
         _wantsOffers = null;
         _unreconciled.Clear();
         _offers.Clear();
@@ -116,7 +125,8 @@ internal sealed class FlawedFramework(
             _strays.Clear();
         }
 
-        var isFirst = Subscriptions++ == 0;
+        var isFirst = Subscriptions == 0;
+        Subscriptions++;
         foreach (var slot in _slots.Where(slot => slot.Task is not null))
         {
             var isLeftOut = Has(Bug.NeverReconciles) || Has(Bug.ReconcilesOnlyImplicitly)
@@ -181,34 +191,32 @@ internal sealed class FlawedFramework(
 
     private void Handle(TaskStatusInfo status)
     {
-        var (id, state) = (status.TaskId, status.State);
+        var id = status.TaskId;
+        var state = status.State;
         var old = _failed.GetValueOrDefault(id);
         ExitIf(Has(Bug.NeedsOptionalFields) && status.Timestamp is null);
         ExitIf(Has(Bug.CrashesAtUpdateAfterEnd) && state == TaskState.Running && old is not null);
         ExitIf(Has(Bug.CrashesAtFinish) && state == TaskState.Finished);
         ExitIf(Has(Bug.GivesUpAtFailure) && state == TaskState.Failed);
         var slot = _slots.Find(slot => slot.Task == id);
-        slot ??= Has(Bug.CountsEachFailedUpdate) && state == TaskState.Failed ? old : null;
+        if (Has(Bug.CountsEachFailedUpdate) && state == TaskState.Failed)
+        {
+            slot ??= old;
+        }
+
         var isKnown = slot is not null || _ended.ContainsKey(id);
-        _finishes += isKnown && state == TaskState.Finished ? 1 : 0;
+        if (isKnown && state == TaskState.Finished)
+        {
+            _finishes++;
+        }
+
         ExitIf(Has(Bug.CrashesAtEndOfUnknownTask) && state.IsTerminal() && !isKnown
             && !_strays.ContainsKey(id)
             && !_slots.Exists(other => TaskDesign.SidecarOf(other) == id));
         var isOver = state.IsTerminal() || state is TaskState.Unreachable or TaskState.Unknown;
         if (slot is not null && (!isOver || Ignores(status)))
         {
-            (slot.Due, slot.AskedAt, slot.IsConfirmed) = (Never, null, true);
-            slot.HasData |= state == TaskState.Running;
-            _unreconciled.Remove(id);
-            if (Has(Bug.LosesGraceTimerAtRestart))
-            {
-                TrackGrace(slot, status);
-            }
-
-            if (Has(Bug.OrdersUpdatesByTimestamp) && !Ignores(status))
-            {
-                _newest[id] = status.Timestamp;
-            }
+            OnAlive(slot, status);
         }
         else if (slot is not null)
         {
@@ -230,12 +238,31 @@ internal sealed class FlawedFramework(
         else if (Has(Bug.AdoptsUnknownTaskByName) && !_ended.ContainsKey(id)
             && _slots.Find(other => id.Value.Split('.')[0] == other.Name) is { } owner)
         {
-            (owner.Task, owner.Agent) = (id, status.AgentId);
+            owner.Task = id;
+            owner.Agent = status.AgentId;
         }
         else if (!Has(Bug.KeepsReplacedTasks) && !_forgotten.Contains(id) && !Spares(id)
             && !_slots.Exists(slot => TaskDesign.SidecarOf(slot) == id))
         {
             _strays.TryAdd(id, Now);
+        }
+    }
+
+    private void OnAlive(WorkSlot slot, TaskStatusInfo status)
+    {
+        slot.Due = Never;
+        slot.AskedAt = null;
+        slot.IsConfirmed = true;
+        slot.HasData |= status.State == TaskState.Running;
+        _unreconciled.Remove(status.TaskId);
+        if (Has(Bug.LosesGraceTimerAtRestart))
+        {
+            TrackGrace(slot, status);
+        }
+
+        if (Has(Bug.OrdersUpdatesByTimestamp) && !Ignores(status))
+        {
+            _newest[status.TaskId] = status.Timestamp;
         }
     }
 
@@ -322,15 +349,32 @@ internal sealed class FlawedFramework(
         var hasEnded = status.State is TaskState.Finished or TaskState.Lost;
         slot.EndedId = hasEnded ? status.TaskId : null;
         slot.Pause = hasCrashed ? Math.Clamp(2 * slot.Pause, 0.5, 16) : 0;
-        slot.Pause = Has(Bug.RelaunchesLate) ? Traits.Lateness : slot.Pause;
-        slot.Pause = Has(Bug.NeverForgetsFailures) ? Math.Pow(20, _ends) : slot.Pause;
-        ExitIf(++_ends == 2 && Has(Bug.CrashesAtSecondEnd));
+        if (Has(Bug.RelaunchesLate))
+        {
+            slot.Pause = Traits.Lateness;
+        }
+
+        if (Has(Bug.NeverForgetsFailures))
+        {
+            slot.Pause = Math.Pow(20, _ends);
+        }
+
+        _ends++;
+        ExitIf(_ends == 2 && Has(Bug.CrashesAtSecondEnd));
         Free(slot, Has(Bug.RelaunchesWithoutPause) ? 0 : slot.Pause);
-        slot.Due = Has(Bug.SkipsRelaunchDuringRecovery) && isRecovering ? Never : slot.Due;
+        if (Has(Bug.SkipsRelaunchDuringRecovery) && isRecovering)
+        {
+            slot.Due = Never;
+        }
     }
 
-    private void Free(WorkSlot slot, double pause) =>
-        (slot.Task, slot.Due, slot.AskedAt, slot.IsConfirmed) = (null, Now + pause, null, false);
+    private void Free(WorkSlot slot, double pause)
+    {
+        slot.Task = null;
+        slot.Due = Now + pause;
+        slot.AskedAt = null;
+        slot.IsConfirmed = false;
+    }
 
     private void FillSlots()
     {
@@ -343,8 +387,12 @@ internal sealed class FlawedFramework(
         while (_slots.Count < SlotsMax && _jobs < jobs)
         {
             var due = Now + (Traits.Ramp * _jobs);
-            var slot = new WorkSlot($"work-{_jobs++}") { Due = due };
-            _slots.AddRange(Traits.Checkpoint?.Contains(slot.Name) == true ? [] : [slot]);
+            var slot = new WorkSlot($"work-{_jobs}") { Due = due };
+            _jobs++;
+            if (Traits.Checkpoint is null || !Traits.Checkpoint.Contains(slot.Name))
+            {
+                _slots.Add(slot);
+            }
         }
 
         _slots.RemoveAll(slot =>
@@ -381,7 +429,11 @@ internal sealed class FlawedFramework(
         {
             var slot = _slots.Find(slot => IsWaiting(slot) && _design.Fits(slot, offer));
             var wanted = Has(Bug.StaysOnItsAgent) ? slot?.Agent : null;
-            wanted = slot is not null && _pinned.Contains(slot.Name) ? slot.Agent : wanted;
+            if (slot is not null && _pinned.Contains(slot.Name))
+            {
+                wanted = slot.Agent;
+            }
+
             if (slot is not null && (wanted ?? offer.AgentId) == offer.AgentId)
             {
                 Launch(slot, offer);
@@ -425,7 +477,10 @@ internal sealed class FlawedFramework(
         var id = isReused ? slot.EndedId!.Value.Value : Traits.IdOf(slot.Name, ++_launches);
         var task = TestFramework.TaskOf(offer, id) with { Name = Traits.TaskName ?? slot.Name };
         _offers.Remove(offer);
-        (slot.Task, slot.Agent, slot.LaunchedAt, _reviveAt) = (task.TaskId, offer.AgentId, Now, 0);
+        slot.Task = task.TaskId;
+        slot.Agent = offer.AgentId;
+        slot.LaunchedAt = Now;
+        _reviveAt = 0;
         slot.Due = Has(Bug.HasNoLaunchTimeout) ? Never : Now + AskAgain;
         var operations = _design.OperationsOf(slot, offer, task, Id!.Value); // subscribed
         if (!Has(Bug.SavesLaunchAfterAccept))
@@ -466,8 +521,8 @@ internal sealed class FlawedFramework(
 
         foreach (var slot in _slots.FindAll(slot => slot.Task is not null && Now >= slot.Due))
         {
-            (slot.Due, slot.AskedAt) = (Now + AskAgain, slot.AskedAt ?? Now);
-            slot.Due = Has(Bug.AsksOnlyOnce) ? Never : slot.Due;
+            slot.Due = Has(Bug.AsksOnlyOnce) ? Never : Now + AskAgain;
+            slot.AskedAt ??= Now;
             Send(CallType.Reconcile, call => call with
             {
                 Reconcile = new()

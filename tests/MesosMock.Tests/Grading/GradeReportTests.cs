@@ -190,7 +190,8 @@ public sealed class GradeReportTests
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder.PathOf("peace.log"), "of an earlier run");
         var logs = new FrameworkLogs(folder.Path, TextWriter.Null);
-        var (peace, failed) = (logs.Open("peace"), logs.Open("task-failed"));
+        var peace = logs.Open("peace");
+        var failed = logs.Open("task-failed");
 
         failed(new('b', FrameworkLogs.BytesMax + 1));
         peace("a");

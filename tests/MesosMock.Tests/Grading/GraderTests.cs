@@ -18,7 +18,7 @@ public sealed class GraderTests
         var grade = await RunAsync(new(Purpose: purpose), Plain());
 
         Assert.StartsWith($"flawed is {expected}", GradeText.DescribeFramework(grade.Facts));
-        Assert.Equal(("", passed), (Trouble(grade), grade.Count(Verdict.Pass)));
+        Assert.Equal(("", passed), (Problems(grade), grade.Count(Verdict.Pass)));
     }
 
     [Theory]
@@ -40,7 +40,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(Bug.NeverAcknowledges), Only("peace", "task-lost"));
 
-        Assert.Equal(("peace wrong, task-lost unclear", 1), (Trouble(grade), grade.ExitCode));
+        Assert.Equal(("peace wrong, task-lost unclear", 1), (Problems(grade), grade.ExitCode));
         Assert.Contains("(ACK-MISSING)", grade.Checks[0].Sentence);
     }
 
@@ -82,7 +82,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(Bug.CrashesAtFinish), Only("peace"));
 
-        Assert.Equal("peace dead", Trouble(grade));
+        Assert.Equal("peace dead", Problems(grade));
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new() { Ramp = 25 }, Only("peace", "task-failed"));
 
-        Assert.Equal(("", 3), (NotPassed(grade), grade.Facts.Seen.Level));
+        Assert.Equal(("", 3), (NotPassed(grade), grade.Facts.Seen.Replicas));
     }
 
     [Fact]
@@ -109,7 +109,7 @@ public sealed class GraderTests
         var grade = await RunAsync(
             new() { ResetFailsAt = "task-lost" }, Only("task-failed", "task-lost"));
 
-        Assert.Equal(("task-lost unclear", 4), (Trouble(grade), grade.ExitCode));
+        Assert.Equal(("task-lost unclear", 4), (Problems(grade), grade.ExitCode));
         Assert.Contains("--reset", grade.Checks[1].Sentence);
     }
 
@@ -128,7 +128,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(Bug.HasNoFailoverTimeout, Purpose.Idle), Plain());
 
-        Assert.Equal(("", 11), (Trouble(grade), grade.Count(Verdict.Pass)));
+        Assert.Equal(("", 11), (Problems(grade), grade.Count(Verdict.Pass)));
     }
 
     [Theory]
@@ -212,7 +212,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(bug) { IsByHand = true }, Plain());
 
-        Assert.Equal((expected, passed), (Trouble(grade), grade.Count(Verdict.Pass)));
+        Assert.Equal((expected, passed), (Problems(grade), grade.Count(Verdict.Pass)));
     }
 
     [Fact]

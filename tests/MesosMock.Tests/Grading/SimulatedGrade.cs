@@ -60,7 +60,7 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
     /// The same without those that do not apply. It is also empty if no check applied, so a test
     /// that expects no trouble counts the passes, too.
     /// </summary>
-    public static string Trouble(GradeResult grade) => string.Join(", ", grade.Checks
+    public static string Problems(GradeResult grade) => string.Join(", ", grade.Checks
         .Where(check => check.Verdict is not (Verdict.Pass or Verdict.NotApplicable))
         .Select(check => $"{check.Check.Id} {check.Word}"));
 

@@ -36,7 +36,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     public SimulatedRunner(MasterServerOptions options, FrameworkTraits traits)
     {
-        (_traits, _store) = (traits, traits.SharedStore ?? new());
+        _traits = traits;
+        _store = traits.SharedStore ?? new();
         _cluster = new(options.Cluster, new Instant(Epoch * TimeSpan.TicksPerSecond), _journal);
         _linter = _cluster.StartLinter(options.Lint);
         _subject = new(this, _journal);
@@ -59,15 +60,17 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     public int? ExitCode => IsStarted && !_isKilled ? _framework!.ExitCode : null;
 
-    public TimeSpan? Patience => TimeSpan.FromSeconds(60);
+    public TimeSpan? SubscribeTimeout => TimeSpan.FromSeconds(60);
 
     public Task<ScenarioResult> PlayAsync(Scenario scenario, CancellationToken cancellationToken)
     {
-        var interpreter = _interpreter = new(scenario, this, _journal, _subject);
-        for (interpreter.Advance(_cluster); interpreter.Result is null;
-            interpreter.Advance(_cluster))
+        var interpreter = new ScenarioInterpreter(scenario, this, _journal, _subject);
+        _interpreter = interpreter;
+        interpreter.Advance(_cluster);
+        while (interpreter.Result is null)
         {
             Pass();
+            interpreter.Advance(_cluster);
         }
 
         return Task.FromResult(interpreter.Result);
@@ -103,8 +106,13 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     public string? Stop(bool isPause)
     {
-        (_isPaused, _isKilled) = (isPause, !isPause);
-        _stops += isPause ? 0 : 1;
+        _isPaused = isPause;
+        _isKilled = !isPause;
+        if (!isPause)
+        {
+            _stops++;
+        }
+
         return null;
     }
 
@@ -116,7 +124,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             StartFramework();
         }
 
-        (_isPaused, _isKilled) = (false, false);
+        _isPaused = false;
+        _isKilled = false;
         return Task.CompletedTask;
     }
 
@@ -134,7 +143,9 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             return false;
         }
 
-        (_streamId, _shape) = ($"stream-{_streams++}", StreamShape.Usual);
+        _streamId = $"stream-{_streams}";
+        _streams++;
+        _shape = StreamShape.Usual;
         Apply(new Command.Subscribe(_streamId, call));
         return true;
     }
@@ -161,9 +172,15 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     /// </summary>
     private CallReply Apply(Command command)
     {
-        var (reply, stops) = (_cluster.Apply(command), _stops);
+        var reply = _cluster.Apply(command);
+        var stops = _stops;
         ShowIfUrgent();
-        return stops == _stops ? reply : throw new KilledException();
+        if (stops != _stops)
+        {
+            throw new KilledException();
+        }
+
+        return reply;
     }
 
     private void ShowIfUrgent()
@@ -193,11 +210,22 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     private void Pass()
     {
-        _firstActionAt ??= _cluster.Simulator.Stories.IsEmpty ? null : Now;
+        if (!_cluster.Simulator.Stories.IsEmpty)
+        {
+            _firstActionAt ??= Now;
+        }
+
         Now += Stride;
         _cluster.Simulator.RealTime.Now = Now;
-        _cluster.Simulator.RealTime.Starved += IsStarved ? Stride : TimeSpan.Zero;
-        _linter.Now += _isPaused || IsStarved ? TimeSpan.Zero : Stride;
+        if (IsStarved)
+        {
+            _cluster.Simulator.RealTime.Starved += Stride;
+        }
+        else if (!_isPaused)
+        {
+            _linter.Now += Stride;
+        }
+
         _cluster.AdvanceTo(_cluster.Now + Stride);
         ShowIfUrgent();
         TakeEffects();

@@ -19,8 +19,9 @@ internal sealed class TaskDesign(FrameworkTraits traits)
     {
         { Design: not Design.Database } => true,
         { Bug: Bug.MovesToEmptyVolume } => !slot.HasData || FindVolume(slot, offer) is null,
-        _ => FindVolume(slot, offer) is not null || (!slot.HasData
-            && (slot.Agent is null || slot.HasLostVolume || slot.Agent == offer.AgentId)),
+        _ when FindVolume(slot, offer) is not null => true,
+        _ when slot.HasData => false,
+        _ => slot.Agent is null || slot.HasLostVolume || slot.Agent == offer.AgentId,
     };
 
     public OfferOperation[] OperationsOf(
@@ -80,8 +81,11 @@ internal sealed class TaskDesign(FrameworkTraits traits)
             new() { Type = OfferOperationType.Create, Create = new() { Volumes = [volume] } };
         var launch = TestFramework.LaunchOf(task with { Resources = [.. task.Resources, volume] });
         slot.HasLostVolume = false;
-        return known is null ? [reserve, create, launch]
-            : traits.Bug == Bug.LeaksReservations ? [reserve, launch]
-            : [launch];
+        if (known is null)
+        {
+            return [reserve, create, launch];
+        }
+
+        return traits.Bug == Bug.LeaksReservations ? [reserve, launch] : [launch];
     }
 }

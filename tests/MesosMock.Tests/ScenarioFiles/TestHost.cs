@@ -30,7 +30,7 @@ internal sealed class TestHost : IScenarioHost
 
     public int? ExitCode { get; set; }
 
-    public TimeSpan? Patience => TimeSpan.FromSeconds(60);
+    public TimeSpan? SubscribeTimeout => TimeSpan.FromSeconds(60);
 
     public ScenarioResult? Result => _interpreter.Result;
 
@@ -49,7 +49,8 @@ internal sealed class TestHost : IScenarioHost
 
     public string? Stop(bool isPause)
     {
-        Done.Add($"{Now.TotalSeconds:0} {(isPause ? "pause" : "kill")}");
+        var verb = isPause ? "pause" : "kill";
+        Done.Add($"{Now.TotalSeconds:0} {verb}");
         return null;
     }
 

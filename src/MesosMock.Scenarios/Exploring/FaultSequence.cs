@@ -1,0 +1,59 @@
+namespace MesosMock.Scenarios.Exploring;
+
+/// <summary>Faults that overlap, each with the pause before it. Reports call it a burst.</summary>
+internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault Fault)> Parts)
+{
+    public IEnumerable<ExploreFault> Faults => Parts.Select(part => part.Fault);
+
+    /// <summary>The sequences with one fault less. The other faults keep their times.</summary>
+    public IEnumerable<FaultSequence> Smaller() =>
+        Parts.Count > 1 ? Enumerable.Range(0, Parts.Count).Select(Without) : [];
+
+    /// <summary>A sequence is judged like a check of <c>grade</c>.</summary>
+    public Check ToCheck(string id)
+    {
+        var steps = new List<CheckStep>();
+
+        // How long the faults so far last after the newest of them has begun.
+        var remaining = TimeSpan.Zero;
+        foreach (var (after, fault) in Parts)
+        {
+            var text = $"{fault.Step.Text}, optional = true";
+            if (steps.Count > 0 && after > TimeSpan.Zero)
+            {
+                text = $"after = '{DurationText.Format(after)}', {text}";
+            }
+
+            steps.Add(new CheckStep(text));
+            remaining = Durations.Max(remaining - after, fault.Lasts);
+        }
+
+        var failsOften = Faults.Any(fault => fault.CausesBackoff)
+            || Faults.Count(fault => fault.FailsTasks) > 1;
+        return new Check(id, Profile.Full, ToString(), [.. steps])
+        {
+            // The tasks must be as old as in the file of a finding, which learns the replicas anew.
+            Delay = Steadiness.LearningTime - Steadiness.StartTime,
+            MayGiveUp = failsOften,
+            CausesBackoff = failsOften,
+            Lasts = remaining,
+            TimeoutOfFull = Faults.Max(fault => fault.Timeout),
+        };
+    }
+
+    public override string ToString() => string.Join(", ", Faults.Select(fault => fault.Name));
+
+    private FaultSequence Without(int index)
+    {
+        var parts = Parts.ToList();
+        var removed = parts[index];
+        parts.RemoveAt(index);
+        if (index < parts.Count)
+        {
+            var next = parts[index];
+            parts[index] = next with { After = removed.After + next.After };
+        }
+
+        return new FaultSequence(parts);
+    }
+}

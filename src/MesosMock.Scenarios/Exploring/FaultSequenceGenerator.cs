@@ -1,0 +1,82 @@
+namespace MesosMock.Scenarios.Exploring;
+
+/// <summary>Draws the fault sequences of a seed.</summary>
+/// <param name="seed">The seed.</param>
+/// <param name="isAllowed">Selects the faults.</param>
+/// <param name="jobTime">How long a batch job takes; zero for a service.</param>
+internal sealed class FaultSequenceGenerator(
+    ulong seed, Predicate<ExploreFault> isAllowed, TimeSpan jobTime)
+{
+    private const double ExtraFaultRatio = 0.6;
+    private const double InOrderRatio = 0.6;
+    private const double PauseScaleMin = 0.3;
+
+    private static readonly double[] PauseSeconds = [0, 0.5, 1, 2, 3, 5, 8];
+
+    // A shorter job gets shorter pauses, or it would be over before most faults.
+    private static readonly TimeSpan JobTimeOfPauses = TimeSpan.FromSeconds(20);
+
+    private readonly DeterministicRandom _random = new(seed);
+
+    private readonly ExploreFault[][] _groups =
+        [.. ExploreFault.Groups.Select(group => Array.FindAll(group, isAllowed))];
+
+    private int _drawn;
+
+    private double PauseScale =>
+        jobTime == TimeSpan.Zero ? 1 : Math.Clamp(jobTime / JobTimeOfPauses, PauseScaleMin, 1);
+
+    public FaultSequence Next()
+    {
+        var faults = DrawFaults().Index();
+
+        // In the order of the groups, the interruption meets what is pending.
+        var isInOrder = Uniform("order") < InOrderRatio;
+        if (!isInOrder)
+        {
+            faults = faults.OrderBy(fault => Uniform("place", fault.Index));
+        }
+
+        var parts = faults.Select(fault => (DrawPause(fault.Index), fault.Item)).ToList();
+        _drawn++;
+        return new FaultSequence(parts);
+    }
+
+    private List<ExploreFault> DrawFaults()
+    {
+        var faults = _groups.Select(NextOfGroup).ToList();
+
+        // Two interruptions, or the same fault twice, come only in this way.
+        if (Uniform("more") < ExtraFaultRatio)
+        {
+            // The first two groups take turns.
+            var group = _groups[_drawn % 2];
+            faults.Add(Pick(group, Uniform("which")));
+        }
+
+        var excluded = faults.SelectMany(fault => fault.NotWith).ToHashSet();
+        faults.RemoveAll(fault => excluded.Contains(fault.Name));
+        return faults;
+    }
+
+    /// <summary>Each group is shuffled and used up before one of its faults comes again, so that a
+    /// short search reaches them all.</summary>
+    private ExploreFault NextOfGroup(ExploreFault[] group)
+    {
+        var (round, position) = Math.DivRem(_drawn, group.Length);
+        var shuffled = group.OrderBy(
+            fault => _random.Uniform("deck", DeterministicRandom.Subject(fault.Name), round));
+        return shuffled.ElementAt(position);
+    }
+
+    private TimeSpan DrawPause(int index)
+    {
+        var seconds = PauseScale * Pick(PauseSeconds, Uniform("pause", index));
+        return TimeSpan.FromSeconds(Math.Round(seconds, digits: 1));
+    }
+
+    private double Uniform(string rule, int subject = 0) =>
+        _random.Uniform(rule, (ulong)subject, _drawn);
+
+    private static T Pick<T>(T[] items, double uniform) => items[(int)(uniform * items.Length)];
+}

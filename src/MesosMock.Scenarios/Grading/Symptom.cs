@@ -1,0 +1,52 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>What a failure looks like, without ids, counts and times. Symptoms are only compared;
+/// <see cref="CheckResult"/> explains the properties.</summary>
+internal sealed partial record Symptom(Verdict Verdict, Damage? Damage, WeakReason WeakReason)
+{
+    public bool IsAboutWork { get; init; }
+
+    public string? Rule { get; init; }
+
+    public ProblemKind? Problem { get; init; }
+
+    public string? Claim { get; init; }
+
+    public DoubtKind? Doubt { get; init; }
+
+    /// <summary>The last line of a framework that has exited, which tells crashes apart.</summary>
+    public string LastOutput { get; init; } = "";
+
+    public static Symptom From(CheckResult result)
+    {
+        var symptom = new Symptom(result.Verdict, result.Damage, result.WeakReason);
+        if (result.IsAboutWork)
+        {
+            return symptom with { IsAboutWork = true };
+        }
+
+        if (result.Rule is not null)
+        {
+            return symptom with { Rule = result.Rule };
+        }
+
+        var hasLastOutput = result.ExitCode is not null && result.Output.Count > 0;
+        return symptom with
+        {
+            Problem = result.DecidingProblem,
+            Claim = result.DecidingClaim,
+            Doubt = result.Doubt?.Kind,
+            LastOutput = hasLastOutput ? WordWithDigit().Replace(result.Output[^1], "") : "",
+        };
+    }
+
+    [GeneratedRegex(@"\S*\d\S*")]
+    private static partial Regex WordWithDigit();
+}
+
+/// <summary>Reports show the checks with an equal cause together.</summary>
+/// <param name="Symptom">Null if only the situation counts.</param>
+/// <param name="Situation">A check or its family; null if only the symptom counts.</param>
+internal sealed record Cause(Symptom? Symptom, string? Situation);

@@ -1,0 +1,196 @@
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>Plays the steps that run lines: <c>do</c> and <c>crash</c>.
+/// Each <c>yield</c> lasts until the next turn.</summary>
+internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
+{
+    // The entry of the first line of the current step that was done; null for none.
+    private long? _firstLine;
+
+    // Gives each step with "every" random numbers of its own.
+    private ulong _periodicStepCount;
+
+    public IEnumerable<bool> Do(Step step)
+    {
+        // These are lazy, so each begins when the one before it has ended.
+        var condition = step.Expression is null ? [] : waits.Await(step);
+        var variables = waits.AwaitVariables(step, withLines: true);
+        var lines = RunLines(step, step.Lines);
+        foreach (var turn in condition.Concat(variables).Concat(lines))
+        {
+            yield return turn;
+        }
+
+        if (run.IsOver || _firstLine is not { } sequence)
+        {
+            yield break;
+        }
+
+        run.NewestDo = sequence;
+        if (step.Id is { } id)
+        {
+            run.Mark(id, sequence);
+        }
+
+        run.Conclude(step, Verdict.Pass, details: []);
+        if (step.Every is { } every)
+        {
+            // Inside a repeat it begins anew.
+            run.BackgroundSteps.RemoveAll(part => ReferenceEquals(part.Step, step));
+            var rounds = PlayLaterRounds(step, every, run.Cluster.Now).GetEnumerator();
+            run.BackgroundSteps.Add((step, rounds));
+        }
+    }
+
+    public IEnumerable<bool> Crash(Step step)
+    {
+        run.Variables.TryResolve(Template.Framework);
+        var watch = new CrashWatch(
+            step,
+            text => run.StartWatch(step with { Expression = text }, run.Journal.Last),
+            line => StartLine(step, line));
+        using var trigger = RunLines(step, step.Lines).GetEnumerator();
+        trigger.MoveNext();
+        while (!watch.IsDue(run.Facts, run.Cluster.Now))
+        {
+            var isTooLate = run.Now - run.StepBegan > step.Within || run.Subject.HasExited;
+            if (isTooLate && !watch.IsNear)
+            {
+                var verdict = step.IsOptional ? Verdict.Pass : Verdict.NotApplicable;
+                run.Conclude(step, verdict, ["the crash point was not reached", .. watch.Unmet]);
+                yield break;
+            }
+
+            yield return true;
+            trigger.MoveNext();
+        }
+
+        run.NewestDo = run.Journal.Last;
+        foreach (var turn in RunLines(step, [Step.Restart]))
+        {
+            yield return turn;
+        }
+
+        // The first line of a trigger may have reached the point.
+        while (trigger.MoveNext())
+        {
+            yield return true;
+        }
+
+        run.Conclude(step, Verdict.Pass, details: []);
+    }
+
+    /// <summary>Lets each step with <c>every</c> go on, and drops those that have ended.</summary>
+    public void AdvanceBackgroundSteps()
+    {
+        foreach (var background in run.BackgroundSteps.ToArray())
+        {
+            if (run.IsOver || !background.Rounds.MoveNext())
+            {
+                run.BackgroundSteps.Remove(background);
+            }
+        }
+    }
+
+    private IEnumerable<bool> RunLines(Step step, IEnumerable<string> lines)
+    {
+        var before = run.Journal.Last;
+        _firstLine = null;
+        foreach (var line in lines)
+        {
+            if (run.IsOver)
+            {
+                yield break;
+            }
+
+            var outcome = StartLine(step, line);
+            while (!outcome.IsCompleted)
+            {
+                yield return true;
+            }
+
+            if (outcome.Result.Refusal is { } refusal)
+            {
+                if (!step.IsOptional)
+                {
+                    run.Conclude(step, Verdict.Unclear, [$"refused: {refusal}"], before);
+                    yield break;
+                }
+
+                run.Notes.Add($"refused: {refusal}");
+            }
+
+            _firstLine ??= outcome.Result.Sequence ?? before;
+            run.Subject.Disturb(line);
+        }
+    }
+
+    /// <summary>The later rounds of a step with <c>every</c>.</summary>
+    private IEnumerable<bool> PlayLaterRounds(Step step, DurationDistribution every, Instant due)
+    {
+        var random = new DeterministicRandom(run.Scenario.Server.Cluster.Seed);
+        var subject = _periodicStepCount;
+        _periodicStepCount++;
+        var refused = 0;
+        var reason = "";
+        for (var round = 2; round <= (step.Times ?? int.MaxValue); round++)
+        {
+            due += every.Sample(random.Uniform("every", subject, round));
+            do
+            {
+                yield return true;
+            }
+            while (run.Cluster.Now < due);
+
+            foreach (var line in step.Lines)
+            {
+                var outcome = StartLine(step, line);
+                while (!outcome.IsCompleted)
+                {
+                    yield return true;
+                }
+
+                run.Subject.Disturb(line);
+
+                // A periodic step sometimes finds no target; that is no error.
+                if (outcome.Result.Refusal is { } refusal)
+                {
+                    refused++;
+                    reason = refusal;
+                    if (line == Step.Work)
+                    {
+                        var since = run.Journal.Last;
+                        run.Conclude(step, Verdict.Unclear, [$"refused: {refusal}"], since);
+                        yield break;
+                    }
+                }
+            }
+
+            run.Results.NoteRounds(step, round, refused, reason);
+        }
+    }
+
+    private Task<LineOutcome> StartLine(Step step, string line)
+    {
+        run.Subject.MarkStart(line);
+        if (line is Step.Restart or Step.Pause)
+        {
+            run.Cluster.Simulator.Linter?.OnProcessStopped(run.Subject.Name, line == Step.Restart);
+            if (step.IsOptional && run.Subject.ExitCode is not null)
+            {
+                return Task.FromResult(LineOutcome.Refused("the process has exited"));
+            }
+
+            return run.Process.StopAsync(isPause: line == Step.Pause, step.Down);
+        }
+
+        // A variable may come from the framework, so the reader's check is not enough.
+        var filled = run.Variables.Fill(line);
+        if (ActionLines.FindDanger(filled) is { } danger)
+        {
+            return Task.FromResult(LineOutcome.Refused(danger));
+        }
+
+        return run.Host.DoAsync(filled);
+    }
+}

@@ -1,0 +1,76 @@
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>Watches the active steps with <c>never</c> while the later steps run.</summary>
+internal sealed class NeverSteps(ScenarioRun run)
+{
+    private readonly List<Watch> _watches = [];
+
+    public void Begin(Step step)
+    {
+        var isActive = _watches.Exists(never => ReferenceEquals(never.Step, step));
+        if (isActive)
+        {
+            return;
+        }
+
+        if (run.StartWatch(step) is { } watch)
+        {
+            _watches.Add(watch);
+            Check(watch);
+        }
+    }
+
+    public void CheckAll()
+    {
+        foreach (var never in _watches.ToArray())
+        {
+            Check(never);
+        }
+    }
+
+    /// <summary>Ends all of them, because the scenario has reached its end.</summary>
+    public void PassAll() => Pass([.. _watches]);
+
+    /// <summary>Ends those whose <c>until</c> names a step.</summary>
+    public void PassUntil(string id) => Pass(_watches.FindAll(never => never.Step.Until == id));
+
+    private void Check(Watch never)
+    {
+        // The framework cannot be blamed for the cluster before it came.
+        if (run.IsOver || run.SubscribedAt is null || !never.Holds(run.Facts))
+        {
+            return;
+        }
+
+        _watches.Remove(never);
+        var step = never.Step;
+        run.Results.Record(run.ResultOf(step, step.Otherwise, never.Began) with
+        {
+            Details = [$"it happened {Watch.Text(run.Now - never.Began)} after the step began"],
+            Evidence = run.Results.EvidenceSince(Math.Max(never.Since, run.NewestDo)),
+        });
+        if (step.Otherwise == Verdict.Fail)
+        {
+            run.End();
+        }
+    }
+
+    private void Pass(List<Watch> ended)
+    {
+        foreach (var never in ended)
+        {
+            _watches.Remove(never);
+            var result = run.ResultOf(never.Step, Verdict.Pass, never.Began);
+            if (never.IsForgotten)
+            {
+                result = result with
+                {
+                    Verdict = Verdict.Unclear,
+                    Details = ["unknown: the journal has dropped entries that this step needs"],
+                };
+            }
+
+            run.Results.Record(result);
+        }
+    }
+}

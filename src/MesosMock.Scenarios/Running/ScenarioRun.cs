@@ -1,0 +1,193 @@
+using MesosMock.Simulation;
+using MesosMock.Simulation.Journal;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>The state that the steps of a running scenario share, and its result.</summary>
+internal sealed class ScenarioRun(
+    Scenario scenario, IScenarioHost host, IClusterJournal journal, FrameworkUnderTest subject)
+{
+    // The journal's entry for each step with an id.
+    private readonly Dictionary<string, long> _marks = [];
+    private LintView _findingsBefore = LintView.Off;
+    private TimeSpan? _origin;
+
+    // The last entry of earlier scenarios on this mock; 0 for the first.
+    private long _firstEntry;
+
+    public Scenario Scenario { get; } = scenario;
+
+    public IScenarioHost Host { get; } = host;
+
+    public IClusterJournal Journal { get; } = journal;
+
+    public FrameworkUnderTest Subject { get; } = subject;
+
+    public ScenarioVariables Variables { get; } = new(scenario.Variables, subject);
+
+    public ProcessControl Process { get; } = new(host);
+
+    public StepResults Results { get; } = new(host, journal, subject);
+
+    public Cluster Cluster { get; private set; } = null!; // set by BeginTurn
+
+    public WaitFacts Facts => new(Cluster.Count, Cluster.Simulator, Subject);
+
+    /// <summary>Real time since the scenario began.</summary>
+    public TimeSpan Now { get; private set; }
+
+    /// <summary>The cluster's time when the framework was found subscribed; null before.</summary>
+    public Instant? SubscribedAt { get; set; }
+
+    /// <summary>Null while the scenario waits for the framework.</summary>
+    public Step? CurrentStep { get; set; }
+
+    /// <summary>The value of <see cref="Now"/> when the current step began.</summary>
+    public TimeSpan StepBegan { get; set; }
+
+    /// <summary>What the current step waits for; null for nothing.</summary>
+    public Watch? CurrentWatch { get; set; }
+
+    /// <summary>Further details for the result of the current step.</summary>
+    public List<string> Notes { get; } = [];
+
+    /// <summary>The journal's entry of the newest <c>do</c>, after which events count.</summary>
+    public long NewestDo { get; set; }
+
+    /// <summary>The journal's last entry when the newest wait ended.</summary>
+    public long AwaitedUpTo { get; set; }
+
+    /// <summary>The steps with <c>every</c> that have rounds left.</summary>
+    public List<(Step Step, IEnumerator<bool> Rounds)> BackgroundSteps { get; } = [];
+
+    public bool HasBackgroundSteps => BackgroundSteps.Count > 0;
+
+    public bool IsFirstOnMock => _firstEntry == 0;
+
+    /// <summary>Null until it has ended.</summary>
+    public ScenarioResult? Result { get; private set; }
+
+    public bool IsOver => Result is not null;
+
+    /// <summary>Updates the time, the process and what is known of the framework.</summary>
+    public void BeginTurn(Cluster cluster)
+    {
+        var now = cluster.Simulator.RealTime.Now;
+        if (_origin is null)
+        {
+            _origin = now;
+            _firstEntry = Subject.Name is null ? 0 : Journal.Last;
+            NewestDo = _firstEntry;
+            _findingsBefore = cluster.Simulator.Linter?.View ?? LintView.Off;
+            Subject.Begin(Scenario.Assumptions, cluster.Simulator);
+            Results.Begin(Scenario);
+        }
+
+        Cluster = cluster;
+        Now = now - _origin.Value;
+        Process.Advance(Now);
+        if (Subject.IsRestartDue && !Process.IsDown)
+        {
+            // The framework has a process, so this cannot be refused.
+            _ = Process.StopAsync(isPause: false, ProcessControl.SupervisorDelay);
+        }
+
+        Subject.Observe(Process.IsDown);
+    }
+
+    /// <returns>Null if the value of a variable has made the expression invalid.</returns>
+    public Watch? StartWatch(Step step, long? from = null)
+    {
+        var text = Variables.FillExpression(step.Expression ?? "");
+        if (!WaitExpression.TryParse(text, isOfScenario: true, out var expression, out var error))
+        {
+            Conclude(step, Verdict.Unclear, [error], Journal.Last);
+            return null;
+        }
+
+        var since = step.Since is { } id ? _marks[id] : NewestDo;
+        return new Watch(step, expression!, Journal, from ?? since, Now) // valid, so parsed
+        {
+            // What an earlier step has waited for must not break a never that follows it.
+            SkippedUpTo = step is { Verb: Verb.Never, Since: null } ? AwaitedUpTo : 0,
+        };
+    }
+
+    public void Mark(string id, long sequence)
+    {
+        _marks[id] = sequence;
+        Variables.Set(id, sequence);
+    }
+
+    /// <summary>Records the verdict of a step. One that cannot be judged ends the run.</summary>
+    public void Conclude(
+        Step step,
+        Verdict verdict,
+        IReadOnlyList<string> details,
+        long since = 0,
+        Watch? watch = null)
+    {
+        // An optional step gets a note for each line that was refused, or for a wait in vain.
+        var hasDoneNothing = details.Count > 0 || Notes.Count >= Math.Max(1, step.Lines.Count);
+        Results.Record(ResultOf(step, verdict, StepBegan) with
+        {
+            Problem = watch?.Problem,
+            Doubt = watch?.Doubt,
+            EntryCount = watch?.EntryCount,
+            IsLeftOut = step.IsOptional && hasDoneNothing,
+            Details = [.. details, .. Notes],
+            Evidence = verdict == Verdict.Pass ? [] : Results.EvidenceSince(since),
+        });
+        if (verdict is Verdict.Unclear or Verdict.NotApplicable)
+        {
+            End();
+        }
+    }
+
+    public StepResult ResultOf(Step step, Verdict verdict, TimeSpan began) =>
+        new(step, Variables.Fill(step.Text), verdict)
+        {
+            Duration = Now - began,
+            Because = step.Because is { } because ? Variables.Fill(because) : null,
+        };
+
+    public void Abort(string why)
+    {
+        if (CurrentStep is { } step)
+        {
+            Results.Record(ResultOf(step, Verdict.Unclear, StepBegan) with
+            {
+                IsAborted = true,
+                Details = [why, .. CurrentWatch?.Unmet ?? []],
+                Evidence = Results.EvidenceSince(CurrentWatch?.Since ?? NewestDo),
+            });
+        }
+
+        End(why);
+    }
+
+    public void AbortWithoutFramework(string why)
+    {
+        End(why);
+        Result = Result! with { HasNoFramework = true }; // just ended
+    }
+
+    public void End(string? abortReason = null)
+    {
+        _ = Process.ContinueAsync(); // the host awaits it
+        if (IsOver)
+        {
+            return;
+        }
+
+        var result = Results.Close(
+            Scenario, _firstEntry, skip: step => ResultOf(step, Verdict.Skipped, Now));
+        var findings = Cluster.Simulator.Linter?.View.Findings ?? [];
+        Result = result with
+        {
+            AbortReason = abortReason,
+            Duration = Now,
+            Findings = new JournalCursor(Journal, _firstEntry).Prove(findings, _findingsBefore),
+        };
+    }
+}
