@@ -37,28 +37,49 @@ internal sealed record ConfigurationChanges(
         IReadOnlyList<ConfigurationRow> after,
         IReadOnlyList<ConfigurationRow> running)
     {
-        var was = before.ToDictionary(row => row.Path, row => (row.Value, row.SecretHash));
-        var now = after.ToDictionary(row => row.Path, row => (row.Value, row.SecretHash));
-        var runs = running.ToDictionary(row => row.Path, row => (row.Value, row.SecretHash));
+        var oldValues = ValuesByPath(before);
+        var newValues = ValuesByPath(after);
+        var runningValues = ValuesByPath(running);
         List<string> live = [];
         List<string> restart = [];
-        foreach (var path in was.Keys.Union(now.Keys))
+        foreach (var path in oldValues.Keys.Union(newValues.Keys))
         {
-            var (old, current) = (was.GetValueOrDefault(path), now.GetValueOrDefault(path));
-            if (old != current)
+            var old = oldValues.GetValueOrDefault(path);
+            var current = newValues.GetValueOrDefault(path);
+            if (old == current)
             {
-                (IsLive(path) || runs.GetValueOrDefault(path) == current ? live : restart).Add(
-                    $"{path}: {old.Value ?? "(not set)"} -> {current.Value ?? "(not set)"}");
+                continue;
+            }
+
+            var change = $"{path}: {old.Value ?? "(not set)"} -> {current.Value ?? "(not set)"}";
+            if (IsLive(path) || runningValues.GetValueOrDefault(path) == current)
+            {
+                live.Add(change);
+            }
+            else
+            {
+                restart.Add(change);
             }
         }
 
         return new(live, restart);
     }
 
-    private static bool IsLive(string path) =>
-        !FixedKeys.Contains(path)
-        && (LiveKeys.Contains(path)
-            || LiveTables.Any(table => path.StartsWith(table, StringComparison.Ordinal)
-                && path.Length > table.Length
-                && path[table.Length] is '.' or '['));
+    private static Dictionary<string, (string Value, int SecretHash)> ValuesByPath(
+        IReadOnlyList<ConfigurationRow> rows) =>
+        rows.ToDictionary(row => row.Path, row => (row.Value, row.SecretHash));
+
+    private static bool IsLive(string path)
+    {
+        if (FixedKeys.Contains(path))
+        {
+            return false;
+        }
+
+        return LiveKeys.Contains(path) || LiveTables.Any(table => IsInTable(path, table));
+    }
+
+    private static bool IsInTable(string path, string table) =>
+        path.StartsWith($"{table}.", StringComparison.Ordinal)
+        || path.StartsWith($"{table}[", StringComparison.Ordinal);
 }

@@ -14,7 +14,7 @@ internal static class ConfigurationLoader
     {
         if (path is null)
         {
-            return Read(null, null, flags, agents);
+            return Read(name: null, bytes: null, flags, agents);
         }
 
         if (path.Length == 0)
@@ -57,7 +57,7 @@ internal static class ConfigurationLoader
         var report = new ConfigurationReport(name, document, flags);
         report.AddSyntaxErrors();
         var settings = SettingsReader.Read(report, document?.Root, agents);
-        return new(
+        return new LoadedConfiguration(
             report.Problems.Count == 0 ? settings : null,
             report.Rows,
             report.Problems,
@@ -66,6 +66,6 @@ internal static class ConfigurationLoader
 
     private static LoadedConfiguration Refused(string problem)
     {
-        return new(null, [], [problem], []);
+        return new LoadedConfiguration(Settings: null, Rows: [], Problems: [problem], Warnings: []);
     }
 }

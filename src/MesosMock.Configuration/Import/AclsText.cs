@@ -14,7 +14,7 @@ internal static partial class AclsText
     private const int DepthMax = 3;
 
     /// <summary>Whether a value of the flag is in this format, and not a path or JSON.</summary>
-    public static bool Is(string text) => Start().IsMatch(text);
+    public static bool IsTextFormat(string text) => Start().IsMatch(text);
 
     /// <returns>The JSON; null if the text is damaged.</returns>
     public static string? ToJson(string text)
@@ -25,24 +25,36 @@ internal static partial class AclsText
         foreach (Match part in Part().Matches(text))
         {
             end += part.Length;
-            var (name, value) = (part.Groups["name"].Value, part.Groups["value"]);
+            var name = part.Groups["name"].Value;
+            var value = part.Groups["value"];
             if (value.Success)
             {
                 Add(open.Peek(), name, ValueOf(value.Value), isRepeated: name == "values");
             }
-            else if (name.Length > 0 && open.Count < DepthMax)
+            else if (name.Length > 0)
             {
+                if (open.Count >= DepthMax)
+                {
+                    return null;
+                }
+
                 var child = new JsonObject();
                 Add(open.Peek(), name, child, isRepeated: open.Count == 1);
                 open.Push(child);
             }
-            else if (name.Length > 0 || open.Pop() == root)
+            else
             {
-                return null;
+                // The part is a closing brace.
+                var closed = open.Pop();
+                if (closed == root)
+                {
+                    return null;
+                }
             }
         }
 
-        return open.Count == 1 && text.AsSpan(end).IsWhiteSpace() ? root.ToJsonString() : null;
+        var isComplete = open.Count == 1 && text.AsSpan(end).IsWhiteSpace();
+        return isComplete ? root.ToJsonString() : null;
     }
 
     private static void Add(JsonObject parent, string name, JsonNode value, bool isRepeated)
@@ -60,23 +72,28 @@ internal static partial class AclsText
     private static JsonValue ValueOf(string text) => text switch
     {
         "true" or "false" => JsonValue.Create(text == "true"),
-        ['"', .., '"'] => JsonValue.Create(Unescape(text[1..^1])),
+        ['"', .., '"'] => JsonValue.Create(Escape().Replace(text[1..^1], Unescape)),
         _ => JsonValue.Create(text),
     };
 
     /// <summary>Bytes beyond ASCII are written as octal numbers.</summary>
-    private static string Unescape(string text) => Escape().Replace(
-        text,
-        escape => escape.Value[1] switch
+    private static string Unescape(Match escape)
+    {
+        var octals = escape.Groups["octal"].Captures;
+        if (octals.Count > 0)
         {
-            _ when escape.Groups["octal"].Captures is { Count: > 0 } bytes =>
-                Encoding.UTF8.GetString(
-                    [.. bytes.Select(escape => Convert.ToByte(escape.Value, 8))]),
+            var bytes = octals.Select(octal => Convert.ToByte(octal.Value, fromBase: 8)).ToArray();
+            return Encoding.UTF8.GetString(bytes);
+        }
+
+        return escape.Value[1] switch
+        {
             'n' => "\n",
             'r' => "\r",
             't' => "\t",
             var other => $"{other}",
-        });
+        };
+    }
 
     [GeneratedRegex(@"\A\s*[a-z_]+(: | \{)")]
     private static partial Regex Start();

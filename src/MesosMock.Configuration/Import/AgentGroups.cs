@@ -11,19 +11,15 @@ internal static class AgentGroups
     {
         var groups = new List<AgentGroupOptions>();
         var first = 0;
-        foreach (var group in agents.GroupBy(KindOf))
+        foreach (var group in agents.GroupBy(GroupKeyOf))
         {
             string[] names = [.. group.Select(agent => agent.Hostname)];
-            groups.Add(new()
+            groups.Add(new AgentGroupOptions
             {
                 Count = names.Length,
                 Hostname = NamesOf(names, first),
                 Ids = withIds ? string.Join(' ', group.Select(agent => agent.Id)) : "",
-                AdvertiseIp = group.Any(agent => agent.Ip is null)
-                    ? null
-                    : string.Join(' ', group.Select(agent => agent.Ip).Distinct().Count() == 1
-                        ? [group.First().Ip]
-                        : group.Select(agent => agent.Ip)),
+                AdvertiseIp = AddressesOf(group),
                 AdvertisePort = group.Key.Port,
                 Attributes = group.Key.Attributes,
                 Resources = group.Key.Resources,
@@ -37,13 +33,27 @@ internal static class AgentGroups
     }
 
     /// <summary>A group has one port, and either knows all of its names or none.</summary>
-    private static SavedAgent KindOf(SavedAgent agent) => agent with
+    private static SavedAgent GroupKeyOf(SavedAgent agent) => agent with
     {
         Id = "",
         Hostname = agent.Hostname.Length > 0 ? "known" : "",
         Ip = null,
         Port = agent.Port == AgentGroupOptions.PortDefault ? null : agent.Port,
     };
+
+    /// <summary>The address that all agents share, or one for each; null if one is unknown.
+    /// </summary>
+    private static string? AddressesOf(IEnumerable<SavedAgent> agents)
+    {
+        var addresses = agents.Select(agent => agent.Ip).ToList();
+        if (addresses.Contains(null))
+        {
+            return null;
+        }
+
+        var isShared = addresses.Distinct().Count() == 1;
+        return isShared ? addresses[0] : string.Join(' ', addresses);
+    }
 
     /// <summary>One pattern if it gives all names, else the names.</summary>
     /// <param name="names">The names of one group; empty for unknown ones.</param>
@@ -55,18 +65,30 @@ internal static class AgentGroups
             return new AgentGroupOptions().Hostname;
         }
 
+        var pattern = names.Length > 1 ? FindPattern(names, first) : null;
+        return pattern ?? string.Join(' ', names);
+    }
+
+    /// <summary>Tries each place where the first name has the number of its agent.</summary>
+    private static string? FindPattern(string[] names, int first)
+    {
+        var firstName = names[0];
         var digits = $"{first}";
-        for (var at = names[0].IndexOf(digits, StringComparison.Ordinal);
-            at >= 0 && names.Length > 1;
-            at = names[0].IndexOf(digits, at + 1, StringComparison.Ordinal))
+        var start = firstName.IndexOf(digits, StringComparison.Ordinal);
+        while (start >= 0)
         {
-            var (before, after) = (names[0][..at], names[0][(at + digits.Length)..]);
-            if (names.Index().All(name => name.Item == $"{before}{first + name.Index}{after}"))
+            var prefix = firstName[..start];
+            var suffix = firstName[(start + digits.Length)..];
+            var expected = Enumerable.Range(first, names.Length)
+                .Select(number => $"{prefix}{number}{suffix}");
+            if (names.SequenceEqual(expected))
             {
-                return $"{before}{AgentTexts.Number}{after}";
+                return $"{prefix}{AgentTexts.Number}{suffix}";
             }
+
+            start = firstName.IndexOf(digits, start + 1, StringComparison.Ordinal);
         }
 
-        return string.Join(' ', names);
+        return null;
     }
 }

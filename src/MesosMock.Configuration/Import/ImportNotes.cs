@@ -3,7 +3,7 @@ namespace MesosMock.Configuration.Import;
 /// <summary>What a saved state has and the mock does not: a line for each kind.</summary>
 internal sealed class ImportNotes
 {
-    // Names that no Mesos has may be many.
+    // A file may have any number of unknown fields, and each gets a line.
     private const int LinesMax = 50;
 
     private readonly Dictionary<(string Text, string? Noun), int> _counts = [];
@@ -13,21 +13,23 @@ internal sealed class ImportNotes
     {
         get
         {
-            var lines = _counts.Select(pair => pair.Key.Noun is { } noun
-                ? $"{Counts.Of(pair.Value, noun)}: {pair.Key.Text}"
-                : pair.Key.Text);
+            var lines = _counts.Select(note => Format(note.Key.Text, note.Key.Noun, note.Value));
             return _counts.Count <= LinesMax
                 ? [.. lines]
                 : [.. lines.Take(LinesMax), $"and {_counts.Count - LinesMax} more"];
         }
     }
 
+    /// <summary>Turns the name of a list, such as <c>orphan_tasks</c>, into "orphan task".
+    /// </summary>
+    public static string NounOfList(string name) => name[..^1].Replace('_', ' ');
+
     /// <summary>Notes something about the whole state.</summary>
     public void Add(string text) => _counts.TryAdd((text, null), 1);
 
-    /// <summary>Notes something about some of many, which are counted.</summary>
+    /// <summary>Notes something about single items, such as agents, and counts them.</summary>
     /// <param name="noun">Such as <c>agent</c>.</param>
-    /// <param name="text">What is otherwise than in the file.</param>
+    /// <param name="text">How the mock differs from the file.</param>
     /// <param name="count">How many more.</param>
     public void Add(string noun, string text, int count = 1)
     {
@@ -42,4 +44,7 @@ internal sealed class ImportNotes
 
     /// <summary>Notes how many are left out as a whole.</summary>
     public void LeaveOut(string noun, int count) => Add(noun, "left out", count);
+
+    private static string Format(string text, string? noun, int count) =>
+        noun is null ? text : $"{Counts.Of(count, noun)}: {text}";
 }

@@ -11,7 +11,11 @@ internal static class ImportedConfiguration
     public static IReadOnlyList<KeyValuePair<string, string>> KeysOf(SavedState state)
     {
         var keys = new List<KeyValuePair<string, string>>();
-        Add("version", System.Version.TryParse(state.Version, out _) ? state.Version : null);
+        if (Version.TryParse(state.Version, out _))
+        {
+            Add("version", state.Version);
+        }
+
         Add("region", state.Domain.Region);
         Add("zone", state.Domain.Zone);
         return [.. keys, .. state.Flags];
@@ -29,13 +33,15 @@ internal static class ImportedConfiguration
     public static string Write(SavedState state, string source)
     {
         var groups = AgentGroups.Of(state.Agents);
-        var text = new StringBuilder($"# From {string.Concat(source.Where(IsPrinted))}.\n");
+        var printableSource = string.Concat(source.Where(IsPrintable));
+        var text = new StringBuilder($"# From {printableSource}.\n");
         if (KeysOf(state) is { Count: > 0 } keys)
         {
             text.Append("\n[master]\n");
             foreach (var (path, value) in keys)
             {
-                text.Append($"{path[(path.IndexOf('.') + 1)..]} = {TomlText.Quote(value)}\n");
+                var key = path[(path.IndexOf('.') + 1)..];
+                text.Append($"{key} = {TomlText.Quote(value)}\n");
             }
         }
 
@@ -45,16 +51,17 @@ internal static class ImportedConfiguration
             text.Append("\n[[agents]]\n");
             foreach (var (key, value) in AgentGroupReader.SavedKeysOf(group))
             {
-                var isLong = key is "hostname" or "advertise_ip"
-                    && key.Length + value.Length > ColumnsMax - " = ".Length;
-                text.Append($"{key} = {(isLong ? Fold(value.Trim('"')) : value)}\n");
+                var isList = key is "hostname" or "advertise_ip";
+                var isTooLong = key.Length + " = ".Length + value.Length > ColumnsMax;
+                var written = isList && isTooLong ? Fold(value.Trim('"')) : value;
+                text.Append($"{key} = {written}\n");
             }
         }
 
         return text.ToString();
     }
 
-    private static bool IsPrinted(char character) => !char.IsControl(character);
+    private static bool IsPrintable(char character) => !char.IsControl(character);
 
     /// <summary>Writes names or addresses on several lines; none has a character to escape.
     /// </summary>
@@ -64,14 +71,19 @@ internal static class ImportedConfiguration
         var column = 0;
         foreach (var name in names.Split(' '))
         {
-            if (column > 0)
+            if (column > 0 && column + 1 + name.Length > ColumnsMax)
             {
-                column += 1 + name.Length;
-                text.Append(column > ColumnsMax ? '\n' : ' ');
+                text.Append('\n');
+                column = 0;
+            }
+            else if (column > 0)
+            {
+                text.Append(' ');
+                column++;
             }
 
-            column = column is 0 or > ColumnsMax ? name.Length : column;
             text.Append(name);
+            column += name.Length;
         }
 
         return text.Append("\"\"\"").ToString();

@@ -4,7 +4,7 @@ using MesosMock.Simulation;
 namespace MesosMock.Configuration.Import;
 
 /// <summary>
-/// The flags of a real master as keys of the configuration, and what is to be said about the rest
+/// The flags of a real master as keys of the configuration, and notes about the rest
 /// (src/master/flags.cpp; docs/ssl.md).
 /// </summary>
 internal sealed class ImportedFlags
@@ -15,14 +15,14 @@ internal sealed class ImportedFlags
     private const string TlsPrefix = "LIBPROCESS_SSL_";
 
     // With these the mock would take the place of a real master, or write where that one writes.
-    private static readonly string[] OfRealCluster =
+    private static readonly string[] RealClusterFlags =
     [
         "zk", "ip", "ip_discovery_command", "advertise_ip", "advertise_port", "hostname", "port",
         "log_dir", "external_log_file",
     ];
 
     // With those that have a default, these are the flags that may be keys of [master].
-    private static readonly string[] WithoutDefault =
+    private static readonly string[] FlagsWithoutDefault =
     [
         "acls", "cluster", "credentials", "fair_sharing_excluded_resource_names",
         "http_framework_authenticators", "jwt_secret_key", "offer_timeout", "roles", "weights",
@@ -30,7 +30,7 @@ internal sealed class ImportedFlags
     ];
 
     // Their keys take a path. Any other flag takes file:// for the content of a file.
-    private static readonly string[] OfFiles =
+    private static readonly string[] FileFlags =
         ["acls", "credentials", "jwt_secret_key", "whitelist"];
 
     private static readonly string[] TlsFiles = ["cert_file", "key_file", "ca_file", "ca_dir"];
@@ -43,17 +43,19 @@ internal sealed class ImportedFlags
         ["require_cert"] = "require_client_cert",
     };
 
-    private readonly IReadOnlyDictionary<string, string> _defaults = MasterFlags.Of(new());
+    private readonly IReadOnlyDictionary<string, string> _flagDefaults =
+        MasterFlags.Of(new ClusterOptions());
 
-    private readonly Dictionary<string, string> _known =
-        ConfigurationLoader.Load(null, []).Rows.ToDictionary(row => row.Path, row => row.Value);
+    private readonly Dictionary<string, string> _keyDefaults =
+        ConfigurationLoader.Load(path: null, flags: []).Rows
+            .ToDictionary(row => row.Path, row => row.Value);
 
     private readonly string _file;
     private readonly List<FlagValue> _keys = [];
     private readonly List<string> _notes = [];
     private readonly List<string> _leftOut = [];
     private readonly List<string> _withoutEffect = [];
-    private int _atDefault;
+    private int _atDefaultCount;
 
     /// <param name="file">The name of the file, for messages.</param>
     /// <param name="saved">Its flags.</param>
@@ -61,12 +63,7 @@ internal sealed class ImportedFlags
     public ImportedFlags(string file, IReadOnlyList<SavedFlag> saved)
     {
         _file = file;
-        SavedFlag[] flags =
-        [
-            .. saved.Where(flag => flag.Obstacle is null)
-                .Select(flag => flag with { Name = NameOf(flag.Name) }).Reverse()
-                .DistinctBy(flag => (flag.Name, flag.IsOfTls)).Reverse(),
-        ];
+        var flags = EffectiveFlagsOf(saved);
         if (flags.Any(flag => flag.Name is "containerizers" or "master"))
         {
             throw new FormatException("these are the flags of an agent; take those of a master");
@@ -78,20 +75,17 @@ internal sealed class ImportedFlags
         }
 
         AddTls([.. flags.Where(flag => flag.IsOfTls)]);
+        NoteUnusable([.. saved.Where(flag => flag.Obstacle is not null)]);
 
-        _leftOut.AddRange(saved.Where(flag => flag.Obstacle is not null)
-            .Select(flag => flag.Name).Intersect(OfRealCluster).Except(_leftOut).ToArray());
-        _notes.AddRange(
-            from flag in saved
-            where flag.Obstacle is not null && !OfRealCluster.Contains(flag.Name)
-            group $"{Shown(flag)} (line {flag.Line})" by flag.Obstacle into same
-            select $"not taken, since {same.Key}: {string.Join(", ", same)}");
-
-        // A /state without flags, as for those who may not see them, has an id and a host name.
-        if (_keys.Count + _leftOut.Count + _atDefault == 0 || flags.Any(flag => flag.Name == "id"))
+        // A master omits the flags from /state for a user who may not see them. The fields of such
+        // a state, among them an id and a host name, have then been read as flags.
+        var isStateWithoutFlags = flags.Any(flag => flag.Name == "id");
+        var recognizedCount = _keys.Count + _leftOut.Count + _atDefaultCount;
+        if (recognizedCount == 0 || isStateWithoutFlags)
         {
+            var notes = string.Concat(_notes.Select(note => $"{note}; "));
             throw new FormatException(
-                $"it has no flags of a master; {string.Concat(_notes.Select(note => $"{note}; "))}"
+                $"it has no flags of a master; {notes}"
                 + "allowed: the JSON of /flags, /state or GET_FLAGS, a master's log, or a file "
                 + "with MESOS_NAME=VALUE or --name=VALUE");
         }
@@ -105,22 +99,39 @@ internal sealed class ImportedFlags
     /// <summary>What the user should know, one line each.</summary>
     public IReadOnlyList<string> Notes => _notes;
 
-    // Old names of flags have the word that metrics still have.
-    private static string NameOf(string name) => OldNames.GetValueOrDefault(name)
+    /// <summary>The usable flags by their current names. Of two with one name the last counts.
+    /// </summary>
+    private static SavedFlag[] EffectiveFlagsOf(IReadOnlyList<SavedFlag> saved)
+    {
+        var usable = saved
+            .Where(flag => flag.Obstacle is null)
+            .Select(flag => flag with { Name = CurrentNameOf(flag.Name) });
+        var lastToFirst = usable.Reverse().DistinctBy(flag => (flag.Name, flag.IsOfTls));
+        return [.. lastToFirst.Reverse()];
+    }
+
+    // Old flags use Mesos's former word for an agent, as metrics still do.
+    private static string CurrentNameOf(string name) => OldNames.GetValueOrDefault(name)
         ?? name.Replace(WireNames.AgentInMetrics, "agent", StringComparison.Ordinal);
 
-    private static string Shown(SavedFlag flag) =>
+    private static string DisplayNameOf(SavedFlag flag) =>
         flag.IsOfTls ? TlsPrefix + flag.Name.ToUpperInvariant() : flag.Name;
 
     /// <summary>A master takes 1 and 0 for a switch, and nothing for true.</summary>
-    private static string Normalized(string value, string? usual) => (usual, value) switch
+    private static string NormalizeSwitch(string value) => value switch
     {
-        ("true" or "false", "1" or "") => "true",
-        ("true" or "false", "0") => "false",
+        "1" or "" => "true",
+        "0" => "false",
         _ => value,
     };
 
-    private static string Missing(string path, string keys) =>
+    private static string Normalized(string value, string? defaultValue)
+    {
+        var isSwitch = defaultValue is "true" or "false";
+        return isSwitch ? NormalizeSwitch(value) : value;
+    }
+
+    private static string DescribeMissing(string path, string keys) =>
         $"{path} is not on this computer; copy it to that path, or set {keys} in [master] of a "
         + "configuration file (-c FILE)";
 
@@ -135,9 +146,13 @@ internal sealed class ImportedFlags
 
         try
         {
-            return File.Exists(path)
-                ? (TextFile.Decode(InputFile.Read(path)).Trim('\uFEFF').Trim(), null)
-                : ("", Missing(path, keys));
+            if (!File.Exists(path))
+            {
+                return ("", DescribeMissing(path, keys));
+            }
+
+            var content = TextFile.Decode(InputFile.Read(path));
+            return (content.Trim(TextFile.ByteOrderMark).Trim(), null);
         }
         catch (Exception error) when (
             error is IOException or UnauthorizedAccessException or FormatException)
@@ -146,15 +161,34 @@ internal sealed class ImportedFlags
         }
     }
 
+    private void NoteUnusable(SavedFlag[] flags)
+    {
+        foreach (var flag in flags)
+        {
+            if (RealClusterFlags.Contains(flag.Name) && !_leftOut.Contains(flag.Name))
+            {
+                _leftOut.Add(flag.Name);
+            }
+        }
+
+        var others = flags.Where(flag => !RealClusterFlags.Contains(flag.Name));
+        foreach (var group in others.GroupBy(flag => flag.Obstacle))
+        {
+            var places = group.Select(flag => $"{DisplayNameOf(flag)} (line {flag.Line})");
+            _notes.Add($"not taken, since {group.Key}: {string.Join(", ", places)}");
+        }
+    }
+
     private void Add(SavedFlag flag)
     {
-        var (name, key) = (flag.Name, $"master.{flag.Name}");
-        var usual = _defaults.GetValueOrDefault(name);
+        var name = flag.Name;
+        var key = $"master.{name}";
+        var defaultValue = _flagDefaults.GetValueOrDefault(name);
+        var isMesosFlag = defaultValue is not null || FlagsWithoutDefault.Contains(name);
 
         // The flag "version" only prints it; the key of that name is something else.
-        var isKey = _known.ContainsKey(key) && name != "version"
-            && (usual is not null || WithoutDefault.Contains(name));
-        if (OfRealCluster.Contains(name))
+        var isKey = isMesosFlag && _keyDefaults.ContainsKey(key) && name != "version";
+        if (RealClusterFlags.Contains(name))
         {
             _leftOut.Add(name);
         }
@@ -166,7 +200,7 @@ internal sealed class ImportedFlags
         {
             AddQuorum(flag);
         }
-        else if (isKey && OfFiles.Contains(name))
+        else if (isKey && FileFlags.Contains(name))
         {
             AddFile(flag, key);
         }
@@ -174,17 +208,18 @@ internal sealed class ImportedFlags
         {
             // A set is shown in braces.
             var (value, problem) = ContentOf(flag, name);
-            var isSet = _known[key].StartsWith('[') && value is ['{', .., '}'];
-            Set(flag, key, isSet ? value[1..^1] : value, problem);
+            var isSet = _keyDefaults[key].StartsWith('[') && value is ['{', .., '}'];
+            var withoutBraces = isSet ? value[1..^1] : value;
+            Set(flag, key, withoutBraces, problem);
         }
-        else if (Normalized(flag.Value, usual) == usual)
+        else if (Normalized(flag.Value, defaultValue) == defaultValue)
         {
-            _atDefault++;
+            _atDefaultCount++;
         }
         else
         {
-            var nearest = usual is null
-                ? NearestName.Find(name, _defaults.Keys.Concat(WithoutDefault))
+            var nearest = defaultValue is null
+                ? NearestName.Find(name, _flagDefaults.Keys.Concat(FlagsWithoutDefault))
                 : null;
             _withoutEffect.Add(nearest is null ? name : $"{name} (did you mean {nearest}?)");
         }
@@ -192,26 +227,37 @@ internal sealed class ImportedFlags
 
     private void AddFile(SavedFlag flag, string key)
     {
-        var (value, path) = (flag.Value, NamedFile.PathOf(flag.Value));
-        if (flag.Name == "acls" && AclsText.Is(value))
+        var value = flag.Value;
+        if (flag.Name == "acls" && AclsText.IsTextFormat(value))
         {
             var json = AclsText.ToJson(value);
-            Set(flag, key, json ?? "", json is null ? "is not as a master prints ACLs" : null);
+            var aclProblem = json is null ? "is not as a master prints ACLs" : null;
+            Set(flag, key, json ?? "", aclProblem);
             return;
         }
 
         // Only what looks like a path is quoted: anything else may be the secret itself.
-        var isPath = path.StartsWith('/') || path != value;
-        Set(flag, key, value, isPath && !File.Exists(path) ? Missing(path, flag.Name) : null);
+        var path = NamedFile.PathOf(value);
+        var hasScheme = path != value;
+        var isPath = hasScheme || path.StartsWith('/');
+        var problem = isPath && !File.Exists(path) ? DescribeMissing(path, flag.Name) : null;
+        Set(flag, key, value, problem);
     }
 
     private void AddDomain(SavedFlag flag)
     {
-        var (json, problem) = ContentOf(
-            flag.Value.StartsWith('/') ? flag with { Value = NamedFile.Scheme + flag.Value } : flag,
-            "region and zone");
+        if (flag.Value.StartsWith('/'))
+        {
+            flag = flag with { Value = NamedFile.Scheme + flag.Value };
+        }
+
+        var (json, problem) = ContentOf(flag, "region and zone");
         var domain = WireText.Read<DomainInfo>(json)?.FaultDomain;
-        problem ??= domain is null ? "is not JSON with a fault_domain's region and zone" : null;
+        if (domain is null)
+        {
+            problem ??= "is not JSON with a fault_domain's region and zone";
+        }
+
         Set(flag, "master.region", domain?.Region.Name ?? "", problem);
         Set(flag, "master.zone", domain?.Zone.Name ?? "", problem);
     }
@@ -222,25 +268,30 @@ internal sealed class ImportedFlags
         var (text, problem) = ContentOf(flag, "count");
         var type = TextTypes.Integer(1, QuorumMax);
         var error = type.Read(text, out var quorum);
-        problem ??= error is null ? null : type.Explain(error, text);
-        Set(flag, CountKey, $"{(2 * quorum) - 1}", problem);
+        if (error is not null)
+        {
+            problem ??= type.Explain(error, text);
+        }
+
+        var masterCount = (2 * quorum) - 1;
+        Set(flag, CountKey, $"{masterCount}", problem);
     }
 
     private void AddTls(SavedFlag[] flags)
     {
         var isOn = flags.Any(
-            flag => flag.Name == "enabled" && Normalized(flag.Value, "false") == "true");
+            flag => flag.Name == "enabled" && NormalizeSwitch(flag.Value) == "true");
         var missing = Array.FindAll(
             flags, flag => isOn && TlsFiles.Contains(flag.Name) && !Path.Exists(flag.Value));
 
         // A certificate is of no use without its key, and the other way round.
-        string[] pair = TlsFiles[..2];
+        string[] pair = ["cert_file", "key_file"];
         var hasPair = !missing.Any(flag => pair.Contains(flag.Name));
         foreach (var flag in flags.Except(missing))
         {
-            if (!_known.ContainsKey($"tls.{flag.Name}") || flag.Name == "authority_file")
+            if (!_keyDefaults.ContainsKey($"tls.{flag.Name}") || flag.Name == "authority_file")
             {
-                _withoutEffect.Add(Shown(flag));
+                _withoutEffect.Add(DisplayNameOf(flag));
             }
             else if (hasPair || !pair.Contains(flag.Name))
             {
@@ -260,8 +311,8 @@ internal sealed class ImportedFlags
     private void Set(SavedFlag flag, string key, string value, string? problem = null)
     {
         var place = flag.Line is { } line ? $"{_file}:{line}" : _file;
-        var text = Normalized(value, _known.GetValueOrDefault(key));
-        _keys.Add(new(key, $"{place}: {Shown(flag)}", text, IsNumber: false)
+        var text = Normalized(value, _keyDefaults.GetValueOrDefault(key));
+        _keys.Add(new FlagValue(key, $"{place}: {DisplayNameOf(flag)}", text, IsNumber: false)
         {
             IsFallback = true,
             Problem = problem,
@@ -276,12 +327,13 @@ internal sealed class ImportedFlags
                 $"left out, as they belong to the real cluster: {string.Join(", ", _leftOut)}");
         }
 
-        string[] parts =
-        [
-            .. _withoutEffect,
-            .. _atDefault > 0 ? [$"{_atDefault} at Mesos's default"] : (string[])[],
-        ];
-        if (parts.Length > 0)
+        List<string> parts = [.. _withoutEffect];
+        if (_atDefaultCount > 0)
+        {
+            parts.Add($"{_atDefaultCount} at Mesos's default");
+        }
+
+        if (parts.Count > 0)
         {
             _notes.Add($"no effect here: {string.Join(", ", parts)}");
         }

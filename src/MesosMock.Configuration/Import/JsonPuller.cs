@@ -3,14 +3,14 @@ using System.Text.Json;
 namespace MesosMock.Configuration.Import;
 
 /// <summary>
-/// Reads JSON of any size piece by piece: only the value that is asked for is in memory. Whoever is
-/// called for a member or an item takes it with one of the methods.
+/// Reads JSON of any size piece by piece: only the value that is asked for is in memory. A callback
+/// for a member or an item must read or skip that value.
 /// </summary>
 /// <param name="file">JSON in UTF-8.</param>
 internal sealed class JsonPuller(Stream file)
 {
-    /// <summary>The longest single value that <see cref="Take"/> reads.</summary>
-    public const int ValueBytesMax = 64 << 20;
+    /// <summary>The longest single value that <see cref="ReadValue"/> reads.</summary>
+    public const int ValueBytesMax = 64 * 1024 * 1024;
 
     private byte[] _buffer = new byte[64 * 1024];
     private int _start;
@@ -19,15 +19,15 @@ internal sealed class JsonPuller(Stream file)
     private JsonReaderState _state;
 
     /// <summary>Bytes that were read and accepted.</summary>
-    public long Taken { get; private set; }
+    public long BytesConsumed { get; private set; }
 
     /// <summary>Reads an object; a value of another kind is skipped.</summary>
     /// <param name="member">Called with the name of each member, to take its value.</param>
-    public void Object(Action<string> member)
+    public void ReadObject(Action<string> member)
     {
-        if (Next(JsonTokenType.StartObject, out _))
+        if (TryReadToken(JsonTokenType.StartObject, out _))
         {
-            while (!Next(JsonTokenType.EndObject, out var name))
+            while (!TryReadToken(JsonTokenType.EndObject, out var name))
             {
                 member(name!); // a member of an object begins with its name
             }
@@ -40,11 +40,11 @@ internal sealed class JsonPuller(Stream file)
 
     /// <summary>Reads a list; a value of another kind is skipped.</summary>
     /// <param name="item">Called for each item, to take it.</param>
-    public void Array(Action item)
+    public void ReadArray(Action item)
     {
-        if (Next(JsonTokenType.StartArray, out _))
+        if (TryReadToken(JsonTokenType.StartArray, out _))
         {
-            while (!Next(JsonTokenType.EndArray, out _))
+            while (!TryReadToken(JsonTokenType.EndArray, out _))
             {
                 item();
             }
@@ -56,13 +56,13 @@ internal sealed class JsonPuller(Stream file)
     }
 
     /// <summary>Reads a list item by item.</summary>
-    public void Each(Action<JsonElement> item) => Array(() => Take(item));
+    public void ReadItems(Action<JsonElement> item) => ReadArray(() => ReadValue(item));
 
     /// <summary>Counts the items of a list, and skips them.</summary>
-    public int Count()
+    public int CountItems()
     {
         var count = 0;
-        Array(() =>
+        ReadArray(() =>
         {
             Skip();
             count++;
@@ -71,7 +71,7 @@ internal sealed class JsonPuller(Stream file)
     }
 
     /// <summary>Reads a whole value, which is valid until the call ends.</summary>
-    public void Take(Action<JsonElement> use)
+    public void ReadValue(Action<JsonElement> use)
     {
         while (true)
         {
@@ -83,7 +83,7 @@ internal sealed class JsonPuller(Stream file)
                     use(document.RootElement);
                 }
 
-                Accept(reader);
+                Consume(reader);
                 return;
             }
 
@@ -108,20 +108,21 @@ internal sealed class JsonPuller(Stream file)
                 };
                 if (depth == 0)
                 {
-                    Accept(reader);
+                    Consume(reader);
                     return;
                 }
             }
 
-            Accept(reader);
+            Consume(reader);
             Fill();
         }
     }
 
     /// <summary>
-    /// Takes the next token if it is of a kind, or the name of a member, which goes to the caller.
+    /// Returns whether the next token is of a kind, and consumes it if so. The name of a member is
+    /// always consumed, and returned in <paramref name="name"/>.
     /// </summary>
-    private bool Next(JsonTokenType kind, out string? name)
+    private bool TryReadToken(JsonTokenType kind, out string? name)
     {
         name = null;
         while (true)
@@ -133,7 +134,7 @@ internal sealed class JsonPuller(Stream file)
                 name = reader.TokenType == JsonTokenType.PropertyName ? reader.GetString() : null;
                 if (isWanted || name is not null)
                 {
-                    Accept(reader);
+                    Consume(reader);
                 }
 
                 return isWanted;
@@ -146,10 +147,10 @@ internal sealed class JsonPuller(Stream file)
     private Utf8JsonReader NewReader() =>
         new(_buffer.AsSpan(_start, _end - _start), isFinalBlock: false, _state);
 
-    private void Accept(in Utf8JsonReader reader)
+    private void Consume(in Utf8JsonReader reader)
     {
         _start += (int)reader.BytesConsumed;
-        Taken += reader.BytesConsumed;
+        BytesConsumed += reader.BytesConsumed;
         _state = reader.CurrentState;
     }
 
@@ -159,13 +160,14 @@ internal sealed class JsonPuller(Stream file)
         if (_isAtEnd)
         {
             throw new FormatException(
-                $"is cut off after {Taken + _end - _start:N0} bytes; save it again");
+                $"is cut off after {BytesConsumed + _end - _start:N0} bytes; save it again");
         }
 
         if (_start > 0)
         {
             _buffer.AsSpan(_start, _end - _start).CopyTo(_buffer);
-            (_start, _end) = (0, _end - _start);
+            _end -= _start;
+            _start = 0;
         }
 
         if (_end == _buffer.Length)
@@ -173,10 +175,11 @@ internal sealed class JsonPuller(Stream file)
             if (_end > ValueBytesMax)
             {
                 throw new FormatException(
-                    $"has a value of more than {ValueBytesMax:N0} bytes after {Taken:N0} bytes");
+                    $"has a value of more than {ValueBytesMax:N0} bytes "
+                    + $"after {BytesConsumed:N0} bytes");
             }
 
-            System.Array.Resize(ref _buffer, _buffer.Length * 2);
+            Array.Resize(ref _buffer, _buffer.Length * 2);
         }
 
         var count = file.Read(_buffer.AsSpan(_end));

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using MesosMock.Protocol.V1.Master;
+using MesosMock.Simulation.Resources;
 
 namespace MesosMock.Configuration.Import;
 
@@ -39,7 +40,7 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
     private const string Noun = "agent";
 
     // What the mock derives from the rest, or has for every agent.
-    private static readonly HashSet<string> Derived = new(StringComparer.Ordinal)
+    private static readonly HashSet<string> DerivedFields = new(StringComparer.Ordinal)
     {
         "port", "registered_time", "reregistered_time", "checkpoint",
         "capabilities", "estimated_drain_start_time", "estimated_drain_start_time_seconds",
@@ -54,49 +55,64 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
     /// <summary>The agents that have dynamic reservations or volumes, with only those.</summary>
     public List<GetAgentsResponseAgent> Checkpointed { get; } = [];
 
-    /// <summary>The version of each agent that tells one.</summary>
+    /// <summary>The version of each agent that reports one.</summary>
     public List<string?> Versions { get; } = [];
 
     public SavedAgent Read(JsonElement agent)
     {
-        var read = new SavedAgent();
+        var saved = new SavedAgent();
         foreach (var member in agent.EnumerateObject())
         {
-            read = member.Name == "agent_info"
-                ? member.Value.EnumerateObject().Aggregate(read, Read)
-                : Read(read, member);
+            if (member.Name == "agent_info")
+            {
+                foreach (var infoMember in member.Value.EnumerateObject())
+                {
+                    saved = ReadMember(saved, infoMember);
+                }
+            }
+            else
+            {
+                saved = ReadMember(saved, member);
+            }
         }
 
-        if (Uri.CheckHostName(read.Hostname) == UriHostNameType.Unknown)
+        if (Uri.CheckHostName(saved.Hostname) == UriHostNameType.Unknown)
         {
             notes.Add(Noun, "no host name that is one, so the mock makes it up");
-            read = read with { Hostname = "" };
+            saved = saved with { Hostname = "" };
         }
 
-        var (text, kept) = _resources.Of(agent, hasId: read.Id.Length > 0);
-        if (!kept.IsEmpty)
+        var (text, checkpointed) = _resources.ReadForAgent(agent, hasId: saved.Id.Length > 0);
+        if (!checkpointed.IsEmpty)
         {
-            Checkpointed.Add(new()
+            var format = new ResourceFormat(AllocationRole: null, HasRefinement: true);
+            Checkpointed.Add(new GetAgentsResponseAgent
             {
-                AgentInfo = new() { Id = new(read.Id), Hostname = read.Hostname },
+                AgentInfo = new() { Id = new(saved.Id), Hostname = saved.Hostname },
                 Active = true,
                 Version = "",
-                TotalResources = kept.ToWire(new(null, HasRefinement: true)),
+                TotalResources = checkpointed.ToWire(format),
             });
         }
 
-        return read with { Resources = text };
+        return saved with { Resources = text };
     }
 
     /// <summary>Reads the fault domain of a master or an agent.</summary>
-    public static (string? Region, string? Zone) DomainOf(JsonElement domain) =>
-        domain.Find("fault_domain") is { } fault
-        && fault.Find("region")?.Find("name")?.Text() is { Length: > 0 } region
-        && fault.Find("zone")?.Find("name")?.Text() is { Length: > 0 } zone
-            ? (region, zone)
-            : (null, null);
+    public static (string? Region, string? Zone) DomainOf(JsonElement domain)
+    {
+        var faultDomain = domain.Find("fault_domain");
+        var region = faultDomain?.Find("region")?.Find("name")?.Text();
+        if (string.IsNullOrEmpty(region))
+        {
+            return (null, null);
+        }
 
-    private SavedAgent Read(SavedAgent agent, JsonProperty member)
+        var zone = faultDomain?.Find("zone")?.Find("name")?.Text();
+        return string.IsNullOrEmpty(zone) ? (null, null) : (region, zone);
+    }
+
+    private SavedAgent ReadMember(SavedAgent agent, JsonProperty member)
     {
         var value = member.Value;
         switch (member.Name)
@@ -106,7 +122,9 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
             case "hostname":
                 return agent with { Hostname = value.Text() ?? "" };
             case "pid":
-                return IPEndPoint.TryParse(value.Text()?.Split('@')[^1] ?? "", out var address)
+                // A pid has the form NAME@IP:PORT.
+                var endPoint = value.Text()?.Split('@')[^1] ?? "";
+                return IPEndPoint.TryParse(endPoint, out var address)
                     ? agent with { Ip = $"{address.Address}", Port = address.Port }
                     : agent;
             case "attributes":
@@ -129,12 +147,14 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
             case "active" or "deactivated":
                 break;
             case "resource_providers" when value.ValueKind == JsonValueKind.Array:
-                notes.Add(
-                    Noun, "resource providers left out",
-                    value.GetArrayLength() > 0 ? 1 : 0);
+                if (value.GetArrayLength() > 0)
+                {
+                    notes.Add(Noun, "resource providers left out");
+                }
+
                 break;
             default:
-                if (!Derived.Contains(member.Name) && !member.Name.StartsWith("TASK_"))
+                if (!DerivedFields.Contains(member.Name) && !member.Name.StartsWith("TASK_"))
                 {
                     notes.LeaveOut(Noun, member.Name);
                 }
@@ -156,24 +176,30 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
                 .Select(item => (Name: item.Find("name")?.Text() ?? "", Value: ValueOf(item))),
             _ => [],
         };
-        return string.Join(
-            ';', pairs.Select(item => $"{item.Name}:{TextOf(item.Value)}").Where(IsAttribute));
-    }
-
-    private bool IsAttribute(string text)
-    {
-        var isGood = AttributeText.TryParse(text, out var items, out _) && items.Count == 1;
-        if (!isGood)
+        var valid = new List<string>();
+        foreach (var (name, value) in pairs)
         {
-            notes.Add(Noun, $"attribute {text} left out, as no agent takes it");
+            var text = $"{name}:{TextOf(value)}";
+            if (AttributeText.TryParse(text, out var items, out _) && items.Count == 1)
+            {
+                valid.Add(text);
+            }
+            else
+            {
+                notes.Add(Noun, $"attribute {text} left out, as no agent takes it");
+            }
         }
 
-        return isGood;
+        return string.Join(';', valid);
     }
 
-    private static JsonElement ValueOf(JsonElement attribute) =>
-        attribute.Find("scalar")?.Find("value") ?? attribute.Find("text")?.Find("value")
-            ?? attribute.Find("ranges") ?? attribute;
+    private static JsonElement ValueOf(JsonElement attribute)
+    {
+        var scalar = attribute.Find("scalar")?.Find("value");
+        var text = attribute.Find("text")?.Find("value");
+        var ranges = attribute.Find("ranges");
+        return scalar ?? text ?? ranges ?? attribute;
+    }
 
     private static string TextOf(JsonElement value) => value.ValueKind switch
     {

@@ -11,11 +11,15 @@ namespace MesosMock.Configuration.Import;
 /// </summary>
 internal static partial class SavedAnswer
 {
-    // Each layer is one of them: a compressed file with headers and a mark has four.
+    // Compression, an encoding, a byte order mark and headers each count as a layer.
     private const int LayersMax = 8;
 
     private const int HeadBytesMax = 64 * 1024;
+    private const int ExaminedBytesMax = 4096;
     private const int ShownMax = 60;
+    private const char ReplacementCharacter = '\uFFFD';
+
+    private static ReadOnlySpan<byte> GzipSignature => [0x1F, 0x8B];
 
     /// <summary>Returns the JSON as UTF-8.</summary>
     /// <param name="file">The file, which the result owns.</param>
@@ -29,9 +33,12 @@ internal static partial class SavedAnswer
             var head = layer.Peek(HeadBytesMax);
             if (Unwrap(layer, head) is not { } inner)
             {
-                return FindProblem(head) is { } problem
-                    ? throw new FormatException(problem)
-                    : layer;
+                if (FindProblem(head) is { } problem)
+                {
+                    throw new FormatException(problem);
+                }
+
+                return layer;
             }
 
             layer = inner;
@@ -43,15 +50,15 @@ internal static partial class SavedAnswer
     /// <returns>What is below the outermost layer; null if there is none.</returns>
     private static PeekedStream? Unwrap(PeekedStream layer, ReadOnlySpan<byte> head)
     {
-        if (head is [0x1F, 0x8B, ..])
+        if (head.StartsWith(GzipSignature))
         {
-            return new(new GZipStream(layer, CompressionMode.Decompress));
+            return new PeekedStream(new GZipStream(layer, CompressionMode.Decompress));
         }
 
         var encoding = TextFile.EncodingOf(head);
         if (encoding.CodePage != Encoding.UTF8.CodePage)
         {
-            return new(Encoding.CreateTranscodingStream(
+            return new PeekedStream(Encoding.CreateTranscodingStream(
                 layer, encoding, new UTF8Encoding(encoderShouldEmitUTF8Identifier: false)));
         }
 
@@ -70,31 +77,44 @@ internal static partial class SavedAnswer
         return null;
     }
 
-    /// <summary>Finds the end of the headers. A redirect that was followed has its own before.
-    /// </summary>
+    /// <summary>Finds the end of the first response's headers.</summary>
+    /// <exception cref="FormatException">The status is not 200, and no other response follows, as
+    /// one does after a redirect.</exception>
     private static int EndOfHeaders(ReadOnlySpan<byte> head)
     {
-        var unix = head.IndexOf("\n\n"u8);
-        var windows = head.IndexOf("\r\n\r\n"u8);
-        var end = windows >= 0 && (unix < 0 || windows < unix) ? windows + 4
-            : unix >= 0 ? unix + 2
-            : head.Length;
-        var first = head[..Math.Max(0, head.IndexOf((byte)'\n'))];
-        var status = Encoding.UTF8.GetString(first).Trim();
+        var end = Math.Min(IndexAfter(head, "\n\n"u8), IndexAfter(head, "\r\n\r\n"u8));
+        var statusLength = Math.Max(0, head.IndexOf((byte)'\n'));
+        var status = Encoding.UTF8.GetString(head[..statusLength]).Trim();
+        var isOk = status.Split(' ') is [_, "200", ..];
         var isFollowed = head[end..].StartsWith("HTTP/"u8);
-        return isFollowed || status.Split(' ') is [_, "200", ..]
-            ? end
-            : throw new FormatException(Redirect().Match(Encoding.UTF8.GetString(head[..end]))
-                is { Success: true } to
-                ? $"is the redirect \"{Short(status)}\"; ask {Short(to.Groups[1].Value)}, "
-                    + "or let curl -L follow it"
-                : $"is the answer \"{Short(status)}\", not a state");
+        if (isOk || isFollowed)
+        {
+            return end;
+        }
+
+        var redirect = Redirect().Match(Encoding.UTF8.GetString(head[..end]));
+        if (redirect.Success)
+        {
+            var location = Shorten(redirect.Groups[1].Value);
+            throw new FormatException(
+                $"is the redirect \"{Shorten(status)}\"; ask {location}, or let curl -L follow it");
+        }
+
+        throw new FormatException($"is the answer \"{Shorten(status)}\", not a state");
+    }
+
+    /// <returns>The index after the first separator; the length if there is none.</returns>
+    private static int IndexAfter(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> separator)
+    {
+        var index = bytes.IndexOf(separator);
+        return index < 0 ? bytes.Length : index + separator.Length;
     }
 
     /// <returns>What the text is instead of an object of JSON; null if it begins as one.</returns>
     private static string? FindProblem(ReadOnlySpan<byte> head)
     {
-        var text = Encoding.UTF8.GetString(head[..Math.Min(head.Length, 4096)]).TrimStart();
+        var length = Math.Min(head.Length, ExaminedBytesMax);
+        var text = Encoding.UTF8.GetString(head[..length]).TrimStart();
         if (text.Length == 0)
         {
             return "is empty; was the request refused, or is the disk full?";
@@ -108,18 +128,25 @@ internal static partial class SavedAnswer
         if (text.StartsWith('<'))
         {
             var title = Title().Match(text);
-            var name = title.Success ? $" with the title \"{Short(title.Groups[1].Value)}\"" : "";
+            var name = title.Success ? $" with the title \"{Shorten(title.Groups[1].Value)}\"" : "";
             return $"is a page of HTML{name}, not a state; does the address ask for a login?";
         }
 
-        var first = text.Split('\n')[0].Trim();
-        return text.StartsWith("PK", StringComparison.Ordinal) ? "is a ZIP archive; unpack it first"
-            : first.Any(character => char.IsControl(character) || character == '\uFFFD')
-                ? "is no text; ask for JSON with the header Accept: application/json"
-            : $"is not JSON but begins with \"{Short(first)}\"";
+        if (text.StartsWith("PK", StringComparison.Ordinal))
+        {
+            return "is a ZIP archive; unpack it first";
+        }
+
+        var firstLine = text.Split('\n')[0].Trim();
+        if (firstLine.Any(char.IsControl) || firstLine.Contains(ReplacementCharacter))
+        {
+            return "is no text; ask for JSON with the header Accept: application/json";
+        }
+
+        return $"is not JSON but begins with \"{Shorten(firstLine)}\"";
     }
 
-    private static string Short(string text)
+    private static string Shorten(string text)
     {
         var line = Blanks().Replace(text, " ").Trim();
         return line.Length <= ShownMax
@@ -149,11 +176,12 @@ internal sealed class PeekedStream(Stream inner) : SequentialStream(FileAccess.R
         if (_head.Length - _start < count)
         {
             var longer = new byte[count];
-            var known = _head.Length - _start;
+            var filled = _head.Length - _start;
             _head.AsSpan(_start).CopyTo(longer);
-            known += inner.ReadAtLeast(
-                longer.AsSpan(known), count - known, throwOnEndOfStream: false);
-            (_head, _start) = (longer[..known], 0);
+            filled += inner.ReadAtLeast(
+                longer.AsSpan(filled), count - filled, throwOnEndOfStream: false);
+            _head = longer[..filled];
+            _start = 0;
         }
 
         return _head.AsSpan(_start, Math.Min(count, _head.Length - _start));

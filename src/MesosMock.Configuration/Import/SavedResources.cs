@@ -19,7 +19,7 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
     private const string RevocableSuffix = "_revocable";
 
     // An agent that does not name them would have the amounts of the mock's own agents.
-    private static readonly (string Name, string None)[] Expected =
+    private static readonly (string Name, string ZeroText)[] StandardResources =
         [("cpus", "cpus:0"), ("mem", "mem:0"), ("disk", "disk:0"), ("ports", "ports:[]")];
 
     // A note counts agents or tasks, not their resources.
@@ -29,36 +29,62 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
     /// reservations and volumes that are made of them.</summary>
     /// <param name="agent">The agent.</param>
     /// <param name="hasId">Whether it has an id, by which it gets those back.</param>
-    public (string Text, ResourceSet Checkpointed) Of(JsonElement agent, bool hasId)
+    public (string Text, ResourceSet Checkpointed) ReadForAgent(JsonElement agent, bool hasId)
     {
         _noted.Clear();
-        var all = agent.Find("total_resources") is { } total ? Read(total)
-            : agent.Find("unreserved_resources_full") is { } free
-                ? [.. Read(free), .. ReadReserved(agent)]
-            : agent.Find("agent_info")?.Find("resources") is { } given ? Read(given)
-            : Sums(agent);
-        var read = ResourceSet.FromWire(
-            [.. all.Select(item => Simplify(item, isForRun && hasId)).OfType<Resource>()]);
-        var kept = CheckpointedResources.Of(read);
-        return (Write(read.Subtract(kept).Add(CheckpointedResources.SourceOf(kept))), kept);
+        var keepsDynamic = isForRun && hasId;
+        var supported = ReadTotal(agent)
+            .Select(resource => Simplify(resource, keepsDynamic))
+            .OfType<Resource>();
+        var total = ResourceSet.FromWire([.. supported]);
+        var checkpointed = CheckpointedResources.Of(total);
+        var configured =
+            total.Subtract(checkpointed).Add(CheckpointedResources.SourceOf(checkpointed));
+        return (Write(configured), checkpointed);
     }
 
     /// <summary>Returns the resources of a task or an executor.</summary>
     /// <param name="resources">A list, or sums.</param>
     /// <param name="role">The role to which they are allocated, if the list does not say.</param>
-    public Repeated<Resource> OfTask(JsonElement resources, string? role)
+    public Repeated<Resource> ReadForTask(JsonElement resources, string? role)
     {
         _noted.Clear();
         var all = resources.ValueKind == JsonValueKind.Array
             ? Read(resources)
-            : resources.MembersOf().SelectMany(item => Sum(item.Name, "*", item.Value));
-        var allocation = new ResourceAllocationInfo { Role = role ?? "*" };
-        return
-        [
-            .. all.Select(item => Simplify(item, isForRun) is { } simple
-                ? simple with { AllocationInfo = item.AllocationInfo ?? allocation }
-                : null).OfType<Resource>(),
-        ];
+            : ReadSumsOfRole("*", resources.MembersOf());
+        var defaultAllocation = new ResourceAllocationInfo { Role = role ?? "*" };
+        var allocated = new List<Resource>();
+        foreach (var resource in all)
+        {
+            if (Simplify(resource, isForRun) is { } simple)
+            {
+                var allocation = resource.AllocationInfo ?? defaultAllocation;
+                allocated.Add(simple with { AllocationInfo = allocation });
+            }
+        }
+
+        return [.. allocated];
+    }
+
+    /// <summary>Reads an agent's resources from the most detailed field that it has.</summary>
+    private List<Resource> ReadTotal(JsonElement agent)
+    {
+        if (agent.Find("total_resources") is { } total)
+        {
+            return Read(total);
+        }
+
+        if (agent.Find("unreserved_resources_full") is { } unreserved)
+        {
+            return [.. Read(unreserved), .. ReadReserved(agent)];
+        }
+
+        if (agent.Find("agent_info")?.Find("resources") is { } declared)
+        {
+            return Read(declared);
+        }
+
+        return ReadSums(agent);
     }
 
     private static JsonElement.ObjectEnumerator MembersOf(JsonElement element, string name) =>
@@ -69,13 +95,13 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
         var resources = new List<Resource>();
         foreach (var item in list.ItemsOf())
         {
-            resources.Add(WireCodec.TryRead<Resource>(
-                Encoding.UTF8.GetBytes(item.GetRawText()),
-                WireFormat.Json,
-                out var resource,
-                out var error)
-                    ? resource
-                    : throw new FormatException($"has an invalid resource: {error.Detail}"));
+            var json = Encoding.UTF8.GetBytes(item.GetRawText());
+            if (!WireCodec.TryRead<Resource>(json, WireFormat.Json, out var parsed, out var error))
+            {
+                throw new FormatException($"has an invalid resource: {error.Detail}");
+            }
+
+            resources.Add(parsed);
         }
 
         return resources;
@@ -84,27 +110,41 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
     private static List<Resource> ReadReserved(JsonElement agent) =>
         [.. MembersOf(agent, "reserved_resources_full").SelectMany(role => Read(role.Value))];
 
-    private void Note(string text) => notes.Add(noun, text, _noted.Add(text) ? 1 : 0);
-
-    /// <summary>Before Mesos 1.0 not all resources were told by role.</summary>
-    private List<Resource> Sums(JsonElement agent)
+    private void Note(string text)
     {
-        var isByRole = agent.Find("unreserved_resources") is not null;
-        var free = MembersOf(agent, isByRole ? "unreserved_resources" : "resources")
-            .Select(item => (item.Name, Role: "*", item.Value));
-        var full = isByRole ? ReadReserved(agent) : [];
-        var reserved = !isByRole || full.Count > 0
-            ? []
-            : MembersOf(agent, "reserved_resources").SelectMany(role => role.Value.MembersOf()
-                .Select(item => (item.Name, Role: role.Name, item.Value)));
-        return
-        [
-            .. free.Concat(reserved).SelectMany(item => Sum(item.Name, item.Role, item.Value)),
-            .. full,
-        ];
+        if (_noted.Add(text))
+        {
+            notes.Add(noun, text);
+        }
     }
 
-    private List<Resource> Sum(string name, string role, JsonElement value)
+    /// <summary>Before Mesos 1.0 not all resources were reported by role.</summary>
+    private List<Resource> ReadSums(JsonElement agent)
+    {
+        if (agent.Find("unreserved_resources") is not { } unreserved)
+        {
+            return [.. ReadSumsOfRole("*", MembersOf(agent, "resources"))];
+        }
+
+        var reserved = ReadReserved(agent);
+        var resources = ReadSumsOfRole("*", unreserved.MembersOf()).ToList();
+        if (reserved.Count > 0)
+        {
+            return [.. resources, .. reserved];
+        }
+
+        foreach (var role in MembersOf(agent, "reserved_resources"))
+        {
+            resources.AddRange(ReadSumsOfRole(role.Name, role.Value.MembersOf()));
+        }
+
+        return resources;
+    }
+
+    private IEnumerable<Resource> ReadSumsOfRole(string role, IEnumerable<JsonProperty> sums) =>
+        sums.SelectMany(sum => ReadSum(sum.Name, role, sum.Value));
+
+    private List<Resource> ReadSum(string name, string role, JsonElement value)
     {
         if (name.EndsWith(RevocableSuffix, StringComparison.Ordinal))
         {
@@ -113,8 +153,13 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
         }
 
         var text = value.Text() ?? value.GetRawText();
-        var (read, error) = ResourceSetText.Read($"{name}({role}):{text}");
-        return error is null ? read : throw new FormatException($"has {name} of {text}: {error}");
+        var (resources, error) = ResourceSetText.Read($"{name}({role}):{text}");
+        if (error is not null)
+        {
+            throw new FormatException($"has {name} of {text}: {error}");
+        }
+
+        return resources;
     }
 
     /// <summary>
@@ -145,9 +190,11 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
             return resource with { ProviderId = null, AllocationInfo = null };
         }
 
-        var role = resource.Reservations is { Count: > 0 } all ? all[^1].Role : resource.Role;
-        if (resource.Reservation is not null || resource.Reservations.Any(
-            reservation => reservation.Type == ResourceReservationInfoType.Dynamic))
+        var reservations = resource.Reservations;
+        var role = reservations.Count > 0 ? reservations[^1].Role : resource.Role;
+        var isDynamic = resource.Reservation is not null
+            || reservations.Any(item => item.Type == ResourceReservationInfoType.Dynamic);
+        if (isDynamic)
         {
             Note("dynamic reservations made static, for the same role");
         }
@@ -171,10 +218,10 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
 
     private static string Write(ResourceSet resources)
     {
-        // Agents tell of them in any order.
+        // Agents report resources in any order.
         Resource[] wire =
         [
-            .. resources.ToWire(new(null, HasRefinement: false))
+            .. resources.ToWire(new ResourceFormat(AllocationRole: null, HasRefinement: false))
                 .OrderBy(item => RankOf(item.Name))
                 .ThenBy(item => item.Name, StringComparer.Ordinal)
                 .ThenBy(item => item.Role, StringComparer.Ordinal),
@@ -185,12 +232,16 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
         }
 
         var named = wire.Select(item => item.Name).ToHashSet();
-        return string.Join(';', wire.Select(item => ResourceText.Write([item])).Concat(
-            Expected.Where(item => !named.Contains(item.Name)).Select(item => item.None)));
+        var present = wire.Select(item => ResourceText.Write([item]));
+        var absent = StandardResources
+            .Where(item => !named.Contains(item.Name))
+            .Select(item => item.ZeroText);
+        return string.Join(';', present.Concat(absent));
     }
 
-    private static int RankOf(string name) =>
-        Array.FindIndex(Expected, item => item.Name == name) is >= 0 and var rank
-            ? rank
-            : Expected.Length;
+    private static int RankOf(string name)
+    {
+        var index = Array.FindIndex(StandardResources, item => item.Name == name);
+        return index >= 0 ? index : StandardResources.Length;
+    }
 }

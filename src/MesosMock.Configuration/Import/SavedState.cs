@@ -40,13 +40,13 @@ internal sealed class SavedState
         try
         {
             using var content = SavedAnswer.Open(file);
-            json = new(content);
+            json = new JsonPuller(content);
             var reader = new SavedStateReader(json, withTasks, isForRun || withTasks);
             return reader.Read();
         }
         catch (JsonException)
         {
-            throw new FormatException($"is not JSON after {json?.Taken:N0} bytes");
+            throw new FormatException($"is not JSON after {json?.BytesConsumed:N0} bytes");
         }
         catch (InvalidDataException)
         {
@@ -55,7 +55,7 @@ internal sealed class SavedState
         catch (InvalidOperationException)
         {
             // The library's way to say that a text is not UTF-8.
-            throw new FormatException($"is not UTF-8 after {json?.Taken:N0} bytes");
+            throw new FormatException($"is not UTF-8 after {json?.BytesConsumed:N0} bytes");
         }
     }
 }
@@ -69,8 +69,8 @@ internal sealed class SavedStateReader
     private const string GetState = "get_state";
     private const string GetAgents = "get_agents";
 
-    // Facts about the master's process and build, and what is told by the lists as well.
-    private static readonly HashSet<string> Derived = new(StringComparer.Ordinal)
+    // Facts about the master's process and build, and counts that follow from the lists.
+    private static readonly HashSet<string> DerivedFields = new(StringComparer.Ordinal)
     {
         Encoding.UTF8.GetString(WireNames.ActivatedAgents),
         Encoding.UTF8.GetString(WireNames.DeactivatedAgents),
@@ -88,34 +88,37 @@ internal sealed class SavedStateReader
     private readonly SavedState _state = new();
     private readonly SavedAgentReader _agents;
     private readonly SavedTasks? _tasks;
-    private readonly List<string> _names = [];
+    private readonly List<string> _fieldNames = [];
     private bool _hasAgents;
 
     public SavedStateReader(JsonPuller json, bool withTasks, bool isForRun)
     {
         _json = json;
-        _tasks = withTasks ? new(_state.Notes) : null;
-        _agents = new(_state.Notes, isForRun);
+        _tasks = withTasks ? new SavedTasks(_state.Notes) : null;
+        _agents = new SavedAgentReader(_state.Notes, isForRun);
     }
 
     private ImportNotes Notes => _state.Notes;
 
     public SavedState Read()
     {
-        _json.Object(ReadMember);
+        _json.ReadObject(ReadMember);
         var running = _tasks?.Parts() ?? [];
-        _state.Running =
-        [
-            .. _agents.Checkpointed.Chunk(SavedTasks.PartMax).Select(
-                part => new GetStateResponse { GetAgents = new() { Agents = [.. part] } }),
-            .. running,
-        ];
+        var checkpointed = _agents.Checkpointed
+            .Chunk(SavedTasks.PartMax)
+            .Select(part => new GetStateResponse { GetAgents = new() { Agents = [.. part] } });
+        _state.Running = [.. checkpointed, .. running];
         _state.KeepsIds = _tasks is not null || _agents.Checkpointed.Count > 0;
-        NoteWhatIsNotTold(hasTasks: running.Count > 0);
-        return _state.Agents.Count > 0 ? _state : throw new FormatException(FindProblem());
+        NoteMissingFacts(hasTasks: running.Count > 0);
+        if (_state.Agents.Count == 0)
+        {
+            throw new FormatException(ExplainMissingAgents());
+        }
+
+        return _state;
     }
 
-    private void NoteWhatIsNotTold(bool hasTasks)
+    private void NoteMissingFacts(bool hasTasks)
     {
         var version = _state.Version ?? new ClusterOptions().Version;
         Notes.Add(
@@ -131,73 +134,85 @@ internal sealed class SavedStateReader
         // The text of a reserved resource has its role in parentheses, or in JSON.
         var hasReserved = _agents.Checkpointed.Count > 0 || _state.Agents.Exists(
             agent => agent.Resources.Contains('(') || agent.Resources.Contains("\"role\""));
-        if (hasTasks && hasReserved && !_names.Contains("get_tasks"))
+        if (hasTasks && hasReserved && !_fieldNames.Contains("get_tasks"))
         {
             Notes.Add("tasks take unreserved resources, since /state does not tell which "
                 + "reservations they hold; GET_STATE does");
         }
     }
 
-    private string FindProblem() => _hasAgents
-        ? "has no agents; was the master asked before they registered?"
-        : _names.Contains("master_hostname") || _names.Contains("executors")
-            ? "is the state of one agent; ask the master for /state"
-            : "has no list of agents; save /state, /" + WireNames.Agents
-                + " or the answer to GET_STATE";
+    private string ExplainMissingAgents()
+    {
+        if (_hasAgents)
+        {
+            return "has no agents; was the master asked before they registered?";
+        }
+
+        if (_fieldNames.Contains("master_hostname") || _fieldNames.Contains("executors"))
+        {
+            return "is the state of one agent; ask the master for /state";
+        }
+
+        return $"has no list of agents; save /state, /{WireNames.Agents}"
+            + " or the answer to GET_STATE";
+    }
+
+    /// <summary>The name that a field of GET_AGENTS has in <c>/state</c>.</summary>
+    private static string NameInState(string field) => field switch
+    {
+        "agents" => WireNames.Agents,
+        "recovered_agents" => WireNames.RecoveredAgents,
+        _ => field,
+    };
 
     private void ReadMember(string name)
     {
-        _names.Add(name);
+        _fieldNames.Add(name);
         switch (name)
         {
             case "subscribed" or GetState or "get_frameworks" or "get_tasks" or "get_executors":
-                _json.Object(ReadMember);
+                _json.ReadObject(ReadMember);
                 break;
             case GetAgents:
-                _json.Object(part => ReadMember(part switch
-                {
-                    "agents" => WireNames.Agents,
-                    "recovered_agents" => WireNames.RecoveredAgents,
-                    _ => part,
-                }));
+                _json.ReadObject(field => ReadMember(NameInState(field)));
                 break;
             case WireNames.Agents:
                 _hasAgents = true;
-                _json.Each(agent => _state.Agents.Add(_agents.Read(agent)));
+                _json.ReadItems(agent => _state.Agents.Add(_agents.Read(agent)));
                 break;
             case WireNames.RecoveredAgents:
-                Notes.Add("agent", "not registered again, so left out", _json.Count());
+                Notes.Add("agent", "not registered again, so left out", _json.CountItems());
                 break;
             case "version":
-                _json.Take(version => _state.Version = version.Text());
+                _json.ReadValue(version => _state.Version = version.Text());
                 break;
             case "domain":
-                _json.Take(domain => _state.Domain = SavedAgentReader.DomainOf(domain));
+                _json.ReadValue(domain => _state.Domain = SavedAgentReader.DomainOf(domain));
                 break;
             case "flags":
-                _json.Take(ReadFlags);
+                _json.ReadValue(ReadFlags);
                 break;
             case "frameworks" when _tasks is not null:
-                _json.Array(() => _tasks.ReadFramework(_json));
+                _json.ReadArray(() => _tasks.ReadFramework(_json));
                 break;
             case "tasks" when _tasks is not null:
-                _json.Each(_tasks.Add);
+                _json.ReadItems(_tasks.Add);
                 break;
             case "executors" when _tasks is not null:
-                _json.Each(_tasks.AddExecutor);
+                _json.ReadItems(_tasks.AddExecutor);
                 break;
             case "frameworks":
                 Notes.Add(
                     "framework",
                     "left out with its tasks, which --from-state starts --with-tasks",
-                    _json.Count());
+                    _json.CountItems());
                 break;
             case "completed_frameworks" or "unregistered_frameworks" or "tasks" or "orphan_tasks"
                 or "completed_tasks" or "unreachable_tasks" or "pending_tasks":
-                Notes.LeaveOut(name[..^1].Replace('_', ' '), _json.Count());
+                Notes.LeaveOut(ImportNotes.NounOfList(name), _json.CountItems());
                 break;
             default:
-                if (!Derived.Contains(name))
+                if (!DerivedFields.Contains(name))
                 {
                     Notes.Add($"{name} left out");
                 }

@@ -43,63 +43,64 @@ internal sealed class SavedTasks(ImportNotes notes)
         var known = kept.Select(framework => framework.Id ?? default).ToHashSet();
         var lost = _tasks.RemoveAll(task => !known.Contains(task.FrameworkId));
         notes.Add(Noun, "left out, as its framework is not in the file", lost);
-        var first = new GetStateResponse
+        if (kept.Length == 0)
         {
-            GetFrameworks = new()
-            {
-                Frameworks = [.. kept.Select(info => new GetFrameworksResponseFramework
-                {
-                    FrameworkInfo = info,
-                    Active = false,
-                    Connected = false,
-                    Recovered = true,
-                })],
-            },
+            return [];
+        }
+
+        var frameworks = kept.Select(info => new GetFrameworksResponseFramework
+        {
+            FrameworkInfo = info,
+            Active = false,
+            Connected = false,
+            Recovered = true,
+        });
+        var frameworkPart = new GetStateResponse
+        {
+            GetFrameworks = new() { Frameworks = [.. frameworks] },
             GetExecutors = new() { Executors = [.. _executors] },
         };
-        return kept.Length == 0
-            ? []
-            : [first, .. _tasks.Chunk(PartMax).Select(part => new GetStateResponse
-            {
-                GetTasks = new() { Tasks = [.. part] },
-            })];
+        var taskParts = _tasks
+            .Chunk(PartMax)
+            .Select(part => new GetStateResponse { GetTasks = new() { Tasks = [.. part] } });
+        return [frameworkPart, .. taskParts];
     }
 
     /// <summary>Reads a framework, which may be as large as the whole file.</summary>
     public void ReadFramework(JsonPuller json)
     {
         var members = new Dictionary<string, JsonElement>();
-        json.Object(name =>
+        json.ReadObject(name =>
         {
             switch (name)
             {
                 case "tasks":
-                    json.Each(Add);
+                    json.ReadItems(Add);
                     break;
                 case "executors":
-                    json.Each(AddExecutor);
+                    json.ReadItems(AddExecutor);
                     break;
                 case "unreachable_tasks" or "completed_tasks":
-                    notes.LeaveOut(name[..^1].Replace('_', ' '), json.Count());
+                    notes.LeaveOut(ImportNotes.NounOfList(name), json.CountItems());
                     break;
                 case "offers" or "inverse_offers":
                     json.Skip();
                     break;
                 default:
-                    json.Take(value => members[name] = value.Clone());
+                    json.ReadValue(value => members[name] = value.Clone());
                     break;
             }
         });
-        _frameworks.Add(members.TryGetValue("framework_info", out var info)
-            ? WireText.Read<FrameworkInfo>(info.GetRawText())
-                ?? throw new FormatException("has an invalid framework")
-            : InfoOf(members));
+        var framework = members.TryGetValue("framework_info", out var info)
+            ? ReadMessage<FrameworkInfo>(info, "framework")
+            : InfoOf(members);
+        _frameworks.Add(framework);
     }
 
     /// <summary>Adds a task if it has not ended.</summary>
     public void Add(JsonElement task)
     {
-        if (!EnumNames<TaskState>.TryParse(task.Find("state")?.Text() ?? "", out var state)
+        if (!EnumNames<TaskState>.TryParse(TextOf(task, "state"), out var state)
             || state.IsTerminal())
         {
             notes.Add(Noun, "ended there, left out");
@@ -111,18 +112,15 @@ internal sealed class SavedTasks(ImportNotes notes)
             notes.Add(Noun, "on its way to another state there, running here");
         }
 
-        var read = task.Find("task_id") is null ? RecordOf(task)
-            : WireText.Read<TaskRecord>(task.GetRawText())
-                ?? throw new FormatException("has an invalid task");
-        NoteLeftOut(task, read);
-        var resources = task.Find("resources") is { } given
-            ? _resources.OfTask(given, task.Find("role")?.Text())
-            : [];
-        _tasks.Add(read with
+        var isOfGetState = task.Find("task_id") is not null;
+        var record = isOfGetState ? ReadMessage<TaskRecord>(task, "task") : RecordOf(task);
+        NoteLeftOut(task, record);
+        var resources = ResourcesOf(task);
+        _tasks.Add(record with
         {
             State = TaskState.Running,
             Resources = resources,
-            Statuses = read.Statuses is [.., var last] ? [last] : [],
+            Statuses = record.Statuses is [.., var last] ? [last] : [],
         });
     }
 
@@ -131,12 +129,11 @@ internal sealed class SavedTasks(ImportNotes notes)
     {
         if (executor.Find("executor_info") is not null)
         {
-            _executors.Add(WireText.Read<GetExecutorsResponseExecutor>(executor.GetRawText())
-                ?? throw new FormatException("has an invalid executor"));
+            _executors.Add(ReadMessage<GetExecutorsResponseExecutor>(executor, "executor"));
             return;
         }
 
-        _executors.Add(new()
+        _executors.Add(new GetExecutorsResponseExecutor
         {
             AgentId = new(TextOf(executor, AgentIdKey)),
             ExecutorInfo = new()
@@ -147,26 +144,44 @@ internal sealed class SavedTasks(ImportNotes notes)
                 Type = EnumNames<ExecutorInfoType>.TryParse(TextOf(executor, "type"), out var type)
                     ? type
                     : null,
-                Resources = executor.Find("resources") is { } resources
-                    ? _resources.OfTask(resources, executor.Find("role")?.Text())
-                    : [],
+                Resources = ResourcesOf(executor),
                 Labels = LabelsOf(executor.Find("labels")),
             },
         });
     }
 
-    private void NoteLeftOut(JsonElement task, TaskRecord read)
+    private static T ReadMessage<T>(JsonElement json, string noun)
+        where T : class, IWireMessage<T> =>
+        WireText.Read<T>(json.GetRawText()) ?? throw new FormatException($"has an invalid {noun}");
+
+    private Repeated<Resource> ResourcesOf(JsonElement owner)
     {
-        var status = task.Find("statuses")?.ItemsOf().LastOrDefault();
-        notes.Add(
-            Noun,
-            "limits left out; those of GET_STATE are taken",
-            task.Find("limits") is not null && read.Limits.Count == 0 ? 1 : 0);
-        notes.Add(
-            Noun,
-            "user left out, as it has an executor",
-            read is { User: not null, ExecutorId.Value.Length: > 0 } ? 1 : 0);
-        notes.Add(Noun, "labels of its status left out", status?.Find("labels") is null ? 0 : 1);
+        if (owner.Find("resources") is not { } resources)
+        {
+            return [];
+        }
+
+        return _resources.ReadForTask(resources, owner.Find("role")?.Text());
+    }
+
+    private void NoteLeftOut(JsonElement task, TaskRecord record)
+    {
+        if (task.Find("limits") is not null && record.Limits.Count == 0)
+        {
+            notes.Add(Noun, "limits left out; those of GET_STATE are taken");
+        }
+
+        var hasExecutor = !string.IsNullOrEmpty(record.ExecutorId?.Value);
+        if (record.User is not null && hasExecutor)
+        {
+            notes.Add(Noun, "user left out, as it has an executor");
+        }
+
+        var lastStatus = task.Find("statuses")?.ItemsOf().LastOrDefault();
+        if (lastStatus?.Find("labels") is not null)
+        {
+            notes.Add(Noun, "labels of its status left out");
+        }
     }
 
     private FrameworkInfo InfoOf(Dictionary<string, JsonElement> members)
@@ -179,7 +194,7 @@ internal sealed class SavedTasks(ImportNotes notes)
             Principal = Text("principal"),
             Hostname = Text("hostname"),
             WebuiUrl = Text("webui_url"),
-            Role = Text("role") is { } role and not "*" ? role : null,
+            Role = Text("role") == "*" ? null : Text("role"),
             Roles = [.. Items("roles")],
             FailoverTimeout = NumberOf(Member("failover_timeout")) ?? 0,
             Checkpoint = Member("checkpoint")?.ValueKind == JsonValueKind.True,
@@ -210,13 +225,23 @@ internal sealed class SavedTasks(ImportNotes notes)
         ExecutorId = task.Find("executor_id")?.Text() is { Length: > 0 } id ? new(id) : null,
         AgentId = new(TextOf(task, AgentIdKey)),
         State = TaskState.Running,
-        Statuses = [.. task.Find("statuses")?.ItemsOf().TakeLast(1).Select(StatusOf) ?? []],
+        Statuses = LastStatusOf(task),
         User = task.Find("user")?.Text(),
         Labels = LabelsOf(task.Find("labels")),
-        Discovery = Share<DiscoveryInfo>(task, "discovery"),
-        Container = Share<ContainerInfo>(task, "container"),
-        HealthCheck = Share<HealthCheck>(task, "health_check"),
+        Discovery = ReadShared<DiscoveryInfo>(task, "discovery"),
+        Container = ReadShared<ContainerInfo>(task, "container"),
+        HealthCheck = ReadShared<HealthCheck>(task, "health_check"),
     };
+
+    private Repeated<TaskStatusInfo> LastStatusOf(JsonElement task)
+    {
+        if (task.Find("statuses") is not { } statuses)
+        {
+            return [];
+        }
+
+        return [.. statuses.ItemsOf().TakeLast(1).Select(StatusOf)];
+    }
 
     private TaskStatusInfo StatusOf(JsonElement status) => new()
     {
@@ -226,7 +251,7 @@ internal sealed class SavedTasks(ImportNotes notes)
         Healthy = status.Find("healthy") is { } healthy
             ? healthy.ValueKind == JsonValueKind.True
             : null,
-        ContainerStatus = Share<ContainerStatus>(status, "container_status"),
+        ContainerStatus = ReadShared<ContainerStatus>(status, "container_status"),
     };
 
     private static string TextOf(JsonElement element, string name) =>
@@ -235,15 +260,24 @@ internal sealed class SavedTasks(ImportNotes notes)
     private static double? NumberOf(JsonElement? value) =>
         value is { ValueKind: JsonValueKind.Number } number ? number.GetDouble() : null;
 
-    private Labels? LabelsOf(JsonElement? labels) => labels is not { } list ? null
-        : Share<Labels>($$"""{"labels":{{list.GetRawText()}}}""", "labels");
+    private Labels? LabelsOf(JsonElement? labels)
+    {
+        if (labels is not { } list)
+        {
+            return null;
+        }
 
-    private T? Share<T>(JsonElement owner, string name)
+        // /state has the bare list, and the message wraps it.
+        var json = "{\"labels\":" + list.GetRawText() + "}";
+        return ReadShared<Labels>(json, "labels");
+    }
+
+    private T? ReadShared<T>(JsonElement owner, string name)
         where T : class, IWireMessage<T> =>
-        owner.Find(name) is { } value ? Share<T>(value.GetRawText(), name) : null;
+        owner.Find(name) is { } value ? ReadShared<T>(value.GetRawText(), name) : null;
 
     /// <summary>Tasks of one service have much in common, which is kept once.</summary>
-    private T? Share<T>(string json, string name)
+    private T? ReadShared<T>(string json, string name)
         where T : class, IWireMessage<T>
     {
         if (_shared.TryGetValue(json, out var known) && known is T same)

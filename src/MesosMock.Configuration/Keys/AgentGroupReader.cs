@@ -8,7 +8,7 @@ internal static class AgentGroupReader
 {
     /// <summary>Keys of <c>[mesos]</c> that have no effect if there are groups.</summary>
     public static readonly IReadOnlyList<string> SingleKeys =
-        ["agent_count", "resources_cpu_offered", "resources_mem_offered"];
+        [CountKey, CpusKey, MemKey];
 
     /// <summary>The flag that takes the agents from a saved state.</summary>
     public const string StateFlag = "--from-state";
@@ -22,8 +22,13 @@ internal static class AgentGroupReader
     // Whether agents that listen also report the addresses of their table.
     private const string AdvertiseListening = "advertise_with_agent_port";
 
+    private const string CountKey = "agent_count";
+    private const string CpusKey = "resources_cpu_offered";
+    private const string MemKey = "resources_mem_offered";
+
     private const int PortMax = 65535;
     private const double AmountMax = 1e9;
+    private const int CountDefault = 2;
     private const double CpusDefault = 64;
     private const double MemDefault = 65536;
 
@@ -33,11 +38,7 @@ internal static class AgentGroupReader
 
     private static readonly OptionType<string> Hostname = OptionTypes.Text(
         "a host name, in which {n} stands for the agent's number, or a name for each agent",
-        text => AgentTexts.Split(text) is { Length: > 0 } names
-            ? names.FirstOrDefault(name => !IsHostname(name)) is { } wrong
-                ? $"\"{wrong}\" is not a host name"
-                : null
-            : "is empty");
+        FindHostnameProblem);
 
     private static readonly OptionType<IPAddress?> Ip =
         OptionTypes.OrWord(OptionTypes.IpAddress, "own", value => value);
@@ -45,9 +46,7 @@ internal static class AgentGroupReader
     private static readonly OptionType<string?> AdvertiseIp = OptionTypes.OrWord(
         OptionTypes.Text(
             "an IPv4 or IPv6 address such as \"127.0.0.1\", or one for each agent",
-            text => AgentTexts.Split(text) is { Length: > 0 } all
-                ? all.Select(OptionTypes.IpAddress.Text.Check).OfType<string>().FirstOrDefault()
-                : "is empty"),
+            FindAddressProblem),
         SettingsReader.Same,
         value => (string?)value);
 
@@ -56,33 +55,11 @@ internal static class AgentGroupReader
     private static readonly OptionType<int?> AdvertisePort =
         OptionTypes.OrWord(Port, SettingsReader.Same, value => (int?)value);
 
-    private static readonly OptionType<string> Attributes = OptionTypes.Text(new(
-        AttributeText.Allowed,
-        (string text, out string result) =>
-        {
-            result = ValueOf(text, "attributes");
-            return AttributeText.TryParse(result, out _, out var error) ? null : error;
-        }));
+    private static readonly OptionType<string> Attributes =
+        OptionTypes.Text(new TextType<string>(AttributeText.Allowed, ReadAttributes));
 
-    private static readonly OptionType<string> Resources = OptionTypes.Text(new(
-        ResourceText.Allowed,
-        (string text, out string result) =>
-        {
-            result = ValueOf(text, "resources");
-            if (string.IsNullOrWhiteSpace(result))
-            {
-                return "is empty";
-            }
-
-            if (!ResourceText.TryParse(result, out _, out var error))
-            {
-                return error;
-            }
-
-            // Like a Mesos agent, add default amounts for resources that the text does not name.
-            result = ResourceText.Complete(result);
-            return null;
-        }));
+    private static readonly OptionType<string> Resources =
+        OptionTypes.Text(new TextType<string>(ResourceText.Allowed, ReadResources));
 
     private static readonly OptionType<string> Role = OptionTypes.Text(
         "a role, or \"*\" for none", Simulation.Resources.RoleValidation.Validate);
@@ -104,13 +81,13 @@ internal static class AgentGroupReader
     /// <summary>Reads the group that the keys of <c>[mesos]</c> describe.</summary>
     public static AgentGroupOptions ReadSingle(SectionReader section, ClusterOptions cluster)
     {
-        var count = section.Read(SingleKeys[0], 2, OptionTypes.Integer(1, CountMax));
-        var cpus = section.Read(SingleKeys[1], CpusDefault, OptionTypes.Number(0, AmountMax));
-        var mem = section.Read(SingleKeys[2], MemDefault, OptionTypes.Number(0, AmountMax));
+        var count = section.Read(CountKey, CountDefault, OptionTypes.Integer(1, CountMax));
+        var cpus = section.Read(CpusKey, CpusDefault, OptionTypes.Number(0, AmountMax));
+        var mem = section.Read(MemKey, MemDefault, OptionTypes.Number(0, AmountMax));
         return new()
         {
             Count = count,
-            Hostname = HostnameIn(cluster),
+            Hostname = DefaultHostnameOf(cluster),
             Resources = ResourceText.Complete(
                 FormattableString.Invariant($"cpus:{cpus};mem:{mem}")),
         };
@@ -120,7 +97,7 @@ internal static class AgentGroupReader
     public static AgentGroupOptions Read(SectionReader section, ClusterOptions cluster)
     {
         var address = ReadAddress(section, cluster.AgentPort);
-        var group = ReadKeys(section, address with { Hostname = HostnameIn(cluster) });
+        var group = ReadKeys(section, address with { Hostname = DefaultHostnameOf(cluster) });
         CheckOneForEach("hostname", group.Hostname, section, group);
         CheckOneForEach("advertise_ip", group.AdvertiseIp ?? "", section, group);
         CheckPorts(section, group);
@@ -161,7 +138,7 @@ internal static class AgentGroupReader
         };
 
     /// <summary>
-    /// Agents that listen are not where those of the saved state were: they tell their own address.
+    /// An agent that listens reports its own address, not the one in the saved state.
     /// </summary>
     public static AgentGroupOptions WithoutSavedAddress(AgentGroupOptions group, int? agentPort) =>
         agentPort is null ? group : group with { AdvertiseIp = null, AdvertisePort = null };
@@ -169,7 +146,7 @@ internal static class AgentGroupReader
     /// <summary>The keys that an agent of a saved state has, with their values as TOML.</summary>
     public static IEnumerable<(string Key, string Value)> SavedKeysOf(AgentGroupOptions group)
     {
-        var hasAddress = group is not { AdvertiseIp: null, AdvertisePort: null };
+        var hasAddress = group.AdvertiseIp is not null || group.AdvertisePort is not null;
         (string Key, string Value)[] keys =
         [
             ("count", $"{group.Count}"),
@@ -192,7 +169,7 @@ internal static class AgentGroupReader
         {
             foreach (var (key, value) in SavedKeysOf(group))
             {
-                report.Add(new($"agents[{index}]", key, value, StateFlag));
+                report.Add(new ConfigurationRow($"agents[{index}]", key, value, StateFlag));
             }
         }
     }
@@ -200,27 +177,31 @@ internal static class AgentGroupReader
     /// <summary>
     /// The default host names. Browsers find this computer by any name that ends in localhost.
     /// </summary>
-    private static string HostnameIn(ClusterOptions cluster)
+    private static string DefaultHostnameOf(ClusterOptions cluster)
     {
         var name = new AgentGroupOptions().Hostname;
-        return cluster is { AgentPort: not null, Hostname: "localhost" }
-            ? $"{name}.localhost"
-            : cluster.Agents is [{ Hostname: AgentTexts.Loopback }] ? AgentTexts.Loopback
-            : name;
+        if (cluster is { AgentPort: not null, Hostname: "localhost" })
+        {
+            return $"{name}.localhost";
+        }
+
+        var usesLoopback = cluster.Agents is [{ Hostname: AgentTexts.Loopback }];
+        return usesLoopback ? AgentTexts.Loopback : name;
     }
 
     private static AgentGroupOptions ReadAddress(SectionReader section, int? agentPort)
     {
-        var ip = section.Read("ip", null, Ip);
+        var ip = section.Read("ip", fallback: null, Ip);
         var portDefault = agentPort ?? AgentGroupOptions.PortDefault;
         var port = section.Read("port", portDefault, Port);
-        var advertiseIp = section.Read("advertise_ip", null, AdvertiseIp);
+        var advertiseIp = section.Read("advertise_ip", fallback: null, AdvertiseIp);
         var advertised = AgentTexts.Split(advertiseIp ?? "").Select(IPAddress.Parse);
-        if (advertiseIp is null ? IsWildcard(ip) : advertised.Any(IsWildcard))
+        var hasWildcard = advertiseIp is null ? IsWildcard(ip) : advertised.Any(IsWildcard);
+        if (hasWildcard)
         {
+            var key = advertiseIp is null ? "ip" : "advertise_ip";
             section.Problem(
-                advertiseIp is null ? "ip" : "advertise_ip",
-                "is no address that others can use; allowed: one address as advertise_ip");
+                key, "is no address that others can use; allowed: one address as advertise_ip");
         }
 
         var group = new AgentGroupOptions
@@ -228,11 +209,10 @@ internal static class AgentGroupReader
             Ip = ip?.ToString(),
             Port = port == portDefault ? null : port,
             AdvertiseIp = advertiseIp,
-            AdvertisePort = section.Read("advertise_port", null, AdvertisePort),
+            AdvertisePort = section.Read("advertise_port", fallback: null, AdvertisePort),
         };
-        return section.Read(AdvertiseListening, true, OptionTypes.Boolean)
-            ? group
-            : WithoutSavedAddress(group, agentPort);
+        var keepsAddress = section.Read(AdvertiseListening, fallback: true, OptionTypes.Boolean);
+        return keepsAddress ? group : WithoutSavedAddress(group, agentPort);
     }
 
     private static bool IsWildcard(IPAddress? address) =>
@@ -259,7 +239,9 @@ internal static class AgentGroupReader
 
         var first = Math.Max(
             group.Port ?? AgentGroupOptions.PortDefault, group.AdvertisePort ?? 1);
-        if ((group.Ip ?? group.AdvertiseIp) is not null && first + group.Count - 1 > PortMax)
+        var last = first + group.Count - 1;
+        var sharesAddress = group.Ip is not null || group.AdvertiseIp is not null;
+        if (sharesAddress && last > PortMax)
         {
             section.Problem(
                 "count",
@@ -273,11 +255,65 @@ internal static class AgentGroupReader
     /// </summary>
     public static void CheckDomain(SectionReader section, string? region, string? zone)
     {
-        if (region is null != zone is null)
+        if (region is not null && zone is null)
         {
-            var (set, missing) = zone is null ? ("region", "zone") : ("zone", "region");
-            section.Problem(set, $"is set without {missing}; allowed: both, or neither");
+            section.Problem("region", "is set without zone; allowed: both, or neither");
         }
+        else if (region is null && zone is not null)
+        {
+            section.Problem("zone", "is set without region; allowed: both, or neither");
+        }
+    }
+
+    private static string? FindHostnameProblem(string text)
+    {
+        var names = AgentTexts.Split(text);
+        if (names.Length == 0)
+        {
+            return "is empty";
+        }
+
+        var invalid = names.FirstOrDefault(name => !IsHostname(name));
+        return invalid is null ? null : $"\"{invalid}\" is not a host name";
+    }
+
+    private static string? FindAddressProblem(string text)
+    {
+        var addresses = AgentTexts.Split(text);
+        if (addresses.Length == 0)
+        {
+            return "is empty";
+        }
+
+        return addresses
+            .Select(OptionTypes.IpAddress.Text.Check)
+            .FirstOrDefault(problem => problem is not null);
+    }
+
+    /// <returns>The problem; null if there is none.</returns>
+    private static string? ReadAttributes(string text, out string result)
+    {
+        result = ValueOf(text, "attributes");
+        return AttributeText.TryParse(result, out _, out var error) ? null : error;
+    }
+
+    /// <returns>The problem; null if there is none.</returns>
+    private static string? ReadResources(string text, out string result)
+    {
+        result = ValueOf(text, "resources");
+        if (string.IsNullOrWhiteSpace(result))
+        {
+            return "is empty";
+        }
+
+        if (!ResourceText.TryParse(result, out _, out var error))
+        {
+            return error;
+        }
+
+        // Like a Mesos agent, add default amounts for resources that the text does not name.
+        result = ResourceText.Complete(result);
+        return null;
     }
 
     private static bool IsHostname(string name) => name == AgentTexts.Loopback
@@ -292,9 +328,9 @@ internal static class AgentGroupReader
     {
         var named = Regex.Match(text, $@"^\s*(?:--{flag}[=\s]|MESOS_{flag.ToUpperInvariant()}=)");
         var value = named.Success ? text[named.Length..].Trim() : text;
-        return value.Trim() is ['"' or '\'', .., var last] quoted && quoted[0] == last
-            ? quoted[1..^1]
-            : value;
+        var trimmed = value.Trim();
+        var isQuoted = trimmed is ['"', .., '"'] or ['\'', .., '\''];
+        return isQuoted ? trimmed[1..^1] : value;
     }
 
     /// <summary>Warns if a resource name looks like a typing error. Other names are

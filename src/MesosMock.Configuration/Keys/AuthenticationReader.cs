@@ -18,11 +18,11 @@ internal static class AuthenticationReader
                 ("basic", AuthenticationScheme.Basic), ("jwt", AuthenticationScheme.Jwt)),
             "a list of \"basic\" and \"jwt\"");
 
-    // People put the credentials themselves here, as they may with acls: no list may show them.
+    // The value may be the credentials themselves, as with acls. Listings must hide those.
     private static readonly OptionType<string?> CredentialsText = OptionTypes.OptionalText(
         "a path, JSON text, or \"\" for none") with
     {
-        Format = value => TomlText.Quote(NamedFile.IsJson(value ?? "") ? "***" : value ?? ""),
+        Format = value => TomlText.Quote(MaskJson(value ?? "")),
     };
 
     public static MasterServerOptions Read(SectionReader section, MasterServerOptions server)
@@ -30,21 +30,34 @@ internal static class AuthenticationReader
         var defaults = server.Authentication;
         var options = new AuthenticationOptions
         {
-            AuthenticatesFrameworks = section.Read(FrameworksKey, false, OptionTypes.Boolean),
-            AuthenticatesReadWrite = section.Read(ReadWriteKey, false, OptionTypes.Boolean),
-            AuthenticatesReadOnly = section.Read(ReadOnlyKey, false, OptionTypes.Boolean),
-            AuthenticatesAtAgents = section.Read(AgentsKey, false, OptionTypes.Boolean),
+            AuthenticatesFrameworks = ReadSwitch(section, FrameworksKey),
+            AuthenticatesReadWrite = ReadSwitch(section, ReadWriteKey),
+            AuthenticatesReadOnly = ReadSwitch(section, ReadOnlyKey),
+            AuthenticatesAtAgents = ReadSwitch(section, AgentsKey),
             Schemes = ReadSchemes(section, "http_authenticators", defaults.Schemes),
             FrameworkSchemes =
                 ReadSchemes(section, "http_framework_authenticators", defaults.FrameworkSchemes),
         };
-        var credentials = section.Read(CredentialsKey, null, CredentialsText);
-        var key = section.Read(JwtKey, null, OptionTypes.File);
+        var credentials = section.Read(CredentialsKey, fallback: null, CredentialsText);
+        var key = section.Read(JwtKey, fallback: null, OptionTypes.File);
         RequireSecrets(section, options, credentials is not null, key is not null);
-        options = credentials is null ? options : ReadCredentials(section, credentials, options);
-        options = key is null ? options : options with { JwtSecretKey = ReadKey(section, key) };
+        if (credentials is not null)
+        {
+            options = ReadCredentials(section, credentials, options);
+        }
+
+        if (key is not null)
+        {
+            options = options with { JwtSecretKey = ReadKey(section, key) };
+        }
+
         return server with { Authentication = options };
     }
+
+    private static string MaskJson(string value) => NamedFile.IsJson(value) ? "***" : value;
+
+    private static bool ReadSwitch(SectionReader section, string key) =>
+        section.Read(key, fallback: false, OptionTypes.Boolean);
 
     private static IReadOnlyList<AuthenticationScheme> ReadSchemes(
         SectionReader section, string key, IReadOnlyList<AuthenticationScheme> fallback)
@@ -58,7 +71,7 @@ internal static class AuthenticationReader
         return schemes;
     }
 
-    /// <summary>A master does not start either (src/common/http.cpp,
+    /// <summary>A real master does not start without them either (src/common/http.cpp,
     /// initializeHttpAuthenticators).</summary>
     private static void RequireSecrets(
         SectionReader section, AuthenticationOptions options, bool hasCredentials, bool hasKey)
@@ -86,18 +99,21 @@ internal static class AuthenticationReader
     private static AuthenticationOptions ReadCredentials(
         SectionReader section, string value, AuthenticationOptions options)
     {
-        var isText = NamedFile.IsJson(value);
-        var file = isText ? null : NamedFile.Read(section, CredentialsKey, value, isOfSecret: true);
-        if (file is null && !isText)
+        NamedFile? file = null;
+        if (!NamedFile.IsJson(value))
         {
-            return options;
+            file = NamedFile.Read(section, CredentialsKey, value, isOfSecret: true);
+            if (file is null)
+            {
+                return options;
+            }
         }
 
-        var read = new CredentialsFile(file?.Text ?? value);
+        var parsed = new CredentialsFile(file?.Text ?? value);
         var place = file is null ? "" : $"{file.Path}: ";
-        read.Problems.ForEach(problem => section.Problem(CredentialsKey, place + problem));
-        read.Warnings.ForEach(warning => section.Warning(CredentialsKey, place + warning));
-        return options with { Credentials = read.Credentials, CredentialsFile = file?.Path };
+        parsed.Problems.ForEach(problem => section.Problem(CredentialsKey, place + problem));
+        parsed.Warnings.ForEach(warning => section.Warning(CredentialsKey, place + warning));
+        return options with { Credentials = parsed.Credentials, CredentialsFile = file?.Path };
     }
 
     /// <summary>

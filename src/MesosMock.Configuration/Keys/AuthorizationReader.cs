@@ -47,19 +47,19 @@ internal static class AuthorizationReader
 
     private static string? Check(SectionReader section, string text, string place)
     {
-        var read = new AclReader(text);
-        foreach (var problem in read.Problems.OrderBy(note => note.Line))
+        var reader = new AclReader(text);
+        foreach (var problem in reader.Problems.OrderBy(note => note.Line))
         {
             section.Problem(Acls, $"{place}{problem.Line}: {problem.Text}");
         }
 
-        foreach (var warning in read.Warnings.OrderBy(note => note.Line))
+        foreach (var warning in reader.Warnings.OrderBy(note => note.Line))
         {
             section.Warning(Acls, $"{place}{warning.Line}: {warning.Text}");
         }
 
-        if (read.Authorizer is { AgentPrincipal: null } rules
-            && !rules.Allows(null, AclAction.RegisterAgents))
+        if (reader.Authorizer is { AgentPrincipal: null } rules
+            && !rules.Allows(principal: null, AclAction.RegisterAgents))
         {
             section.Warning(
                 Acls,
@@ -68,6 +68,6 @@ internal static class AuthorizationReader
                 + """{"principals": {"type": "ANY"}, "agents": {"type": "ANY"}}""");
         }
 
-        return read.Authorizer is null ? null : text;
+        return reader.Authorizer is null ? null : text;
     }
 }

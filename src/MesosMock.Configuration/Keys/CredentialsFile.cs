@@ -38,16 +38,19 @@ internal sealed class CredentialsFile
     {
         foreach (var (index, line) in text.Split('\n').Index())
         {
-            switch (line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
+            var words = TextFile.SplitAtWhiteSpace(line);
+            if (words.Length == 0 || words[0].StartsWith('#'))
             {
-                case [] or [['#', ..], ..]:
-                    break;
-                case [var principal, var secret]:
-                    Add(principal, secret);
-                    break;
-                default:
-                    Problems.Add($"line {index + 1} is not PRINCIPAL SECRET with a blank between");
-                    break;
+                continue;
+            }
+
+            if (words is [var principal, var secret])
+            {
+                Add(principal, secret);
+            }
+            else
+            {
+                Problems.Add($"line {index + 1} is not PRINCIPAL SECRET with a blank between");
             }
         }
     }

@@ -26,7 +26,7 @@ internal static class EmulationReader
     {
         if (!EmulationValues.FitsInOne(sum))
         {
-            var shown = TomlText.Format(Math.Round(sum, 9));
+            var shown = TomlText.Format(Math.Round(sum, digits: 9));
             section.Problem(
                 keys, $"the sum of {string.Join(", ", keys)} is {shown}; allowed: at most 1");
         }
@@ -60,15 +60,17 @@ internal static class EmulationReader
         foreach (var setting in settings)
         {
             var fallback = setting.Read(values);
-            values = setting.Write(values, section.Read(
-                setting.ConfigurationName, fallback, OptionTypes.Emulated(fallback)));
+            var type = OptionTypes.Emulated(fallback);
+            var value = section.Read(setting.ConfigurationName, fallback, type);
+            values = setting.Write(values, value);
         }
 
-        CheckSum(
-            section,
-            [.. EmulationSettings.All.Intersect(settings).Where(setting => setting.IsShare)
-                .Select(setting => setting.ConfigurationName)],
-            isOfAgents ? values.Agents.RatioSum : values.Tasks.EndRatioSum);
+        // The message lists the keys in the order of EmulationSettings.All.
+        var shareKeys = EmulationSettings.All.Intersect(settings)
+            .Where(setting => setting.IsShare)
+            .Select(setting => setting.ConfigurationName);
+        var sum = isOfAgents ? values.Agents.RatioSum : values.Tasks.EndRatioSum;
+        CheckSum(section, [.. shareKeys], sum);
         return values;
     }
 

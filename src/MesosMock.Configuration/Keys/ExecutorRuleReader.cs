@@ -10,16 +10,14 @@ internal static class ExecutorRuleReader
     private const string ById = "by id";
 
     private static readonly OptionType<string> Match = OptionTypes.Text(
-        "a selector such as \"framework(aurora)\", for the first task of an executor", _ => null);
+        "a selector such as \"framework(aurora)\", for the first task of an executor");
 
     private static readonly OptionType<TimeSpan?> IdleTimeout = OptionTypes.OrWord(
         OptionTypes.DurationOrOff,
         ById,
         value => (TimeSpan?)(value ?? ExecutorRuleOptions.Never)) with
     {
-        Format = value => value is null ? TomlText.Quote(ById)
-            : value == ExecutorRuleOptions.Never ? TomlText.Quote("never")
-            : OptionTypes.Duration.Format(value.Value),
+        Format = FormatIdleTimeout,
     };
 
     private static readonly OptionType<string> Data = OptionTypes.Text(
@@ -28,13 +26,16 @@ internal static class ExecutorRuleReader
     private static readonly string[] States =
         [.. ExecutorScript.States.Select(EnumNames<TaskState>.ShortName)];
 
-    public static ExecutorRuleOptions Read(SectionReader section) =>
-        ReadKeys(section, new() { Match = TaskRuleReader.ReadMatch(section, Match) }) with
+    public static ExecutorRuleOptions Read(SectionReader section)
+    {
+        var rule = new ExecutorRuleOptions { Match = TaskRuleReader.ReadMatch(section, Match) };
+        return ReadKeys(section, rule) with
         {
             Message = ReadByState(section.Section("message"), OptionTypes.AnyText),
             Data = ReadByState(section.Section("data"), Data),
-            Labels = section.Section("labels").ReadAll("", OptionTypes.AnyText),
+            Labels = section.Section("labels").ReadAll(fallback: "", OptionTypes.AnyText),
         };
+    }
 
     /// <summary>Reads the keys that have a default.</summary>
     public static ExecutorRuleOptions ReadKeys(SectionReader section, ExecutorRuleOptions rule) =>
@@ -50,8 +51,20 @@ internal static class ExecutorRuleReader
             SendStarting = section.Read("send_starting", rule.SendStarting, OptionTypes.Boolean),
         };
 
+    private static string FormatIdleTimeout(TimeSpan? timeout)
+    {
+        if (timeout is null)
+        {
+            return TomlText.Quote(ById);
+        }
+
+        return timeout == ExecutorRuleOptions.Never
+            ? TomlText.Quote("never")
+            : OptionTypes.Duration.Format(timeout.Value);
+    }
+
     private static List<KeyValuePair<string, string>> ReadByState(
         SectionReader table, OptionType<string> type) =>
         TaskRuleReader.ByState(
-            table, table.ReadAll("", type), States, "a state that an executor reports");
+            table, table.ReadAll(fallback: "", type), States, "a state that an executor reports");
 }

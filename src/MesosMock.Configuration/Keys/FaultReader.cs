@@ -24,16 +24,17 @@ internal static class FaultReader
 
     /// <summary>Any single value; the catalogue checks parameters.</summary>
     private static readonly OptionType<string> Parameter =
-        OptionTypes.Text("a string, a number, true or false", _ => null) with
+        OptionTypes.Text("a string, a number, true or false") with
         {
             Takes = value => TomlText.TextOf(value) is not null,
         };
 
     public static FaultOptions Read(SectionReader section)
     {
-        var fault = ReadKeys(section, new() { Fault = section.ReadRequired("fault", "", Id) });
+        var id = section.ReadRequired("fault", fallback: "", Id);
+        var fault = ReadKeys(section, new FaultOptions { Fault = id });
         var parameters = section.Section("parameters");
-        fault = fault with { Parameters = parameters.ReadAll("", Parameter) };
+        fault = fault with { Parameters = parameters.ReadAll(fallback: "", Parameter) };
         if (!parameters.HasProblem)
         {
             Check(fault, section, parameters);
@@ -43,8 +44,15 @@ internal static class FaultReader
     }
 
     /// <summary>Reads the keys that all faults have.</summary>
-    public static FaultOptions ReadKeys(SectionReader section, FaultOptions fault) =>
-        FaultSettings.InFiles.Aggregate(fault, (read, setting) => Read(section, read, setting));
+    public static FaultOptions ReadKeys(SectionReader section, FaultOptions fault)
+    {
+        foreach (var setting in FaultSettings.InFiles)
+        {
+            fault = Read(section, fault, setting);
+        }
+
+        return fault;
+    }
 
     private static FaultOptions Read(
         SectionReader section, FaultOptions fault, FaultSetting setting)
@@ -64,8 +72,11 @@ internal static class FaultReader
             _ => throw new InvalidOperationException($"{setting.Key} has no type in files."),
         };
 
-        FaultOptions Set<T>(FaultSetting<T> typed, OptionType<T> type) =>
-            typed.Set(fault, section.Read(typed.Key, typed.Get(fault), type));
+        FaultOptions Set<T>(FaultSetting<T> typed, OptionType<T> type)
+        {
+            var value = section.Read(typed.Key, fallback: typed.Get(fault), type);
+            return typed.Set(fault, value);
+        }
     }
 
     /// <summary>Checks the fault against the catalogue, after its values were valid.</summary>

@@ -26,7 +26,7 @@ internal static class MasterFlagsReader
         text => OfferPolicy.ParseMinimums(text) is null ? $"\"{text}\" has another form" : null);
 
     private static readonly OptionType<IReadOnlyList<string>> ResourceNames = OptionTypes.List(
-        OptionTypes.Text("a name", _ => null), "a list of resources, such as [\"gpus\"]");
+        OptionTypes.Text("a name"), "a list of resources, such as [\"gpus\"]");
 
     public static ClusterOptions Read(SectionReader section, ClusterOptions cluster)
     {
@@ -34,8 +34,10 @@ internal static class MasterFlagsReader
         {
             Name = section.Read("cluster", cluster.Name, OptionTypes.OptionalText("any text")),
         };
-        cluster = ReadWhitelist(section, ReadAllocation(section, cluster));
-        return ReadLimits(section, ReadTimeouts(section, cluster));
+        cluster = ReadAllocation(section, cluster);
+        cluster = ReadWhitelist(section, cluster);
+        cluster = ReadTimeouts(section, cluster);
+        return ReadLimits(section, cluster);
     }
 
     private static ClusterOptions ReadAllocation(SectionReader section, ClusterOptions cluster) =>
@@ -61,11 +63,8 @@ internal static class MasterFlagsReader
     private static KeyValuePair<string, double>[] ReadWeights(
         SectionReader section, ClusterOptions cluster)
     {
-        KeyValuePair<string, double>[] weights =
-        [
-            .. section.Read(WeightsKey, [.. cluster.Weights.Select(MasterFlags.Print)], Weights)
-                .Select(ParseWeight),
-        ];
+        string[] defaults = [.. cluster.Weights.Select(MasterFlags.Print)];
+        var weights = section.Read(WeightsKey, defaults, Weights).Select(ParseWeight).ToArray();
         foreach (var (role, _) in weights)
         {
             if (!RoleWhitelist.Contains(cluster, role))
@@ -80,35 +79,50 @@ internal static class MasterFlagsReader
     }
 
     /// <returns>The weight is 0 if the text has none.</returns>
-    private static KeyValuePair<string, double> ParseWeight(string text) =>
-        text.Split('=', StringSplitOptions.TrimEntries) is [var role, var number]
-        && double.TryParse(number, CultureInfo.InvariantCulture, out var weight)
-        && double.IsFinite(weight)
-            ? new(role, weight)
-            : new(text, 0);
+    private static KeyValuePair<string, double> ParseWeight(string text)
+    {
+        var parts = text.Split('=', StringSplitOptions.TrimEntries);
+        if (parts is [var role, var number]
+            && double.TryParse(number, CultureInfo.InvariantCulture, out var weight)
+            && double.IsFinite(weight))
+        {
+            return new(role, weight);
+        }
 
-    private static string? FindWeightProblem(string text) =>
-        ParseWeight(text) is { Value: > 0, Key: var role }
+        return new(text, 0);
+    }
+
+    private static string? FindWeightProblem(string text)
+    {
+        var (role, weight) = ParseWeight(text);
+        return weight > 0
             ? RoleValidation.Validate(role)
             : $"\"{text}\" is not a role with a weight above 0";
+    }
 
     /// <summary>Differs from Mesos: the file is read once, not watched.</summary>
     private static ClusterOptions ReadWhitelist(SectionReader section, ClusterOptions cluster)
     {
         // The star was the default of old masters.
-        var name = section.Read(WhitelistKey, null, OptionTypes.File);
-        if (name is null or "*" || NamedFile.Read(section, WhitelistKey, name) is not { } file)
+        var name = section.Read(WhitelistKey, fallback: null, OptionTypes.File);
+        if (name is null or "*")
         {
             return cluster;
         }
 
-        var hosts = file.Text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+        var file = NamedFile.Read(section, WhitelistKey, name);
+        if (file is null)
+        {
+            return cluster;
+        }
+
+        var hosts = TextFile.SplitAtWhiteSpace(file.Text);
         if (hosts.Length == 0)
         {
             section.Warning(WhitelistKey, $"{file.Path} names no agent, so there are no offers");
         }
 
-        return Showing(cluster, WhitelistKey, file.Path) with
+        return WithHostFlag(cluster, WhitelistKey, file.Path) with
         {
             Whitelist = string.Join(' ', hosts),
         };
@@ -128,12 +142,11 @@ internal static class MasterFlagsReader
                 OptionTypes.Between(MasterConstants.ReregisterTimeout, DurationText.Max)),
         };
         var range = OptionTypes.Between(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(15));
-        var givenTimeout = section.Read(
-            PingTimeoutKey, null, OptionTypes.OrWord(range, Unset, value => (TimeSpan?)value));
-        var givenCount = section.Read(
-            PingTimeoutsKey,
-            null,
-            OptionTypes.OrWord(OptionTypes.Integer(1, 100_000), Unset, value => (int?)value));
+        var timeoutType = OptionTypes.OrWord(range, Unset, value => (TimeSpan?)value);
+        var countType =
+            OptionTypes.OrWord(OptionTypes.Integer(1, 100_000), Unset, value => (int?)value);
+        var givenTimeout = section.Read(PingTimeoutKey, fallback: null, timeoutType);
+        var givenCount = section.Read(PingTimeoutsKey, fallback: null, countType);
         if (givenTimeout is null && givenCount is null)
         {
             return cluster;
@@ -141,8 +154,8 @@ internal static class MasterFlagsReader
 
         var timeout = givenTimeout ?? MasterConstants.PingTimeout;
         var count = givenCount ?? MasterConstants.PingTimeoutsMax;
-        cluster = Showing(cluster, PingTimeoutKey, MasterFlags.Print(timeout));
-        return Showing(cluster, PingTimeoutsKey, $"{count}") with
+        cluster = WithHostFlag(cluster, PingTimeoutKey, MasterFlags.Print(timeout));
+        return WithHostFlag(cluster, PingTimeoutsKey, $"{count}") with
         {
             Agent = cluster.Agent with
             {
@@ -176,6 +189,6 @@ internal static class MasterFlagsReader
                 OptionTypes.Boolean),
         };
 
-    private static ClusterOptions Showing(ClusterOptions cluster, string flag, string value) =>
+    private static ClusterOptions WithHostFlag(ClusterOptions cluster, string flag, string value) =>
         cluster with { HostFlags = [.. cluster.HostFlags, new(flag, value)] };
 }

@@ -15,11 +15,13 @@ internal static class MastersReader
     public static MasterServerOptions Read(SectionReader section, MasterServerOptions server)
     {
         var count = section.Read(CountKey, 1 + server.Cluster.FollowerPorts.Count, Count);
-        var ports = section.Read(PortsKey, [], Ports);
+        var ports = section.Read(PortsKey, fallback: [], Ports);
         if (ports.Count == 0)
         {
-            var step = server.Port == 0 ? 0 : 1;
-            ports = [.. Enumerable.Range(0, count).Select(i => server.Port + (i * step))];
+            // Port 0 gives each master a free port.
+            ports = server.Port == 0
+                ? [.. Enumerable.Repeat(0, count)]
+                : [.. Enumerable.Range(server.Port, count)];
             if (ports[^1] > ushort.MaxValue)
             {
                 section.Problem(CountKey, $"needs {count} ports from {server.Port} on; see ports");
@@ -31,8 +33,10 @@ internal static class MastersReader
         }
         else if (section.HasFlag("port"))
         {
-            // The flag outranks the file; 0 asks that no port is fixed.
-            ports = [server.Port, .. ports.Skip(1).Select(port => server.Port == 0 ? 0 : port)];
+            // The flag overrides the first port of the file, and --port 0 overrides all of them.
+            ports = server.Port == 0
+                ? [.. Enumerable.Repeat(0, ports.Count)]
+                : [server.Port, .. ports.Skip(1)];
         }
 
         return server with
@@ -54,7 +58,14 @@ internal static class MastersReader
             return $"has {ports.Count} ports, and {CountKey} is {count}; one of the two is enough";
         }
 
-        var twice = ports.FirstOrDefault(port => port > 0 && ports.Count(port.Equals) > 1);
-        return twice > 0 ? $"has {twice} twice" : null;
+        foreach (var (port, uses) in ports.CountBy(port => port))
+        {
+            if (port > 0 && uses > 1)
+            {
+                return $"has {port} twice";
+            }
+        }
+
+        return null;
     }
 }

@@ -104,4 +104,9 @@ internal sealed record LoadedConfiguration(
     Settings? Settings,
     IReadOnlyList<ConfigurationRow> Rows,
     IReadOnlyList<string> Problems,
-    IReadOnlyList<string> Warnings);
+    IReadOnlyList<string> Warnings)
+{
+    /// <summary>Adds problems, and drops the settings.</summary>
+    public LoadedConfiguration WithProblems(params IEnumerable<string> problems) =>
+        this with { Settings = null, Problems = [.. Problems, .. problems] };
+}

@@ -9,6 +9,7 @@ internal static class SettingsReader
     /// <summary>The word for a value that another key has.</summary>
     public const string Same = "same";
 
+    private const long Gibibyte = 1024 * 1024 * 1024;
     private const string AgentPortKey = "agent_port";
 
     private static readonly OptionType<long?> Seed =
@@ -48,15 +49,11 @@ internal static class SettingsReader
         OptionTypes.Text("a rule", text => LintCatalogue.FindProblem(text.Split('@')[0])),
         "a list of RULE or RULE@FRAMEWORK, such as [\"OFFER-HELD\", \"SUB-*@spark*\"]");
 
-    private static readonly OptionType<string> ThemeName = OptionTypes.Text(
-        TextTypes.Text(
-            $"{string.Join(", ", ThemeNames.All)}, or the path of a file",
-            name => ThemeNames.All.Contains(name) || ThemeNames.IsPath(name)
-                ? null
-                : $"unknown theme \"{name}\"") with
-        {
-            Words = ThemeNames.All,
-        });
+    private static readonly TextType<string> ThemeText = TextTypes.Text(
+        $"{string.Join(", ", ThemeNames.All)}, or the path of a file", FindThemeProblem);
+
+    private static readonly OptionType<string> ThemeName =
+        OptionTypes.Text(ThemeText with { Words = ThemeNames.All });
 
     private static readonly OptionType<string> CommandLine = OptionTypes.Text(
         "a command line", text => string.IsNullOrWhiteSpace(text) ? "is empty" : null);
@@ -73,7 +70,7 @@ internal static class SettingsReader
     // A header takes only these characters. Listings of the configuration hide the token.
     private static readonly OptionType<string?> Token = OptionTypes.OptionalText(
         "visible ASCII letters without spaces, or \"\"",
-        text => text.All(character => character is > ' ' and <= '~')
+        text => text.All(character => character is >= '!' and <= '~')
             ? null
             : "has a character that no header takes") with
     {
@@ -97,7 +94,7 @@ internal static class SettingsReader
         MasterServerOptions? defaults = null)
     {
         var root = new SectionReader(report, "", table);
-        var server = ReadRoot(root, defaults ?? new());
+        var server = ReadRoot(root, defaults ?? new MasterServerOptions());
         var log = ReadLog(root.Section("log"));
         var master = root.Section("master");
         server = ReadMaster(master, server);
@@ -108,11 +105,15 @@ internal static class SettingsReader
         server = ZooKeeperReader.Read(master, server);
         server = TlsReader.Read(root.Section("tls"), server);
 
-        // In a real cluster what is used is gone.
+        var cluster = server.Cluster;
+        if (agents is not null)
+        {
+            // The copy of a real cluster has finite resources, like the original.
+            cluster = cluster with { Capacity = CapacityMode.Finite };
+        }
+
         var mesos = root.Section("mesos");
-        var cluster = ReadMesos(root, mesos, agents is null
-            ? server.Cluster
-            : server.Cluster with { Capacity = CapacityMode.Finite });
+        cluster = ReadMesos(root, mesos, cluster);
         if (agents is not null)
         {
             agents =
@@ -144,16 +145,21 @@ internal static class SettingsReader
         return new() { Server = server, Log = log, Console = console };
     }
 
+    private static string? FindThemeProblem(string name)
+    {
+        var isValid = ThemeNames.All.Contains(name) || ThemeNames.IsPath(name);
+        return isValid ? null : $"unknown theme \"{name}\"";
+    }
+
     private static MasterServerOptions ReadRoot(SectionReader root, MasterServerOptions server)
     {
         // A short random seed is easier to type than one with 19 digits.
-        var seed = root.Read("seed", null, Seed) ?? Random.Shared.Next();
+        var seed = root.Read("seed", fallback: null, Seed) ?? Random.Shared.Next();
         var address = root.Read("ip", server.Address, OptionTypes.IpAddress);
         root.WarnOfOverriddenVariable("ip", $"{address}");
         var port = root.Read("port", server.Port, OptionTypes.Port);
-        var cluster = root.Read("realistic", false, OptionTypes.Boolean)
-            ? server.Cluster.AsRealistic()
-            : server.Cluster;
+        var isRealistic = root.Read("realistic", fallback: false, OptionTypes.Boolean);
+        var cluster = isRealistic ? server.Cluster.AsRealistic() : server.Cluster;
         return server with
         {
             Address = address,
@@ -208,11 +214,11 @@ internal static class SettingsReader
                 "lenient_content_type", server.IsContentTypeLenient, OptionTypes.Boolean),
             IsJsonpEnabled = section.Read("jsonp", server.IsJsonpEnabled, OptionTypes.Boolean),
             BodyBytesMax = section.Read(
-                "max_body_bytes", server.BodyBytesMax, OptionTypes.Long(1, 1L << 30)),
+                "max_body_bytes", server.BodyBytesMax, OptionTypes.Long(1, Gibibyte)),
             StreamBacklogBytesMax = section.Read(
                 "max_stream_backlog_bytes",
                 server.StreamBacklogBytesMax,
-                OptionTypes.Long(1, 1L << 36)),
+                OptionTypes.Long(1, 64 * Gibibyte)),
         };
     }
 
@@ -255,20 +261,26 @@ internal static class SettingsReader
     /// <summary>Each agent that listens needs a port and a socket of this computer.</summary>
     private static void CheckListeners(SectionReader root, ClusterOptions cluster)
     {
+        if (cluster.AgentPort is not { } first)
+        {
+            return;
+        }
+
         var count = cluster.Agents.Sum(group => (long)group.Count);
-        if (cluster.AgentPort is { } first
-            && Math.Min(ClusterOptions.ListeningAgentsMax, 65536 - first) is var most
-            && count > most)
+        var portsLeft = IPEndPoint.MaxPort - first + 1;
+        var countMax = Math.Min(ClusterOptions.ListeningAgentsMax, portsLeft);
+        if (count > countMax)
         {
             root.Problem(
                 AgentPortKey,
-                $"is for at most {most} agents, and there are {count}; allowed: \"off\"");
+                $"is for at most {countMax} agents, and there are {count}; allowed: \"off\"");
         }
 
-        if (cluster is { AgentPort: > 0 and var start }
-            && cluster.Agents.All(group => group is { Ip: null, Port: null })
-            && cluster.FollowerPorts.FirstOrDefault(port => port >= start && port < start + count)
-                is > 0 and var taken)
+        var hasConsecutivePorts =
+            first > 0 && cluster.Agents.All(group => group is { Ip: null, Port: null });
+        var taken =
+            cluster.FollowerPorts.FirstOrDefault(port => port >= first && port < first + count);
+        if (hasConsecutivePorts && taken > 0)
         {
             root.Problem(
                 AgentPortKey,
@@ -315,7 +327,7 @@ internal static class SettingsReader
             Theme = section.Read("theme", defaults.Theme, ThemeName),
             FramesPerSecondMax = section.Read(
                 "fps", defaults.FramesPerSecondMax, OptionTypes.Integer(1, 60)),
-            Keys = keys.ReadAll("", CommandLine),
+            Keys = keys.ReadAll(fallback: "", CommandLine),
         };
     }
 }

@@ -16,26 +16,25 @@ internal static class TaskRuleReader
     ];
 
     private static readonly OptionType<string> Match =
-        OptionTypes.Text("a selector of tasks such as \"task(web-*)\"", _ => null);
+        OptionTypes.Text("a selector of tasks such as \"task(web-*)\"");
 
     private static readonly OptionType<string> Reason =
         OptionTypes.Text(TextTypes.Reason.To(EnumNames<TaskStatusReason>.Name));
 
     public static TaskRuleOptions Read(SectionReader section)
     {
-        var rule = ReadKeys(section, new() { Match = ReadMatch(section, Match) });
-        var ends = section.Section("end");
-        var end = ends.ReadAll(0, OptionTypes.Ratio);
-        EmulationReader.CheckSum(
-            ends, [.. end.Select(share => share.Key)], end.Sum(share => share.Value));
+        var rule = ReadKeys(section, new TaskRuleOptions { Match = ReadMatch(section, Match) });
+        var endTable = section.Section("end");
+        var shares = endTable.ReadAll(fallback: 0, OptionTypes.Ratio);
+        string[] endKeys = [.. shares.Select(share => share.Key)];
+        EmulationReader.CheckSum(endTable, endKeys, shares.Sum(share => share.Value));
 
-        var reasons = section.Section("reason");
-        var reason = reasons.ReadAll("", Reason);
-        const string What = "an end state";
+        var reasonTable = section.Section("reason");
+        var reasons = reasonTable.ReadAll(fallback: "", Reason);
         return rule with
         {
-            End = ByState(ends, end, EndStates, What),
-            Reason = ByState(reasons, reason, EndStates, What),
+            End = ByState(endTable, shares, EndStates, "an end state"),
+            Reason = ByState(reasonTable, reasons, EndStates, "an end state"),
         };
     }
 
@@ -48,7 +47,7 @@ internal static class TaskRuleReader
     /// <summary>Reads the selector of a rule for tasks or executors.</summary>
     public static string ReadMatch(SectionReader section, OptionType<string> type)
     {
-        var match = section.ReadRequired("match", "all", type);
+        var match = section.ReadRequired("match", fallback: "all", type);
         if (!Selector.TryParse(match, out _, out var error))
         {
             section.Problem("match", error);
@@ -62,7 +61,7 @@ internal static class TaskRuleReader
         SectionReader section,
         IReadOnlyList<KeyValuePair<string, T>> entries,
         string[] states,
-        string what)
+        string description)
     {
         var named = new List<KeyValuePair<string, T>>();
         foreach (var (key, value) in entries)
@@ -74,7 +73,7 @@ internal static class TaskRuleReader
             {
                 section.Problem(
                     key,
-                    $"is not {what}; allowed: {string.Join(", ", states)}"
+                    $"is not {description}; allowed: {string.Join(", ", states)}"
                         + NearestName.Suggest(state, states));
             }
 

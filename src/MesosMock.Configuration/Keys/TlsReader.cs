@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace MesosMock.Configuration.Keys;
 
-/// <summary>Reads how TLS is spoken. The keys are named after Mesos's variables.</summary>
+/// <summary>Reads <c>[tls]</c>. The keys are named after Mesos's variables.</summary>
 internal static class TlsReader
 {
     private const string Enabled = "enabled";
@@ -18,6 +18,9 @@ internal static class TlsReader
     private const string CiphersKey = "ciphers";
     private const string Modern = "modern";
     private const string Mesos = "mesos";
+
+    // DER and PKCS #12 begin with this byte.
+    private const byte Asn1SequenceTag = 0x30;
 
     // The object identifiers of the kinds of keys that .NET can use for TLS.
     private const string RsaKey = "1.2.840.113549.1.1.1";
@@ -35,11 +38,12 @@ internal static class TlsReader
     {
         var tls = server.Tls;
         bool Flag(string key, bool fallback) => section.Read(key, fallback, OptionTypes.Boolean);
-        string? PathIn(string key) => section.Read(key, null, OptionTypes.File);
+        string? ReadPath(string key) => section.Read(key, fallback: null, OptionTypes.File);
 
         var isEnabled = Flag(Enabled, tls.IsEnabled);
         var authorityFile = section.Read("authority_file", "mesosmock-ca.pem", OptionTypes.File);
-        var (certFile, keyFile) = (PathIn(CertFile), PathIn(KeyFile));
+        var certFile = ReadPath(CertFile);
+        var keyFile = ReadPath(KeyFile);
         tls = tls with
         {
             IsEnabled = isEnabled,
@@ -47,7 +51,8 @@ internal static class TlsReader
             SupportsDowngrade = Flag(Downgrade, tls.SupportsDowngrade),
             RequiresClientCertificate = Flag(RequireClientCert, tls.RequiresClientCertificate),
         };
-        var (caFile, caDir) = (PathIn(CaFile), PathIn(CaDir));
+        var caFile = ReadPath(CaFile);
+        var caDir = ReadPath(CaDir);
         tls = tls with
         {
             VerifiesClientName = section.Read(
@@ -140,16 +145,24 @@ internal static class TlsReader
     private static PemCertificate? ReadCertificate(
         SectionReader section, string? certFile, string? keyFile, TlsOptions tls)
     {
-        if (certFile is null != keyFile is null)
+        if (certFile is not null && keyFile is null)
         {
-            var (given, missing) = certFile is null ? (KeyFile, CertFile) : (CertFile, KeyFile);
-            section.Problem(given, $"needs {missing}, too; both may name the same file");
+            section.Problem(CertFile, $"needs {KeyFile}, too; both may name the same file");
+        }
+        else if (certFile is null && keyFile is not null)
+        {
+            section.Problem(KeyFile, $"needs {CertFile}, too; both may name the same file");
         }
 
         var chain = certFile is null ? null : ReadText(section, CertFile, certFile);
         var certificates = chain is null ? null : ReadPem(section, CertFile, chain);
         var key = keyFile is null ? null : ReadText(section, KeyFile, keyFile);
-        if (key is null || !HasKey(section, key) || chain is null || certificates is null)
+        if (key is null || !CheckPrivateKey(section, key))
+        {
+            return null;
+        }
+
+        if (chain is null || certificates is null)
         {
             return null;
         }
@@ -164,7 +177,7 @@ internal static class TlsReader
         {
             using var pair = X509Certificate2.CreateFromPem(chain.Text, key.Text);
             CheckCertificate(section, pair, tls);
-            return new(Export(certificates), key.Text);
+            return new PemCertificate(Export(certificates), key.Text);
         }
         catch (Exception error) when (error is CryptographicException or ArgumentException)
         {
@@ -176,7 +189,7 @@ internal static class TlsReader
         }
     }
 
-    /// <summary>Reads a file, and refuses the binary formats with the way out.</summary>
+    /// <summary>Reads a file, and refuses a binary format with advice on converting it.</summary>
     private static NamedFile? ReadText(SectionReader section, string key, string name)
     {
         var path = NamedFile.Resolve(section, key, name);
@@ -194,11 +207,15 @@ internal static class TlsReader
     {
         try
         {
-            // A pipe has no length, and can be read only once. 0x30 begins a sequence of ASN.1.
+            // A pipe has no length, and can be read only once.
             var file = File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path);
-            return file is FileInfo { Exists: true, Length: > 0 }
-                && InputFile.Read(path) is [0x30, ..] bytes
-                && !System.Text.Unicode.Utf8.IsValid(bytes);
+            if (file is not FileInfo { Exists: true, Length: > 0 })
+            {
+                return false;
+            }
+
+            var bytes = InputFile.Read(path);
+            return bytes is [Asn1SequenceTag, ..] && !System.Text.Unicode.Utf8.IsValid(bytes);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -207,7 +224,7 @@ internal static class TlsReader
         }
     }
 
-    private static bool HasKey(SectionReader section, NamedFile key)
+    private static bool CheckPrivateKey(SectionReader section, NamedFile key)
     {
         // The second form is OpenSSL's older one.
         var isEncrypted = key.Text.Contains("BEGIN ENCRYPTED", StringComparison.Ordinal)
@@ -215,9 +232,10 @@ internal static class TlsReader
         var hasKey = key.Text.Contains("PRIVATE KEY-----", StringComparison.Ordinal);
         if (isEncrypted || !hasKey)
         {
-            section.Problem(KeyFile, key.Path + (isEncrypted
-                ? " is encrypted; decrypt it with: openssl pkey -in FILE -out NEW"
-                : " has no private key in PEM format (-----BEGIN PRIVATE KEY-----)"));
+            var problem = isEncrypted
+                ? "is encrypted; decrypt it with: openssl pkey -in FILE -out NEW"
+                : "has no private key in PEM format (-----BEGIN PRIVATE KEY-----)";
+            section.Problem(KeyFile, $"{key.Path} {problem}");
         }
 
         return hasKey && !isEncrypted;
@@ -227,12 +245,12 @@ internal static class TlsReader
         SectionReader section, X509Certificate2 certificate, TlsOptions tls)
     {
         var isRsa = certificate.GetKeyAlgorithm() == RsaKey;
-        if (tls.IsTls12Enabled && tls.Ciphers.Count > 0
-            && tls.Ciphers.All(suite => TlsCiphers.IsForRsa(suite) != isRsa))
+        var restrictsCiphers = tls.IsTls12Enabled && tls.Ciphers.Count > 0;
+        var hasFittingCipher = tls.Ciphers.Any(suite => TlsCiphers.IsForRsa(suite) == isRsa);
+        if (restrictsCiphers && !hasFittingCipher)
         {
-            section.Problem(
-                CiphersKey,
-                $"none of them fits the {(isRsa ? "RSA" : "elliptic")} key of {CertFile}");
+            var keyKind = isRsa ? "RSA" : "elliptic";
+            section.Problem(CiphersKey, $"none of them fits the {keyKind} key of {CertFile}");
         }
 
         // A master starts with such a certificate, too, and somebody may want to try just that.
@@ -276,7 +294,7 @@ internal static class TlsReader
             try
             {
                 var text = TextFile.Decode(InputFile.Read(path));
-                all.ImportFromPem(text.TrimStart('\uFEFF'));
+                all.ImportFromPem(text.TrimStart(TextFile.ByteOrderMark));
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException
                 or FormatException or CryptographicException)
@@ -317,7 +335,7 @@ internal static class TlsReader
         return all.Count > 0 ? all : null;
     }
 
-    // Not the file's text: that may hold a key, too.
+    // The file's own text is not used, because it may hold a private key, too.
     private static string Export(X509Certificate2Collection certificates) =>
         certificates.ExportCertificatePems() + "\n";
 }

@@ -12,7 +12,7 @@ internal static class ZooKeeperReader
         "a URL such as \"zk://host:2181/mesos\", \"file://\" and a file that has one, or \"\"",
         text => text.Length == 0 || IsFile(text) ? null : FindProblem(text)) with
     {
-        Format = value => TomlText.Quote(value is null ? "" : Shown(value)),
+        Format = value => TomlText.Quote(value is null ? "" : MaskPassword(value)),
     };
 
     private static readonly OptionType<int?> RelayPort =
@@ -28,7 +28,7 @@ internal static class ZooKeeperReader
         List<KeyValuePair<string, string>> flags = [.. server.Cluster.HostFlags];
         if (given is not null)
         {
-            flags.Add(new(UrlKey, Shown(given)));
+            flags.Add(new(UrlKey, MaskPassword(given)));
         }
 
         if (timeout != server.ZooKeeperSessionTimeout)
@@ -55,7 +55,7 @@ internal static class ZooKeeperReader
     private static string? FindProblem(string text) =>
         ZooKeeperUrl.TryParse(text, out _, out var problem) ? null : problem;
 
-    private static string Shown(string given) =>
+    private static string MaskPassword(string given) =>
         ZooKeeperUrl.TryParse(given, out var url, out _) ? url.ToString() : given;
 
     private static string? ReadFile(SectionReader section, string name)

@@ -21,8 +21,14 @@ internal sealed class ConfigurationReport(
     /// <summary>The folder of the file; empty for the current one.</summary>
     public string Folder => Path.GetDirectoryName(FileName) ?? "";
 
-    public override IReadOnlyList<string> Problems => Describe(
-        _unknown.OrderBy(key => key.Span.Start).Take(ProblemsMax).Select(Describe), _unknown.Count);
+    public override IReadOnlyList<string> Problems
+    {
+        get
+        {
+            var firstUnknown = _unknown.OrderBy(key => key.Span.Start).Take(ProblemsMax);
+            return Describe(firstUnknown.Select(DescribeUnknown), _unknown.Count);
+        }
+    }
 
     /// <summary>The warnings, one line each, in the order of the file.</summary>
     public IReadOnlyList<string> Warnings => [.. LinesOf(_warnings)];
@@ -30,8 +36,8 @@ internal sealed class ConfigurationReport(
     /// <summary>The keys that a reader knows, with the defaults that it gives them.</summary>
     public static IReadOnlyList<ConfigurationRow> RowsOf(Action<SectionReader> read)
     {
-        var report = new ConfigurationReport(null, null, []);
-        read(new(report, "", null));
+        var report = new ConfigurationReport(fileName: null, document: null, flags: []);
+        read(new SectionReader(report, section: "", table: null));
         return report.Rows;
     }
 
@@ -49,14 +55,14 @@ internal sealed class ConfigurationReport(
     /// <summary>Removes a key that has no effect.</summary>
     public void Remove(string path)
     {
-        _ = _rows.RemoveAll(row => row.Path == path
+        _rows.RemoveAll(row => row.Path == path
             || row.Section.StartsWith($"{path}[", StringComparison.Ordinal));
     }
 
     public void Unknown(TomlSpan span, string section, string key, IReadOnlyList<string> known) =>
-        _unknown.Add(new(span, section, key, known));
+        _unknown.Add(new UnknownKey(span, section, key, known));
 
-    /// <summary>A problem that the flag came with is the cause of any other.</summary>
+    /// <summary>Reports a problem. One that the flag already has replaces the message.</summary>
     public void Problem(FlagValue flag, string message) =>
         Problem(Elsewhere, $"{flag.Flag}: {flag.Problem ?? message}");
 
@@ -78,38 +84,56 @@ internal sealed class ConfigurationReport(
     /// <summary>
     /// Describes an unknown key. All tables are read by now: it may belong to one.
     /// </summary>
-    private (TomlSpan, string) Describe(UnknownKey unknown)
+    private (TomlSpan, string) DescribeUnknown(UnknownKey unknown)
     {
-        var named = _rows.FindAll(row => !row.Section.Contains('['));
-        var home = named.Find(row => row.Key == unknown.Key);
-        var message = unknown is { Section: "run_tasks", Key: "enabled" }
-                ? "is unknown; only the flag --run-tasks turns real tasks on"
-            : home is null
-                ? "is unknown; allowed: "
-                    + $"{string.Join(", ", unknown.Known)}{Suggest(unknown, named)}"
-            : home.Section.Length == 0 ? "belongs above the first [table]"
-            : $"belongs in [{home.Section}]";
         var path = unknown.Section.Length == 0 ? unknown.Key : $"{unknown.Section}.{unknown.Key}";
-        return (unknown.Span, $"{path}: {message}");
+        return (unknown.Span, $"{path}: {Explain(unknown)}");
     }
 
-    private static string Suggest(UnknownKey unknown, List<ConfigurationRow> named)
+    private string Explain(UnknownKey unknown)
+    {
+        if (unknown is { Section: "run_tasks", Key: "enabled" })
+        {
+            return "is unknown; only the flag --run-tasks turns real tasks on";
+        }
+
+        var rowsOutsideArrays = _rows.FindAll(row => !row.Section.Contains('['));
+        var sameKey = rowsOutsideArrays.Find(row => row.Key == unknown.Key);
+        if (sameKey is null)
+        {
+            var allowed = string.Join(", ", unknown.Known);
+            return $"is unknown; allowed: {allowed}{Suggest(unknown, rowsOutsideArrays)}";
+        }
+
+        return sameKey.Section.Length == 0
+            ? "belongs above the first [table]"
+            : $"belongs in [{sameKey.Section}]";
+    }
+
+    private static string Suggest(UnknownKey unknown, List<ConfigurationRow> rows)
     {
         if (NearestName.Suggest(unknown.Key, unknown.Known) is { Length: > 0 } suggestion)
         {
             return suggestion;
         }
 
-        // Lines of the console use short names such as task_failed, and flags such as --log-level
-        // include the table.
-        var wanted = Letters(unknown.Key);
+        // Lines of the console use short names such as task_failed.
         var longer = unknown.Known.FirstOrDefault(known => known.EndsWith($"_{unknown.Key}"));
-        var other = named.Find(row => Letters(row.Path) == wanted);
-        var table = named.Find(row => row.Section.EndsWith($".{unknown.Key}"));
-        return longer is not null ? $"; did you mean \"{longer}\"?"
-            : other is not null ? $"; did you mean {other.Key} in [{other.Section}]?"
-            : table is not null ? $"; did you mean [{table.Section}]?"
-            : "";
+        if (longer is not null)
+        {
+            return $"; did you mean \"{longer}\"?";
+        }
+
+        // Flags such as --log-level include the table.
+        var wanted = Letters(unknown.Key);
+        var other = rows.Find(row => Letters(row.Path) == wanted);
+        if (other is not null)
+        {
+            return $"; did you mean {other.Key} in [{other.Section}]?";
+        }
+
+        var table = rows.Find(row => row.Section.EndsWith($".{unknown.Key}"));
+        return table is null ? "" : $"; did you mean [{table.Section}]?";
     }
 
     private static string Letters(string name) =>
@@ -152,18 +176,18 @@ internal static class ConfigurationExplanation
         var text = new StringBuilder();
 
         // The root keys must come first, because every header starts a new table.
-        foreach (var section in rows.GroupBy(row => row.Section)
-            .OrderBy(section => section.Key.Length > 0))
+        var sections = rows.GroupBy(row => row.Section).OrderBy(section => section.Key.Length > 0);
+        foreach (var section in sections)
         {
             if (section.Key.Length > 0)
             {
-                _ = text.Append('\n').Append(Header(section.Key)).Append('\n');
+                text.Append('\n').Append(Header(section.Key)).Append('\n');
             }
 
             foreach (var row in section)
             {
                 var assignment = $"{TomlText.FormatKey(row.Key)} = {row.Value}";
-                _ = text.Append(assignment.PadRight(SourceColumn))
+                text.Append(assignment.PadRight(SourceColumn))
                     .Append(" # ").Append(row.Source).Append('\n');
             }
         }

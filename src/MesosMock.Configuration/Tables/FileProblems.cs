@@ -17,11 +17,12 @@ internal class FileProblems(string? fileName, TomlDocument? document, bool hasCo
     public string? FileName => fileName;
 
     /// <summary>The problems, one line each, in the order of the file.</summary>
-    public virtual IReadOnlyList<string> Problems => Describe([], 0);
+    public virtual IReadOnlyList<string> Problems => Describe(others: [], othersCount: 0);
 
     public void Problem(TomlSpan span, string message)
     {
-        if (span != Elsewhere || !_problems.Contains((span, message)))
+        var isRepeated = span == Elsewhere && _problems.Contains((span, message));
+        if (!isRepeated)
         {
             _problems.Add((span, message));
         }
@@ -32,13 +33,16 @@ internal class FileProblems(string? fileName, TomlDocument? document, bool hasCo
     {
         foreach (var (offset, message) in document?.Mistakes ?? [])
         {
-            Problem(new(offset, offset), $"not TOML: {message}");
+            Problem(new TomlSpan(offset, offset), $"not TOML: {message}");
         }
     }
 
     /// <summary>For example <c>config.toml:3:1</c>.</summary>
-    public string PlaceOf(TomlSpan span) =>
-        $"{fileName}:{PositionOf(span).Line}{(hasColumns ? $":{PositionOf(span).Column}" : "")}";
+    public string PlaceOf(TomlSpan span)
+    {
+        var (line, column) = PositionOf(span);
+        return hasColumns ? $"{fileName}:{line}:{column}" : $"{fileName}:{line}";
+    }
 
     public (int Line, int Column) PositionOf(TomlSpan span) =>
         document?.PositionOf(span.Start) ?? (1, 1);
@@ -54,7 +58,10 @@ internal class FileProblems(string? fileName, TomlDocument? document, bool hasCo
     }
 
     protected IEnumerable<string> LinesOf(IEnumerable<(TomlSpan Span, string Message)> messages) =>
-        messages.OrderBy(message => message.Span.Start).Select(message => message.Span == Elsewhere
-            ? message.Message
-            : $"{PlaceOf(message.Span)}: {message.Message}");
+        messages
+            .OrderBy(message => message.Span.Start)
+            .Select(message => WithPlace(message.Span, message.Message));
+
+    private string WithPlace(TomlSpan span, string message) =>
+        span == Elsewhere ? message : $"{PlaceOf(span)}: {message}";
 }

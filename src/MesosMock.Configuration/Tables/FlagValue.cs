@@ -18,11 +18,16 @@ internal sealed record FlagValue(string Key, string Flag, string Text, bool IsNu
     {
         get
         {
+            if (!IsNumber)
+            {
+                return Text;
+            }
+
             try
             {
-                return (IsNumber
-                    ? TomlText.TextOf(TomlDocument.Parse($"x = {Text}").Root.Entries[0].Value)
-                    : null) ?? Text;
+                var document = TomlDocument.Parse($"x = {Text}");
+                var number = document.Root.Entries[0].Value;
+                return TomlText.TextOf(number) ?? Text;
             }
             catch (Exception error) when (error is TomlSyntaxException or ArgumentException)
             {

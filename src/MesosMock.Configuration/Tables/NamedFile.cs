@@ -21,13 +21,14 @@ internal sealed record NamedFile(string Path, string Text)
         try
         {
             var text = TextFile.Decode(InputFile.Read(path));
-            return new(path, text.TrimStart('\uFEFF'));
+            return new(path, text.TrimStart(TextFile.ByteOrderMark));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException
             or FormatException or ArgumentException)
         {
-            var shown = isOfSecret && !LooksLikePath(name) ? "names a file, and that" : path;
-            section.Problem(key, $"{shown} {InputFile.DescribeError(path, error)}");
+            var mayBeSecret = isOfSecret && !LooksLikePath(name);
+            var subject = mayBeSecret ? "names a file, and that" : path;
+            section.Problem(key, $"{subject} {InputFile.DescribeError(path, error)}");
             return null;
         }
     }
@@ -44,7 +45,8 @@ internal sealed record NamedFile(string Path, string Text)
         name.StartsWith(Scheme, StringComparison.Ordinal) ? name[Scheme.Length..] : name;
 
     private static bool LooksLikePath(string name) =>
-        name is ['/', ..] or ['.', '/', ..]
+        name.StartsWith('/')
+        || name.StartsWith("./", StringComparison.Ordinal)
         || name.StartsWith(Scheme, StringComparison.Ordinal)
         || System.IO.Path.GetExtension(name) is ".json" or ".txt" or ".key";
 }

@@ -13,11 +13,11 @@ internal static class OptionTypes
     public static OptionType<double> Ratio { get; } = new(
         TextTypes.Ratio, IsNumberOrText, TomlText.Format);
 
-    public static OptionType<TimeSpan> Duration { get; } = Of(TextTypes.Duration);
+    public static OptionType<TimeSpan> Duration { get; } = FromDuration(TextTypes.Duration);
 
     /// <summary>A duration of at least 1 ms, so that timers make progress.</summary>
     public static OptionType<TimeSpan> Interval { get; } =
-        Of(TextTypes.DurationFrom(TimeSpan.FromMilliseconds(1)));
+        FromDuration(TextTypes.DurationFrom(TimeSpan.FromMilliseconds(1)));
 
     public static OptionType<TimeSpan?> IntervalOrOff { get; } =
         OrWord(Interval, Off, value => (TimeSpan?)value);
@@ -48,7 +48,7 @@ internal static class OptionTypes
         value => value is TomlString,
         value => TomlText.Quote($"{value}"));
 
-    public static OptionType<string> AnyText { get; } = Text("a text", _ => null);
+    public static OptionType<string> AnyText { get; } = Text("a text");
 
     public static OptionType<int> Port { get; } = Integer(0, 65535);
 
@@ -62,10 +62,18 @@ internal static class OptionTypes
     public static OptionType<TimeSpan> Between(TimeSpan least, TimeSpan most)
     {
         var type = TextTypes.DurationFrom(least);
-        return Of(new(
-            $"{type.Allowed}, at most {DurationText.Format(most)}",
-            (string text, out TimeSpan value) => type.Read(text, out value)
-                ?? (value > most ? $"is longer than {DurationText.Format(most)}" : null)));
+        var longest = DurationText.Format(most);
+        return FromDuration(new TextType<TimeSpan>($"{type.Allowed}, at most {longest}", Read));
+
+        string? Read(string text, out TimeSpan value)
+        {
+            if (type.Read(text, out value) is { } error)
+            {
+                return error;
+            }
+
+            return value > most ? $"is longer than {longest}" : null;
+        }
     }
 
     /// <summary>A number, with or without a decimal point.</summary>
@@ -73,6 +81,9 @@ internal static class OptionTypes
         TextTypes.Number(least, most),
         value => value is TomlInteger or TomlFloat,
         TomlText.Format);
+
+    /// <summary>Text without a check.</summary>
+    public static OptionType<string> Text(string allowed) => Text(allowed, AcceptAny);
 
     /// <summary>Text with a check, which returns an error or null.</summary>
     public static OptionType<string> Text(string allowed, Func<string, string?> check) =>
@@ -83,39 +94,45 @@ internal static class OptionTypes
 
     /// <summary>Text with a check; empty text means none.</summary>
     public static OptionType<string?> OptionalText(
-        string allowed, Func<string, string?>? check = null) => new(
-            TextTypes.Text(allowed, check ?? (_ => null))
-                .To(text => text.Length > 0 ? text : null),
-            value => value is TomlString,
-            value => TomlText.Quote(value ?? ""));
+        string allowed, Func<string, string?>? check = null)
+    {
+        var type = TextTypes.Text(allowed, check ?? AcceptAny);
+        return new(
+            Text: type.To(text => text.Length > 0 ? text : null),
+            Takes: value => value is TomlString,
+            Format: value => TomlText.Quote(value ?? ""));
+    }
 
     /// <summary>One of a few words.</summary>
-    public static OptionType<T> Choice<T>(params (string Word, T Meaning)[] choices) => new(
-        TextTypes.Choice(choices),
-        value => value is TomlString,
-        value => TomlText.Quote(
-            Array.FindLast(choices, choice => Equals(choice.Meaning, value)).Word));
+    public static OptionType<T> Choice<T>(params (string Word, T Meaning)[] choices)
+    {
+        return new(TextTypes.Choice(choices), value => value is TomlString, Format);
+
+        string Format(T value)
+        {
+            var chosen = Array.FindLast(choices, choice => Equals(choice.Meaning, value));
+            return TomlText.Quote(chosen.Word);
+        }
+    }
 
     /// <summary>An array of texts, or one text with commas between them.</summary>
     public static OptionType<IReadOnlyList<T>> List<T>(OptionType<T> item, string allowed) =>
         new(
-            TextTypes.List(item.Text, allowed, StringSplitOptions.RemoveEmptyEntries),
-            value => value is TomlString
-                || (value is TomlArray array && array.Items.All(item.Takes)),
-            values => $"[{string.Join(", ", values.Select(item.Format))}]");
+            Text: TextTypes.List(item.Text, allowed, StringSplitOptions.RemoveEmptyEntries),
+            Takes: value => value is TomlString || IsArrayOf(item, value),
+            Format: values => $"[{string.Join(", ", values.Select(item.Format))}]");
 
     /// <summary>A value, or a word for null.</summary>
     public static OptionType<TOther?> OrWord<T, TOther>(
         OptionType<T> type, string word, Func<T, TOther?> convert) =>
         new(
-            type.Text.Or(word, convert),
-            value => type.Takes(value)
-                || (value is TomlString text && TextTypes.IsWord(word, text.Value)),
-            value => value is T known ? type.Format(known) : TomlText.Quote(word));
+            Text: type.Text.Or(word, convert),
+            Takes: value => type.Takes(value) || IsWord(word, value),
+            Format: value => value is T known ? type.Format(known) : TomlText.Quote(word));
 
     /// <summary>The type of a setting that actions can change as well.</summary>
-    /// <param name="like">An example: a ratio, a delay or a switch.</param>
-    public static OptionType<RatioValue> Emulated(RatioValue like) => like switch
+    /// <param name="example">An example: a ratio, a delay or a switch.</param>
+    public static OptionType<RatioValue> Emulated(RatioValue example) => example switch
     {
         RatioValue.Share => Wrap(
             Ratio,
@@ -135,8 +152,16 @@ internal static class OptionTypes
         OptionType<T> type, Func<T, RatioValue> wrap, Func<RatioValue, T> unwrap) =>
         new(type.Text.To(wrap), type.Takes, value => type.Format(unwrap(value)));
 
-    private static OptionType<TimeSpan> Of(TextType<TimeSpan> type) =>
+    private static OptionType<TimeSpan> FromDuration(TextType<TimeSpan> type) =>
         new(type, IsNumberOrText, value => TomlText.Quote(DurationText.Format(value)));
+
+    private static string? AcceptAny(string text) => null;
+
+    private static bool IsArrayOf<T>(OptionType<T> item, TomlValue value) =>
+        value is TomlArray array && array.Items.All(item.Takes);
+
+    private static bool IsWord(string word, TomlValue value) =>
+        value is TomlString text && TextTypes.IsWord(word, text.Value);
 
     private static bool IsNumberOrText(TomlValue value) =>
         value is TomlInteger or TomlFloat or TomlString;

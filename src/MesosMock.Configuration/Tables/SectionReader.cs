@@ -18,9 +18,14 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     {
         _known.Add(key);
         var entry = EntryOf(key);
-        var (value, source) = entry is not null && TryRead(key, type, out var given)
-            ? (given, report.LineOf(entry.KeySpan))
-            : (fallback, ConfigurationRow.DefaultSource);
+        var value = fallback;
+        var source = ConfigurationRow.DefaultSource;
+        if (entry is not null && TryRead(key, type, out var given))
+        {
+            value = given;
+            source = report.LineOf(entry.KeySpan);
+        }
+
         if (FlagOf(key) is { } flag)
         {
             if (flag.Problem is { } problem)
@@ -34,17 +39,17 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
             }
             else
             {
-                (value, source) = (converted, flag.Flag);
+                value = converted;
+                source = flag.Flag;
             }
         }
 
         var shown = type.Format(value);
-        report.Add(new(section, key, shown, source)
+        var isMasked = shown.Contains("***", StringComparison.Ordinal);
+        report.Add(new ConfigurationRow(section, key, shown, source)
         {
             Place = entry is null ? null : report.PlaceOf(entry.KeySpan),
-            SecretHash = shown.Contains("***", StringComparison.Ordinal)
-                ? StringComparer.Ordinal.GetHashCode($"{value}")
-                : 0,
+            SecretHash = isMasked ? StringComparer.Ordinal.GetHashCode($"{value}") : 0,
         });
         return value;
     }
@@ -73,13 +78,14 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     public IReadOnlyList<SectionReader> Sections(string key)
     {
         _known.Add(key);
-        if (Find(key) is TomlArray array && array.Items.All(item => item is TomlTable))
+        var value = Find(key);
+        if (value is TomlArray array && array.Items.All(item => item is TomlTable))
         {
             return [.. array.Items.Select((item, index) =>
                 Open($"{PathOf(key)}[{index}]", (TomlTable)item))];
         }
 
-        if (Find(key) is { } value and not TomlUnreadable)
+        if (value is not (null or TomlUnreadable))
         {
             Report(value.Span, $"{key}: is {value.TypeName}; allowed: tables [[{PathOf(key)}]]");
         }
@@ -185,10 +191,12 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     }
 
     /// <summary>The flag that decides a key; null if the file or the default does.</summary>
-    private FlagValue? FlagOf(string key) =>
-        report.FindFlag(PathOf(key)) is { } flag && (!flag.IsFallback || Find(key) is null)
-            ? flag
-            : null;
+    private FlagValue? FlagOf(string key)
+    {
+        var flag = report.FindFlag(PathOf(key));
+        var isOverriddenByFile = flag is { IsFallback: true } && Find(key) is not null;
+        return isOverriddenByFile ? null : flag;
+    }
 
     private string PathOf(string key) => section.Length == 0 ? key : $"{section}.{key}";
 }

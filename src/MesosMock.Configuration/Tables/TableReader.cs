@@ -31,8 +31,14 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
     public bool TryRead<T>(string key, OptionType<T> type, out T result)
     {
         result = default!; // nobody reads it after false
-        if (Find(key) is not ({ } given and not TomlUnreadable)
-            || Resolve(key, given, type.Takes) is not { } value)
+        var given = Find(key);
+        if (given is null or TomlUnreadable)
+        {
+            return false;
+        }
+
+        var value = Resolve(key, given, type.Takes);
+        if (value is null)
         {
             return false;
         }
@@ -61,12 +67,13 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
     /// <param name="allowed">How a message calls it.</param>
     public TomlTable? Table(string key, string allowed = "a table")
     {
-        if (Find(key) is { } value and not (TomlTable or TomlUnreadable))
+        var value = Find(key);
+        if (value is not (null or TomlTable or TomlUnreadable))
         {
             Report(value.Span, $"{AsSubject(key)} is {value.TypeName}; allowed: {allowed}");
         }
 
-        return Find(key) as TomlTable;
+        return value as TomlTable;
     }
 
     /// <returns>Whether all keys are known.</returns>
@@ -75,8 +82,11 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
         string[] unknown = [.. Keys.Except(known)];
         foreach (var key in unknown)
         {
-            Report(key, $"\"{key}\" is unknown" + (NearestName.Suggest(key, known) is
-            { Length: > 0 } nearest ? nearest : $"; allowed: {string.Join(", ", known)}"));
+            var suggestion = NearestName.Suggest(key, known);
+            var hint = suggestion.Length > 0
+                ? suggestion
+                : $"; allowed: {string.Join(", ", known)}";
+            Report(key, $"\"{key}\" is unknown{hint}");
         }
 
         return unknown.Length == 0;

@@ -4,7 +4,10 @@ namespace MesosMock.Configuration.Toml;
 internal static class InputFile
 {
     /// <summary>Maximum size of a configuration file.</summary>
-    public const int BytesMax = 16 << 20;
+    public const int BytesMax = 16 * 1024 * 1024;
+
+    private const int BufferBytes = 64 * 1024;
+    private const int ComparedNamesMax = 1_000;
 
     /// <summary>Reads a file up to a size.</summary>
     /// <exception cref="IOException">It is larger, or cannot be read.</exception>
@@ -19,8 +22,13 @@ internal static class InputFile
     {
         // A device or a pipe has no length, and may be endless.
         var length = stream.CanSeek ? stream.Length : 0;
-        using var content = new MemoryStream(length <= bytesMax ? (int)length : throw TooLarge());
-        var buffer = new byte[65536];
+        if (length > bytesMax)
+        {
+            throw TooLarge();
+        }
+
+        using var content = new MemoryStream((int)length);
+        var buffer = new byte[BufferBytes];
         for (var count = stream.Read(buffer); count > 0; count = stream.Read(buffer))
         {
             content.Write(buffer, 0, count);
@@ -30,6 +38,7 @@ internal static class InputFile
             }
         }
 
+        // A buffer that is exactly full needs no copy.
         return content.Length == content.Capacity ? content.GetBuffer() : content.ToArray();
 
         IOException TooLarge() => new($"it is larger than {bytesMax} bytes");
@@ -53,7 +62,7 @@ internal static class InputFile
     {
         var folder = Path.GetDirectoryName(Path.GetFullPath(path)) ?? ".";
         var names = Directory.EnumerateFiles(folder, "*", new EnumerationOptions())
-            .Take(1_000).Select(Path.GetFileName);
+            .Take(ComparedNamesMax).Select(Path.GetFileName);
         return NearestName.Suggest(Path.GetFileName(path), names.OfType<string>());
     }
 }

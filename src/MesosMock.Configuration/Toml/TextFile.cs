@@ -5,16 +5,24 @@ namespace MesosMock.Configuration.Toml;
 /// <summary>Reads and writes text files in UTF-8, or UTF-16 as on Windows.</summary>
 internal static class TextFile
 {
+    public const char ByteOrderMark = '\uFEFF';
+
+    private static readonly Encoding Utf16LittleEndian =
+        new UnicodeEncoding(bigEndian: false, byteOrderMark: true, throwOnInvalidBytes: true);
+
+    private static readonly Encoding Utf16BigEndian =
+        new UnicodeEncoding(bigEndian: true, byteOrderMark: true, throwOnInvalidBytes: true);
+
     private static readonly Encoding[] Encodings =
     [
         // UTF-32 first, because its byte order mark starts with that of UTF-16.
         new UTF32Encoding(bigEndian: false, byteOrderMark: true, throwOnInvalidCharacters: true),
-        new UnicodeEncoding(bigEndian: false, byteOrderMark: true, throwOnInvalidBytes: true),
-        new UnicodeEncoding(bigEndian: true, byteOrderMark: true, throwOnInvalidBytes: true),
+        Utf16LittleEndian,
+        Utf16BigEndian,
         new UTF8Encoding(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true),
     ];
 
-    private static readonly Encoding Plain =
+    private static readonly Encoding PlainUtf8 =
         new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>Decodes a file; a byte order mark stays in the text. Old Mac line ends become
@@ -41,9 +49,13 @@ internal static class TextFile
     public static byte[] Encode(string text, byte[] before)
     {
         var encoding = EncodingOf(before);
-        var isOfOldMac = !encoding.GetString(before).Contains('\n') && text.Contains('\n');
-        return encoding.GetBytes(isOfOldMac ? text.Replace('\n', '\r') : text);
+        var hasOldMacLineEnds = !encoding.GetString(before).Contains('\n') && text.Contains('\n');
+        return encoding.GetBytes(hasOldMacLineEnds ? text.Replace('\n', '\r') : text);
     }
+
+    /// <summary>Splits a text into words. To .NET, no separator means any white space.</summary>
+    public static string[] SplitAtWhiteSpace(string text) =>
+        text.Split(Array.Empty<char>(), StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Reads a file that is embedded in the assembly of a type.</summary>
     public static byte[] ReadEmbedded(Type owner, string name)
@@ -67,8 +79,11 @@ internal static class TextFile
         }
 
         // Without a byte order mark, every second byte of English text is 0.
-        return bytes is [> 0, 0, > 0, 0, ..] ? Encodings[1]
-            : bytes is [0, > 0, 0, > 0, ..] ? Encodings[2]
-            : Plain;
+        return bytes switch
+        {
+            [> 0, 0, > 0, 0, ..] => Utf16LittleEndian,
+            [0, > 0, 0, > 0, ..] => Utf16BigEndian,
+            _ => PlainUtf8,
+        };
     }
 }

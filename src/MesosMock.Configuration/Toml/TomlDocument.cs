@@ -11,7 +11,8 @@ internal sealed class TomlDocument
     /// <summary>Maximum nesting of tables and arrays.</summary>
     public const int DepthMax = 200;
 
-    private static readonly UTF8Encoding StrictUtf8 = new(false, throwOnInvalidBytes: true);
+    private static readonly UTF8Encoding StrictUtf8 =
+        new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     private readonly List<int> _lineStarts = [0];
 
@@ -52,7 +53,7 @@ internal sealed class TomlDocument
             // The exception only has a byte offset; line and column are more useful.
             var good = Encoding.UTF8.GetString(bytes[..Math.Max(0, error.Index)]);
             throw new TomlSyntaxException(
-                "the text is not UTF-8", PositionOf(good, good.Length));
+                "the text is not UTF-8", PositionAfter(good));
         }
     }
 
@@ -61,24 +62,40 @@ internal sealed class TomlDocument
     public static TomlDocument Parse(string text)
     {
         var document = new TomlDocument(text);
-        return document.Mistakes is [var first, ..]
-            ? throw new TomlSyntaxException(first.Message, document.PositionOf(first.Offset))
-            : document;
+        if (document.Mistakes is [var first, ..])
+        {
+            throw new TomlSyntaxException(first.Message, document.PositionOf(first.Offset));
+        }
+
+        return document;
     }
 
     /// <summary>Line and column of an offset, as editors show them.</summary>
     public (int Line, int Column) PositionOf(int offset)
     {
-        var found = _lineStarts.BinarySearch(offset);
-        var line = found < 0 ? ~found - 1 : found;
+        var lineIndex = _lineStarts.BinarySearch(offset);
+        if (lineIndex < 0)
+        {
+            var nextLineIndex = ~lineIndex;
+            lineIndex = nextLineIndex - 1;
+        }
 
-        // Editors do not show a byte order mark.
-        var mark = line == 0 && offset > 0 && Text.StartsWith('\uFEFF') ? 1 : 0;
-        return (line + 1, offset - _lineStarts[line] + 1 - mark);
+        var column = offset - _lineStarts[lineIndex] + 1;
+        if (lineIndex == 0 && offset > 0 && Text.StartsWith(TextFile.ByteOrderMark))
+        {
+            // Editors do not show a byte order mark.
+            column--;
+        }
+
+        return (lineIndex + 1, column);
     }
 
-    private static (int Line, int Column) PositionOf(string text, int offset) => (
-        text.AsSpan(0, offset).Count('\n') + 1, offset - text.AsSpan(0, offset).LastIndexOf('\n'));
+    private static (int Line, int Column) PositionAfter(string text)
+    {
+        var line = text.AsSpan().Count('\n') + 1;
+        var column = text.Length - text.LastIndexOf('\n');
+        return (line, column);
+    }
 }
 
 /// <summary>A syntax error.</summary>

@@ -31,22 +31,28 @@ internal static class TomlEditor
         this TomlDocument document, IReadOnlyList<string> path, string valueText)
     {
         CheckIsOneValue(valueText);
-        if (InsertAtComment(document, path, valueText) is { } beside
-            && TomlDocument.Read(beside) is { Mistakes.Count: 0 } found
-            && found.Find(path) is not null)
+        if (InsertAtComment(document, path, valueText) is { } text)
         {
-            return found;
+            var candidate = TomlDocument.Read(text);
+            if (candidate.Mistakes.Count == 0 && candidate.Find(path) is not null)
+            {
+                return candidate;
+            }
         }
 
         var edited = TomlDocument.Read(Edit(document, path, valueText));
 
         // Check that the key clashes with nothing, and did not land in another table.
-        return edited.Mistakes.Count == 0
+        var hasValue = edited.Mistakes.Count == 0
             && edited.Find(path) is { } value
-            && edited.Text[value.Span.Start..value.Span.End] == valueText
-            ? edited
-            : throw new InvalidOperationException(
+            && edited.Text[value.Span.Start..value.Span.End] == valueText;
+        if (!hasValue)
+        {
+            throw new InvalidOperationException(
                 $"There is no place for {TomlText.FormatKey(path)} in the document.");
+        }
+
+        return edited;
     }
 
     private static TomlValue? Child(TomlValue? value, string key) =>
@@ -71,18 +77,18 @@ internal static class TomlEditor
             return Replace(document.Text, present, valueText);
         }
 
-        var known = 0;
+        var depth = 0;
         var table = document.Root;
-        while (known < path.Count - 1 && Child(table, path[known]) is TomlTable next)
+        while (depth < path.Count - 1 && Child(table, path[depth]) is TomlTable next)
         {
             table = next;
-            known++;
+            depth++;
         }
 
-        var isWhole = known == path.Count - 1;
-        var isInText = table.Insertion.Form != TomlInsertionForm.NewHeader;
-        return (isWhole && isInText) || table.Origin == TomlTableOrigin.Inline
-            ? Insert(document.Text, table.Insertion, path.Skip(known), valueText)
+        var isParent = depth == path.Count - 1;
+        var isParentInText = isParent && table.Insertion.Form != TomlInsertionForm.NewHeader;
+        return isParentInText || table.Origin == TomlTableOrigin.Inline
+            ? Insert(document.Text, table.Insertion, path.Skip(depth), valueText)
             : AppendTable(document.Text, path, valueText);
     }
 
@@ -101,14 +107,18 @@ internal static class TomlEditor
 
         var key = TomlText.FormatKey(path[^1]);
         var start = EndOfLine(document.Text, table.Span.End);
-        var next = document.Text.IndexOf("\n[", start, StringComparison.Ordinal);
-        var comment = new Regex($@"\n[ \t]*#[ \t]*{Regex.Escape(key)}[ \t]*=").Match(
-            document.Text, start, (next < 0 ? document.Text.Length : next) - start);
-        return comment.Success
-            ? document.Text.Insert(
-                EndOfLine(document.Text, comment.Index + 1),
-                $"{NewlineOf(document.Text)}{key} = {valueText}")
-            : null;
+        var nextHeader = document.Text.IndexOf("\n[", start, StringComparison.Ordinal);
+        var end = nextHeader < 0 ? document.Text.Length : nextHeader;
+        var commentedKey = new Regex($@"\n[ \t]*#[ \t]*{Regex.Escape(key)}[ \t]*=");
+        var comment = commentedKey.Match(document.Text, start, end - start);
+        if (!comment.Success)
+        {
+            return null;
+        }
+
+        // The match begins with the newline before the comment.
+        var commentEnd = EndOfLine(document.Text, comment.Index + 1);
+        return document.Text.Insert(commentEnd, $"{NewlineOf(document.Text)}{key} = {valueText}");
     }
 
     private static string Replace(string text, TomlValue present, string valueText)
@@ -120,9 +130,12 @@ internal static class TomlEditor
             TomlArray array => !array.IsOfHeaders,
             _ => true,
         };
-        return isWrittenAsValue
-            ? text[..present.Span.Start] + valueText + text[present.Span.End..]
-            : throw new InvalidOperationException("A table of several lines is not one value.");
+        if (!isWrittenAsValue)
+        {
+            throw new InvalidOperationException("A table of several lines is not one value.");
+        }
+
+        return text[..present.Span.Start] + valueText + text[present.Span.End..];
     }
 
     private static string Insert(
@@ -145,8 +158,9 @@ internal static class TomlEditor
     {
         if (offset == text.Length)
         {
-            var isLineOpen = text.TrimStart('\uFEFF').Length > 0 && !text.EndsWith('\n');
-            return $"{text}{(isLineOpen ? newline : "")}{line}{newline}";
+            var isEmpty = text.TrimStart(TextFile.ByteOrderMark).Length == 0;
+            var separator = isEmpty || text.EndsWith('\n') ? "" : newline;
+            return $"{text}{separator}{line}{newline}";
         }
 
         var start = StartOfLine(text, offset);
@@ -155,7 +169,7 @@ internal static class TomlEditor
             start = StartOfLine(text, start - 1);
         }
 
-        if (start == 0 && text.StartsWith('\uFEFF'))
+        if (start == 0 && text.StartsWith(TextFile.ByteOrderMark))
         {
             start = 1;
         }
@@ -172,7 +186,12 @@ internal static class TomlEditor
     {
         var newline = NewlineOf(text);
         var header = TomlText.FormatKey(path.SkipLast(1));
-        var before = text.Length == 0 ? "" : text.EndsWith('\n') ? newline : newline + newline;
+        var before = text switch
+        {
+            "" => "",
+            [.., '\n'] => newline,
+            _ => newline + newline,
+        };
         return $"{text}{before}[{header}]{newline}"
             + $"{TomlText.FormatKey([path[^1]])} = {valueText}{newline}";
     }
@@ -185,7 +204,8 @@ internal static class TomlEditor
     {
         var length = text.AsSpan(offset).IndexOf('\n');
         var end = length < 0 ? text.Length : offset + length;
-        return length > 0 && text[end - 1] == '\r' ? end - 1 : end;
+        var endsWithCarriageReturn = length > 0 && text[end - 1] == '\r';
+        return endsWithCarriageReturn ? end - 1 : end;
     }
 
     private static string NewlineOf(string text)

@@ -7,24 +7,23 @@ namespace MesosMock.Configuration.Toml;
 internal static class TomlMistakes
 {
     private const string TypographicQuotes = "“”„‟‘’‚«»";
-    private const string Instead = "write TOML: lines such as port = 5050";
+    private const string UseToml = "write TOML: lines such as port = 5050";
 
     /// <summary>Error message for a number that is too large.</summary>
     public const string TooLarge = "the number does not fit into 64 bits";
 
     /// <summary>Detects JSON and YAML; null for other texts.</summary>
-    public static TomlMistake? FindOther(string text)
+    public static TomlMistake? FindOtherFormat(string text)
     {
         var start = text.Length - text.AsSpan().TrimStart("\uFEFF \t\r\n").Length;
         if (start < text.Length && text[start] == '{')
         {
-            return new(start, $"this is JSON; {Instead}");
+            return new(start, $"this is JSON; {UseToml}");
         }
 
-        var first = Regex.Match(text, @"^\uFEFF?(?:[ \t\r]*(?:#.*|---.*)?\n)*([\w.-]+):(?:\s|$)");
-        return first.Success
-            ? new(first.Groups[1].Index, $"this is YAML; {Instead}")
-            : null;
+        // YAML has "key:" in the first line that is not blank, a comment or "---".
+        var yaml = Regex.Match(text, @"^\uFEFF?(?:[ \t\r]*(?:#.*|---.*)?\n)*([\w.-]+):(?:\s|$)");
+        return yaml.Success ? new(yaml.Groups[1].Index, $"this is YAML; {UseToml}") : null;
     }
 
     /// <summary>Finds the first bracket or brace that exceeds the maximum depth.</summary>
@@ -50,82 +49,115 @@ internal static class TomlMistakes
     }
 
     /// <summary>Converts the errors of Tomlyn, in the order of the text.</summary>
-    /// <param name="found">Errors of Tomlyn, in any order.</param>
+    /// <param name="diagnostics">Errors of Tomlyn, in any order.</param>
     /// <param name="text">The text.</param>
-    /// <param name="mark">Number of characters that Tomlyn does not count at the start.</param>
-    public static IEnumerable<TomlMistake> Of(
-        IEnumerable<DiagnosticMessage> found, string text, int mark)
+    /// <param name="markLength">Characters that Tomlyn does not count at the start.</param>
+    public static IEnumerable<TomlMistake> FromDiagnostics(
+        IEnumerable<DiagnosticMessage> diagnostics, string text, int markLength)
     {
-        var end = -1;
-        var errors = found.Where(error => error.Kind == DiagnosticMessageKind.Error)
-            .Select(error => (
-                Offset: Math.Clamp(error.Span.Offset + mark, 0, text.Length), error.Message))
-            .OrderBy(error => error.Offset);
+        var reportedUpTo = -1;
+        var errors =
+            from error in diagnostics
+            where error.Kind == DiagnosticMessageKind.Error
+            let offset = Math.Clamp(error.Span.Offset + markLength, 0, text.Length)
+            orderby offset
+            select (offset, error.Message);
         foreach (var (offset, message) in errors)
         {
-            // Further errors on a line follow from the first one. Tomlyn also reports the
-            // replacement character U+FFFD as half a surrogate pair.
-            if (offset <= end || (message.Contains("surrogate") && text[offset] == '\uFFFD'))
+            // Further errors on a line follow from the first one.
+            if (offset <= reportedUpTo)
             {
                 continue;
             }
 
-            if (FindOpen(message, text, offset) is { } open)
+            // Tomlyn reports the replacement character U+FFFD as half a surrogate pair.
+            if (message.Contains("surrogate") && text[offset] == '\uFFFD')
+            {
+                continue;
+            }
+
+            if (FindUnclosed(message, text, offset) is { } open)
             {
                 // The intended end is unknown, so further errors would be guesses.
                 yield return open;
                 yield break;
             }
 
-            // After a header without an end, Tomlyn also misreads the next line.
-            var isHeader = message.Contains("expecting `]");
-            yield return isHeader
-                ? new(offset, "the header has no end: ] is missing")
-                : Describe(message, text, offset);
-            end = isHeader ? EndOfNextKey(text, offset) : EndOfLine(text, offset);
+            if (message.Contains("expecting `]"))
+            {
+                // After a header without an end, Tomlyn also misreads the next line.
+                yield return new(offset, "the header has no end: ] is missing");
+                reportedUpTo = EndOfNextKey(text, offset);
+            }
+            else
+            {
+                yield return Describe(message, text, offset);
+                reportedUpTo = EndOfLine(text, offset);
+            }
         }
     }
 
+    /// <summary>The end of the next line, and of the blank lines and comments after it.</summary>
     private static int EndOfNextKey(string text, int offset)
     {
-        var end = EndOfLine(text, EndOfLine(text, offset) + 1);
-        while (end < text.Length
-            && text.AsSpan(end + 1, EndOfLine(text, end + 1) - end - 1).Trim() is [] or ['#', ..])
+        var nextLineStart = EndOfLine(text, offset) + 1;
+        var end = EndOfLine(text, nextLineStart);
+        while (end < text.Length)
         {
-            end = EndOfLine(text, end + 1);
+            var lineStart = end + 1;
+            var lineEnd = EndOfLine(text, lineStart);
+            var line = text.AsSpan(lineStart..lineEnd).Trim();
+            if (!line.IsEmpty && line[0] != '#')
+            {
+                break;
+            }
+
+            end = lineEnd;
         }
 
         return end;
     }
 
-    private static int EndOfLine(string text, int offset) =>
-        offset < text.Length && text.IndexOf('\n', offset) is >= 0 and var end ? end : text.Length;
+    private static int EndOfLine(string text, int offset)
+    {
+        if (offset >= text.Length)
+        {
+            return text.Length;
+        }
+
+        var newline = text.IndexOf('\n', offset);
+        return newline < 0 ? text.Length : newline;
+    }
 
     /// <summary>Detects a text, array or table without an end; null for other errors.</summary>
-    private static TomlMistake? FindOpen(string found, string text, int offset)
+    private static TomlMistake? FindUnclosed(string message, string text, int offset)
     {
-        if (found.Contains("closing `]"))
+        if (message.Contains("closing `]"))
         {
             return new(offset, "the array has no end: ] is missing");
         }
 
-        if (found.Contains("parsing inline table")
-            && !text.AsSpan(offset, EndOfLine(text, offset) - offset).Contains('}'))
+        if (message.Contains("parsing inline table")
+            && !text.AsSpan(offset..EndOfLine(text, offset)).Contains('}'))
         {
             return new(offset, "the table has no end: } is missing");
         }
 
-        if (!found.Contains("newline in a string") && !found.Contains("End-Of-File"))
+        if (!message.Contains("newline in a string") && !message.Contains("End-Of-File"))
         {
             return null;
         }
 
         var (start, line) = LineAt(text, offset);
         var (place, value) = ValueIn(line);
-        return value.IndexOfAny([.. TypographicQuotes]) is >= 0 and var quote
-            ? Typographic(text, start + place + quote)
-            : new(value.Length == 0 ? offset : start + place,
-                "the text has no end: a quote is missing");
+        var quote = value.AsSpan().IndexOfAny(TypographicQuotes);
+        if (quote >= 0)
+        {
+            return Typographic(text, start + place + quote);
+        }
+
+        var valueStart = value.Length == 0 ? offset : start + place;
+        return new(valueStart, "the text has no end: a quote is missing");
     }
 
     private static (int Start, string Line) LineAt(string text, int offset)
@@ -139,7 +171,13 @@ internal static class TomlMistakes
     private static (int Place, string Value) ValueIn(string line)
     {
         var equals = line.IndexOf('=');
-        var value = equals < 0 ? "" : line[(equals + 1)..].Split('#')[0].Trim();
+        if (equals < 0)
+        {
+            return (0, "");
+        }
+
+        var afterEquals = line[(equals + 1)..];
+        var value = afterEquals.Split('#')[0].Trim();
         var place = value.Length == 0 ? 0 : line.IndexOf(value, equals, StringComparison.Ordinal);
         return (place, value);
     }
@@ -147,7 +185,7 @@ internal static class TomlMistakes
     private static TomlMistake Typographic(string text, int offset) =>
         new(offset, $"{text[offset]} is a typographic quote; text needs \"");
 
-    private static TomlMistake Describe(string found, string text, int offset)
+    private static TomlMistake Describe(string message, string text, int offset)
     {
         var (start, line) = LineAt(text, offset);
         if (Regex.IsMatch(line, """(?i)(token|\bzk|credentials?|secret\w*)["']?\s*[=:]"""))
@@ -158,14 +196,9 @@ internal static class TomlMistakes
                 "the value is not shown, since it may be secret; write it as text in quotes");
         }
 
-        var slash = line.Length == 0 ? -1
-            : line.LastIndexOf('\\', Math.Clamp(offset - start, 0, line.Length - 1));
-        if (slash >= 0 && Regex.IsMatch(found, "escape|hex", RegexOptions.IgnoreCase))
+        if (FindInvalidEscape(message, text, offset) is { } escape)
         {
-            slash += start;
-            var escape = text.AsSpan(slash, Math.Min(2, text.Length - slash));
-            return new(slash, $"invalid escape {escape}; write a path with \\ in single quotes, "
-                + "as in 'C:\\logs'");
+            return escape;
         }
 
         var character = offset < text.Length ? text[offset] : '\n';
@@ -179,58 +212,176 @@ internal static class TomlMistakes
             return Typographic(text, offset);
         }
 
-        var (at, value) = ValueIn(line);
-        var place = value.Length == 0 ? offset : start + at;
-        var equals = line.IndexOf('=');
-        return value.ToLowerInvariant() switch
+        var hasValue = ValueIn(line).Value.Length > 0;
+        var mistake = hasValue
+            ? FindValueMistake(message, text, offset)
+            : FindMissingValue(text, offset);
+        return mistake ?? new TomlMistake(offset, $"{WordAt(text, offset)} is not expected here");
+    }
+
+    private static TomlMistake? FindInvalidEscape(string message, string text, int offset)
+    {
+        var (start, line) = LineAt(text, offset);
+        if (line.Length == 0 || !Regex.IsMatch(message, "escape|hex", RegexOptions.IgnoreCase))
         {
-            "" when equals >= 0 && equals < offset - start =>
-                new(offset, "a value is missing after ="),
-            "" when equals < 0 && !line.TrimStart().StartsWith('[') =>
-                new(offset, "a line is KEY = VALUE, [TABLE] or # COMMENT"),
-            "" => new(offset, $"{WordAt(text, offset)} is not expected here"),
-            "yes" or "on" => new(place, $"{value} is not a value; did you mean true?"),
-            "no" or "off" => new(
-                place, $"{value} is not a value; did you mean false, or \"{value}\"?"),
-            "true" or "false" => new(
-                place, $"{value} is not a value; did you mean {value.ToLowerInvariant()}?"),
-            [.., '%'] => new(place, $"{value} is not a value; text needs quotes: \"{value}\""),
-            _ when found.Contains("parse integer") => new(place, TooLarge),
-            _ when Regex.IsMatch(value, @"^\d+,\d{3}$") => new(place, $"{value} is not a number; "
-                + $"did you mean {value.Replace(",", "")}, or {value.Replace(',', '.')}?"),
-            _ when Regex.IsMatch(value, @"^\d+,\d+$") => new(
-                place, $"{value} is not a number; did you mean {value.Replace(',', '.')}?"),
-            _ when Regex.IsMatch(value, @"^\d+ ?[KMGkmg][Bb]?$") => new(
-                place, $"{value} is not a number; it has no unit"),
-            _ when Regex.IsMatch(value, @"\s//") => new(
-                start + line.IndexOf("//", at, StringComparison.Ordinal),
-                "a comment begins with #"),
-            _ when Regex.IsMatch(value, @"[;,\s]\s*[\w-]+\s*=") => new(
-                offset, "a line has one key; begin a new one"),
-            ['"', '[', '{', ..] or ['"', '{', ..] => new(
-                place, "the text ends at its second quote; put JSON in ''' quotes"),
-            _ when value[^1] is '"' or '\'' && value.Count(sign => sign == value[^1]) == 1 => new(
-                place, $"the text has no beginning: a quote is missing before {value}"),
-            _ when value.IndexOfAny(['"', '\'', '[', '{']) < 0 && place <= offset
-                && (value.Any(char.IsLetter) || value.Count(sign => sign == '.') > 1) =>
-                new(place, $"{value} is not a value; text needs quotes: \"{value}\""),
-            _ when place == offset => new(place, $"{value} is not a value"),
-            _ => new(offset, $"{WordAt(text, offset)} is not expected here"),
-        };
+            return null;
+        }
+
+        var column = Math.Clamp(offset - start, 0, line.Length - 1);
+        var backslash = line.LastIndexOf('\\', column);
+        if (backslash < 0)
+        {
+            return null;
+        }
+
+        var escapeStart = start + backslash;
+        var escape = text.AsSpan(escapeStart, Math.Min(2, text.Length - escapeStart));
+        return new(
+            escapeStart,
+            $"invalid escape {escape}; write a path with \\ in single quotes, as in 'C:\\logs'");
+    }
+
+    private static TomlMistake? FindMissingValue(string text, int offset)
+    {
+        var (start, line) = LineAt(text, offset);
+        var equals = line.IndexOf('=');
+        if (equals >= 0 && start + equals < offset)
+        {
+            return new(offset, "a value is missing after =");
+        }
+
+        if (equals < 0 && !line.TrimStart().StartsWith('['))
+        {
+            return new(offset, "a line is KEY = VALUE, [TABLE] or # COMMENT");
+        }
+
+        return null;
+    }
+
+    private static TomlMistake? FindValueMistake(string message, string text, int offset)
+    {
+        var (start, line) = LineAt(text, offset);
+        var (column, value) = ValueIn(line);
+        var valueStart = start + column;
+        var problem = FindWordProblem(value) ?? FindNumberProblem(message, value);
+        if (problem is not null)
+        {
+            return new(valueStart, problem);
+        }
+
+        if (Regex.IsMatch(value, @"\s//"))
+        {
+            var slashes = line.IndexOf("//", column, StringComparison.Ordinal);
+            return new(start + slashes, "a comment begins with #");
+        }
+
+        var hasSecondKey = Regex.IsMatch(value, @"[;,\s]\s*[\w-]+\s*=");
+        if (hasSecondKey)
+        {
+            return new(offset, "a line has one key; begin a new one");
+        }
+
+        if (FindQuoteProblem(value) is { } quoteProblem)
+        {
+            return new(valueStart, quoteProblem);
+        }
+
+        if (valueStart <= offset && IsUnquotedText(value))
+        {
+            return new(valueStart, $"{value} is not a value; text needs quotes: \"{value}\"");
+        }
+
+        return valueStart == offset ? new(valueStart, $"{value} is not a value") : null;
+    }
+
+    private static string? FindWordProblem(string value) => value.ToLowerInvariant() switch
+    {
+        "yes" or "on" => $"{value} is not a value; did you mean true?",
+        "no" or "off" => $"{value} is not a value; did you mean false, or \"{value}\"?",
+        "true" or "false" => $"{value} is not a value; did you mean {value.ToLowerInvariant()}?",
+        [.., '%'] => $"{value} is not a value; text needs quotes: \"{value}\"",
+        _ => null,
+    };
+
+    private static string? FindNumberProblem(string message, string value)
+    {
+        if (message.Contains("parse integer"))
+        {
+            return TooLarge;
+        }
+
+        // Before three digits, a comma may separate thousands or decimals.
+        if (Regex.IsMatch(value, @"^\d+,\d{3}$"))
+        {
+            return $"{value} is not a number; "
+                + $"did you mean {value.Replace(",", "")}, or {value.Replace(',', '.')}?";
+        }
+
+        if (Regex.IsMatch(value, @"^\d+,\d+$"))
+        {
+            return $"{value} is not a number; did you mean {value.Replace(',', '.')}?";
+        }
+
+        var hasUnit = Regex.IsMatch(value, @"^\d+ ?[KMGkmg][Bb]?$");
+        return hasUnit ? $"{value} is not a number; it has no unit" : null;
+    }
+
+    private static string? FindQuoteProblem(string value)
+    {
+        if (value.StartsWith("\"[{", StringComparison.Ordinal)
+            || value.StartsWith("\"{", StringComparison.Ordinal))
+        {
+            return "the text ends at its second quote; put JSON in ''' quotes";
+        }
+
+        var last = value[^1];
+        var endsWithQuote = last is '"' or '\'';
+        if (endsWithQuote && value.AsSpan().Count(last) == 1)
+        {
+            return $"the text has no beginning: a quote is missing before {value}";
+        }
+
+        return null;
+    }
+
+    /// <summary>Whether a value is a bare word, or has several dots like an address.</summary>
+    private static bool IsUnquotedText(string value)
+    {
+        if (value.IndexOfAny(['"', '\'', '[', '{']) >= 0)
+        {
+            return false;
+        }
+
+        return value.Any(char.IsLetter) || value.AsSpan().Count('.') > 1;
     }
 
     private static string WordAt(string text, int offset)
     {
+        if (offset >= text.Length)
+        {
+            return "the end of the text";
+        }
+
         var end = offset;
-        while (end < text.Length && (char.IsLetterOrDigit(text[end]) || text[end] is '-' or '_'))
+        while (end < text.Length && IsWordCharacter(text[end]))
         {
             end++;
         }
 
-        return offset >= text.Length ? "the end of the text"
-            : end > offset ? text[offset..end]
-            : text[offset] is '\n' or '\r' ? "the end of the line"
-            : char.IsControl(text[offset]) ? $"the character U+{(int)text[offset]:X4}"
-            : $"{text[offset]}";
+        if (end > offset)
+        {
+            return text[offset..end];
+        }
+
+        var character = text[offset];
+        if (character is '\n' or '\r')
+        {
+            return "the end of the line";
+        }
+
+        return char.IsControl(character) ? $"the character U+{(int)character:X4}" : $"{character}";
     }
+
+    private static bool IsWordCharacter(char character) =>
+        char.IsLetterOrDigit(character) || character is '-' or '_';
 }

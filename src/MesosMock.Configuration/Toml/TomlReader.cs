@@ -21,14 +21,16 @@ internal sealed class TomlReader(string text)
     };
 
     private readonly List<TomlMistake> _mistakes = [];
-    private readonly TomlTable _root =
-        new(TomlTableOrigin.Header, default, new(TomlInsertionForm.LineBefore, text.Length, ""));
+    private readonly TomlTable _root = new(
+        TomlTableOrigin.Header,
+        span: default,
+        new TomlInsertion(TomlInsertionForm.LineBefore, text.Length, Prefix: ""));
 
     // Tomlyn's offsets start after a byte order mark.
-    private readonly int _mark = text.StartsWith('\uFEFF') ? 1 : 0;
+    private readonly int _markLength = text.StartsWith(TextFile.ByteOrderMark) ? 1 : 0;
 
     // Offsets of the errors that Tomlyn found, in order.
-    private int[] _broken = [];
+    private int[] _errorOffsets = [];
 
     // Current nesting by headers, dots and braces.
     private int _depth;
@@ -43,7 +45,7 @@ internal sealed class TomlReader(string text)
 
     private void ReadDocument()
     {
-        if (TomlMistakes.FindOther(text) is { } other)
+        if (TomlMistakes.FindOtherFormat(text) is { } other)
         {
             _mistakes.Add(other);
             return;
@@ -67,9 +69,9 @@ internal sealed class TomlReader(string text)
             return;
         }
 
-        _mistakes.AddRange(
-            TomlMistakes.Of(document.Diagnostics, text, _mark).Take(MistakesMax));
-        _broken = [.. _mistakes.Select(mistake => mistake.Offset).Order()];
+        var syntaxErrors = TomlMistakes.FromDiagnostics(document.Diagnostics, text, _markLength);
+        _mistakes.AddRange(syntaxErrors.Take(MistakesMax));
+        _errorOffsets = [.. _mistakes.Select(mistake => mistake.Offset).Order()];
         foreach (var pair in document.KeyValues)
         {
             ReadLine(_root, pair);
@@ -86,8 +88,12 @@ internal sealed class TomlReader(string text)
                 };
             }
 
-            if (header.Name?.Key is not null && header.CloseBracket is not null
-                && Open(header) is { } table)
+            if (header.Name?.Key is null || header.CloseBracket is null)
+            {
+                continue;
+            }
+
+            if (Open(header) is { } table)
             {
                 _depth = 1 + header.Name.DotKeys.ChildrenCount;
                 foreach (var pair in header.Items)
@@ -111,12 +117,11 @@ internal sealed class TomlReader(string text)
         var parent = _root;
         foreach (var part in parts[..^1])
         {
-            parent = parent is null ? null : OpenParent(parent, part);
-        }
-
-        if (parent is null)
-        {
-            return null;
+            parent = OpenParent(parent, part);
+            if (parent is null)
+            {
+                return null;
+            }
         }
 
         var (key, keySpan) = parts[^1];
@@ -124,33 +129,33 @@ internal sealed class TomlReader(string text)
         var insertion = new TomlInsertion(
             TomlInsertionForm.LineAfter, span.End, IndentationOf(span.Start));
         var opened = new TomlTable(TomlTableOrigin.Header, span, insertion);
-        _ = parent.TryGet(key, out var known);
+        var existing = parent.Find(key);
         if (header is TableArraySyntax)
         {
-            if (known is null)
+            if (existing is null)
             {
-                known = new(key, keySpan, new TomlArray(isOfHeaders: true, span));
-                _ = parent.TryAdd(known);
+                existing = new TomlEntry(key, keySpan, new TomlArray(isOfHeaders: true, span));
+                parent.Add(existing);
             }
 
-            if (known.Value is not TomlArray { IsOfHeaders: true } array)
+            if (existing.Value is not TomlArray { IsOfHeaders: true } array)
             {
-                return Refuse(known, keySpan);
+                return Refuse(existing, keySpan);
             }
 
             array.Items.Add(opened);
             return opened;
         }
 
-        if (known is null)
+        if (existing is null)
         {
-            _ = parent.TryAdd(new(key, keySpan, opened));
+            parent.Add(new TomlEntry(key, keySpan, opened));
             return opened;
         }
 
-        if (known.Value is not TomlTable { Origin: TomlTableOrigin.Implicit } table)
+        if (existing.Value is not TomlTable { Origin: TomlTableOrigin.Implicit } table)
         {
-            return Refuse(known, keySpan);
+            return Refuse(existing, keySpan);
         }
 
         table.Define(TomlTableOrigin.Header, span, insertion);
@@ -161,9 +166,9 @@ internal sealed class TomlReader(string text)
     {
         if (!parent.TryGet(part.Key, out var entry))
         {
-            var table = new TomlTable(
-                TomlTableOrigin.Implicit, part.Span, new(TomlInsertionForm.NewHeader, 0, ""));
-            _ = parent.TryAdd(new(part.Key, part.Span, table));
+            var insertion = new TomlInsertion(TomlInsertionForm.NewHeader, Offset: 0, Prefix: "");
+            var table = new TomlTable(TomlTableOrigin.Implicit, part.Span, insertion);
+            parent.Add(new TomlEntry(part.Key, part.Span, table));
             return table;
         }
 
@@ -180,15 +185,15 @@ internal sealed class TomlReader(string text)
         if (!parent.TryGet(part.Key, out var entry))
         {
             var table = new TomlTable(TomlTableOrigin.DottedKey, part.Span, parent.Insertion);
-            _ = parent.TryAdd(new(part.Key, part.Span, table));
+            parent.Add(new TomlEntry(part.Key, part.Span, table));
             return table;
         }
 
-        if (entry.Value is TomlTable known
-            && known.Origin is TomlTableOrigin.Implicit or TomlTableOrigin.DottedKey)
+        if (entry.Value is TomlTable existing
+            && existing.Origin is TomlTableOrigin.Implicit or TomlTableOrigin.DottedKey)
         {
-            known.Define(TomlTableOrigin.DottedKey, part.Span, parent.Insertion);
-            return known;
+            existing.Define(TomlTableOrigin.DottedKey, part.Span, parent.Insertion);
+            return existing;
         }
 
         return Refuse(entry, part.Span);
@@ -197,18 +202,23 @@ internal sealed class TomlReader(string text)
     private void ReadLine(TomlTable table, KeyValueSyntax pair)
     {
         // Text without =, or after an error on the same line, only looks like a key.
-        if (pair.Key?.Key is { } key && pair.EqualToken is not null && StartOf(key) is var start
-            && !IsBroken(StartOfLine(start), start - 1))
+        if (pair.Key?.Key is not { } key || pair.EqualToken is null)
+        {
+            return;
+        }
+
+        var start = StartOf(key);
+        if (!HasErrorBetween(StartOfLine(start), start - 1))
         {
             ReadPair(table, pair, TomlInsertionForm.LineAfter, IndentationOf(start));
         }
     }
 
-    private bool IsBroken(int start, int end)
+    private bool HasErrorBetween(int start, int end)
     {
-        var found = Array.BinarySearch(_broken, start);
-        found = found < 0 ? ~found : found;
-        return found < _broken.Length && _broken[found] <= end;
+        var found = Array.BinarySearch(_errorOffsets, start);
+        var nextError = found < 0 ? ~found : found;
+        return nextError < _errorOffsets.Length && _errorOffsets[nextError] <= end;
     }
 
     private void ReadPair(
@@ -236,16 +246,19 @@ internal sealed class TomlReader(string text)
         _depth += parts.Length;
         var value = pair.Value is null ? new TomlUnreadable(span) : Convert(pair.Value);
         _depth -= parts.Length;
-        if (!path[^1].TryAdd(new(key, span, value)))
+        if (!path[^1].TryAdd(new TomlEntry(key, span, value)))
         {
             Report(span.Start, $"the key \"{key}\" is set twice");
             return;
         }
 
-        for (var i = 0; i < path.Count; i++)
+        // The next key of each table on the path goes after this pair, behind the same dotted keys.
+        table.Insertion = new TomlInsertion(form, value.Span.End, prefix);
+        var keyStart = parts[0].Span.Start;
+        foreach (var (child, part) in path.Skip(1).Zip(parts))
         {
-            var dotted = i == 0 ? "" : text[parts[0].Span.Start..parts[i - 1].Span.End] + ".";
-            path[i].Insertion = new(form, value.Span.End, prefix + dotted);
+            var dottedKeys = text[keyStart..part.Span.End];
+            child.Insertion = new TomlInsertion(form, value.Span.End, $"{prefix}{dottedKeys}.");
         }
     }
 
@@ -257,7 +270,7 @@ internal sealed class TomlReader(string text)
         }
 
         var span = new TomlSpan(StartOf(value), EndOf(value));
-        if (IsBroken(span.Start, span.End))
+        if (HasErrorBetween(span.Start, span.End))
         {
             return new TomlUnreadable(span);
         }
@@ -265,11 +278,7 @@ internal sealed class TomlReader(string text)
         switch (value)
         {
             case StringValueSyntax scalar:
-                // Use \n for Windows line ends, too.
-                return new TomlString(
-                    text.AsSpan(span.Start, span.End - span.Start).Contains("\r\n", default)
-                        ? scalar.Value!.Replace("\r\n", "\n", StringComparison.Ordinal)
-                        : scalar.Value!, span);
+                return ConvertString(scalar, span);
             case IntegerValueSyntax scalar:
                 // Tomlyn turns 0x8000000000000000 and above into negative numbers.
                 if (scalar.Value < 0 && text[span.Start] != '-')
@@ -290,20 +299,38 @@ internal sealed class TomlReader(string text)
                 array.Items.AddRange(list.Items.Select(item => Convert(item.Value)));
                 return array;
             default:
-                var braces = (InlineTableSyntax)value;
-                var table = new TomlTable(TomlTableOrigin.Header, span, new(
-                    TomlInsertionForm.FirstInBraces, EndOf(braces.OpenBrace!), ""));
-                foreach (var item in braces.Items)
-                {
-                    if (item.KeyValue?.Key?.Key is not null)
-                    {
-                        ReadPair(table, item.KeyValue, TomlInsertionForm.NextInBraces, "");
-                    }
-                }
-
-                table.Freeze();
-                return table;
+                return ConvertInlineTable((InlineTableSyntax)value, span);
         }
+    }
+
+    private TomlString ConvertString(StringValueSyntax syntax, TomlSpan span)
+    {
+        var value = syntax.Value!; // a string without an error has a value
+        var source = text.AsSpan(span.Start..span.End);
+        if (source.Contains("\r\n", StringComparison.Ordinal))
+        {
+            // Use \n for Windows line ends, too.
+            value = value.Replace("\r\n", "\n", StringComparison.Ordinal);
+        }
+
+        return new TomlString(value, span);
+    }
+
+    private TomlTable ConvertInlineTable(InlineTableSyntax syntax, TomlSpan span)
+    {
+        var afterBrace = EndOf(syntax.OpenBrace!); // an inline table begins with its brace
+        var insertion = new TomlInsertion(TomlInsertionForm.FirstInBraces, afterBrace, Prefix: "");
+        var table = new TomlTable(TomlTableOrigin.Header, span, insertion);
+        foreach (var item in syntax.Items)
+        {
+            if (item.KeyValue?.Key?.Key is not null)
+            {
+                ReadPair(table, item.KeyValue, TomlInsertionForm.NextInBraces, prefix: "");
+            }
+        }
+
+        table.Freeze();
+        return table;
     }
 
     private static string KindOf(DateTimeValueSyntax value) => value.Kind switch
@@ -314,9 +341,12 @@ internal sealed class TomlReader(string text)
         _ => "datetime",
     };
 
-    private (string Key, TomlSpan Span)[] PartsOf(KeySyntax key) =>
-        [PartOf(key.Key!), .. key.DotKeys.Where(item => item.Key is not null)
-            .Select(item => PartOf(item.Key!))];
+    private (string Key, TomlSpan Span)[] PartsOf(KeySyntax key)
+    {
+        var first = key.Key!; // the callers have checked it
+        var others = key.DotKeys.Select(item => item.Key).OfType<BareKeyOrStringValueSyntax>();
+        return [PartOf(first), .. others.Select(PartOf)];
+    }
 
     private (string Key, TomlSpan Span) PartOf(BareKeyOrStringValueSyntax part)
     {
@@ -327,14 +357,14 @@ internal sealed class TomlReader(string text)
     }
 
     private string IndentationOf(int start) =>
-        text[StartOfLine(start)..start].TrimStart('\uFEFF');
+        text[StartOfLine(start)..start].TrimStart(TextFile.ByteOrderMark);
 
     private int StartOfLine(int offset) => text.AsSpan(0, offset).LastIndexOf('\n') + 1;
 
-    private int StartOf(SyntaxNode node) => node.Span.Start.Offset + _mark;
+    private int StartOf(SyntaxNode node) => node.Span.Start.Offset + _markLength;
 
     /// <summary>Tomlyn's spans end at the last character, ours after it.</summary>
-    private int EndOf(SyntaxNode node) => node.Span.End.Offset + _mark + 1;
+    private int EndOf(SyntaxNode node) => node.Span.End.Offset + _markLength + 1;
 
     private TomlTable? Refuse(TomlEntry entry, TomlSpan place)
     {

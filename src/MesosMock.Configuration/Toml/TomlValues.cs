@@ -104,12 +104,22 @@ internal sealed class TomlTable(TomlTableOrigin origin, TomlSpan span, TomlInser
     public bool TryGet(string key, [NotNullWhen(true)] out TomlEntry? entry) =>
         _byKey.TryGetValue(key, out entry);
 
+    /// <returns>The entry; null if the table has no such key.</returns>
+    public TomlEntry? Find(string key) => _byKey.GetValueOrDefault(key);
+
+    /// <summary>Adds a key that the table does not have yet.</summary>
+    public void Add(TomlEntry entry) => _byKey.Add(entry.Key, entry);
+
     /// <summary>Adds a key, unless the name exists.</summary>
     public bool TryAdd(TomlEntry entry) => _byKey.TryAdd(entry.Key, entry);
 
     /// <summary>Marks an implicit table as defined.</summary>
-    public void Define(TomlTableOrigin origin, TomlSpan span, TomlInsertion insertion) =>
-        (Origin, Span, Insertion) = (origin, span, insertion);
+    public void Define(TomlTableOrigin origin, TomlSpan span, TomlInsertion insertion)
+    {
+        Origin = origin;
+        Span = span;
+        Insertion = insertion;
+    }
 
     /// <summary>Closes the table and the tables of its dotted keys permanently.</summary>
     public void Freeze()
