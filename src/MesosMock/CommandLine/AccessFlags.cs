@@ -5,8 +5,8 @@ namespace MesosMock.CommandLine;
 /// <summary>The flags of a <see cref="ClientAccess"/>, the same for all commands.</summary>
 internal static class AccessFlags
 {
-    /// <summary>The only one without a value, and without a variable: it is never on unseen.
-    /// </summary>
+    /// <summary>The only flag without a value. It has no variable, so that it cannot be on without
+    /// the user seeing it.</summary>
     public const string Insecure = "--insecure";
 
     private static readonly Flag[] WithValues =
@@ -59,22 +59,26 @@ internal static class AccessFlags
     {
         return new ClientAccess
         {
-            Token = valueOf(FlagOf(nameof(ClientAccess.Token)).Name),
-            Credential = valueOf(FlagOf(nameof(ClientAccess.Credential)).Name),
-            CaFile = valueOf(FlagOf(nameof(ClientAccess.CaFile)).Name),
-            CertFile = valueOf(FlagOf(nameof(ClientAccess.CertFile)).Name),
-            KeyFile = valueOf(FlagOf(nameof(ClientAccess.KeyFile)).Name),
+            Token = ValueOfProperty(nameof(ClientAccess.Token)),
+            Credential = ValueOfProperty(nameof(ClientAccess.Credential)),
+            CaFile = ValueOfProperty(nameof(ClientAccess.CaFile)),
+            CertFile = ValueOfProperty(nameof(ClientAccess.CertFile)),
+            KeyFile = ValueOfProperty(nameof(ClientAccess.KeyFile)),
             Insecure = isInsecure,
             NameOf = property => property == nameof(ClientAccess.Insecure)
                 ? Insecure
                 : SourceOf(FlagOf(property)),
         }.WithEnvironment();
 
+        string? ValueOfProperty(string property) => valueOf(FlagOf(property).Name);
+
         // A message names the variable if the value may have come from there.
-        string SourceOf(Flag flag) => valueOf(flag.Name) is null
-            && Environment.GetEnvironmentVariable(flag.Variable) is [_, ..]
-                ? flag.Variable
-                : flag.Name;
+        string SourceOf(Flag flag)
+        {
+            var isFromVariable = valueOf(flag.Name) is null
+                && !string.IsNullOrEmpty(Environment.GetEnvironmentVariable(flag.Variable));
+            return isFromVariable ? flag.Variable : flag.Name;
+        }
     }
 
     private static Flag FlagOf(string property) =>

@@ -36,13 +36,13 @@ internal static class CommandLineProgram
 
             var (own, framework) = FrameworkCommand.Split(arguments);
             var result = CommandLineParser.Parse(CreateRoot(context, framework), own, Parsing);
-            var isOwn = result.Action is not { ClearsParseErrors: true };
-            if (isOwn && UsageError.Find(result) is { } problem)
+            var isHelpOrVersion = result.Action is { ClearsParseErrors: true };
+            if (!isHelpOrVersion && UsageError.Find(result) is { } problem)
             {
                 var page = HelpOf(result.CommandResult.Command);
+                var hint = problem.EndsWith('?') ? $" See {page}" : $"; see {page}";
                 await context.Error.WriteLineAsync(
-                    $"{Name}: {problem.ReplaceLineEndings(" ")}"
-                    + (problem.EndsWith('?') ? $" See {page}" : $"; see {page}"));
+                    $"{Name}: {problem.ReplaceLineEndings(" ")}{hint}");
                 return ExitCodes.Usage;
             }
 
@@ -94,8 +94,8 @@ internal static class CommandLineProgram
         foreach (var command in (Command[])[root, run])
         {
             options.AddTo(command);
-            command.SetAction((result, token) =>
-                RunAsync(() => options.Load(result), settings => settings, context, token));
+            command.SetAction(
+                (result, token) => RunAsync(options, result, isDemo: false, context, token));
         }
 
         root.Add(run);
@@ -126,35 +126,41 @@ internal static class CommandLineProgram
             production,
         };
         options.AddTo(demo);
-        demo.SetAction((result, token) => RunAsync(
-            () => options.Load(result),
-            DemoCluster.Prepare,
-            result.GetValue(production) ? context with { Run = ProductionDemo.RunAsync } : context,
-            token));
+        demo.SetAction((result, token) =>
+        {
+            var runner = result.GetValue(production) ? ProductionDemo.RunAsync : context.Run;
+            return RunAsync(options, result, isDemo: true, context with { Run = runner }, token);
+        });
         return demo;
     }
 
     private static Task<int> RunAsync(
-        Func<LoadedConfiguration> load,
-        Func<Settings, Settings> prepare,
+        RunOptions options,
+        ParseResult result,
+        bool isDemo,
         CommandContext context,
         CancellationToken cancellationToken)
     {
         var loaded = Load();
         ConfigCommands.WriteLines(context.Error, [.. loaded.Problems, .. loaded.Warnings]);
-        return loaded.Settings is { } settings
-            ? context.Run(
-                settings with { Rows = loaded.Rows, Warnings = loaded.Warnings, Read = Load },
-                cancellationToken)
-            : Task.FromResult(ExitCodes.Usage);
+        if (loaded.Settings is not { } settings)
+        {
+            return Task.FromResult(ExitCodes.Usage);
+        }
+
+        return context.Run(
+            settings with { Rows = loaded.Rows, Warnings = loaded.Warnings, Read = Load },
+            cancellationToken);
 
         LoadedConfiguration Load()
         {
-            var read = load();
-            return read with
+            var current = options.Load(result);
+            if (isDemo && current.Settings is not null)
             {
-                Settings = read.Settings is { } settings ? prepare(settings) : null,
-            };
+                return current with { Settings = DemoCluster.Prepare(current.Settings) };
+            }
+
+            return current;
         }
     }
 }
@@ -196,7 +202,7 @@ internal sealed class ShutdownSignals : IDisposable
     private readonly CancellationTokenSource _source = new();
     private readonly PosixSignalRegistration[] _registrations;
     private readonly TimeProvider _time;
-    private long _first;
+    private long _firstSignalTimestamp;
 
     public ShutdownSignals(TimeProvider time)
     {
@@ -221,11 +227,11 @@ internal sealed class ShutdownSignals : IDisposable
         _source.Dispose();
     }
 
-    /// <summary>Takes a signal, and says in it whether the process goes on.</summary>
+    /// <summary>Handles a signal. Only the first one is kept from ending the process.</summary>
     public void Handle(PosixSignalContext context)
     {
         var now = _time.GetTimestamp();
-        var first = Interlocked.CompareExchange(ref _first, now, 0);
+        var first = Interlocked.CompareExchange(ref _firstSignalTimestamp, now, 0);
         context.Cancel = first == 0 || _time.GetElapsedTime(first, now) < SameSignalTime;
         _source.Cancel();
     }

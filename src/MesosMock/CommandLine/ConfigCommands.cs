@@ -75,13 +75,17 @@ internal static class ConfigCommands
 
     private static int Import(CommandContext context, string file, string path)
     {
-        var (state, problem) = StateOption.Read(
-            file, () => file == "-" ? context.OpenInput() : File.OpenRead(file));
-        WriteLines(
-            context.Error, state?.Notes.Lines.Select(line => $"{file}: {line}") ?? [problem ?? ""]);
-        return state is null
-            ? ExitCodes.Usage
-            : Write(context, path, ImportedConfiguration.Write(state, file));
+        var (state, problem) = StateOption.Read(file, Open);
+        if (state is null)
+        {
+            WriteLines(context.Error, [problem ?? ""]);
+            return ExitCodes.Usage;
+        }
+
+        WriteLines(context.Error, state.Notes.Lines.Select(line => $"{file}: {line}"));
+        return Write(context, path, ImportedConfiguration.Write(state, file));
+
+        Stream Open() => file == "-" ? context.OpenInput() : File.OpenRead(file);
     }
 
     private static int Write(CommandContext context, string path, string text)
@@ -99,15 +103,23 @@ internal static class ConfigCommands
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // The user has to choose another path.
-            var reason = File.Exists(path)
-                ? "it exists already and is not overwritten"
-                : Directory.Exists(path) ? "it is a directory" : error.Message;
+            var reason = DescribeWriteError(path, error);
             context.Error.WriteLine($"{path}: cannot be written: {reason}");
             return ExitCodes.Usage;
         }
 
         context.Output.WriteLine($"{path}: written");
         return ExitCodes.Good;
+    }
+
+    private static string DescribeWriteError(string path, Exception error)
+    {
+        if (File.Exists(path))
+        {
+            return "it exists already and is not overwritten";
+        }
+
+        return Directory.Exists(path) ? "it is a directory" : error.Message;
     }
 
     private static Command CreateValidate(CommandContext context)
@@ -118,7 +130,7 @@ internal static class ConfigCommands
         {
             // Never missing here: parsing reports a missing argument.
             var path = result.GetRequiredValue(file);
-            var loaded = KeyLines.Check(ConfigurationLoader.Load(path, []));
+            var loaded = KeyLines.Check(ConfigurationLoader.Load(path, flags: []));
             var atStart = loaded.Settings is { } settings ? StartChecks.FindProblems(settings) : [];
             WriteLines(context.Error, [.. loaded.Problems, .. atStart, .. loaded.Warnings]);
             if (loaded.Settings is null || atStart.Length > 0)

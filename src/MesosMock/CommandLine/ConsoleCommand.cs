@@ -55,21 +55,24 @@ internal sealed class ConsoleCommand
     private async Task<int> RunAsync(
         ParseResult result, CommandContext context, CancellationToken cancellationToken)
     {
-        var loaded = _flags.Complete(
-            ConfigurationLoader.Load(null, result.GetValue(_theme) is { } name
-                ? [new("console.theme", _theme.Name, name, IsNumber: false)]
-                : []),
-            result);
+        var loaded = LoadConfiguration(result);
         var text = UrlOf(result, out var problem);
         var access = AccessFlags.Read(result);
         var address = MockAddress.Read(text, access);
-        problem ??= address is null
-            ? MockAddress.DescribeInvalid(text)
-            : MockAddress.FindTokenProblem(access.Token);
-        if (problem is not null || loaded.Settings is not { } settings || address is null)
+        if (address is null)
         {
-            string[] own = problem is null ? [] : [$"{CommandLineProgram.Name}: {problem}"];
-            ConfigCommands.WriteLines(context.Error, [.. loaded.Problems, .. own]);
+            problem ??= MockAddress.DescribeInvalid(text);
+        }
+
+        problem ??= MockAddress.FindTokenProblem(access.Token);
+        if (problem is not null)
+        {
+            loaded = loaded.WithProblems($"{CommandLineProgram.Name}: {problem}");
+        }
+
+        if (loaded.Settings is not { } settings || address is null)
+        {
+            ConfigCommands.WriteLines(context.Error, loaded.Problems);
             return ExitCodes.Usage;
         }
 
@@ -81,12 +84,24 @@ internal sealed class ConsoleCommand
             cancellationToken);
     }
 
+    private LoadedConfiguration LoadConfiguration(ParseResult result)
+    {
+        List<FlagValue> overrides = [];
+        if (result.GetValue(_theme) is { } theme)
+        {
+            overrides.Add(new FlagValue("console.theme", _theme.Name, theme, IsNumber: false));
+        }
+
+        return _flags.Complete(ConfigurationLoader.Load(path: null, overrides), result);
+    }
+
     /// <summary>The last option wins, as for <c>ctl</c>.</summary>
     private string UrlOf(ParseResult result, out string? problem)
     {
         problem = null;
-        var last = result.Tokens.LastOrDefault(token => token.Type == TokenType.Option
-            && (token.Value == _url.Name || token.Value == _port.Name));
+        var last = result.Tokens
+            .Where(token => token.Type == TokenType.Option)
+            .LastOrDefault(token => token.Value == _url.Name || token.Value == _port.Name);
         if (last?.Value == _port.Name && result.GetValue(_port) is { } number)
         {
             problem = MockAddress.FindProblem(number);
@@ -141,24 +156,21 @@ internal sealed class ConsoleFlags
         var mode = result.GetValue(_color) ?? "auto";
         if (Colors.Read(mode, out var colors) is { } error)
         {
-            var problem = $"{_color.Name}: {Colors.Explain(error, mode)}";
-            return loaded with { Settings = null, Problems = [.. loaded.Problems, problem] };
+            return loaded.WithProblems($"{_color.Name}: {Colors.Explain(error, mode)}");
         }
 
-        return loaded.Settings is not { } settings
-            ? loaded
-            : loaded with
-            {
-                Settings = settings with
-                {
-                    Console = settings.Console with
-                    {
-                        IsAscii = result.GetValue(_ascii),
-                        Color = colors,
-                        IsReadOnly = result.GetValue(_readOnly),
-                        IsGuarded = !result.GetValue(_noGuard),
-                    },
-                },
-            };
+        if (loaded.Settings is not { } settings)
+        {
+            return loaded;
+        }
+
+        var console = settings.Console with
+        {
+            IsAscii = result.GetValue(_ascii),
+            Color = colors,
+            IsReadOnly = result.GetValue(_readOnly),
+            IsGuarded = !result.GetValue(_noGuard),
+        };
+        return loaded with { Settings = settings with { Console = console } };
     }
 }

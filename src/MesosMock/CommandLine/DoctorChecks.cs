@@ -23,7 +23,7 @@ internal sealed class DoctorChecks(Func<string, string?> variable)
                 "system",
                 $"{RuntimeInformation.OSDescription} ({RuntimeInformation.OSArchitecture})"),
             .. ExamineConfiguration(loaded, file),
-            .. loaded.Settings is { } settings ? ExaminePorts(settings.Server) : [],
+            .. ExaminePorts(loaded.Settings?.Server),
             .. ExamineAccess(),
             ExamineFiles(),
             .. new TerminalChecks(variable).Examine(),
@@ -32,30 +32,46 @@ internal sealed class DoctorChecks(Func<string, string?> variable)
     private static Finding[] ExamineConfiguration(
         LoadedConfiguration loaded, string? file)
     {
-        var problems = loaded.Problems
-            .Concat(loaded.Settings is { } settings ? StartChecks.FindProblems(settings) : [])
+        var startProblems = loaded.Settings is null
+            ? []
+            : StartChecks.FindProblems(loaded.Settings);
+        var problems = loaded.Problems.Concat(startProblems)
             .Select(line => Finding.Problem("config", line));
         var warnings = loaded.Warnings.Select(line => Finding.Warn("config", line));
         Finding[] found = [.. problems, .. warnings];
-        return found.Length > 0
-            ? found
-            : [Finding.Ok("config", file is null ? "no file, only defaults" : $"{file} is valid")];
+        if (found.Length > 0)
+        {
+            return found;
+        }
+
+        var text = file is null ? "no file, only defaults" : $"{file} is valid";
+        return [Finding.Ok("config", text)];
     }
 
-    private static Finding[] ExaminePorts(MasterServerOptions server)
+    private static IEnumerable<Finding> ExaminePorts(MasterServerOptions? server)
     {
-        var main = ExaminePort("port", server.Address, server.Port, "--port");
-        var followers = server.Cluster.FollowerPorts
-            .Select(port => ExaminePort("master port", server.Address, port, "[master] ports"));
-        var ip = server.ControlAddress ?? server.Address;
-        return server.IsControlEnabled && server.ControlPort is { } own && own != server.Port
-            ? [main, .. followers, ExaminePort("control port", ip, own, "[control] port")]
-            : [main, .. followers];
+        if (server is null)
+        {
+            yield break;
+        }
+
+        yield return ExaminePort("port", server.Address, server.Port, "--port");
+        foreach (var port in server.Cluster.FollowerPorts)
+        {
+            yield return ExaminePort("master port", server.Address, port, "[master] ports");
+        }
+
+        var controlPort = server.ControlPort ?? server.Port;
+        if (server.IsControlEnabled && controlPort != server.Port)
+        {
+            var ip = server.ControlAddress ?? server.Address;
+            yield return ExaminePort("control port", ip, controlPort, "[control] port");
+        }
     }
 
     /// <summary>The variables of ctl and console. A mistake there does not prevent a run.</summary>
     private static IEnumerable<Finding> ExamineAccess() =>
-        AccessFlags.Read(_ => null, isInsecure: false).FindProblems()
+        AccessFlags.Read(valueOf: _ => null, isInsecure: false).FindProblems()
             .Select(problem => Finding.Warn("ctl, console", problem));
 
     private static Finding ExaminePort(string subject, IPAddress ip, int port, string key)
@@ -84,12 +100,14 @@ internal sealed class DoctorChecks(Func<string, string?> variable)
         }
 
         var word = AddressSpace.SoftLimit(File.ReadLines(AddressSpace.Limits), "Max open files");
-        return int.TryParse(word, CultureInfo.InvariantCulture, out var limit)
-            && limit < FilesWanted
-                ? Finding.Warn(
-                    "open files",
-                    $"{limit}; streams and calls need one each; raise it with ulimit -n 65536")
-                : Finding.Ok("open files", word ?? "no limit");
+        if (int.TryParse(word, CultureInfo.InvariantCulture, out var limit) && limit < FilesWanted)
+        {
+            return Finding.Warn(
+                "open files",
+                $"{limit}; streams and calls need one each; raise it with ulimit -n 65536");
+        }
+
+        return Finding.Ok("open files", word ?? "no limit");
     }
 }
 
@@ -103,7 +121,7 @@ internal sealed class TerminalChecks(Func<string, string?> variable)
     /// <summary>Checks terminal type, colours, size and characters.</summary>
     public IReadOnlyList<Finding> Examine()
     {
-        if (TerminalCapabilities.Refuse(variable("TERM")) is { } reason)
+        if (TerminalCapabilities.FindProblem(variable("TERM")) is { } reason)
         {
             return
             [
@@ -135,13 +153,17 @@ internal sealed class TerminalChecks(Func<string, string?> variable)
 
     private static Finding ExamineSize()
     {
-        var (width, height) = (System.Console.WindowWidth, System.Console.WindowHeight);
-        return width < WidthWanted || height < HeightWanted
-            ? Finding.Warn(
-                "size",
-                $"{width}x{height}; the console is easier to read from "
-                    + $"{WidthWanted}x{HeightWanted}: make the window larger")
-            : Finding.Ok("size", $"{width}x{height}");
+        var width = System.Console.WindowWidth;
+        var height = System.Console.WindowHeight;
+        if (width >= WidthWanted && height >= HeightWanted)
+        {
+            return Finding.Ok("size", $"{width}x{height}");
+        }
+
+        return Finding.Warn(
+            "size",
+            $"{width}x{height}; the console is easier to read from "
+                + $"{WidthWanted}x{HeightWanted}: make the window larger");
     }
 
     private Finding ExamineCharacters() => TerminalCapabilities.IsAscii(variable)

@@ -20,16 +20,19 @@ internal static class DoctorCommand
                 .Examine(loaded, options.FileOf(result));
             foreach (var finding in findings)
             {
+                var diagnosis = finding.Diagnosis.ToString().ToLowerInvariant();
+                var text = finding.Text.ReplaceLineEndings("\\n");
                 context.Output.WriteLine(
-                    $"{$"{finding.Diagnosis}".ToLowerInvariant(),-DiagnosisWidth} "
-                    + $"{finding.Subject,-SubjectWidth} "
-                    + finding.Text.ReplaceLineEndings("\\n"));
+                    $"{diagnosis,-DiagnosisWidth} {finding.Subject,-SubjectWidth} {text}");
             }
 
-            return loaded.Settings is null ? ExitCodes.Usage
-                : findings.Any(finding => finding.Diagnosis == Diagnosis.Problem)
-                    ? ExitCodes.Refused
-                : ExitCodes.Good;
+            if (loaded.Settings is null)
+            {
+                return ExitCodes.Usage;
+            }
+
+            var hasProblem = findings.Any(finding => finding.Diagnosis == Diagnosis.Problem);
+            return hasProblem ? ExitCodes.Refused : ExitCodes.Good;
         });
         return command;
     }

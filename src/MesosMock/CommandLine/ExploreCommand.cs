@@ -14,28 +14,29 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
 
     private readonly GradeOptions _options = new(Name);
 
-    private readonly Option<string?> _for = TextOptions.Create(
+    private readonly Option<string?> _searchTime = TextOptions.Create(
         "--for", "D", "How long new bursts of trouble are started. Default 10m.");
 
     /// <param name="context">Input and output.</param>
     /// <param name="framework">The words after <c>--</c>; null without it.</param>
     public static Command Create(CommandContext context, string[]? framework)
     {
-        var own = new ExploreCommand(context, framework);
+        var handler = new ExploreCommand(context, framework);
         var command = new Command(
             Name, "Search for failures with random trouble. The framework's command follows --.")
         {
-            own._for,
+            handler._searchTime,
         };
-        own._options.AddTo(command);
-        command.SetAction((line, token) =>
-            FrameworkCommand.RunAsync(context, stop => own.RunAsync(line, stop), token));
+        handler._options.AddTo(command);
+        command.SetAction(
+            (line, token) => FrameworkCommand.RunAsync(context, handler.RunAsync, line, token));
         return command;
     }
 
     private async Task<int> RunAsync(ParseResult line, CancellationToken cancellationToken)
     {
-        List<string> problems = [], warnings = [];
+        List<string> problems = [];
+        List<string> warnings = [];
 
         // Reading a pipe may block; this lets Ctrl-C stop it.
         var plan = await Task.Run(
@@ -43,7 +44,7 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
             CancellationToken.None).WaitAsync(cancellationToken);
         plan = plan with { Profile = Profile.Full, Checks = [] };
         var limit = TextOptions.Read(
-            line, _for, TextTypes.DurationFrom(TimeSpan.FromSeconds(1)), problems);
+            line, _searchTime, TextTypes.DurationFrom(TimeSpan.FromSeconds(1)), problems);
         problems.AddRange(_options.FindRunProblems(line, plan, framework));
         if (framework is null)
         {
@@ -59,16 +60,12 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
 
         using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
         var result = await ExploreAsync(line, plan, limit ?? SearchTimeDefault, cancellationToken);
-        Print(context.Output, result.Summarize(finding =>
-        [
-            CommandLineProgram.Name, ScenarioCommand.Name, "run", PathOf(line, finding),
-            .. _options.Programs.Again(line, framework),
-        ]));
+        Print(context.Output, result.Summarize(finding => RerunCommandOf(line, finding)));
         foreach (var finding in result.Findings)
         {
             Directory.CreateDirectory(_options.OutputOf(line));
             var bytes = Encoding.UTF8.GetBytes(finding.Text);
-            ReportOptions.TryWrite(PathOf(line, finding), to => to.Write(bytes), context.Error);
+            ReportOptions.TryWrite(PathOf(line, finding), file => file.Write(bytes), context.Error);
         }
 
         return cancellationToken.IsCancellationRequested ? ExitCodes.Interrupted : result.ExitCode;
@@ -81,23 +78,41 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
         using var folder = new PrivateFolder();
         using var progress =
             new GradeProgress(plan, context.Output, context.IsOutputTerminal(), time);
-        var launcher = _options.CreateLauncher(
-            line, plan, _options.Programs.Read(line, framework, folder), context.Error);
+        var run = _options.Framework.Read(line, framework, folder);
+        var launcher = _options.CreateLauncher(line, plan, run, context.Error);
         plan = plan with { HasStatePerMock = launcher.HasStatePerMock };
         var explorer = new Explorer(plan, launcher.StartAsync, progress, cancellationToken);
 
-        // The time counts from the first burst.
+        // The time counts from the first fault sequence, when the explorer first asks for it.
         var start = new Lazy<long>(time.GetTimestamp);
-        progress.Status = () => $"{Counts.Of(explorer.Judged, "burst")}, "
-            + $"{Counts.Of(explorer.Causes, "finding")}, "
-            + (Left() > TimeSpan.Zero ? $"{GradeProgress.Text(Left())} left" : "finishing");
-        progress.OnNote(GradeText.Observing + (plan.Jobs > 1 ? "" : ". --jobs 16 searches 16 times "
-            + "as fast, if the framework has no fixed port and keeps its state in {state_dir}"));
-        return await explorer.RunAsync(() => time.GetElapsedTime(start.Value) > limit);
+        progress.Status = DescribeStatus;
+        var note = GradeText.Observing;
+        if (plan.Jobs <= 1)
+        {
+            note += ". --jobs 16 searches 16 times as fast, if the framework has no fixed port and "
+                + "keeps its state in {state_dir}";
+        }
 
-        TimeSpan Left() =>
-            limit - (start.IsValueCreated ? time.GetElapsedTime(start.Value) : default);
+        progress.OnNote(note);
+        return await explorer.RunAsync(IsTimeUp);
+
+        bool IsTimeUp() => time.GetElapsedTime(start.Value) > limit;
+
+        string DescribeStatus()
+        {
+            var elapsed = start.IsValueCreated ? time.GetElapsedTime(start.Value) : TimeSpan.Zero;
+            var left = limit - elapsed;
+            var timeText = left > TimeSpan.Zero ? $"{GradeProgress.Text(left)} left" : "finishing";
+            return $"{Counts.Of(explorer.Judged, "burst")}, "
+                + $"{Counts.Of(explorer.Causes, "finding")}, {timeText}";
+        }
     }
+
+    private string[] RerunCommandOf(ParseResult line, ExploreFinding finding) =>
+    [
+        CommandLineProgram.Name, ScenarioCommand.Name, "run", PathOf(line, finding),
+        .. _options.Framework.RerunArguments(line, framework),
+    ];
 
     private string PathOf(ParseResult line, ExploreFinding finding) =>
         Path.Combine(_options.OutputOf(line), finding.FileName);

@@ -1,31 +1,40 @@
+using System.CommandLine;
+
 namespace MesosMock.CommandLine;
 
 /// <summary>The framework's command, which follows <c>--</c>.</summary>
 internal static class FrameworkCommand
 {
-    /// <summary>Takes it off the arguments.</summary>
-    /// <returns>Null for it if there is no <c>--</c>, or if no framework is started.</returns>
+    /// <summary>Separates the program's own arguments from the framework's command.</summary>
+    /// <returns>The command is null without <c>--</c>, or if no framework is started.</returns>
     public static (IReadOnlyList<string> Own, string[]? Framework) Split(
         IReadOnlyList<string> arguments)
     {
         string[] own = [.. arguments.TakeWhile(word => word != "--")];
-        return arguments is [ScenarioCommand.Name, "run", ..]
-                or [GradeCommand.Name or ExploreCommand.Name, ..]
-            && own.Length < arguments.Count
-                ? (own, [.. arguments.Skip(own.Length + 1)])
-                : (arguments, null);
+        var hasSeparator = own.Length < arguments.Count;
+        var isScenarioRun = arguments is [ScenarioCommand.Name, "run", ..];
+        var startsFramework =
+            isScenarioRun || arguments is [GradeCommand.Name or ExploreCommand.Name, ..];
+        if (!hasSeparator || !startsFramework)
+        {
+            return (arguments, null);
+        }
+
+        string[] framework = [.. arguments.Skip(own.Length + 1)];
+        return (own, framework);
     }
 
     /// <summary>Runs a command that starts mocks, and reports why one could not be started.
     /// </summary>
     public static async Task<int> RunAsync(
         CommandContext context,
-        Func<CancellationToken, Task<int>> run,
+        Func<ParseResult, CancellationToken, Task<int>> run,
+        ParseResult line,
         CancellationToken cancellationToken)
     {
         try
         {
-            return await HangUp.RunAsync(run, cancellationToken);
+            return await HangUp.RunAsync(token => run(line, token), cancellationToken);
         }
         catch (IOException error)
         {

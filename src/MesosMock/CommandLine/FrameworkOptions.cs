@@ -8,7 +8,7 @@ namespace MesosMock.CommandLine;
 internal sealed class FrameworkOptions
 {
     // The placeholders whose values differ from mock to mock.
-    private static readonly string[] OfOneMock =
+    private static readonly string[] PerMockPlaceholders =
         ["{port}", "{url}", "{address}", "{state_dir}", "{zk}"];
 
     private readonly Option<string?> _work = TextOptions.Create(
@@ -32,13 +32,21 @@ internal sealed class FrameworkOptions
     private Option<string?>[] Commands => [_work, _reset];
 
     /// <summary>The names and values of those options that were given.</summary>
-    public static IEnumerable<string> WordsOf(ParseResult line, Option<string?>[] options) =>
-        options.SelectMany(option =>
-            line.GetValue(option) is { } value ? [option.Name, value] : (string[])[]);
+    public static IEnumerable<string> WordsOf(ParseResult line, Option<string?>[] options)
+    {
+        foreach (var option in options)
+        {
+            if (line.GetValue(option) is { } value)
+            {
+                yield return option.Name;
+                yield return value;
+            }
+        }
+    }
 
     public void AddTo(Command command)
     {
-        Array.ForEach<Option>([.. Commands, _supervise, _zk], command.Add);
+        command.AddOptions(_work, _reset, _supervise, _zk);
         _realTasks.AddTo(command);
     }
 
@@ -47,7 +55,7 @@ internal sealed class FrameworkOptions
         _realTasks.Apply(line, server with { ZooKeeper = ZooKeeperOf(line) });
 
     /// <summary>The line that says that real tasks are on; none if they are not.</summary>
-    public IEnumerable<string> Announce(ParseResult line) =>
+    public IEnumerable<string> Warnings(ParseResult line) =>
         _realTasks.RunsTasks(line) ? [RealTaskSetup.Warning] : [];
 
     public bool HasWork(ParseResult line) => line.GetValue(_work) is not null;
@@ -57,8 +65,8 @@ internal sealed class FrameworkOptions
     public string? ZooKeeperOf(ParseResult line) => line.GetValue(_zk);
 
     /// <summary>Whether the command of <c>--reset</c> is the same for all mocks.</summary>
-    public bool HasSharedReset(ParseResult line) => line.GetValue(_reset) is { } command
-        && !Array.Exists(OfOneMock, name => command.Contains(name, StringComparison.Ordinal));
+    public bool HasSharedReset(ParseResult line) =>
+        line.GetValue(_reset) is { } command && !PerMockPlaceholders.Any(command.Contains);
 
     public RunPlan Read(ParseResult line, string[]? framework, PrivateFolder folder) =>
         new(framework, line.GetValue(_work))
@@ -69,25 +77,35 @@ internal sealed class FrameworkOptions
         };
 
     /// <summary>The last words of a command that runs the framework in the same way.</summary>
-    public IEnumerable<string> Again(ParseResult line, string[]? framework) =>
-    [
-        .. WordsOf(line, Commands),
-        .. IsSupervised(line) ? [_supervise.Name] : (string[])[],
-        .. _realTasks.Again(line),
+    public IEnumerable<string> RerunArguments(ParseResult line, string[]? framework)
+    {
+        List<string> words = [.. WordsOf(line, Commands)];
+        if (IsSupervised(line))
+        {
+            words.Add(_supervise.Name);
+        }
 
-        // Reports are shared, so the password is masked.
-        .. ZooKeeperOf(line) is { } text && ZooKeeperUrl.TryParse(text, out var url, out _)
-            ? [_zk.Name, $"{url}"]
-            : (string[])[],
-        .. framework?.Prepend("--") ?? [],
-    ];
+        words.AddRange(_realTasks.RerunArguments(line));
+        if (ZooKeeperOf(line) is { } text && ZooKeeperUrl.TryParse(text, out var url, out _))
+        {
+            // Reports are shared, so the password is masked.
+            words.AddRange([_zk.Name, $"{url}"]);
+        }
+
+        if (framework is not null)
+        {
+            words.AddRange(["--", .. framework]);
+        }
+
+        return words;
+    }
 
     /// <summary>What keeps a mock and its framework from starting.</summary>
     public IEnumerable<string> FindProblems(ParseResult line, string[]? framework)
     {
-        foreach (var unfit in _realTasks.FindProblems(line, null))
+        foreach (var taskProblem in _realTasks.FindProblems(line, server: null))
         {
-            yield return unfit;
+            yield return taskProblem;
         }
 
         foreach (var option in Commands.Where(option => line.GetValue(option) is ""))
@@ -100,8 +118,9 @@ internal sealed class FrameworkOptions
             yield return $"{_zk.Name}: {mistake}";
         }
 
-        if (ZooKeeperOf(line) is null && WordsOf(line, Commands).Concat(framework ?? [])
-            .Any(word => word.Contains("{zk}", StringComparison.Ordinal)))
+        var allWords = WordsOf(line, Commands).Concat(framework ?? []);
+        var needsZooKeeper = allWords.Any(word => word.Contains("{zk}", StringComparison.Ordinal));
+        if (needsZooKeeper && ZooKeeperOf(line) is null)
         {
             yield return $"{{zk}} needs {_zk.Name} URL";
         }

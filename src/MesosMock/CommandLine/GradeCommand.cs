@@ -10,7 +10,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 {
     public const string Name = "grade";
 
-    private static readonly TimeSpan PatienceByHand = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan ManualStartTimeout = TimeSpan.FromMinutes(10);
 
     private static readonly TextType<Verdict> FailOn =
         TextTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
@@ -41,22 +41,27 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
     /// <param name="framework">The words after <c>--</c>; null without it.</param>
     public static Command Create(CommandContext context, string[]? framework)
     {
-        var own = new GradeCommand(context, framework);
+        var handler = new GradeCommand(context, framework);
         var command = new Command(
             Name, "Find out which failures a framework survives. Its command follows --.");
-        own._options.AddTo(command);
-        own._reports.AddTo(command);
-        Option[] more =
-            [own._github, own._failOn, own._baseline, own._writeBaseline, own._list, own._show];
-        Array.ForEach(more, command.Add);
-        command.SetAction((line, token) =>
-            FrameworkCommand.RunAsync(context, stop => own.RunAsync(line, stop), token));
+        handler._options.AddTo(command);
+        handler._reports.AddTo(command);
+        command.AddOptions(
+            handler._github,
+            handler._failOn,
+            handler._baseline,
+            handler._writeBaseline,
+            handler._list,
+            handler._show);
+        command.SetAction(
+            (line, token) => FrameworkCommand.RunAsync(context, handler.RunAsync, line, token));
         return command;
     }
 
     private async Task<int> RunAsync(ParseResult line, CancellationToken cancellationToken)
     {
-        List<string> problems = [], warnings = [];
+        List<string> problems = [];
+        List<string> warnings = [];
 
         // Reading a pipe may block; this lets Ctrl-C stop it.
         var (plan, baseline) = await Task.Run(
@@ -66,11 +71,13 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         var shown = CheckCatalogue.All.FirstOrDefault(check => check.Id == line.GetValue(_show));
         if (line.GetValue(_show) is { } id && shown is null)
         {
-            problems.Add($"{_show.Name}: {GradeOptions.Unknown(id)}");
+            problems.Add($"{_show.Name}: {GradeOptions.DescribeUnknownCheck(id)}");
         }
         else if (shown is null && !line.GetValue(_list))
         {
             problems.AddRange(FindRunProblems(line, plan));
+            problems.AddRange(_options.FindRunProblems(line, plan, framework));
+            problems.AddRange(_reports.FindProblems(line));
         }
 
         Print(context.Error, problems.Concat(warnings).Select(SafeText.Of));
@@ -129,8 +136,14 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         }
 
         var reports = new GradeReports(grade);
-        Print(context.Output, isGitHub ? reports.Annotations() : []);
-        var areWritten = _reports.Write(line, reports, context.Error) & WriteBaseline(line, grade);
+        if (isGitHub)
+        {
+            Print(context.Output, reports.Annotations());
+        }
+
+        var areReportsWritten = _reports.Write(line, reports, context.Error);
+        var isBaselineWritten = WriteBaseline(line, grade);
+        var areWritten = areReportsWritten && isBaselineWritten;
         return grade.ExitCode == ExitCodes.Good && !areWritten ? ExitCodes.Usage : grade.ExitCode;
     }
 
@@ -142,12 +155,16 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         using var folder = new PrivateFolder();
         using var progress =
             new GradeProgress(plan, context.Output, context.IsOutputTerminal(), time);
-        var run = _options.Programs.Read(line, framework, folder) with
+        var run = _options.Framework.Read(line, framework, folder) with
         {
-            PatienceByHand = PatienceByHand,
-            OnListening = plan.IsByHand
-                ? url => progress.OnLine($"listening on {url}; start the framework now")
-                : _ => { },
+            PatienceByHand = ManualStartTimeout,
+            OnListening = url =>
+            {
+                if (plan.IsByHand)
+                {
+                    progress.OnLine($"listening on {url}; start the framework now");
+                }
+            },
         };
         progress.OnNote(GradeText.Observing);
         var launcher = _options.CreateLauncher(line, plan, run, context.Error);
@@ -157,18 +174,21 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         return grade with
         {
             Duration = time.GetElapsedTime(start),
-            Again = check => [.. _options.Again(line, plan, check, framework)],
+            Again = check => [.. _options.RerunCommandOf(line, plan, check, framework)],
         };
     }
 
     /// <summary>A baseline that is written again keeps its reasons.</summary>
-    private Baseline ReadBaseline(ParseResult line, List<string> problems) =>
-        (line.GetValue(_baseline) ?? line.GetValue(_writeBaseline)) switch
+    private Baseline ReadBaseline(ParseResult line, List<string> problems)
+    {
+        if (line.GetValue(_baseline) is { } path)
         {
-            null or "" => Baseline.None,
-            var path when line.GetValue(_baseline) is null && !File.Exists(path) => Baseline.None,
-            var path => Baseline.Load(path, problems),
-        };
+            return path.Length == 0 ? Baseline.None : Baseline.Load(path, problems);
+        }
+
+        var pathToWrite = line.GetValue(_writeBaseline);
+        return File.Exists(pathToWrite) ? Baseline.Load(pathToWrite, problems) : Baseline.None;
+    }
 
     private bool WriteBaseline(ParseResult line, GradeResult grade)
     {
@@ -178,37 +198,45 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         }
 
         var bytes = Encoding.UTF8.GetBytes(grade.Baseline.Write());
-        var isWritten = ReportOptions.TryWrite(path, to => to.Write(bytes), context.Error);
+        if (!ReportOptions.TryWrite(path, file => file.Write(bytes), context.Error))
+        {
+            return false;
+        }
+
         var known = Counts.Of(grade.Baseline.Entries.Count, "known failure");
-        Print(context.Output, isWritten ? ["", .. Wrap("", $"{path} now has {known}")] : []);
-        return isWritten;
+        Print(context.Output, ["", .. Wrap("", $"{path} now has {known}")]);
+        return true;
     }
 
     private IEnumerable<string> FindRunProblems(ParseResult line, GradePlan plan)
     {
-        string?[] own =
-        [
-            (framework, plan.IsByHand) switch
-            {
-                (null, false) => "no framework: put its command after --, as in "
-                    + "mesosmock grade -- ./scheduler '{url}', or give --wait and start it "
-                    + "yourself",
-                (not null, true) => "--wait and a command after -- cannot be combined",
-                _ => null,
-            },
-            line.GetValue(_writeBaseline) is { } path && ReportOptions.FindProblem(path) is { } why
-                ? $"{_writeBaseline.Name}: {why}"
-                : null,
-            (line.GetValue(_baseline), line.GetValue(_writeBaseline)) is ({ } read, { } written)
-                && read != written
-                ? $"{_baseline.Name} and {_writeBaseline.Name} name different files; give one"
-                : null,
-            line.GetValue(_baseline) is "" ? $"{_baseline.Name}: is empty" : null,
-        ];
-        return
-        [
-            .. own.OfType<string>(), .. _options.FindRunProblems(line, plan, framework),
-            .. _reports.FindProblems(line),
-        ];
+        if (framework is null && !plan.IsByHand)
+        {
+            yield return "no framework: put its command after --, as in "
+                + "mesosmock grade -- ./scheduler '{url}', or give --wait and start it yourself";
+        }
+
+        if (framework is not null && plan.IsByHand)
+        {
+            yield return "--wait and a command after -- cannot be combined";
+        }
+
+        var pathToRead = line.GetValue(_baseline);
+        var pathToWrite = line.GetValue(_writeBaseline);
+        if (pathToWrite is not null && ReportOptions.FindProblem(pathToWrite) is { } problem)
+        {
+            yield return $"{_writeBaseline.Name}: {problem}";
+        }
+
+        if (pathToRead is not null && pathToWrite is not null && pathToRead != pathToWrite)
+        {
+            yield return
+                $"{_baseline.Name} and {_writeBaseline.Name} name different files; give one";
+        }
+
+        if (pathToRead is "")
+        {
+            yield return $"{_baseline.Name}: is empty";
+        }
     }
 }

@@ -10,8 +10,8 @@ internal sealed class GradeOptions(string name)
     private const int JobsMax = 256;
 
     private static readonly TimeSpan WorkTimeMax = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan PatienceMin = TimeSpan.FromSeconds(4);
-    private static readonly TimeSpan PatienceMax = TimeSpan.FromHours(1);
+    private static readonly TimeSpan TimeoutMin = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan TimeoutMax = TimeSpan.FromHours(1);
 
     private readonly Option<string?> _profile = TextOptions.Create(
         "--profile", "PROFILE", "The set of checks: quick, standard (the default) or full.");
@@ -22,10 +22,10 @@ internal sealed class GradeOptions(string name)
     private readonly Option<string?> _kind = TextOptions.Create(
         "--kind", "KIND", "Kind of framework: service, batch or idle. Default: detected.");
 
-    private readonly Option<string?> _level = TextOptions.Create(
+    private readonly Option<string?> _replicas = TextOptions.Create(
         "--level", "N", "How many tasks a service keeps running. Default: detected.");
 
-    private readonly Option<string?> _patience = TextOptions.Create(
+    private readonly Option<string?> _timeout = TextOptions.Create(
         "--patience", "D", "Time limit for a recovery. After a quarter of it the verdict is weak. "
             + "Default 2m.");
 
@@ -54,27 +54,36 @@ internal sealed class GradeOptions(string name)
     private readonly Option<string?> _output = TextOptions.Create(
         "--output", "DIR", $"Where the files of the run go. Default {name}-output.");
 
-    public FrameworkOptions Programs { get; } = new();
+    public FrameworkOptions Framework { get; } = new();
 
-    private Option<string?>[] Settings => [_kind, _level, _patience, _framework, _config, _seed];
+    private Option<string?>[] Settings => [_kind, _replicas, _timeout, _framework, _config, _seed];
 
     /// <summary>The message for a word that names no check.</summary>
-    public static string Unknown(string id) => $"no check is called \"{id}\""
-        + (NearestName.Suggest(id, CheckCatalogue.All.Select(check => check.Id))
-            is { Length: > 0 } nearest ? nearest : "; --list shows all");
+    public static string DescribeUnknownCheck(string id)
+    {
+        var suggestion = NearestName.Suggest(id, CheckCatalogue.All.Select(check => check.Id));
+        var hint = suggestion.Length > 0 ? suggestion : "; --list shows all";
+        return $"no check is called \"{id}\"{hint}";
+    }
 
     public void AddTo(Command command)
     {
         _profile.CompletionSources.Add([.. Enum.GetValues<Profile>().Select(TextTypes.WordOf)]);
         _kind.CompletionSources.Add([.. Enum.GetValues<FrameworkKind>().Select(TextTypes.WordOf)]);
-        Option[] ofGrade = name == GradeCommand.Name ? [_profile, _only, _skip, _port, _wait] : [];
-        Array.ForEach([.. ofGrade, _jobs, .. Settings, _output], command.Add);
-        Programs.AddTo(command);
+        if (name == GradeCommand.Name)
+        {
+            command.AddOptions(_profile, _only, _skip, _port, _wait);
+        }
+
+        command.AddOptions([_jobs, .. Settings, _output]);
+        Framework.AddTo(command);
     }
 
     /// <summary>Whether the command line says which checks are meant.</summary>
     public bool HasChoice(ParseResult line) =>
-        Array.Exists<Option>([_profile, _only, _skip], flag => line.GetResult(flag) is not null);
+        line.GetResult(_profile) is not null
+        || line.GetResult(_only) is not null
+        || line.GetResult(_skip) is not null;
 
     public string OutputOf(ParseResult line) => line.GetValue(_output) ?? $"{name}-output";
 
@@ -84,28 +93,38 @@ internal sealed class GradeOptions(string name)
         new(
             plan,
             run with { WorkTimeMax = WorkTimeMax },
-            new(OutputOf(line), errors),
+            new FrameworkLogs(OutputOf(line), errors),
             TimeProvider.System);
 
     /// <summary>What keeps a run with this plan and this command from starting.</summary>
     public IEnumerable<string> FindRunProblems(
         ParseResult line, GradePlan plan, string[]? framework)
     {
-        string?[] own =
-        [
-            plan.Jobs > 1 && (plan.IsByHand || plan.Server.Port != 0)
-                ? $"{_jobs.Name}: needs a port and a process for each mock, so it cannot be "
-                    + $"combined with {(plan.IsByHand ? _wait.Name : _port.Name)}"
-                : null,
-            plan.Jobs > 1 && Programs.HasSharedReset(line)
-                ? $"{_jobs.Name}: --reset would delete the state of the copies that run; give each "
-                    + "copy a store of its own, and name it by {port} in both commands"
-                : null,
-            line.GetValue(_output) is { } folder && (folder.Length == 0 || File.Exists(folder))
-                ? $"{_output.Name}: \"{folder}\" is no directory"
-                : null,
-        ];
-        return [.. own.OfType<string>(), .. Programs.FindProblems(line, framework)];
+        List<string> problems = [];
+        var needsSingleMock = plan.IsByHand || plan.Server.Port != 0;
+        if (plan.Jobs > 1 && needsSingleMock)
+        {
+            var conflicting = plan.IsByHand ? _wait.Name : _port.Name;
+            problems.Add(
+                $"{_jobs.Name}: needs a port and a process for each mock, so it cannot be "
+                + $"combined with {conflicting}");
+        }
+
+        if (plan.Jobs > 1 && Framework.HasSharedReset(line))
+        {
+            problems.Add(
+                $"{_jobs.Name}: --reset would delete the state of the copies that run; give each "
+                + "copy a store of its own, and name it by {port} in both commands");
+        }
+
+        var folder = line.GetValue(_output);
+        if (folder is "" || File.Exists(folder))
+        {
+            problems.Add($"{_output.Name}: \"{folder}\" is no directory");
+        }
+
+        problems.AddRange(Framework.FindProblems(line, framework));
+        return problems;
     }
 
     /// <param name="line">The command line.</param>
@@ -119,44 +138,56 @@ internal sealed class GradeOptions(string name)
         warnings.AddRange([.. loaded.Warnings, .. GradeCluster.WarnOfIgnored(loaded)]);
         var profile = TextOptions.Read(line, _profile, TextTypes.Choice<Profile>(), problems)
             ?? Profile.Standard;
-        var server = Programs.Apply(line, GradeCluster.ServerOf(loaded) with
-        {
-            Port = TextOptions.Read(line, _port, OptionTypes.Port.Text, problems) ?? 0,
-        });
-        warnings.AddRange(Programs.Announce(line));
+        var port = TextOptions.Read(line, _port, OptionTypes.Port.Text, problems) ?? 0;
+        var server = Framework.Apply(line, GradeCluster.ServerOf(loaded) with { Port = port });
+        warnings.AddRange(Framework.Warnings(line));
         var kind = TextOptions.Read(line, _kind, TextTypes.Choice<FrameworkKind>(), problems);
-        var level = TextOptions.Read(line, _level, TextTypes.Integer(1, 1_000_000), problems);
-        problems.AddRange(line.GetValue(_framework) is "" ? [$"{_framework.Name}: is empty"] : []);
-        if (level is not null && kind is not (null or FrameworkKind.Service))
+        var replicas = TextOptions.Read(line, _replicas, TextTypes.Integer(1, 1_000_000), problems);
+        if (line.GetValue(_framework) is "")
         {
-            problems.Add($"{_level.Name}: only a service has a level");
+            problems.Add($"{_framework.Name}: is empty");
         }
 
-        return new(server, Select(line, profile, problems))
+        var mayBeService = kind is null or FrameworkKind.Service;
+        if (replicas is not null && !mayBeService)
+        {
+            problems.Add($"{_replicas.Name}: only a service has a level");
+        }
+
+        return new GradePlan(server, SelectChecks(line, profile, problems))
         {
             Profile = profile,
-            IsSelection = line.GetValue(_only) is [_, ..],
-            Patience = ReadPatience(line, problems),
-            Kind = level is null ? kind : FrameworkKind.Service,
-            Level = level,
+            IsSelection = line.GetValue(_only) is { Length: > 0 },
+            Patience = ReadTimeout(line, problems),
+            Kind = replicas is null ? kind : FrameworkKind.Service,
+            Level = replicas,
             Framework = line.GetValue(_framework),
-            HasWork = Programs.HasWork(line),
-            IsSupervised = Programs.IsSupervised(line),
+            HasWork = Framework.HasWork(line),
+            IsSupervised = Framework.IsSupervised(line),
             Jobs = TextOptions.Read(line, _jobs, TextTypes.Integer(1, JobsMax), problems) ?? 1,
             IsByHand = line.GetValue(_wait),
         };
     }
 
     /// <summary>The words that repeat one check.</summary>
-    public IEnumerable<string> Again(
-        ParseResult line, GradePlan plan, Check check, string[]? framework) =>
-    [
-        CommandLineProgram.Name, GradeCommand.Name, _only.Name, check.Id,
-        .. FrameworkOptions.WordsOf(line, plan.Profile == Profile.Full ? [_profile] : []),
-        .. FrameworkOptions.WordsOf(line, [.. Settings, _port]),
-        .. line.GetValue(_wait) ? [_wait.Name] : (string[])[],
-        .. Programs.Again(line, framework),
-    ];
+    public IEnumerable<string> RerunCommandOf(
+        ParseResult line, GradePlan plan, Check check, string[]? framework)
+    {
+        List<string> words = [CommandLineProgram.Name, GradeCommand.Name, _only.Name, check.Id];
+        if (plan.Profile == Profile.Full)
+        {
+            words.AddRange(FrameworkOptions.WordsOf(line, [_profile]));
+        }
+
+        words.AddRange(FrameworkOptions.WordsOf(line, [.. Settings, _port]));
+        if (line.GetValue(_wait))
+        {
+            words.Add(_wait.Name);
+        }
+
+        words.AddRange(Framework.RerunArguments(line, framework));
+        return words;
+    }
 
     private static Option<string[]> Patterns(string name, string description) => new(name)
     {
@@ -164,48 +195,55 @@ internal sealed class GradeOptions(string name)
         HelpName = "ID,…",
     };
 
-    private TimeSpan ReadPatience(ParseResult line, List<string> problems)
+    private TimeSpan ReadTimeout(ParseResult line, List<string> problems)
     {
-        var patience =
-            TextOptions.Read(line, _patience, TextTypes.DurationFrom(PatienceMin), problems);
-        if (patience > PatienceMax)
+        var timeout =
+            TextOptions.Read(line, _timeout, TextTypes.DurationFrom(TimeoutMin), problems);
+        if (timeout is not null && timeout > TimeoutMax)
         {
-            problems.Add($"{_patience.Name}: is longer than {DurationText.Format(PatienceMax)}");
+            problems.Add($"{_timeout.Name}: is longer than {DurationText.Format(TimeoutMax)}");
         }
 
-        return patience ?? GradePlan.PatienceDefault;
+        return timeout ?? GradePlan.PatienceDefault;
     }
 
-    private Check[] Select(ParseResult line, Profile profile, List<string> problems)
+    private Check[] SelectChecks(ParseResult line, Profile profile, List<string> problems)
     {
-        var before = problems.Count;
-        var (only, skipped) = (Match(_only), Match(_skip));
-        Check[] checks =
-        [
-            .. CheckCatalogue.All
-                .Where(check => only.Count > 0 ? only.Contains(check) : check.Profile <= profile)
-                .Except(skipped),
-        ];
-        if (checks.Length == 0 && problems.Count == before)
+        var problemsBefore = problems.Count;
+        var only = MatchChecks(line, _only, problems);
+        var skipped = MatchChecks(line, _skip, problems);
+        var wanted = only.Count > 0
+            ? CheckCatalogue.All.Where(only.Contains)
+            : CheckCatalogue.All.Where(check => check.Profile <= profile);
+        var checks = wanted.Except(skipped).ToArray();
+        if (checks.Length == 0 && problems.Count == problemsBefore)
         {
             problems.Add($"{_skip.Name}: leaves no check");
         }
 
         return checks;
+    }
 
-        HashSet<Check> Match(Option<string[]> option)
+    private static HashSet<Check> MatchChecks(
+        ParseResult line, Option<string[]> option, List<string> problems)
+    {
+        var values = line.GetValue(option) ?? [];
+        var patterns = values.SelectMany(text => text.Split(',', StringSplitOptions.TrimEntries));
+        var checks = new HashSet<Check>();
+        foreach (var pattern in patterns)
         {
-            var matches = new HashSet<Check>();
-            foreach (var pattern in (line.GetValue(option) ?? [])
-                .SelectMany(text => text.Split(',', StringSplitOptions.TrimEntries)))
+            var glob = new Glob(pattern);
+            var matches = CheckCatalogue.All
+                .Where(check => glob.Matches(check.Id, ignoreCase: true))
+                .ToArray();
+            if (matches.Length == 0)
             {
-                var glob = new Glob(pattern);
-                Check[] some = [.. CheckCatalogue.All.Where(check => glob.Matches(check.Id, true))];
-                problems.AddRange(some.Length == 0 ? [$"{option.Name}: {Unknown(pattern)}"] : []);
-                matches.UnionWith(some);
+                problems.Add($"{option.Name}: {DescribeUnknownCheck(pattern)}");
             }
 
-            return matches;
+            checks.UnionWith(matches);
         }
+
+        return checks;
     }
 }

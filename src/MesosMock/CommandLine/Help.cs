@@ -163,7 +163,7 @@ internal static class HelpPages
 }
 
 /// <summary>The default help of a command, followed by examples.</summary>
-internal sealed class HelpWithExamples(HelpAction usual) : SynchronousCommandLineAction
+internal sealed class HelpWithExamples(HelpAction defaultHelp) : SynchronousCommandLineAction
 {
     public override bool ClearsParseErrors => true;
 
@@ -171,16 +171,16 @@ internal sealed class HelpWithExamples(HelpAction usual) : SynchronousCommandLin
     {
         foreach (var option in root.Options.OfType<HelpOption>())
         {
-            if (option.Action is HelpAction usual)
+            if (option.Action is HelpAction defaultHelp)
             {
-                option.Action = new HelpWithExamples(usual);
+                option.Action = new HelpWithExamples(defaultHelp);
             }
         }
     }
 
     public override int Invoke(ParseResult parseResult)
     {
-        var code = usual.Invoke(parseResult);
+        var code = defaultHelp.Invoke(parseResult);
         var output = parseResult.InvocationConfiguration.Output;
         var page = HelpPages.Of(UsageError.FullNameOf(parseResult.CommandResult.Command));
         output.WriteLine("Examples:");
@@ -225,31 +225,37 @@ internal static class UsageError
         }
 
         // The library reads an unknown option as an argument.
-        var misread = result.CommandResult.Children.OfType<ArgumentResult>()
+        var arguments = result.CommandResult.Children.OfType<ArgumentResult>();
+        var misread = arguments
             .SelectMany(argument => argument.Tokens)
             .FirstOrDefault(token => token.Value.Length > 1 && token.Value.StartsWith('-'));
-        var isMeant = result.Tokens.Any(token => token.Type == TokenType.DoubleDash);
-        if (misread is not null && !isMeant)
+        var hasDoubleDash = result.Tokens.Any(token => token.Type == TokenType.DoubleDash);
+        if (misread is not null && !hasDoubleDash)
         {
             return DescribeUnknown(misread.Value, command);
         }
 
-        return result.CommandResult.Children.OfType<ArgumentResult>()
-            .FirstOrDefault(argument =>
-                argument.Tokens.Any(token => string.IsNullOrWhiteSpace(token.Value)))
-            is { } empty
-                ? $"{empty.Argument.Name} is empty"
-                : null;
+        var empty = arguments.FirstOrDefault(HasBlankValue);
+        return empty is null ? null : $"{empty.Argument.Name} is empty";
     }
 
     /// <summary>Full name of a command, with its parent commands.</summary>
     public static string FullNameOf(Command command)
     {
         var parent = command.Parents.OfType<Command>().FirstOrDefault();
-        return parent is null or RootCommand
-            ? command is RootCommand ? CommandLineProgram.Name : command.Name
-            : $"{FullNameOf(parent)} {command.Name}";
+        if (parent is null or RootCommand)
+        {
+            return command is RootCommand ? CommandLineProgram.Name : command.Name;
+        }
+
+        return $"{FullNameOf(parent)} {command.Name}";
     }
+
+    private static bool HasBlankValue(ArgumentResult argument) =>
+        argument.Tokens.Any(token => string.IsNullOrWhiteSpace(token.Value));
+
+    private static bool HasSubcommand(Command command, string name) =>
+        command.Subcommands.Any(child => child.Name == name);
 
     private static string DescribeUnknown(string token, Command command)
     {
@@ -260,20 +266,21 @@ internal static class UsageError
         }
 
         var commands = command.Subcommands.Select(child => child.Name).ToArray();
-        var elsewhere = command.Subcommands.FirstOrDefault(
-            child => child.Subcommands.Any(grandchild => grandchild.Name == token));
+        var elsewhere = command.Subcommands.FirstOrDefault(child => HasSubcommand(child, token));
         if (elsewhere is not null)
         {
             return $"unknown command \"{token}\"; did you mean \"{elsewhere.Name} {token}\"?";
         }
 
-        return commands.Length > 0
-            ? $"unknown command \"{token}\"; known: {string.Join(", ", commands)}"
-                + NearestName.Suggest(token, commands)
-            : $"unexpected argument \"{token}\""
-                + (command.Name is GradeCommand.Name or ExploreCommand.Name
-                    ? "; the framework's command follows --"
-                    : "");
+        if (commands.Length > 0)
+        {
+            return $"unknown command \"{token}\"; known: {string.Join(", ", commands)}"
+                + NearestName.Suggest(token, commands);
+        }
+
+        var startsFramework = command.Name is GradeCommand.Name or ExploreCommand.Name;
+        var hint = startsFramework ? "; the framework's command follows --" : "";
+        return $"unexpected argument \"{token}\"{hint}";
     }
 
     private static string DescribeError(ParseError error, Command command)

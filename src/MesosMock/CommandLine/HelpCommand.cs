@@ -38,7 +38,8 @@ internal static class HelpCommand
         if (Topics.Read(name) is { } page)
         {
             var plain = PageWriter.Write(page);
-            if (!context.IsOutputTerminal() || !Pager.TryShow(plain))
+            var isPaged = context.IsOutputTerminal() && Pager.TryShow(plain);
+            if (!isPaged)
             {
                 await context.Output.WriteAsync(plain);
             }

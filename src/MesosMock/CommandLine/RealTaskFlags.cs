@@ -22,8 +22,7 @@ internal sealed class RealTaskFlags
     private readonly Option<string?> _sandboxes = TextOptions.Create(
         "--sandboxes", "DIR", "Keep the sandboxes of real tasks in this folder.");
 
-    public void AddTo(Command command) =>
-        Array.ForEach<Option>([_run, _environment, _sandboxes], command.Add);
+    public void AddTo(Command command) => command.AddOptions(_run, _environment, _sandboxes);
 
     public bool RunsTasks(ParseResult line) => line.GetValue(_run);
 
@@ -31,22 +30,27 @@ internal sealed class RealTaskFlags
     {
         Cluster = server.Cluster with { RunsTasks = RunsTasks(line) },
         SandboxFolder = line.GetValue(_sandboxes),
-        TaskEnvironment =
-        [
-            .. VariablesOf(line).Select(parts => KeyValuePair.Create(
-                parts[0],
-                parts.ElementAtOrDefault(1) ?? Environment.GetEnvironmentVariable(parts[0]) ?? "")),
-        ],
+        TaskEnvironment = [.. VariablesOf(line).Select(Resolve)],
     };
 
     /// <summary>The same options for another run. Reports are shared, so values are left out.
     /// </summary>
-    public IEnumerable<string> Again(ParseResult line) =>
-    [
-        .. RunsTasks(line) ? [_run.Name] : (string[])[],
-        .. VariablesOf(line).SelectMany(parts => (string[])[_environment.Name, parts[0]]),
-        .. FrameworkOptions.WordsOf(line, [_sandboxes]),
-    ];
+    public IEnumerable<string> RerunArguments(ParseResult line)
+    {
+        List<string> words = [];
+        if (RunsTasks(line))
+        {
+            words.Add(_run.Name);
+        }
+
+        foreach (var variable in VariablesOf(line))
+        {
+            words.AddRange([_environment.Name, variable.Name]);
+        }
+
+        words.AddRange(FrameworkOptions.WordsOf(line, [_sandboxes]));
+        return words;
+    }
 
     /// <param name="line">The command line.</param>
     /// <param name="server">The options of the mock; null if it is confined to the loopback.
@@ -61,29 +65,46 @@ internal sealed class RealTaskFlags
             }
         }
 
-        foreach (var parts in VariablesOf(line))
+        foreach (var (name, value) in VariablesOf(line))
         {
-            if (parts[0].Length == 0)
+            if (name.Length == 0)
             {
                 yield return $"{_environment.Name}: has no name; allowed: NAME=VALUE, or NAME";
             }
-            else if (parts is [var name] && Environment.GetEnvironmentVariable(name) is null)
+            else if (value is null && Environment.GetEnvironmentVariable(name) is null)
             {
                 yield return $"{_environment.Name}: {name} is not set; give it as {name}=VALUE";
             }
         }
 
-        if (line.GetValue(_sandboxes) is { } folder && (folder.Length == 0 || File.Exists(folder)))
+        var folder = line.GetValue(_sandboxes);
+        if (folder is "" || File.Exists(folder))
         {
             yield return $"{_sandboxes.Name}: \"{folder}\" is no folder";
         }
 
-        if (RealTaskSetup.FindProblem(Apply(line, server ?? new())) is { } problem)
+        var options = Apply(line, server ?? new MasterServerOptions());
+        if (RealTaskSetup.FindProblem(options) is { } problem)
         {
             yield return problem;
         }
     }
 
-    private IEnumerable<string[]> VariablesOf(ParseResult line) =>
-        (line.GetValue(_environment) ?? []).Select(pair => pair.Split('=', 2));
+    private IEnumerable<Variable> VariablesOf(ParseResult line)
+    {
+        foreach (var text in line.GetValue(_environment) ?? [])
+        {
+            var parts = text.Split('=', 2);
+            yield return new Variable(Name: parts[0], Value: parts.ElementAtOrDefault(1));
+        }
+    }
+
+    private static KeyValuePair<string, string> Resolve(Variable variable)
+    {
+        var value = variable.Value ?? Environment.GetEnvironmentVariable(variable.Name);
+        return new(variable.Name, value ?? "");
+    }
+
+    /// <summary>A variable for tasks. Without a value it gets the one of this process.</summary>
+    private sealed record Variable(string Name, string? Value);
 }

@@ -60,14 +60,16 @@ internal static class ReplayCommand
 
         if (result.Difference is { } difference)
         {
+            var others = difference.EffectsRecorded == difference.EffectsReplayed ? " others" : "";
+            var entries = difference.Now.Select(entry => $"\n  now: {SafeText.Of(entry)}");
             return $":{difference.Line}: differs: {difference.Command} and the time after it "
                 + $"had {difference.EffectsRecorded} effects, now {difference.EffectsReplayed}"
-                + (difference.EffectsRecorded == difference.EffectsReplayed ? " others" : "")
-                + string.Concat(difference.Now.Select(entry => $"\n  now: {SafeText.Of(entry)}"));
+                + others
+                + string.Concat(entries);
         }
 
+        var note = result.IsCutShort ? "; cut short: the last command is not checked" : "";
         return $": the same: {result.Commands} commands, {result.Effects} effects, "
-            + $"digest {result.Digest}"
-            + (result.IsCutShort ? "; cut short: the last command is not checked" : "");
+            + $"digest {result.Digest}{note}";
     }
 }

@@ -7,18 +7,30 @@ internal sealed class ReportOptions
 {
     private readonly (Option<string?> Option, Action<IReports, Stream> Write)[] _kinds =
     [
-        (FileOption("--json", "Write a report as JSON."), (all, to) => all.WriteJson(to)),
-        (FileOption("--junit", "Write a report as JUnit XML."), (all, to) => all.WriteJUnit(to)),
-        (FileOption("--html", "Write a report as one HTML page."), (all, to) => all.WriteHtml(to)),
+        (FileOption("--json", "Write a report as JSON."),
+            (reports, stream) => reports.WriteJson(stream)),
+        (FileOption("--junit", "Write a report as JUnit XML."),
+            (reports, stream) => reports.WriteJUnit(stream)),
+        (FileOption("--html", "Write a report as one HTML page."),
+            (reports, stream) => reports.WriteHtml(stream)),
     ];
 
     /// <summary>Why a file cannot be written; null if nothing speaks against it.</summary>
-    public static string? FindProblem(string path) =>
-        string.IsNullOrWhiteSpace(path) ? "is empty; allowed: the path of a file"
-        : Directory.Exists(path) ? $"{path} is a directory"
-        : !Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(path)))
-            ? $"{path}: there is no such directory"
-        : null;
+    public static string? FindProblem(string path)
+    {
+        if (string.IsNullOrWhiteSpace(path))
+        {
+            return "is empty; allowed: the path of a file";
+        }
+
+        if (Directory.Exists(path))
+        {
+            return $"{path} is a directory";
+        }
+
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path));
+        return Directory.Exists(folder) ? null : $"{path}: there is no such directory";
+    }
 
     /// <returns>Whether the file was written. If not, a line says why.</returns>
     public static bool TryWrite(string path, Action<Stream> write, TextWriter errors)
@@ -38,23 +50,32 @@ internal sealed class ReportOptions
         }
     }
 
-    public void AddTo(Command command) => Array.ForEach(_kinds, kind => command.Add(kind.Option));
+    public void AddTo(Command command) => command.AddOptions(_kinds.Select(kind => kind.Option));
 
-    /// <summary>Before the run, which may take long. <c>--json *.toml</c> is an easy slip.
-    /// </summary>
+    /// <summary>Checks the paths before the run, which may take long.</summary>
     public IEnumerable<string> FindProblems(ParseResult line)
     {
         var taken = new HashSet<string>();
         foreach (var (option, _) in _kinds)
         {
-            var problem = line.GetValue(option) is not { } path ? null
-                : path.EndsWith(".toml", StringComparison.OrdinalIgnoreCase)
-                    ? $"{path} would be replaced by the report; name another file"
-                : FindProblem(path)
-                    ?? (taken.Add(Path.GetFullPath(path)) ? null : $"{path} is for another report");
-            if (problem is not null)
+            if (line.GetValue(option) is not { } path)
+            {
+                continue;
+            }
+
+            if (path.EndsWith(".toml", StringComparison.OrdinalIgnoreCase))
+            {
+                // "--json *.toml" is an easy mistake.
+                yield return
+                    $"{option.Name}: {path} would be replaced by the report; name another file";
+            }
+            else if (FindProblem(path) is { } problem)
             {
                 yield return $"{option.Name}: {problem}";
+            }
+            else if (!taken.Add(Path.GetFullPath(path)))
+            {
+                yield return $"{option.Name}: {path} is for another report";
             }
         }
     }
@@ -65,8 +86,11 @@ internal sealed class ReportOptions
         var areWritten = true;
         foreach (var (option, write) in _kinds)
         {
-            areWritten &= line.GetValue(option) is not { } path
-                || TryWrite(path, stream => write(reports, stream), errors);
+            var path = line.GetValue(option);
+            if (path is not null && !TryWrite(path, stream => write(reports, stream), errors))
+            {
+                areWritten = false;
+            }
         }
 
         return areWritten;

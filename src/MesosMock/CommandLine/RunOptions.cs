@@ -77,51 +77,51 @@ internal sealed class RunOptions
 
     private readonly (Option<string?> Option, string Key, bool IsNumber)[] _overrides =
     [
-        (new("--log-level", "-logLevel", "--logLevel")
+        (new Option<string?>("--log-level", "-logLevel", "--logLevel")
         {
             Description = "panic, fatal, error, warn, info, debug or trace.",
             HelpName = "LEVEL",
-        }, "log.level", false),
-        (new("--seed")
+        }, Key: "log.level", IsNumber: false),
+        (new Option<string?>("--seed")
         {
             Description = "Seed of all IDs and random draws.",
             HelpName = "N",
-        }, "seed", true),
-        (new("--ip")
+        }, Key: "seed", IsNumber: true),
+        (new Option<string?>("--ip")
         {
             Description = $"Address to listen on. Default ${IpVariable}, else 127.0.0.1.",
             HelpName = "IP",
-        }, IpKey, false),
-        (new("--hostname")
+        }, Key: IpKey, IsNumber: false),
+        (new Option<string?>("--hostname")
         {
             Description = "Name that clients reach the mock by, such as that of its container.",
             HelpName = "NAME",
-        }, "hostname", false),
-        (new("--port")
+        }, Key: "hostname", IsNumber: false),
+        (new Option<string?>("--port")
         {
             Description = "Port to listen on; 0 picks a free one.",
             HelpName = "PORT",
-        }, "port", true),
-        (new("--agent-port")
+        }, Key: "port", IsNumber: true),
+        (new Option<string?>("--agent-port")
         {
             Description = "Port of the first agent's HTTP API; 0 picks free ones.",
             HelpName = "PORT",
-        }, "agent_port", true),
-        (new("--zk")
+        }, Key: "agent_port", IsNumber: true),
+        (new Option<string?>("--zk")
         {
             Description = "Register the masters in ZooKeeper: zk://HOST:PORT/PATH, or file://FILE.",
             HelpName = "URL",
-        }, "master.zk", false),
-        (new("--speed")
+        }, Key: "master.zk", IsNumber: false),
+        (new Option<string?>("--speed")
         {
             Description = "Speed of simulated time.",
             HelpName = "X",
-        }, "speed", true),
-        (new("--theme")
+        }, Key: "speed", IsNumber: true),
+        (new Option<string?>("--theme")
         {
             Description = "Name or path of the console's theme.",
             HelpName = "THEME",
-        }, "console.theme", false),
+        }, Key: "console.theme", IsNumber: false),
     ];
 
     public void AddTo(Command command)
@@ -159,59 +159,83 @@ internal sealed class RunOptions
     public LoadedConfiguration Load(ParseResult result, string? path = null)
     {
         path ??= result.GetValue(_config);
+        var flags = ReadOverrides(result);
+        var (state, stateProblem) = _state.Read(result);
+        var loaded = _masterFlags.Load(result, fallbacks => Load(path, flags, state, fallbacks));
+        loaded = _console.Complete(loaded, result);
+        if (stateProblem is not null)
+        {
+            return loaded.WithProblems(stateProblem);
+        }
+
+        List<string> problems = [];
+        var ownerId =
+            TextOptions.Read(result, _exitWith, TextTypes.Long(1, int.MaxValue), problems);
+        problems.AddRange(FindFailOnProblems(result.GetValue(_failOn), loaded.Settings));
+        problems.AddRange(FindEmptyPaths(result));
+        problems.AddRange(FindSharedFiles(result, path, loaded.Settings));
+        problems.AddRange(FindRealTaskProblems(result, loaded.Settings?.Server));
+        if (problems.Count > 0)
+        {
+            return loaded.WithProblems(problems);
+        }
+
+        if (loaded.Settings is null)
+        {
+            return loaded;
+        }
+
+        var settings = Complete(loaded.Settings, result) with { ExitWith = (int?)ownerId };
+        return loaded with { Settings = settings };
+    }
+
+    /// <summary>Reads the options and the variable that stand for keys of the file.</summary>
+    private List<FlagValue> ReadOverrides(ParseResult result)
+    {
         var flags = new List<FlagValue>();
         foreach (var (option, key, isNumber) in _overrides)
         {
             if (result.GetValue(option) is { } text)
             {
-                flags.Add(new(key, option.Name, text, isNumber));
+                flags.Add(new FlagValue(key, option.Name, text, isNumber));
             }
         }
 
         if (result.GetValue(_realistic))
         {
-            flags.Add(new("realistic", _realistic.Name, "true", IsNumber: false));
+            flags.Add(new FlagValue("realistic", _realistic.Name, "true", IsNumber: false));
         }
 
         // An image sets it, since arguments of "docker run" replace those of the image.
-        if (Environment.GetEnvironmentVariable(IpVariable)?.Trim() is { Length: > 0 } ip
-            && !flags.Exists(flag => flag.Key == IpKey))
+        var ip = Environment.GetEnvironmentVariable(IpVariable)?.Trim();
+        if (!string.IsNullOrEmpty(ip) && !flags.Exists(flag => flag.Key == IpKey))
         {
-            flags.Add(new(IpKey, IpVariable, ip, IsNumber: false) { IsFallback = true });
+            flags.Add(new FlagValue(IpKey, IpVariable, ip, IsNumber: false) { IsFallback = true });
         }
 
-        var (state, mistake) = _state.Read(result);
-        var loaded = _console.Complete(
-            _masterFlags.Load(result, below => Load(path, flags, state, below)), result);
-        if (mistake is not null)
+        return flags;
+    }
+
+    private IEnumerable<string> FindEmptyPaths(ParseResult result)
+    {
+        foreach (var option in new[] { _portFile, _record })
         {
-            return loaded with { Settings = null, Problems = [.. loaded.Problems, mistake] };
+            if (result.GetValue(option) is { } path && string.IsNullOrWhiteSpace(path))
+            {
+                yield return $"{option.Name}: is empty; allowed: the path of a file";
+            }
+        }
+    }
+
+    private IEnumerable<string> FindRealTaskProblems(
+        ParseResult result, MasterServerOptions? server)
+    {
+        if (server is { ControlToken: null })
+        {
+            server = server with { ControlToken = MockAddress.Token };
         }
 
-        var failOn = result.GetValue(_failOn);
-        List<string> ownProblems = [];
-        var owner = TextOptions.Read(
-            result, _exitWith, TextTypes.Long(1, int.MaxValue), ownProblems);
-        string[] problems =
-        [
-            .. ownProblems,
-            .. FindFailOnProblems(failOn, loaded.Settings),
-            .. from option in (Option<string?>[])[_portFile, _record]
-               where string.IsNullOrWhiteSpace(result.GetValue(option) ?? "-")
-               select $"{option.Name}: is empty; allowed: the path of a file",
-            .. FindSharedFiles(result, path, loaded.Settings),
-            .. _realTasks.FindProblems(result, loaded.Settings?.Server is { } server
-                ? server with { ControlToken = server.ControlToken ?? MockAddress.Token }
-                : null),
-        ];
-        if (problems.Length > 0)
-        {
-            return loaded with { Settings = null, Problems = [.. loaded.Problems, .. problems] };
-        }
-
-        return loaded.Settings is { } settings
-            ? loaded with { Settings = Complete(settings, result) with { ExitWith = (int?)owner } }
-            : loaded;
+        return _realTasks.FindProblems(result, server);
     }
 
     /// <summary>Adds the options that are no keys of a file.</summary>
@@ -237,57 +261,68 @@ internal sealed class RunOptions
     {
         (string Name, string? Path, bool IsWritten)[] named =
         [
-            (_config.Name, path, false),
-            (StateOption.Name, result.GetValue<string?>(StateOption.Name), false),
-            (FlagsOption.Name, result.GetValue<string?>(FlagsOption.Name), false),
-            ("[journal] file", settings?.Server.JournalFile, true),
-            (_portFile.Name, result.GetValue(_portFile), true),
-            (_record.Name, result.GetValue(_record), true),
+            (_config.Name, path, IsWritten: false),
+            (StateOption.Name, result.GetValue<string?>(StateOption.Name), IsWritten: false),
+            (FlagsOption.Name, result.GetValue<string?>(FlagsOption.Name), IsWritten: false),
+            ("[journal] file", settings?.Server.JournalFile, IsWritten: true),
+            (_portFile.Name, result.GetValue(_portFile), IsWritten: true),
+            (_record.Name, result.GetValue(_record), IsWritten: true),
         ];
-        return
-            from file in named
-            let full = string.IsNullOrWhiteSpace(file.Path) ? null : Path.GetFullPath(file.Path)
-            where full is not null && !UserFile.IsDevice(full)
-            group file by full into same
-            where same.Count() > 1 && same.Last().IsWritten
-            select $"{same.Last().Name}: {same.Key} is also the file of {same.First().Name}";
+        var usesByPath = named
+            .Where(file => !string.IsNullOrWhiteSpace(file.Path))
+            .GroupBy(file => Path.GetFullPath(file.Path!)); // the line above excludes null
+        foreach (var uses in usesByPath)
+        {
+            var last = uses.Last();
+            if (!UserFile.IsDevice(uses.Key) && uses.Count() > 1 && last.IsWritten)
+            {
+                yield return $"{last.Name}: {uses.Key} is also the file of {uses.First().Name}";
+            }
+        }
     }
 
-    private string[] FindFailOnProblems(string? severity, Settings? settings) =>
-        severity is null ? []
-        : Severities.Find(severity) is null ? [$"{_failOn.Name}: {Severities.Explain(severity)}"]
-        : settings is { Server.Lint.IsEnabled: false }
-            ? [$"{_failOn.Name}: needs the linter, and [lint] enabled is false"]
-        : [];
+    private IEnumerable<string> FindFailOnProblems(string? severity, Settings? settings)
+    {
+        if (severity is null)
+        {
+            yield break;
+        }
+
+        if (Severities.Find(severity) is null)
+        {
+            yield return $"{_failOn.Name}: {Severities.Explain(severity)}";
+        }
+        else if (settings is { Server.Lint.IsEnabled: false })
+        {
+            yield return $"{_failOn.Name}: needs the linter, and [lint] enabled is false";
+        }
+    }
 
     private static LoadedConfiguration Load(
         string? path,
         IReadOnlyList<FlagValue> flags,
         SavedState? state,
-        IReadOnlyList<FlagValue> below)
+        IReadOnlyList<FlagValue> fallbacks)
     {
         if (state is null)
         {
-            return KeyLines.Check(ConfigurationLoader.Load(path, [.. flags, .. below]));
+            return KeyLines.Check(ConfigurationLoader.Load(path, [.. flags, .. fallbacks]));
         }
 
         var keys = ImportedConfiguration.KeysOf(state)
             .Select(key => new FlagValue(key.Key, StateOption.Name, key.Value, IsNumber: false));
         var loaded = KeyLines.Check(ConfigurationLoader.Load(
             path,
-            [.. flags, .. keys, .. below],
+            [.. flags, .. keys, .. fallbacks],
             AgentGroups.Of(state.Agents, withIds: state.KeepsIds)));
         var notes = state.Notes.Lines.Select(line => $"{StateOption.Name}: {line}");
-        return loaded with
+        var settings = loaded.Settings;
+        if (settings is not null)
         {
-            Warnings = [.. loaded.Warnings, .. notes],
-            Settings = loaded.Settings is { } settings
-                ? settings with
-                {
-                    Server = settings.Server with { Inherited = state.Running },
-                    IsCopy = true,
-                }
-                : null,
-        };
+            var server = settings.Server with { Inherited = state.Running };
+            settings = settings with { Server = server, IsCopy = true };
+        }
+
+        return loaded with { Warnings = [.. loaded.Warnings, .. notes], Settings = settings };
     }
 }

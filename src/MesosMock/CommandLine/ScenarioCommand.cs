@@ -26,36 +26,38 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         HelpName = "N",
     };
 
-    private readonly FrameworkOptions _programs = new();
+    private readonly FrameworkOptions _frameworkOptions = new();
     private readonly ReportOptions _reports = new();
 
     /// <param name="context">Input and output.</param>
     /// <param name="framework">The words after <c>--</c>; null without it.</param>
     public static Command Create(CommandContext context, string[]? framework)
     {
-        var own = new ScenarioCommand(context, framework);
+        var handler = new ScenarioCommand(context, framework);
         var run = new Command(
             "run", "Run scenario files against a framework, whose command follows --.")
         {
-            own._files, own._set, own._seed,
+            handler._files, handler._set, handler._seed,
         };
-        own._programs.AddTo(run);
-        own._reports.AddTo(run);
-        run.SetAction((line, token) => FrameworkCommand.RunAsync(
-            context, stop => own.RunAsync(line, stop), token));
+        handler._frameworkOptions.AddTo(run);
+        handler._reports.AddTo(run);
+        run.SetAction(
+            (line, token) => FrameworkCommand.RunAsync(context, handler.RunAsync, line, token));
         var check = new Command("check", "Find all mistakes in scenario files; run nothing.")
         {
-            own._files, own._set,
+            handler._files, handler._set,
         };
-        check.SetAction(own.Check);
-        return new(Name, "Test a framework with a file of failures and "
-            + "expectations.") { run, check };
+        check.SetAction(handler.Check);
+        return new Command(Name, "Test a framework with a file of failures and expectations.")
+        {
+            run, check,
+        };
     }
 
     private int Check(ParseResult line)
     {
         var problems = new List<string>();
-        var scenarios = Load(line, null, problems);
+        var scenarios = Load(line, seed: null, problems);
         Print(context.Error, problems.Select(SafeText.Of));
         Print(context.Output, scenarios.Select(scenario => SafeText.Of($"{scenario.File}: ok")));
         return problems.Count > 0 ? ExitCodes.Usage : ExitCodes.Good;
@@ -69,7 +71,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         // Reading a pipe may block; this lets Ctrl-C stop it.
         var scenarios = await Task.Run(() => Load(line, seed, problems), CancellationToken.None)
             .WaitAsync(cancellationToken);
-        problems.AddRange(_programs.FindProblems(line, framework));
+        problems.AddRange(_frameworkOptions.FindProblems(line, framework));
         problems.AddRange([.. FindRunProblems(line, scenarios), .. _reports.FindProblems(line)]);
         if (problems.Count > 0)
         {
@@ -77,41 +79,57 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             return ExitCodes.Usage;
         }
 
-        Print(context.Error, _programs.Announce(line));
+        Print(context.Error, _frameworkOptions.Warnings(line));
         using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
         using var folder = new PrivateFolder();
-        var plan = _programs.Read(line, framework, folder) with
+        var plan = _frameworkOptions.Read(line, framework, folder) with
         {
             OnStep = step => Print(context.Output, TextReport.Progress(step)),
-            OnListening = url => Print(
-                context.Output,
-                framework is null ? [$"listening on {url}; start the framework now"] : []),
+            OnListening = OnListening,
         };
         var results = new List<ScenarioResult>();
-        foreach (var scenario in scenarios.TakeWhile(
-            _ => results.Count == 0 || !cancellationToken.IsCancellationRequested))
+        foreach (var scenario in scenarios)
         {
             Print(context.Output, TextReport.Begin(scenario));
-            var server = _programs.Apply(line, scenario.Server);
-            var assumptions =
-                scenario.Assumptions with { IsSupervised = _programs.IsSupervised(line) };
-            await using (var runner = await ScenarioRunner.StartAsync(
-                server, plan, TimeProvider.System, cancellationToken))
+            var result = await PlayAsync(line, scenario, plan, cancellationToken);
+            results.Add(result);
+            Print(context.Output, TextReport.End(result, RerunCommandOf(line, scenario)));
+            if (cancellationToken.IsCancellationRequested)
             {
-                results.Add(await runner.PlayAsync(
-                    scenario with { Assumptions = assumptions }, cancellationToken));
+                break;
             }
-
-            Print(context.Output, TextReport.End(results[^1], Again(line, scenario)));
         }
 
         Print(context.Output, TextReport.Total(results, scenarios.Count));
-        var reports = new ScenarioReports(results, scenario => Again(line, scenario));
+        var reports = new ScenarioReports(results, scenario => RerunCommandOf(line, scenario));
         var areWritten = _reports.Write(line, reports, context.Error);
         var code = ScenarioResult.ExitCodeOf(results);
-        return cancellationToken.IsCancellationRequested ? ExitCodes.Interrupted
-            : code == ExitCodes.Good && !areWritten ? ExitCodes.Usage
-            : code;
+        if (cancellationToken.IsCancellationRequested)
+        {
+            return ExitCodes.Interrupted;
+        }
+
+        return code == ExitCodes.Good && !areWritten ? ExitCodes.Usage : code;
+    }
+
+    private void OnListening(string url)
+    {
+        if (framework is null)
+        {
+            Print(context.Output, [$"listening on {url}; start the framework now"]);
+        }
+    }
+
+    private async Task<ScenarioResult> PlayAsync(
+        ParseResult line, Scenario scenario, RunPlan plan, CancellationToken cancellationToken)
+    {
+        var server = _frameworkOptions.Apply(line, scenario.Server);
+        var assumptions =
+            scenario.Assumptions with { IsSupervised = _frameworkOptions.IsSupervised(line) };
+        await using var runner =
+            await ScenarioRunner.StartAsync(server, plan, TimeProvider.System, cancellationToken);
+        return await runner.PlayAsync(
+            scenario with { Assumptions = assumptions }, cancellationToken);
     }
 
     /// <returns>The files without a mistake.</returns>
@@ -130,11 +148,9 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             }
         }
 
-        LoadedScenario[] loaded =
-        [
-            .. line.GetRequiredValue(_files).SelectMany(Expand)
-                .Select(path => ScenarioReader.Load(path, new(values, seed))),
-        ];
+        var overrides = new ScenarioOverrides(values, seed);
+        var paths = line.GetRequiredValue(_files).SelectMany(Expand);
+        var loaded = paths.Select(path => ScenarioReader.Load(path, overrides)).ToArray();
         string[] known = [.. loaded.SelectMany(file => file.Variables)];
         problems.AddRange(loaded.SelectMany(file => file.Problems));
         problems.AddRange(values.Keys.Except(known).Select(name =>
@@ -147,24 +163,34 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     /// </summary>
     private static string[] Expand(string path)
     {
-        var (folder, name) = (Path.GetDirectoryName(path) ?? "", Path.GetFileName(path));
+        var folder = Path.GetDirectoryName(path) ?? "";
+        var name = Path.GetFileName(path);
         var parent = folder.Length == 0 ? "." : folder;
-        return name.AsSpan().ContainsAny('*', '?') && !File.Exists(path) && Directory.Exists(parent)
-            && Directory.GetFiles(parent, name, new EnumerationOptions()) is [_, ..] found
-                ? [.. found.Select(match => Path.Combine(folder, Path.GetFileName(match))).Order()]
-                : [path];
+        var isPattern = name.AsSpan().ContainsAny('*', '?') && !File.Exists(path);
+        if (!isPattern || !Directory.Exists(parent))
+        {
+            return [path];
+        }
+
+        var matches = Directory.GetFiles(parent, name, new EnumerationOptions());
+        if (matches.Length == 0)
+        {
+            return [path];
+        }
+
+        return [.. matches.Select(match => Path.Combine(folder, Path.GetFileName(match))).Order()];
     }
 
     private IEnumerable<string> FindRunProblems(ParseResult line, List<Scenario> scenarios)
     {
-        var files = line.GetRequiredValue(_files);
-        if (framework is null && files.Any(path => !path.EndsWith(".toml", StringComparison.Ordinal)
-            && !scenarios.Exists(scenario => scenario.File == path)))
+        var unread = line.GetRequiredValue(_files).Except(scenarios.Select(loaded => loaded.File));
+        var hasStrayWord = unread.Any(path => !path.EndsWith(".toml", StringComparison.Ordinal));
+        if (framework is null && hasStrayWord)
         {
             yield return "all these words were taken for files; the framework's command follows --";
         }
 
-        var hasWork = _programs.HasWork(line);
+        var hasWork = _frameworkOptions.HasWork(line);
         foreach (var scenario in scenarios.Where(file => file.NeedsWork && !hasWork))
         {
             yield return $"{scenario.File}: do = \"work\" needs --work CMD";
@@ -178,13 +204,19 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     }
 
     /// <summary>The words of the command that repeats one scenario.</summary>
-    private string[] Again(ParseResult line, Scenario scenario) =>
-    [
-        CommandLineProgram.Name, Name, "run", scenario.File,
-        _seed.Name, $"{scenario.Server.Cluster.Seed}",
-        .. (line.GetValue(_set) ?? [])
-            .Where(pair => scenario.Variables.ContainsKey(pair.Split('=')[0]))
-            .SelectMany(pair => (string[])[_set.Name, pair]),
-        .. _programs.Again(line, framework),
-    ];
+    private string[] RerunCommandOf(ParseResult line, Scenario scenario)
+    {
+        List<string> words = [CommandLineProgram.Name, Name, "run", scenario.File];
+        words.AddRange([_seed.Name, $"{scenario.Server.Cluster.Seed}"]);
+        foreach (var pair in line.GetValue(_set) ?? [])
+        {
+            var variable = pair.Split('=')[0];
+            if (scenario.Variables.ContainsKey(variable))
+            {
+                words.AddRange([_set.Name, pair]);
+            }
+        }
+
+        return [.. words, .. _frameworkOptions.RerunArguments(line, framework)];
+    }
 }

@@ -6,34 +6,43 @@ internal static class StartChecks
     /// <summary>The problems of the theme and of the files, for commands that only check.</summary>
     public static string[] FindProblems(Settings settings) =>
     [
-        .. settings.IsHeadless
-            ? []
-            : new ThemeFiles().Find(settings.Console.Theme).Problem
-                .Split('\n', StringSplitOptions.RemoveEmptyEntries),
+        .. FindThemeProblems(settings),
         .. FindFileProblems(settings),
         .. FindOtherProblems(settings).OfType<string>(),
     ];
 
-    private static string[] FindFileProblems(Settings settings)
+    private static string[] FindThemeProblems(Settings settings)
     {
-        var tls = settings.Server.Tls;
+        if (settings.IsHeadless)
+        {
+            return [];
+        }
+
+        var (_, problems) = new ThemeFiles().Find(settings.Console.Theme);
+        return problems.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    }
+
+    private static IEnumerable<string> FindFileProblems(Settings settings)
+    {
         (string Name, string? Path)[] files =
         [
             ("--record", settings.Server.RecordFile),
             ("--port-file", settings.PortFile),
             ("[journal] file", settings.Server.JournalFile),
-            ("[tls] authority_file", tls is { IsEnabled: true, Certificate: null }
-                ? tls.AuthorityFile
-                : null),
+            ("[tls] authority_file", AuthorityFileOf(settings.Server.Tls)),
         ];
-        return
-        [
-            .. from file in files
-               let problem = file.Path is { } path ? FindProblem(path) : null
-               where problem is not null
-               select $"{file.Name} {file.Path}: {problem}",
-        ];
+        foreach (var (name, path) in files)
+        {
+            if (path is not null && FindProblem(path) is { } problem)
+            {
+                yield return $"{name} {path}: {problem}";
+            }
+        }
     }
+
+    /// <returns>The file; null unless the mock makes its own certificates.</returns>
+    private static string? AuthorityFileOf(TlsOptions tls) =>
+        tls.IsEnabled && tls.Certificate is null ? tls.AuthorityFile : null;
 
     private static IEnumerable<string?> FindOtherProblems(Settings settings)
     {
@@ -43,36 +52,48 @@ internal static class StartChecks
             yield return $"--exit-with: there is no process {id}";
         }
 
-        if (settings.Server.Tls is { IsEnabled: true, Certificate: null, AuthorityFile: { } file })
+        if (AuthorityFileOf(settings.Server.Tls) is { } file)
         {
             yield return AuthorityFiles.FindProblem(file);
         }
 
         if (settings.Log.File is { } log)
         {
-            // A run makes the folders of its log.
-            var first = $"{Path.GetFullPath(log)}.new";
-            while (Path.GetDirectoryName(first) is { } folder && !Path.Exists(folder))
+            // A run makes the folders of its log, so the outermost missing one is tried.
+            var missing = $"{Path.GetFullPath(log)}.new";
+            while (Path.GetDirectoryName(missing) is { } folder && !Path.Exists(folder))
             {
-                first = folder;
+                missing = folder;
             }
 
-            yield return TryCreate(first) is { } problem ? $"[log] file {log}: {problem}" : null;
+            if (FindCreationProblem(missing) is { } problem)
+            {
+                yield return $"[log] file {log}: {problem}";
+            }
         }
     }
 
-    private static string? FindProblem(string path) =>
-        Directory.Exists(path) ? "this is a folder, not a file"
-        : !Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(path)))
-            ? "the folder does not exist"
-        : Path.Exists(path) ? null
-        : TryCreate(path);
+    private static string? FindProblem(string path)
+    {
+        if (Directory.Exists(path))
+        {
+            return "this is a folder, not a file";
+        }
 
-    private static string? TryCreate(string path)
+        if (!Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(path))))
+        {
+            return "the folder does not exist";
+        }
+
+        return Path.Exists(path) ? null : FindCreationProblem(path);
+    }
+
+    private static string? FindCreationProblem(string path)
     {
         try
         {
-            File.Create($"{path}.{Environment.ProcessId}", 1, FileOptions.DeleteOnClose).Dispose();
+            var probe = $"{path}.{Environment.ProcessId}";
+            File.Create(probe, bufferSize: 1, FileOptions.DeleteOnClose).Dispose();
             return null;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

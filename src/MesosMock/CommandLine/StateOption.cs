@@ -37,14 +37,26 @@ internal sealed class StateOption
     /// <returns>The state, or the problem; neither without the option.</returns>
     public (SavedState? State, string? Problem) Read(ParseResult result)
     {
-        var withTasks = result.GetValue(_tasks);
-        if (result.GetValue(_file) is not { } path || _state is not null)
+        if (_state is not null)
         {
-            return (_state, withTasks && _state is null ? $"{_tasks.Name}: needs {Name}" : null);
+            return (_state, null);
         }
 
-        (_state, var problem) = Read(path, () => File.OpenRead(path), withTasks, isForRun: true);
-        return (_state, problem is null ? null : $"{Name}: {problem}");
+        var withTasks = result.GetValue(_tasks);
+        if (result.GetValue(_file) is not { } path)
+        {
+            var misuse = withTasks ? $"{_tasks.Name}: needs {Name}" : null;
+            return (null, misuse);
+        }
+
+        var (state, problem) = Read(path, () => File.OpenRead(path), withTasks, isForRun: true);
+        if (problem is not null)
+        {
+            return (null, $"{Name}: {problem}");
+        }
+
+        _state = state;
+        return (state, null);
     }
 
     /// <summary>Reads a saved state.</summary>

@@ -2,11 +2,19 @@ using System.CommandLine;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>Options that are read after parsing, so that all mistakes are told at once.</summary>
+/// <summary>Options that are read after parsing, to report all mistakes at once.</summary>
 internal static class TextOptions
 {
     public static Option<string?> Create(string name, string value, string description) =>
         new(name) { Description = description, HelpName = value };
+
+    public static void AddOptions(this Command command, params IEnumerable<Option> options)
+    {
+        foreach (var option in options)
+        {
+            command.Add(option);
+        }
+    }
 
     /// <summary>Reads an option; null without a valid value.</summary>
     public static T? Read<T>(

@@ -10,7 +10,7 @@ internal sealed class Announcement(
     Settings settings, MasterServer server, ClientSetup setup, ProductionDemo? production)
     : IDisposable
 {
-    private string? _written;
+    private string? _portFileToDelete;
 
     /// <summary>The first master's URL for programs on this computer.</summary>
     public string Url => setup.Masters[0];
@@ -67,9 +67,9 @@ internal sealed class Announcement(
     {
         try
         {
-            if (_written is not null)
+            if (_portFileToDelete is not null)
             {
-                File.Delete(_written);
+                File.Delete(_portFileToDelete);
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -116,14 +116,17 @@ internal sealed class Announcement(
         try
         {
             UserFile.Write(path, Encoding.ASCII.GetBytes($"{server.EndPoint.Port}\n"));
-            _written = UserFile.IsDevice(Path.GetFullPath(path)) ? null : path;
+            _portFileToDelete = UserFile.IsDevice(Path.GetFullPath(path)) ? null : path;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            var reason = Directory.Exists(path) ? "it is a directory"
-                : error is DirectoryNotFoundException ? "there is no such directory"
-                : error is UnauthorizedAccessException ? "permission denied"
-                : error.Message;
+            var reason = error switch
+            {
+                _ when Directory.Exists(path) => "it is a directory",
+                DirectoryNotFoundException => "there is no such directory",
+                UnauthorizedAccessException => "permission denied",
+                _ => error.Message,
+            };
             throw new IOException($"--port-file: {path} cannot be written: {reason}", error);
         }
     }
@@ -136,7 +139,7 @@ internal sealed class Announcement(
             ["url"] = Url,
             ["port"] = server.EndPoint.Port,
             ["control_url"] = settings.Server.IsControlEnabled
-                ? ControlClient.RootOf(new(control)).AbsoluteUri.TrimEnd('/')
+                ? ControlClient.RootOf(new Uri(control)).AbsoluteUri.TrimEnd('/')
                 : null,
             ["seed"] = settings.Cluster.Seed,
             ["pid"] = Environment.ProcessId,

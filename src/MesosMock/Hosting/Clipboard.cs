@@ -25,7 +25,7 @@ internal static class Clipboard
     {
         foreach (var program in Programs)
         {
-            if (IsUsable(program[0]) && TryGive(program, text))
+            if (IsUsable(program[0]) && TryPipeTo(program, text))
             {
                 return program[0] == "tmux" ? "to tmux's buffer" : "to the clipboard";
             }
@@ -57,7 +57,7 @@ internal static class Clipboard
     private static bool IsSet(string variable) =>
         Environment.GetEnvironmentVariable(variable) is { Length: > 0 };
 
-    private static bool TryGive(string[] program, string text)
+    private static bool TryPipeTo(string[] program, string text)
     {
         var start = new ProcessStartInfo(program[0], program[1..])
         {

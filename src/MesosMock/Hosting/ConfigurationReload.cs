@@ -40,7 +40,7 @@ internal sealed class ConfigurationReload(
 
         _problems = [];
         var changes = ConfigurationChanges.Between(_rows, loaded.Rows, settings.Rows);
-        var news = ConfigurationChanges.Between(
+        var externalChanges = ConfigurationChanges.Between(
             ratios.AsSaved(_rows), loaded.Rows, settings.Rows);
         if (changes.Live.Count > 0)
         {
@@ -49,12 +49,12 @@ internal sealed class ConfigurationReload(
 
         // If the cluster failed to apply the changes, the next call tries again.
         _rows = loaded.Rows;
-        if (news.Live.Count + news.Restart.Count > 0)
+        if (externalChanges.Live.Count + externalChanges.Restart.Count > 0)
         {
             // If the change lowers the log level, it is still logged.
             var lower = changed.Log.Level < _level ? changed.Log.Level : _level;
             level.MinimumLevel = LevelConvert.ToSerilogLevel(lower);
-            LogChanges(news, loaded.Warnings);
+            LogChanges(externalChanges, loaded.Warnings);
         }
 
         _level = changed.Log.Level;
@@ -63,12 +63,12 @@ internal sealed class ConfigurationReload(
 
     private void LogChanges(ConfigurationChanges changes, IReadOnlyList<string> warnings)
     {
-        foreach (var change in FirstOf(changes.Live))
+        foreach (var change in Truncate(changes.Live))
         {
             logger.ConfigurationChanged(settings.File, change);
         }
 
-        foreach (var change in FirstOf(changes.Restart))
+        foreach (var change in Truncate(changes.Restart))
         {
             logger.ConfigurationNeedsRestart(settings.File, change);
         }
@@ -79,7 +79,7 @@ internal sealed class ConfigurationReload(
         }
     }
 
-    private static IEnumerable<string> FirstOf(IReadOnlyList<string> lines) =>
+    private static IEnumerable<string> Truncate(IReadOnlyList<string> lines) =>
         lines.Count <= LinesMax
             ? lines
             : [.. lines.Take(LinesMax), $"and {lines.Count - LinesMax:N0} more"];

@@ -9,41 +9,45 @@ namespace MesosMock.Hosting;
 /// </summary>
 internal sealed class ConfigurationWatcher : IDisposable
 {
-    /// <summary>The time between two looks at the file.</summary>
+    /// <summary>The time between two polls of the file.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>A shell empties a file before the program that fills it has started.</summary>
     public const int LooksWhileEmpty = 50;
 
-    private readonly SemaphoreSlim _turn = new(1);
-    private readonly Lock _looking = new();
+    private readonly SemaphoreSlim _reloadLock = new(1);
+    private readonly Lock _pollLock = new();
     private readonly string _path;
     private readonly ITimer? _timer;
     private readonly Func<Task> _reload;
     private readonly PosixSignalRegistration? _signal;
-    private (DateTime Time, long Length)? _loaded;
-    private (DateTime Time, long Length)? _seen;
-    private int _equalLooks;
+    private (DateTime Time, long Length)? _loadedStamp;
+    private (DateTime Time, long Length)? _lastStamp;
+    private int _unchangedPolls;
 
     /// <summary>Starts to watch.</summary>
     /// <param name="path">The file.</param>
-    /// <param name="listens">Whether SIGHUP reloads the file as well.</param>
-    /// <param name="time">Clock for the looks.</param>
+    /// <param name="reloadsOnHangUp">Whether SIGHUP reloads the file as well.</param>
+    /// <param name="time">Clock for the polls.</param>
     /// <param name="reload">Reloads the file.</param>
-    public ConfigurationWatcher(string path, bool listens, TimeProvider time, Func<Task> reload)
+    public ConfigurationWatcher(
+        string path, bool reloadsOnHangUp, TimeProvider time, Func<Task> reload)
     {
-        (_path, _reload) = (Path.GetFullPath(path), reload);
+        _path = Path.GetFullPath(path);
+        _reload = reload;
 
         // Pipes and devices can only be read once.
         if (!UserFile.IsDevice(_path))
         {
-            _loaded = _seen = FindStamp();
-            _timer = time.CreateTimer(_ => Look(), null, Interval, Interval);
+            _lastStamp = FindStamp();
+            _loadedStamp = _lastStamp;
+            _timer = time.CreateTimer(_ => Poll(), state: null, Interval, Interval);
         }
 
-        _signal = listens && !OperatingSystem.IsWindows()
-            ? PosixSignalRegistration.Create(PosixSignal.SIGHUP, OnSignal)
-            : null;
+        if (reloadsOnHangUp && !OperatingSystem.IsWindows())
+        {
+            _signal = PosixSignalRegistration.Create(PosixSignal.SIGHUP, OnSignal);
+        }
     }
 
     public void Dispose()
@@ -68,19 +72,30 @@ internal sealed class ConfigurationWatcher : IDisposable
         }
     }
 
-    private void Look()
+    private void Poll()
     {
-        lock (_looking)
+        lock (_pollLock)
         {
             var stamp = FindStamp();
-            (_equalLooks, _seen) = (stamp == _seen ? _equalLooks + 1 : 0, stamp);
-            if (stamp is null || stamp == _loaded
-                || _equalLooks < (stamp.Value.Length == 0 ? LooksWhileEmpty : 1))
+            if (stamp != _lastStamp)
+            {
+                _lastStamp = stamp;
+                _unchangedPolls = 0;
+                return;
+            }
+
+            _unchangedPolls++;
+            if (stamp is null || stamp == _loadedStamp)
             {
                 return;
             }
 
-            _loaded = stamp;
+            if (stamp.Value.Length == 0 && _unchangedPolls < LooksWhileEmpty)
+            {
+                return;
+            }
+
+            _loadedStamp = stamp;
         }
 
         _ = ReloadAsync();
@@ -94,14 +109,14 @@ internal sealed class ConfigurationWatcher : IDisposable
 
     private async Task ReloadAsync()
     {
-        await _turn.WaitAsync().ConfigureAwait(false);
+        await _reloadLock.WaitAsync().ConfigureAwait(false);
         try
         {
             await _reload().ConfigureAwait(false);
         }
         finally
         {
-            _turn.Release();
+            _reloadLock.Release();
         }
     }
 }

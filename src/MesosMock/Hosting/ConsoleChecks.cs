@@ -15,7 +15,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
     private volatile CheckRun[] _runs = [];
     private string? _refusal;
     private CancellationTokenSource? _stop;
-    private Task _looking = Task.CompletedTask;
+    private Task _survey = Task.CompletedTask;
     private bool _isDisposed;
 
     public CheckList? List => _list;
@@ -27,11 +27,11 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
 
     public void Survey(FrameworkId framework)
     {
-        var earlier = _looking;
-        _looking = Task.Run(async () =>
+        var earlier = _survey;
+        _survey = Task.Run(async () =>
         {
             await earlier.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            _list = new(framework, await ListAsync(framework));
+            _list = new CheckList(framework, await ListAsync(framework));
         });
     }
 
@@ -52,17 +52,18 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
     {
         lock (_lock)
         {
-            if (_isDisposed || _runs is [.., { IsOver: false }])
+            var last = _runs.LastOrDefault();
+            if (_isDisposed || last is { IsOver: false })
             {
                 return null;
             }
 
             _stop?.Dispose();
-            _stop = new();
+            _stop = new CancellationTokenSource();
             var token = _stop.Token;
             var run = new CheckRun(check, framework.Info.Name)
             {
-                Number = _runs is [.., var last] ? last.Number + 1 : 1,
+                Number = last is null ? 1 : last.Number + 1,
                 FrameworkId = framework.Id,
                 StartEntry = live.Server.Journal.Last,
             };

@@ -17,7 +17,8 @@ internal static class ConsoleSession
             return null;
         }
 
-        if (TerminalCapabilities.Refuse(Environment.GetEnvironmentVariable("TERM")) is { } reason)
+        var term = Environment.GetEnvironmentVariable("TERM");
+        if (TerminalCapabilities.FindProblem(term) is { } reason)
         {
             notes.WriteLine($"running headless: {reason}");
             return null;

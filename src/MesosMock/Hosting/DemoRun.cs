@@ -38,13 +38,17 @@ internal sealed class DemoRun(
         try
         {
             // The settings of a demo have these rules already.
-            await (settings.IsDemo ? Task.CompletedTask : live.AddAsync(DemoCluster.Rules()));
+            if (!settings.IsDemo)
+            {
+                await live.AddAsync(DemoCluster.Rules());
+            }
+
             await new DemoFramework(CreateOptions(), log.Note).RunAsync(cancellationToken);
         }
         catch (Exception error) when (error is not OperationCanceledException)
         {
             // An error in the demo framework must not stop the mock, but it is logged.
-            log.Broke(error);
+            log.Failed(error);
         }
     }
 
@@ -97,19 +101,18 @@ internal static class DemoCluster
         {
             TaskRules = [.. settings.Cluster.TaskRules, .. Rules()],
         };
-        return settings with
+        if (settings.File is null && !settings.IsCopy)
         {
-            IsDemo = true,
-            Cluster = settings is { File: null, IsCopy: false }
-                ? cluster with
-                {
-                    Capacity = CapacityMode.Finite,
-                    Agents = [cluster.Agents is [{ Hostname: AgentTexts.Loopback }]
-                        ? SmallAgents with { Hostname = AgentTexts.Loopback }
-                        : SmallAgents],
-                }
-                : cluster,
-        };
+            var agents = SmallAgents;
+            if (cluster.Agents is [{ Hostname: AgentTexts.Loopback }])
+            {
+                agents = agents with { Hostname = AgentTexts.Loopback };
+            }
+
+            cluster = cluster with { Capacity = CapacityMode.Finite, Agents = [agents] };
+        }
+
+        return settings with { IsDemo = true, Cluster = cluster };
     }
 
     private static AgentGroupOptions SmallAgents => new()
@@ -142,5 +145,5 @@ internal sealed partial class DemoLog(ILogger logger)
     public partial void Note(string text);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "demo: the framework failed")]
-    public partial void Broke(Exception error);
+    public partial void Failed(Exception error);
 }

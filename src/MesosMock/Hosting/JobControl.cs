@@ -6,8 +6,10 @@ namespace MesosMock.Hosting;
 /// under <c>ssh -t</c> or in a container, a stopped process stays stopped.</summary>
 internal static class JobControl
 {
-    // SIGTSTP in a mask of signals. A shell that controls jobs ignores it; sshd and init do not.
-    private const ulong TerminalStop = 1UL << 19;
+    private const int SigTstp = 20;
+
+    // A shell that controls jobs ignores SIGTSTP; sshd and init do not. Bit 0 stands for signal 1.
+    private const ulong SigTstpMask = 1UL << (SigTstp - 1);
 
     /// <summary>Reads the processes of Linux; false if that is not possible.</summary>
     public static bool HasShell()
@@ -21,7 +23,7 @@ internal static class JobControl
             var ignored = ulong.Parse(
                 FieldOf(parent, "SigIgn"), NumberStyles.HexNumber, CultureInfo.InvariantCulture);
             return FieldOf(parent, "NSsid") == FieldOf(own, "NSsid")
-                && (ignored & TerminalStop) != 0;
+                && (ignored & SigTstpMask) != 0;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException
             or FormatException)
@@ -34,7 +36,16 @@ internal static class JobControl
     private static string[] StatusOf(string process) =>
         File.ReadAllLines($"/proc/{process}/status");
 
-    private static string FieldOf(string[] status, string name) =>
-        Array.Find(status, line => line.StartsWith($"{name}:", StringComparison.Ordinal))
-            ?.Split('\t')[1] ?? throw new FormatException($"{name} is missing");
+    private static string FieldOf(string[] status, string name)
+    {
+        var field = status.FirstOrDefault(
+            line => line.StartsWith($"{name}:", StringComparison.Ordinal));
+        if (field is null)
+        {
+            throw new FormatException($"{name} is missing");
+        }
+
+        // A tab separates the name from the value.
+        return field.Split('\t')[1];
+    }
 }

@@ -7,7 +7,7 @@ internal static class KeyLines
     private static readonly string[] ConsoleWords =
         ["quit", "q", "log", "demo", "theme", "readonly", "pane", "scenario"];
 
-    private static readonly IReadOnlyList<Pane> Panes = PaneTable.Create(new());
+    private static readonly IReadOnlyList<Pane> Panes = PaneTable.Create(new ConsoleSources());
 
     /// <summary>Adds warnings about the table, which only the console can judge.</summary>
     public static LoadedConfiguration Check(LoadedConfiguration loaded)
@@ -45,20 +45,21 @@ internal static class KeyLines
                 : $"unknown name {name}{NearestName.Suggest(name, known.Distinct())}";
         }
 
-        if (ConsoleWords.Contains(line.Split(' ')[0])
-            || Panes.Any(pane => pane.IsCalled(line.Split('/')[0].Trim())))
+        var words = line.Split(' ');
+        var beforeFilter = line.Split('/')[0].Trim();
+        if (ConsoleWords.Contains(words[0]) || Panes.Any(pane => pane.IsCalled(beforeFilter)))
         {
             return null;
         }
 
         // Only the console can replace these words by IDs.
-        var action = string.Join(
-            ' ', line.Split(' ').Select(word => word is "selected" or "marked" ? "all" : word));
+        var actionWords = words.Select(word => word is "selected" or "marked" ? "all" : word);
+        var action = string.Join(' ', actionWords);
         if (ActionCatalogue.Read(action, out _) is not { } info)
         {
             var names = ActionCatalogue.Infos.Select(info => info.Name);
-            return "unknown action"
-                + NearestName.Suggest(string.Join(' ', line.Split(' ').Take(2)), names);
+            var nounAndVerb = string.Join(' ', words.Take(2));
+            return "unknown action" + NearestName.Suggest(nounAndVerb, names);
         }
 
         return ActionLines.FindPairProblem(action, info);

@@ -11,7 +11,7 @@ namespace MesosMock.Hosting;
 /// <summary>Sets up Serilog for the logging interfaces of .NET.</summary>
 internal static class LoggerFactoryBuilder
 {
-    private const long FileBytesMax = 100 << 20;
+    private const long FileBytesMax = 100 * 1024 * 1024;
     private const int FilesMax = 31;
 
     public const string LineTemplate =
@@ -38,19 +38,19 @@ internal static class LoggerFactoryBuilder
         var screen = new LoggerConfiguration()
             .WriteTo.Sink(console ?? CreateStandardError())
             .MinimumLevel.ControlledBy(level)
-            .Filter.ByExcluding(IsOfAbort)
+            .Filter.ByExcluding(IsAbortedConnection)
             .Enrich.With<SafeProperties>()
             .CreateLogger();
         if (settings.File is not { } path)
         {
-            return new(screen, screen, null);
+            return new RunLoggers(logger: screen, screen, file: null);
         }
 
         CheckIsWritable(path);
         var watch = new LogFileWatch(screen, path);
         var both = new LoggerConfiguration()
             .MinimumLevel.ControlledBy(level)
-            .Filter.ByExcluding(IsOfAbort)
+            .Filter.ByExcluding(IsAbortedConnection)
             .Enrich.With<SafeProperties>()
             .WriteTo.Logger(screen)
             .WriteTo.Fallible(
@@ -65,7 +65,7 @@ internal static class LoggerFactoryBuilder
                     retainedFileCountLimit: FilesMax),
                 watch)
             .CreateLogger();
-        return new(both, screen, watch);
+        return new RunLoggers(both, screen, watch);
     }
 
     private static QueuedLogSink CreateStandardError() => new(new LoggerConfiguration()
@@ -76,8 +76,8 @@ internal static class LoggerFactoryBuilder
             standardErrorFromLevel: LogEventLevel.Verbose)
         .CreateLogger());
 
-    /// <summary>The web server tells of each connection that a fault resets on purpose.</summary>
-    private static bool IsOfAbort(LogEvent entry) => entry.MessageTemplate.Text
+    /// <summary>The web server logs each connection that a fault resets on purpose.</summary>
+    private static bool IsAbortedConnection(LogEvent entry) => entry.MessageTemplate.Text
         .EndsWith("the application aborted the connection.", StringComparison.Ordinal);
 
     /// <summary>The file sink opens its file late and hides errors, so check here.</summary>
@@ -86,9 +86,9 @@ internal static class LoggerFactoryBuilder
         var probe = $"{path}.{Environment.ProcessId}.probe";
         try
         {
-            _ = Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path)) ?? ".");
+            Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path)) ?? ".");
             using var file = new FileStream(
-                probe, FileMode.Create, FileAccess.Write, FileShare.None, 1,
+                probe, FileMode.Create, FileAccess.Write, FileShare.None, bufferSize: 1,
                 FileOptions.DeleteOnClose);
         }
         catch (Exception error) when (error is UnauthorizedAccessException or IOException)
@@ -105,7 +105,7 @@ internal sealed class RunLoggers(Logger logger, Logger screen, LogFileWatch? fil
     private readonly SerilogLoggerFactory _factory = new(logger, dispose: true);
 
     /// <summary>Whether writing to the log file has failed.</summary>
-    public bool HasBrokenFile => file?.IsBroken == true;
+    public bool HasBrokenFile => file is { IsBroken: true };
 
     public Microsoft.Extensions.Logging.ILogger CreateLogger(string categoryName) =>
         _factory.CreateLogger(categoryName);
@@ -142,10 +142,16 @@ internal sealed class SafeProperties : ILogEventEnricher
         List<LogEventProperty>? changed = null;
         foreach (var (name, value) in logEvent.Properties)
         {
-            if (value is ScalarValue { Value: string text } && SafeText.Of(text) is var safe
-                && !ReferenceEquals(safe, text))
+            if (value is not ScalarValue { Value: string text })
             {
-                (changed ??= []).Add(new(name, new ScalarValue(safe)));
+                continue;
+            }
+
+            var safe = SafeText.Of(text);
+            if (!ReferenceEquals(safe, text))
+            {
+                changed ??= [];
+                changed.Add(new LogEventProperty(name, new ScalarValue(safe)));
             }
         }
 
@@ -209,7 +215,7 @@ internal sealed class ConsoleLogSink(ConsoleHost host) : ILogEventSink
         var error = logEvent.Exception is { } exception
             ? $": {exception.GetType().Name}: {exception.Message}"
             : "";
-        host.Log(new(
+        host.Log(new LogLine(
             TimeOnly.FromDateTime(logEvent.Timestamp.DateTime),
             logEvent.Level switch
             {

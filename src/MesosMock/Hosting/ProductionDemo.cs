@@ -9,6 +9,7 @@ namespace MesosMock.Hosting;
 internal sealed class ProductionDemo : IDisposable
 {
     private const string Operator = "operator";
+    private const int AnyFreePort = 0;
     private const int SecretLength = 32;
 
     private const string Acls = """
@@ -26,7 +27,7 @@ internal sealed class ProductionDemo : IDisposable
 
     private readonly PrivateFolder _folder = new();
     private string? _credentialFile;
-    private bool _hasOwnAcls;
+    private bool _usesDemoAcls;
 
     /// <summary>Runs the mock until it is stopped; a <see cref="Runner"/>.</summary>
     public static async Task<int> RunAsync(Settings settings, CancellationToken cancellationToken)
@@ -39,34 +40,37 @@ internal sealed class ProductionDemo : IDisposable
     /// <exception cref="IOException">There is no place for temporary files.</exception>
     public MasterServerOptions Complete(MasterServerOptions server)
     {
-        var (cluster, rules) = (server.Cluster, server.Authentication);
-        _hasOwnAcls = cluster.Acls is null;
+        var cluster = server.Cluster;
+        var authentication = server.Authentication;
+        _usesDemoAcls = cluster.Acls is null;
         return server with
         {
             Cluster = cluster with
             {
-                FollowerPorts = cluster.FollowerPorts is [] ? [0, 0] : cluster.FollowerPorts,
+                FollowerPorts = cluster.FollowerPorts is []
+                    ? [AnyFreePort, AnyFreePort]
+                    : cluster.FollowerPorts,
                 Acls = cluster.Acls ?? Acls,
 
                 // An export names the keys with empty values as left out.
                 ChangedKeys =
                 [
-                    .. ((string[])["tls.enabled", "master.credentials"])
-                        .Select(key => KeyValuePair.Create(key, "")),
+                    KeyValuePair.Create("tls.enabled", ""),
+                    KeyValuePair.Create("master.credentials", ""),
                     .. cluster.ChangedKeys ?? [],
                 ],
             },
             Tls = server.Tls.IsEnabled
                 ? server.Tls
                 : new() { IsEnabled = true, AuthorityFile = _folder.PathOf("ca.pem") },
-            Authentication = rules with
+            Authentication = authentication with
             {
                 AuthenticatesFrameworks = true,
                 AuthenticatesReadWrite = true,
                 AuthenticatesReadOnly = true,
-                Credentials = rules.Credentials is []
+                Credentials = authentication.Credentials is []
                     ? [CreateCredential(DemoOptions.NameDefault), CreateCredential(Operator)]
-                    : rules.Credentials,
+                    : authentication.Credentials,
             },
         };
     }
@@ -76,15 +80,21 @@ internal sealed class ProductionDemo : IDisposable
     public string WriteCredential(ClientSetup setup) =>
         _credentialFile ??= _folder.Write(Operator, $"{setup.CredentialOf(Operator)}\n");
 
-    /// <summary>Tells how to get in. The secret is in a file, since these lines may be logged.
+    /// <summary>Tells how to connect. The secret is in a file, since these lines may be logged.
     /// </summary>
     public IEnumerable<string> Lines(ClientSetup setup)
     {
         var file = WriteCredential(setup);
-        var (url, authority) = (setup.Masters[0], Quote($"{setup.CaFile}"));
-        var (ctlCertificate, curlCertificate) = setup.CertFile is { } path
-            ? ($" MESOSMOCK_CERT_FILE={Quote(path)}", $" --cert {Quote(path)}")
-            : ("", "");
+        var url = setup.Masters[0];
+        var authority = Quote($"{setup.CaFile}");
+        var ctlCertificate = "";
+        var curlCertificate = "";
+        if (setup.CertFile is { } path)
+        {
+            ctlCertificate = $" MESOSMOCK_CERT_FILE={Quote(path)}";
+            curlCertificate = $" --cert {Quote(path)}";
+        }
+
         yield return $"for ctl, console and a browser, principal:secret is in {file}";
         yield return "to try it in another terminal:";
         yield return $"  export MESOSMOCK_URL={url} MESOSMOCK_CA_FILE={authority} "
@@ -92,7 +102,7 @@ internal sealed class ProductionDemo : IDisposable
         yield return "  mesosmock ctl master failover";
         yield return $"  curl --cacert {authority}{curlCertificate} -u \"$(cat {Quote(file)})\" "
             + $"--location-trusted {url}/state-summary";
-        if (_hasOwnAcls)
+        if (_usesDemoAcls)
         {
             yield return "the ACLs forbid frameworks the role finance, and tasks the user root";
         }
@@ -102,7 +112,7 @@ internal sealed class ProductionDemo : IDisposable
 
     private static string Quote(string word) => TerminalLines.Join([word]);
 
-    // Not from the seed, which is no secret.
+    // The secret is not drawn from the seed, because the seed is public.
     private static KeyValuePair<string, string> CreateCredential(string principal) =>
         new(principal, RandomNumberGenerator.GetHexString(SecretLength, lowercase: true));
 }

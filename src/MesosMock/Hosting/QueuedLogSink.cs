@@ -13,7 +13,7 @@ internal sealed class QueuedLogSink : ILogEventSink, IDisposable
     public const int LinesMax = 10_000;
 
     // At the end, the rest is given up if the reader takes no line for so long.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StallTimeout = TimeSpan.FromSeconds(1);
 
     private readonly BlockingCollection<LogEvent> _queue = new(LinesMax);
     private readonly CancellationTokenSource _end = new();
@@ -25,7 +25,7 @@ internal sealed class QueuedLogSink : ILogEventSink, IDisposable
     public QueuedLogSink(Logger target)
     {
         _target = target;
-        _writer = new(Write) { IsBackground = true, Name = "log" };
+        _writer = new Thread(Write) { IsBackground = true, Name = "log" };
         _writer.Start();
     }
 
@@ -40,10 +40,12 @@ internal sealed class QueuedLogSink : ILogEventSink, IDisposable
     public void Dispose()
     {
         _end.Cancel();
-        for (var before = -1L; before != Interlocked.Read(ref _written);)
+        while (true)
         {
-            before = Interlocked.Read(ref _written);
-            if (_writer.Join(Patience))
+            var writtenBefore = Interlocked.Read(ref _written);
+            var hasEnded = _writer.Join(StallTimeout);
+            var isStalled = Interlocked.Read(ref _written) == writtenBefore;
+            if (hasEnded || isStalled)
             {
                 return;
             }
@@ -56,11 +58,20 @@ internal sealed class QueuedLogSink : ILogEventSink, IDisposable
         {
             _target.Write(line);
             Interlocked.Increment(ref _written);
-            if (_queue.Count == 0 && Interlocked.Exchange(ref _dropped, 0) is > 0 and var count)
+            if (_queue.Count == 0)
             {
-                _target.Warning(
-                    "{Count} log lines were dropped: standard error was read too slowly", count);
+                ReportDropped();
             }
+        }
+    }
+
+    private void ReportDropped()
+    {
+        var count = Interlocked.Exchange(ref _dropped, 0);
+        if (count > 0)
+        {
+            _target.Warning(
+                "{Count} log lines were dropped: standard error was read too slowly", count);
         }
     }
 

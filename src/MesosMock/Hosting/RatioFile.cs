@@ -11,9 +11,7 @@ internal sealed class RatioFile(string path)
 
     /// <summary>Updates rows with the values that were saved here.</summary>
     public IReadOnlyList<ConfigurationRow> AsSaved(IReadOnlyList<ConfigurationRow> rows) =>
-        [.. rows.Select(row => _saved.TryRemove(row.Path, out var value)
-            ? row with { Value = value }
-            : row)];
+        [.. rows.Select(ConsumeSavedValue)];
 
     /// <summary>Writes the values that differ from the file.</summary>
     /// <exception cref="IOException">The file cannot be read or written.</exception>
@@ -23,10 +21,11 @@ internal sealed class RatioFile(string path)
         var document = Read(bytes);
         var before = document.Text;
         var saved = new List<KeyValuePair<string, string>>();
-        foreach (var (key, value, standard) in ratios)
+        foreach (var (key, value, defaultValue) in ratios)
         {
             var written = document.Find(key.Split('.'));
-            if ((Read(written, standard) ?? standard) != value)
+            var valueInFile = Read(written, defaultValue) ?? defaultValue;
+            if (valueInFile != value)
             {
                 document = WithValue(document, key, TextOf(value, written));
                 saved.Add(new(key, OptionTypes.Emulated(value).Format(value)));
@@ -43,6 +42,9 @@ internal sealed class RatioFile(string path)
             _saved[key] = value;
         }
     }
+
+    private ConfigurationRow ConsumeSavedValue(ConfigurationRow row) =>
+        _saved.TryRemove(row.Path, out var value) ? row with { Value = value } : row;
 
     private TomlDocument Read(byte[] bytes)
     {
@@ -76,10 +78,16 @@ internal sealed class RatioFile(string path)
     }
 
     /// <returns>The value; null if it is missing or invalid.</returns>
-    private static RatioValue? Read(TomlValue? value, RatioValue like) =>
-        value is not null && OptionTypes.Emulated(like).Convert(value, out var written) is null
-            ? written
-            : null;
+    private static RatioValue? Read(TomlValue? written, RatioValue example)
+    {
+        if (written is null)
+        {
+            return null;
+        }
+
+        var error = OptionTypes.Emulated(example).Convert(written, out var value);
+        return error is null ? value : null;
+    }
 
     /// <summary>
     /// Ratios are floats, so 1 becomes 1.0. Delays are floats as well, except for distributions and

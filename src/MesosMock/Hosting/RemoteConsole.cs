@@ -6,10 +6,12 @@ namespace MesosMock.Hosting;
 /// closes.</summary>
 internal static class RemoteConsole
 {
+    private const ulong UnknownSeed = 0;
+
     /// <summary>Runs the console until the user quits.</summary>
     /// <param name="settings">Settings of the console.</param>
     /// <param name="address">Address of the mock.</param>
-    /// <param name="access">How to get in there.</param>
+    /// <param name="access">Credentials and certificates for it.</param>
     /// <param name="errors">Gets one line if no console can be opened.</param>
     /// <param name="cancellationToken">Cancelled by SIGINT and SIGTERM.</param>
     /// <returns>The exit code.</returns>
@@ -20,7 +22,8 @@ internal static class RemoteConsole
         TextWriter errors,
         CancellationToken cancellationToken)
     {
-        if (TerminalCapabilities.Refuse(Environment.GetEnvironmentVariable("TERM")) is { } reason)
+        var term = Environment.GetEnvironmentVariable("TERM");
+        if (TerminalCapabilities.FindProblem(term) is { } reason)
         {
             errors.WriteLine($"mesosmock: cannot open a console: {reason}; "
                 + "mesosmock ctl works without one");
@@ -43,9 +46,9 @@ internal static class RemoteConsole
                 IsRemote = true,
                 Themes = ThemeNames.All,
             };
-            if (await OpenAsync(
-                settings, facts, client, (address, access), cancellationToken)
-                is not { } fault)
+            var fault =
+                await OpenAsync(settings, facts, client, (address, access), cancellationToken);
+            if (fault is null)
             {
                 return ExitCodes.Good;
             }
@@ -84,7 +87,7 @@ internal static class RemoteConsole
             or ControlException { Status: not 401 })
         {
             // Another server answers; the console reports that.
-            return 0;
+            return UnknownSeed;
         }
     }
 
@@ -124,7 +127,7 @@ internal static class RemoteConsole
             or OperationCanceledException)
         {
             // The mock is gone again. The console reports that, and notices the next restart.
-            console.BeginRun(0);
+            console.BeginRun(UnknownSeed);
         }
     }
 }

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using MesosMock.Server.Control;
 using MesosMock.Server.Processes;
+using Microsoft.Extensions.Logging;
 using Serilog.Core;
 using Serilog.Extensions.Logging;
 
@@ -11,8 +12,8 @@ namespace MesosMock.Hosting;
 /// <summary>The composition root: creates and starts all parts of a run.</summary>
 internal static class RunCommand
 {
-    // Milliseconds. A terminal that does not read must not block the end of the process.
-    private const int LastLinePatience = 300;
+    // A terminal that does not read must not block the end of the process.
+    private const int LastLineTimeoutMilliseconds = 300;
 
     /// <summary>Runs the mock master until it is stopped; a <see cref="Runner"/>.</summary>
     public static Task<int> RunAsync(Settings settings, CancellationToken cancellationToken) =>
@@ -22,7 +23,7 @@ internal static class RunCommand
     public static async Task<int> RunAsync(
         Settings settings, ProductionDemo? production, CancellationToken cancellationToken)
     {
-        await using var output = StandardStream.Error(LastLinePatience);
+        await using var output = StandardStream.Error(LastLineTimeoutMilliseconds);
         if (MockAddress.FindTokenProblem(MockAddress.Token) is { } problem)
         {
             output.WriteLine($"MESOSMOCK_TOKEN: {problem}");
@@ -86,12 +87,11 @@ internal static class RunCommand
         // Open the console first, so that its first frame appears at once.
         using var notes = new StringWriter();
         using var console = ConsoleSession.Open(settings, notes);
-        using var signals = console is not null && OperatingSystem.IsLinux()
-            ? new ConsoleSignals(console, stop.Cancel)
-            : null;
+        using IDisposable? signals = HandleSignals(console, stop.Cancel);
 
         // Without a console, SIGHUP reloads the configuration file if there is one.
-        using var hangUp = console is not null || settings.File is null ? new HangUp(stop) : null;
+        var reloadsOnHangUp = console is null && settings.File is not null;
+        using var hangUp = reloadsOnHangUp ? null : new HangUp(stop);
         var sink = console is null ? null : new ConsoleLogSink(console);
         var level = new LoggingLevelSwitch(LevelConvert.ToSerilogLevel(settings.Log.Level));
         using var loggers = LoggerFactoryBuilder.Create(settings.Log, level, sink);
@@ -101,8 +101,7 @@ internal static class RunCommand
         var start = time.GetTimestamp();
         var checkHost = new TaskCompletionSource<ICheckHost>(
             TaskCreationOptions.RunContinuationsAsynchronously);
-        var options = OptionsOf(settings, ratios) with { Checks = checkHost.Task };
-        options = production?.Complete(options) ?? options;
+        var options = OptionsOf(settings, ratios, checkHost.Task, production);
         await using var server = await MasterServer.StartAsync(options, loggers, time);
         using var setup = new ClientSetup(options, server);
         using var announcement =
@@ -112,23 +111,12 @@ internal static class RunCommand
         using var watcher = Watch(settings, ratios, live, level, loggers, console is null);
         announcement.WriteForScripts();
         server.BeginRecord();
-        if (console is null)
-        {
-            output.Write(notes.ToString());
-            announcement.Lines().ToList().ForEach(output.WriteLine);
-        }
-        else
-        {
-            announcement.LogAccess(loggers.CreateLogger("MesosMock"));
-            string[] warnings = settings.Cluster.RunsTasks
-                ? [RealTaskSetup.Warning, .. settings.Warnings]
-                : [.. settings.Warnings];
-            ConsoleSession.Warn(console, warnings, loggers.CreateLogger("MesosMock"));
-        }
-
+        var logger = loggers.CreateLogger("MesosMock");
+        output.Write(notes.ToString());
+        Announce(announcement, settings, console, output, logger);
         if (server.IsControlOpen)
         {
-            loggers.CreateLogger("MesosMock").ControlIsOpen();
+            logger.ControlIsOpen();
         }
 
         if (settings.IsDemo)
@@ -136,55 +124,112 @@ internal static class RunCommand
             demo.Start();
         }
 
-        await using var checks = new ConsoleChecks(new(server, setup, options, time));
+        await using var checks = new ConsoleChecks(new LiveChecks(server, setup, options, time));
         checkHost.SetResult(checks);
         console?.OfferChecks(checks);
         console?.OfferDemo(demo.Start);
         console?.Attach(server.Console, server.Traffic, server.Journal, announcement.Url);
-        var quit = console is null ? null : ConsoleSession.WaitForQuitAsync(console, error =>
-        {
-            (signals as IDisposable)?.Dispose();
-            sink?.Redirect(output);
-            loggers.CreateLogger("MesosMock").ConsoleBroke(error, announcement.Url);
-        });
+        var quit = console is null ? null : ConsoleSession.WaitForQuitAsync(console, GoOnHeadless);
         Task?[] ends = [quit, owner?.WaitForExitAsync(stop.Token)];
         if (await WaitForEndAsync(server, ends, stop.Token) is { } fault)
         {
-            return (ExitCodes.Internal, $"stopped by an internal error: {fault.GetType().Name}: "
-                + fault.Message.ReplaceLineEndings(" "));
+            return (ExitCodes.Internal, DescribeInternalError(fault));
         }
 
         await checks.DisposeAsync();
         demo.Stop();
         await server.DisposeAsync();
-        var summary = RunSummary.Describe(time.GetElapsedTime(start), server.Summary);
-        return Conclude(
-            summary, server.Findings, settings, server.HasBrokenFiles || loggers.HasBrokenFile);
+        return Conclude(server, time.GetElapsedTime(start), settings, loggers);
+
+        void GoOnHeadless(Exception error)
+        {
+            signals?.Dispose();
+            sink?.Redirect(output);
+            logger.ConsoleBroke(error, announcement.Url);
+        }
     }
 
-    private static MasterServerOptions OptionsOf(Settings settings, RatioFile? ratios) =>
-        settings.Server with
+    private static ConsoleSignals? HandleSignals(ConsoleHost? console, Action stop)
+    {
+        if (console is null || !OperatingSystem.IsLinux())
+        {
+            return null;
+        }
+
+        return new ConsoleSignals(console, stop);
+    }
+
+    private static MasterServerOptions OptionsOf(
+        Settings settings, RatioFile? ratios, Task<ICheckHost> checks, ProductionDemo? production)
+    {
+        var options = settings.Server with
         {
             ControlToken = settings.Server.ControlToken ?? MockAddress.Token,
             SaveRatios = ratios is null ? null : ratios.Save,
             LogFile = settings.Log.File,
             BeginsRecordLater = true,
             Cluster = settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) },
+            Checks = checks,
         };
+        return production is null ? options : production.Complete(options);
+    }
+
+    private static void Announce(
+        Announcement announcement,
+        Settings settings,
+        ConsoleHost? console,
+        TextWriter output,
+        ILogger logger)
+    {
+        if (console is null)
+        {
+            announcement.Lines().ToList().ForEach(output.WriteLine);
+            return;
+        }
+
+        announcement.LogAccess(logger);
+        List<string> warnings = [.. settings.Warnings];
+        if (settings.Cluster.RunsTasks)
+        {
+            warnings.Insert(0, RealTaskSetup.Warning);
+        }
+
+        ConsoleSession.Warn(console, warnings, logger);
+    }
+
+    private static string DescribeInternalError(Exception error) =>
+        $"stopped by an internal error: {error.GetType().Name}: "
+        + error.Message.ReplaceLineEndings(" ");
 
     /// <returns>The exit code, and the findings that fail the run above its summary.</returns>
     private static (int ExitCode, string LastLines) Conclude(
-        string summary, LintView lint, Settings settings, bool hasBrokenFile)
+        MasterServer server, TimeSpan uptime, Settings settings, RunLoggers loggers)
     {
-        string[] failures = settings.FailOn is { } least
-            ? [.. lint.From(least).Select(finding => SafeText.Of(
-                $"{Severities.NameOf(finding.Severity)} {finding.Rule}: {finding.Message}"))]
-            : [];
-        summary += lint.Findings.Count > 0 ? $"; lint: {lint.Summarize()}" : "";
-        summary += hasBrokenFile ? "; a file is incomplete, see the log" : "";
-        return (
-            hasBrokenFile || failures.Length > 0 ? ExitCodes.Refused : ExitCodes.Good,
-            string.Join(Environment.NewLine, [.. failures, summary]));
+        var summary = RunSummary.Describe(uptime, server.Summary);
+        var lint = server.Findings;
+        if (lint.Findings.Count > 0)
+        {
+            summary += $"; lint: {lint.Summarize()}";
+        }
+
+        var hasBrokenFile = server.HasBrokenFiles || loggers.HasBrokenFile;
+        if (hasBrokenFile)
+        {
+            summary += "; a file is incomplete, see the log";
+        }
+
+        List<string> failures = [];
+        if (settings.FailOn is { } least)
+        {
+            foreach (var finding in lint.From(least))
+            {
+                var severity = Severities.NameOf(finding.Severity);
+                failures.Add(SafeText.Of($"{severity} {finding.Rule}: {finding.Message}"));
+            }
+        }
+
+        var exitCode = hasBrokenFile || failures.Count > 0 ? ExitCodes.Refused : ExitCodes.Good;
+        return (exitCode, string.Join(Environment.NewLine, [.. failures, summary]));
     }
 
     /// <returns>Null without an id, or if there is no such process.</returns>
@@ -217,7 +262,7 @@ internal static class RunCommand
         LiveConfiguration live,
         LoggingLevelSwitch level,
         RunLoggers loggers,
-        bool listens)
+        bool isHeadless)
     {
         if (settings is not { File: { } path, Read: { } read } || ratios is null)
         {
@@ -230,6 +275,6 @@ internal static class RunCommand
             Read = read,
             Reconfigure = live.ApplyAsync,
         };
-        return new(path, listens, TimeProvider.System, reload.ReloadAsync);
+        return new ConfigurationWatcher(path, isHeadless, TimeProvider.System, reload.ReloadAsync);
     }
 }

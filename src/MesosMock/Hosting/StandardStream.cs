@@ -8,29 +8,39 @@ namespace MesosMock.Hosting;
 /// Standard output or standard error. The streams of .NET change the keyboard mode of the terminal
 /// at the first write, never restore it, and block if the terminal does not read.
 /// </summary>
-internal sealed class StandardStream(int file, int patience) : SequentialStream(FileAccess.Write)
+internal sealed class StandardStream(int file, int timeout) : SequentialStream(FileAccess.Write)
 {
-    public static StreamWriter Output() => Open(1, -1, System.Console.OpenStandardOutput);
+    private const int OutputFile = 1;
+    private const int ErrorFile = 2;
+
+    public static StreamWriter Output() =>
+        Open(OutputFile, Timeout.Infinite, System.Console.OpenStandardOutput);
 
     /// <summary>Opens standard error.</summary>
-    /// <param name="patience">
+    /// <param name="timeout">
     /// Timeout in milliseconds for a reader that does not read; the rest is lost then. -1 waits
     /// forever.
     /// </param>
-    public static StreamWriter Error(int patience = -1) =>
-        Open(2, patience, System.Console.OpenStandardError);
+    public static StreamWriter Error(int timeout = Timeout.Infinite) =>
+        Open(ErrorFile, timeout, System.Console.OpenStandardError);
 
     /// <summary>Makes a console of Windows show UTF-8, until the result is disposed.</summary>
-    public static IDisposable? UseUtf8() => OperatingSystem.IsWindows()
-        && !(System.Console.IsOutputRedirected && System.Console.IsErrorRedirected)
-            ? new CodePage()
-            : null;
+    public static IDisposable? UseUtf8()
+    {
+        if (!OperatingSystem.IsWindows())
+        {
+            return null;
+        }
+
+        var isRedirected = System.Console.IsOutputRedirected && System.Console.IsErrorRedirected;
+        return isRedirected ? null : new CodePage();
+    }
 
     public override void Write(ReadOnlySpan<byte> buffer)
     {
         while (buffer.Length > 0)
         {
-            if (NativeTerminal.Wait(file, NativeTerminal.PollOut, patience) == 0)
+            if (NativeTerminal.Wait(file, NativeTerminal.PollOut, timeout) == 0)
             {
                 return;
             }
@@ -50,18 +60,19 @@ internal sealed class StandardStream(int file, int patience) : SequentialStream(
         }
     }
 
-    private static StreamWriter Open(int file, int patience, Func<Stream> elsewhere) =>
-        new(OperatingSystem.IsLinux() ? new StandardStream(file, patience) : elsewhere())
-        {
-            AutoFlush = true,
-        };
+    private static StreamWriter Open(int file, int timeout, Func<Stream> openDefault)
+    {
+        var stream = OperatingSystem.IsLinux() ? new StandardStream(file, timeout) : openDefault();
+        return new StreamWriter(stream) { AutoFlush = true };
+    }
 
     /// <summary>The code page belongs to the window, and outlives the process.</summary>
     private sealed class CodePage : IDisposable
     {
         private readonly Encoding _before = System.Console.OutputEncoding;
 
-        public CodePage() => System.Console.OutputEncoding = new UTF8Encoding(false);
+        public CodePage() => System.Console.OutputEncoding =
+            new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
 
         public void Dispose() => System.Console.OutputEncoding = _before;
     }

@@ -9,14 +9,19 @@ internal static class TerminalCapabilities
     /// <summary>Explains why no console can be opened here.</summary>
     /// <param name="term">The variable TERM.</param>
     /// <returns>The reason; null if a console is possible.</returns>
-    public static string? Refuse(string? term)
+    public static string? FindProblem(string? term)
     {
         if (System.Console.IsInputRedirected || System.Console.IsOutputRedirected)
         {
             return "there is no terminal";
         }
 
-        return OperatingSystem.IsWindows() ? null : term switch
+        if (OperatingSystem.IsWindows())
+        {
+            return null;
+        }
+
+        return term switch
         {
             null or "" => "TERM is not set",
             "dumb" => "TERM is dumb",
@@ -45,11 +50,14 @@ internal static class TerminalCapabilities
             return ColorDepth.TrueColor;
         }
 
-        return term.Contains("256color", StringComparison.Ordinal)
-            ? ColorDepth.Indexed256
-            : term.Contains("mono", StringComparison.Ordinal) || term.StartsWith("vt", default)
-                ? ColorDepth.Mono
-                : ColorDepth.Ansi16;
+        if (term.Contains("256color", StringComparison.Ordinal))
+        {
+            return ColorDepth.Indexed256;
+        }
+
+        var isMono = term.Contains("mono", StringComparison.Ordinal)
+            || term.StartsWith("vt", StringComparison.Ordinal);
+        return isMono ? ColorDepth.Mono : ColorDepth.Ansi16;
     }
 
     public static bool IsAscii(Func<string, string?> variable)

@@ -74,6 +74,7 @@ internal sealed class TerminalGuard : IDisposable
 internal sealed class TerminalKeeper : ITerminalKeeper
 {
     private const int StandardOutput = 1;
+    private const int OwnProcessGroup = 0;
     private const int FlushesMax = 5;
 
     private static readonly TimeSpan WriteTimeMax = TimeSpan.FromMilliseconds(300);
@@ -108,18 +109,27 @@ internal sealed class TerminalKeeper : ITerminalKeeper
         }
     }
 
-    public bool WaitForInput(TimeSpan patience)
+    public bool WaitForInput(TimeSpan timeout)
     {
         return NativeTerminal.Wait(
-            _file, NativeTerminal.PollIn, (int)patience.TotalMilliseconds) > 0;
+            _file, NativeTerminal.PollIn, (int)timeout.TotalMilliseconds) > 0;
     }
 
     public bool? TryWrite(string text)
     {
         lock (_lock)
         {
-            return _file < 0 ? null
-                : _isTaken && WriteAll(Encoding.UTF8.GetBytes(text), WriteTimeMax);
+            if (_file < 0)
+            {
+                return null;
+            }
+
+            if (!_isTaken)
+            {
+                return false;
+            }
+
+            return WriteAll(Encoding.UTF8.GetBytes(text), WriteTimeMax);
         }
     }
 
@@ -141,7 +151,7 @@ internal sealed class TerminalKeeper : ITerminalKeeper
             if (_isTaken)
             {
                 _isTaken = false;
-                WriteOff();
+                TurnModesOff();
                 _settings?.Restore(_file);
             }
         }
@@ -158,7 +168,7 @@ internal sealed class TerminalKeeper : ITerminalKeeper
             context.Cancel = true;
             continued.Set();
         });
-        _ = NativeTerminal.Kill(0, NativeTerminal.SignalStop);
+        _ = NativeTerminal.Kill(OwnProcessGroup, NativeTerminal.SignalStop);
         continued.Wait();
     }
 
@@ -173,7 +183,7 @@ internal sealed class TerminalKeeper : ITerminalKeeper
             // Only new settings wake the thread that is still writing and holds the lock.
             _ = NativeTerminal.Flush(_file, NativeTerminal.FlushOutput);
             _settings?.Restore(_file);
-            _ = Thread.Yield();
+            Thread.Yield();
         }
 
         GiveBack();
@@ -183,7 +193,7 @@ internal sealed class TerminalKeeper : ITerminalKeeper
     {
         AppDomain.CurrentDomain.ProcessExit -= OnExit;
         AppDomain.CurrentDomain.UnhandledException -= OnExit;
-        OnExit(null, EventArgs.Empty);
+        OnExit(sender: null, EventArgs.Empty);
     }
 
     private void OnExit(object? sender, EventArgs arguments)
@@ -192,14 +202,14 @@ internal sealed class TerminalKeeper : ITerminalKeeper
         Interlocked.Exchange(ref _guard, null)?.Dispose();
     }
 
-    private void WriteOff()
+    private void TurnModesOff()
     {
         var off = Encoding.ASCII.GetBytes(TerminalModes.Off);
         if (!WriteAll(off, LeaveTimeMax))
         {
             // The terminal does not read. Unsent data would block the change of the settings.
             _ = NativeTerminal.Flush(_file, NativeTerminal.FlushOutput);
-            _ = WriteAll(off, LeaveTimeMax);
+            WriteAll(off, LeaveTimeMax);
         }
     }
 
@@ -216,14 +226,15 @@ internal sealed class TerminalKeeper : ITerminalKeeper
                 continue;
             }
 
+            var error = Marshal.GetLastPInvokeError();
+            var canRetry = error is NativeTerminal.Interrupted or NativeTerminal.TryAgain;
             var left = timeMax - Stopwatch.GetElapsedTime(start);
-            if (left <= TimeSpan.Zero || Marshal.GetLastPInvokeError()
-                is not (NativeTerminal.Interrupted or NativeTerminal.TryAgain))
+            if (!canRetry || left <= TimeSpan.Zero)
             {
                 return false;
             }
 
-            _ = NativeTerminal.Wait(
+            NativeTerminal.Wait(
                 _file, NativeTerminal.PollOut, (int)left.TotalMilliseconds + 1);
         }
 
@@ -247,10 +258,12 @@ internal static class TerminalModes
 /// <summary>The saved settings of a terminal.</summary>
 internal sealed class TerminalSettings
 {
+    // The layout of struct termios: four flag words, the line discipline, the control characters.
+    private const int FlagBytes = 4 * sizeof(uint);
     private const int ControlCharacters = 32;
     private const int ControlCharactersStart = 17;
 
-    private readonly byte[] _found = new byte[NativeTerminal.SettingsBytes];
+    private readonly byte[] _termios = new byte[NativeTerminal.SettingsBytes];
 
     private TerminalSettings()
     {
@@ -261,29 +274,29 @@ internal sealed class TerminalSettings
     public static TerminalSettings? Read(int file)
     {
         var settings = new TerminalSettings();
-        return NativeTerminal.GetSettings(file, settings._found) == 0 ? settings : null;
+        return NativeTerminal.GetSettings(file, settings._termios) == 0 ? settings : null;
     }
 
     /// <summary>Restores the saved settings.</summary>
     public void Restore(int file) =>
-        _ = NativeTerminal.SetSettings(file, NativeTerminal.SetNow, _found);
+        _ = NativeTerminal.SetSettings(file, NativeTerminal.SetNow, _termios);
 
     /// <summary>The settings in the format of <c>stty -g</c> on Linux.</summary>
     public string ToSttyText()
     {
-        var flags = MemoryMarshal.Cast<byte, uint>(_found.AsSpan(0, 16));
+        var flags = MemoryMarshal.Cast<byte, uint>(_termios.AsSpan(0, FlagBytes));
         var text = new StringBuilder();
         foreach (var flag in flags)
         {
-            _ = text.Append(CultureInfo.InvariantCulture, $"{flag:x}:");
+            text.Append(CultureInfo.InvariantCulture, $"{flag:x}:");
         }
 
-        foreach (var character in _found.AsSpan(ControlCharactersStart, ControlCharacters))
+        foreach (var character in _termios.AsSpan(ControlCharactersStart, ControlCharacters))
         {
-            _ = text.Append(CultureInfo.InvariantCulture, $"{character:x}:");
+            text.Append(CultureInfo.InvariantCulture, $"{character:x}:");
         }
 
-        return text.ToString(0, text.Length - 1);
+        return text.ToString().TrimEnd(':');
     }
 }
 
@@ -332,7 +345,7 @@ internal static partial class NativeTerminal
     public static int Wait(int file, short wanted, int milliseconds)
     {
         Span<PollEntry> entry = [new() { File = file, Wanted = wanted }];
-        return Poll(entry, 1, milliseconds);
+        return Poll(entry, count: 1, milliseconds);
     }
 
     [LibraryImport("libc", EntryPoint = "poll", SetLastError = true)]

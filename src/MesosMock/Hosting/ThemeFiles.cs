@@ -9,7 +9,7 @@ internal sealed class ThemeFiles
     private const int BasesMax = 8;
 
     private string? _path;
-    private DateTime _written;
+    private DateTime _lastWriteTime;
 
     /// <summary>Finds a theme.</summary>
     /// <param name="name">Name of a theme, or path of a file.</param>
@@ -20,7 +20,7 @@ internal sealed class ThemeFiles
         if (ThemeNames.IsPath(name))
         {
             _path = name;
-            _written = TimeOf(name);
+            _lastWriteTime = TimeOf(name);
         }
         else if (!ThemeNames.All.Contains(name))
         {
@@ -34,12 +34,12 @@ internal sealed class ThemeFiles
     /// <returns>The theme; null if the file is unchanged.</returns>
     public (Theme? Theme, string Problem)? Reload()
     {
-        if (_path is null || TimeOf(_path) == _written)
+        if (_path is null || TimeOf(_path) == _lastWriteTime)
         {
             return null;
         }
 
-        _written = TimeOf(_path);
+        _lastWriteTime = TimeOf(_path);
         return Read(_path, BasesMax);
     }
 
@@ -66,28 +66,29 @@ internal sealed class ThemeFiles
         {
             var document = TomlDocument.Parse(TextFile.Decode(Bytes(name)));
             List<ThemeEntry> entries = [];
-            Flatten(document, document.Root, "", name, entries);
-            var first = entries.Find(entry => entry is { Key: "base", Values.Length: > 0 });
-            var parent = first?.Values[0];
+            Flatten(document, document.Root, prefix: "", name, entries);
+            var baseEntry = entries.Find(entry => entry is { Key: "base", Values.Length: > 0 });
+            var parent = baseEntry?.Values[0];
             if (parent is not null && !ThemeNames.All.Contains(parent) && !File.Exists(parent))
             {
-                return (null, $"{first?.Place}: base: {DescribeUnknown(parent)}");
+                return (null, $"{baseEntry?.Place}: base: {DescribeUnknown(parent)}");
             }
 
-            var below = (Theme: (Theme?)Theme.Plain, Problem: "");
+            (Theme? Theme, string Problem) inherited = (Theme.Plain, "");
             if (parent is not null && parent != name && basesLeft > 0)
             {
-                below = Read(parent, basesLeft - 1);
+                inherited = Read(parent, basesLeft - 1);
             }
 
-            if (below.Theme is null)
+            if (inherited.Theme is null)
             {
-                return below;
+                return inherited;
             }
 
             var title = Path.GetFileNameWithoutExtension(name);
-            var theme = ThemeBuilder.Build(title, entries, below.Theme, out var problems);
-            return (theme, problems.Count == 0 ? below.Problem : string.Join('\n', problems));
+            var theme = ThemeBuilder.Build(title, entries, inherited.Theme, out var problems);
+            var problem = problems.Count == 0 ? inherited.Problem : string.Join('\n', problems);
+            return (theme, problem);
         }
         catch (TomlSyntaxException error)
         {
@@ -117,10 +118,9 @@ internal sealed class ThemeFiles
             }
 
             var position = document.PositionOf(span.Start);
-            into.Add(new(
-                prefix + key,
-                value is TomlArray list ? [.. list.Items.Select(TextOf)] : [TextOf(value)],
-                $"{file}:{position.Line}:{position.Column}"));
+            var place = $"{file}:{position.Line}:{position.Column}";
+            List<TomlValue> values = value is TomlArray list ? list.Items : [value];
+            into.Add(new ThemeEntry(prefix + key, [.. values.Select(TextOf)], place));
         }
     }
 

@@ -49,18 +49,32 @@ internal sealed class PageWriter
         _ => "",
     };
 
-    /// <summary>A terminal cannot follow a link, so it is told how to get there.</summary>
+    /// <summary>A terminal cannot follow a link, so the text says where it leads.</summary>
     private static string PlaceOf(string url)
     {
         var path = url.Split('#')[0];
-        return path.Length == 0 ? ""
-            : url.Contains(':', StringComparison.Ordinal) ? $" ({url})"
-            : path.EndsWith(".md", StringComparison.Ordinal)
-                && Topics.Names.Contains(Topics.NameOf(path))
-                ? $" (mesosmock help {Topics.NameOf(path)})"
-            : path.EndsWith("config.example.toml", StringComparison.Ordinal)
-                ? " (mesosmock config init -)"
-            : $" ({path.Replace("../", "", StringComparison.Ordinal)} in the source)";
+        if (path.Length == 0)
+        {
+            return "";
+        }
+
+        if (url.Contains(':', StringComparison.Ordinal))
+        {
+            return $" ({url})";
+        }
+
+        var topic = Topics.NameOf(path);
+        if (path.EndsWith(".md", StringComparison.Ordinal) && Topics.Names.Contains(topic))
+        {
+            return $" (mesosmock help {topic})";
+        }
+
+        if (path.EndsWith("config.example.toml", StringComparison.Ordinal))
+        {
+            return " (mesosmock config init -)";
+        }
+
+        return $" ({path.Replace("../", "", StringComparison.Ordinal)} in the source)";
     }
 
     private static string TextOf(TableCell cell) =>
@@ -74,23 +88,18 @@ internal sealed class PageWriter
         switch (block)
         {
             case HeadingBlock heading:
-                var title = TextOf(heading.Inline).Replace("`", "");
-                _ = _text.Append(heading.Level > 2 ? Gap + title : title).Append('\n');
-                _ = heading.Level > 2
-                    ? _text
-                    : _text.Append(heading.Level == 1 ? '=' : '-', title.Length).Append('\n');
+                WriteHeading(heading);
                 break;
-            case ParagraphBlock paragraph when TextOf(paragraph.Inline).Trim() is [_, ..] text:
-                Wrap(text, first, indent);
-                _ = _text.Append('\n');
+            case ParagraphBlock paragraph:
+                WriteParagraph(paragraph, first, indent);
                 break;
             case CodeBlock code:
                 foreach (var line in code.Lines.ToString().TrimEnd().Split('\n'))
                 {
-                    _ = _text.Append((indent + Step + line).TrimEnd()).Append('\n');
+                    _text.Append((indent + Step + line).TrimEnd()).Append('\n');
                 }
 
-                _ = _text.Append('\n');
+                _text.Append('\n');
                 break;
             case Table table:
                 WriteTable(table, indent);
@@ -108,6 +117,30 @@ internal sealed class PageWriter
         }
     }
 
+    private void WriteHeading(HeadingBlock heading)
+    {
+        var title = TextOf(heading.Inline).Replace("`", "");
+        if (heading.Level > 2)
+        {
+            _text.Append(Gap).Append(title).Append('\n');
+            return;
+        }
+
+        var underline = heading.Level == 1 ? '=' : '-';
+        _text.Append(title).Append('\n');
+        _text.Append(underline, title.Length).Append('\n');
+    }
+
+    private void WriteParagraph(ParagraphBlock paragraph, string first, string indent)
+    {
+        var text = TextOf(paragraph.Inline).Trim();
+        if (text.Length > 0)
+        {
+            Wrap(text, first, indent);
+            _text.Append('\n');
+        }
+    }
+
     private void WriteList(ListBlock list, string indent)
     {
         foreach (var item in list.OfType<ListItemBlock>())
@@ -120,34 +153,49 @@ internal sealed class PageWriter
     /// <summary>Writes columns if they fit, and otherwise a paragraph for each row.</summary>
     private void WriteTable(Table table, string indent)
     {
-        var rows = table.OfType<TableRow>()
-            .Select(row => row.OfType<TableCell>().Select(TextOf).ToArray()).ToArray();
-        var widths = Enumerable.Range(0, rows.Max(row => row.Length))
-            .Select(i => rows.Max(row => row.ElementAtOrDefault(i)?.Length ?? 0) + Gap.Length)
+        var rows = table.OfType<TableRow>().Select(CellsOf).ToArray();
+        var columnCount = rows.Max(row => row.Length);
+        var widths = Enumerable.Range(0, columnCount)
+            .Select(column => WidthOf(rows, column) + Gap.Length)
             .ToArray();
-        if (indent.Length + widths.Sum() - Gap.Length <= Columns)
+        var tableWidth = widths.Sum() - Gap.Length;
+        if (indent.Length + tableWidth <= Columns)
         {
-            foreach (var row in rows.Where(row => row.Any(cell => cell.Length > 0)))
+            foreach (var row in rows.Where(HasText))
             {
                 var cells = string.Concat(row.Select((cell, i) => cell.PadRight(widths[i])));
-                _ = _text.Append((indent + cells).TrimEnd()).Append('\n');
+                _text.Append((indent + cells).TrimEnd()).Append('\n');
             }
         }
         else
         {
-            Array.ForEach(rows[1..], row => WriteRow(rows[0], row, indent));
+            foreach (var row in rows.Skip(1))
+            {
+                WriteRow(heads: rows[0], row, indent);
+            }
         }
 
-        _ = _text.Append('\n');
+        _text.Append('\n');
     }
+
+    private static string[] CellsOf(TableRow row) => [.. row.OfType<TableCell>().Select(TextOf)];
+
+    private static int WidthOf(string[][] rows, int column) =>
+        rows.Max(row => column < row.Length ? row[column].Length : 0);
+
+    private static bool HasText(string[] row) => row.Any(cell => cell.Length > 0);
 
     private void WriteRow(string[] heads, string[] row, string indent)
     {
         Wrap(row[0], indent, indent + Gap);
-        foreach (var (head, cell) in heads.Zip(row).Skip(1).Where(pair => pair.Second.Length > 0))
+        foreach (var (head, cell) in heads.Zip(row).Skip(1))
         {
-            var isNamed = heads.Length > 2 && head.Length > 0;
-            Wrap(isNamed ? $"{head}: {cell}" : cell, indent + Step, indent + Step);
+            if (cell.Length > 0)
+            {
+                var isNamed = heads.Length > 2 && head.Length > 0;
+                var text = isNamed ? $"{head}: {cell}" : cell;
+                Wrap(text, indent + Step, indent + Step);
+            }
         }
     }
 
@@ -157,15 +205,22 @@ internal sealed class PageWriter
         var isEmpty = true;
         foreach (var word in text.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {
-            if (!isEmpty && line.Length + 1 + word.Length > Columns)
+            if (isEmpty)
             {
-                _ = _text.Append(line).Append('\n');
-                (line, isEmpty) = (indent, true);
+                line += word;
+                isEmpty = false;
             }
-
-            (line, isEmpty) = (isEmpty ? line + word : $"{line} {word}", false);
+            else if (line.Length + 1 + word.Length > Columns)
+            {
+                _text.Append(line).Append('\n');
+                line = indent + word;
+            }
+            else
+            {
+                line += $" {word}";
+            }
         }
 
-        _ = _text.Append(line.TrimEnd()).Append('\n');
+        _text.Append(line.TrimEnd()).Append('\n');
     }
 }

@@ -26,8 +26,8 @@ internal static class Pager
         };
 
         // less ends by itself if the text fits on the screen, and at Ctrl-C.
-        _ = start.Environment.TryAdd("LESS", "FRXK");
-        _ = start.Environment.TryAdd("LESSCHARSET", "utf-8");
+        start.Environment.TryAdd("LESS", "FRXK");
+        start.Environment.TryAdd("LESSCHARSET", "utf-8");
         try
         {
             using var pager = Process.Start(start)!; // a program that cannot be started throws

@@ -39,9 +39,13 @@ internal static class Topics
     }
 
     public static bool Mentions(string name, string text) =>
-        Read(name)?.Contains(text, StringComparison.OrdinalIgnoreCase) == true;
+        Read(name) is { } page && page.Contains(text, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>The first heading of a page.</summary>
-    public static string TitleOf(string name) =>
-        (Read(name) ?? "").Split('\n', 2)[0].TrimStart('#').Trim().Replace("`", "");
+    public static string TitleOf(string name)
+    {
+        var page = Read(name) ?? "";
+        var heading = page.Split('\n', 2)[0];
+        return heading.TrimStart('#').Trim().Replace("`", "");
+    }
 }

@@ -47,7 +47,8 @@ internal static class CompletionCommand
     private static int PrintScript(string shell, CommandContext context)
     {
         var name = shell == "powershell" ? "pwsh" : shell;
-        if (Array.Find(Scripts, script => script.Shell == name).File is not { } file)
+        var (_, file) = Array.Find(Scripts, script => script.Shell == name);
+        if (file is null)
         {
             context.Error.WriteLine(
                 $"{CommandLineProgram.Name}: unknown shell \"{SafeText.Of(shell)}\"; known: "
@@ -64,39 +65,53 @@ internal static class CompletionCommand
     private static IEnumerable<string> Complete(Command root, string line)
     {
         var words = line.TrimStart().Split(' ');
-        var begun = words[^1];
+        var prefix = words[^1];
         var before = words.Skip(1).SkipLast(1).Where(word => word.Length > 0).ToArray();
-        return Candidates(root, before, isOption: begun.StartsWith('-'))
-            .Where(word => word.StartsWith(begun, StringComparison.Ordinal))
+        return Candidates(root, before, isOption: prefix.StartsWith('-'))
+            .Where(word => word.StartsWith(prefix, StringComparison.Ordinal))
             .Distinct().Order(StringComparer.Ordinal);
     }
 
     private static IEnumerable<string> Candidates(Command command, string[] before, bool isOption)
     {
-        if (before is [var first, .. var rest]
-            && command.Subcommands.FirstOrDefault(child => child.Name == first) is { } inner)
+        var firstWord = before.FirstOrDefault();
+        var subcommand = command.Subcommands.FirstOrDefault(child => child.Name == firstWord);
+        if (subcommand is not null)
         {
-            return Candidates(inner, rest, isOption);
+            return Candidates(subcommand, before[1..], isOption);
         }
 
-        if (command.Options.FirstOrDefault(option => option.ValueType != typeof(bool)
-            && option.Aliases.Append(option.Name).Contains(before.LastOrDefault())) is { } asking)
+        var lastWord = before.LastOrDefault();
+        var optionNeedingValue = command.Options
+            .Where(option => option.ValueType != typeof(bool))
+            .FirstOrDefault(option => option.Aliases.Append(option.Name).Contains(lastWord));
+        if (optionNeedingValue is not null)
         {
-            return ValuesOf(asking.Name);
+            return ValuesOf(optionNeedingValue.Name);
         }
 
         var options = command.Options.Where(option => !option.Hidden)
             .Select(option => option.Name).Append("--help");
-        return (command.Name, isOption) switch
+        if (command.Name == CtlCommand.Name)
         {
-            (CtlCommand.Name, true) => options.Concat(CtlWords.OptionsOf(before)),
-            (CtlCommand.Name, _) => CtlWords.After(before),
-            (_, true) => options,
-            (Name, _) when before is [] => Shells,
-            (HelpCommand.Name, _) when before is [] => Topics.Names,
-            (HelpCommand.Name, _) => CtlWords.After(before),
-            _ when before is [] => command.Subcommands.Select(child => child.Name),
-            _ => [],
+            return isOption ? options.Concat(CtlWords.OptionsOf(before)) : CtlWords.After(before);
+        }
+
+        if (isOption)
+        {
+            return options;
+        }
+
+        if (before.Length > 0)
+        {
+            return command.Name == HelpCommand.Name ? CtlWords.After(before) : [];
+        }
+
+        return command.Name switch
+        {
+            Name => Shells,
+            HelpCommand.Name => Topics.Names,
+            _ => command.Subcommands.Select(child => child.Name),
         };
     }
 

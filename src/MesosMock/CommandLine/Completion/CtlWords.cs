@@ -11,20 +11,18 @@ internal static class CtlWords
         ActionCatalogue.Infos.Select(info => info.Name.Split(' ')[0])
             .Concat(CtlQuery.All.Select(query => query.Name));
 
-    /// <summary>What can follow the words, but for options.</summary>
+    /// <summary>What can follow the words, except options.</summary>
     public static IEnumerable<string> After(string[] words) => LineOf(words) switch
     {
         [] => First,
         [CtlLint.Name] => [CtlLint.Rules],
-        [var noun] => ActionCatalogue.Infos.Select(info => info.Name.Split(' '))
-            .Where(name => name.Length == 2 && name[0] == noun).Select(name => name[1]),
+        [var noun] => VerbsOf(noun),
         ["fault", "add"] => FaultCatalogue.All.Select(fault => fault.Id),
         ["fault", "add", var id, ..] =>
             FaultCatalogue.Find(id)?.Parameters.Select(parameter => $"{parameter.Name}=") ?? [],
         ["ratio", "set", ..] => EmulationSettings.All.Select(key => $"{key.Name}="),
         ["tasks", "force", _] => Enum.GetValues<TaskState>().Select(EnumNames<TaskState>.ShortName),
-        [_, _] line when ActionOf(line)?.Targets is { } kind =>
-            ["all", $"{kind}:".ToLowerInvariant()],
+        { Length: 2 } nounAndVerb => SelectorsOf(nounAndVerb),
         _ => [],
     };
 
@@ -32,10 +30,30 @@ internal static class CtlWords
     public static IEnumerable<string> OptionsOf(string[] words)
     {
         var line = LineOf(words);
-        var names = CtlQuery.Find(line.FirstOrDefault() ?? "")?.OptionNames
-            ?? ActionOf(line)?.Parameters.Where(parameter => !parameter.IsPositional)
-                .Select(parameter => parameter.Name.Replace('_', '-'));
-        return names?.Select(name => $"--{name}") ?? [];
+        if (CtlQuery.Find(line.FirstOrDefault() ?? "") is { } query)
+        {
+            return query.OptionNames.Select(name => $"--{name}");
+        }
+
+        if (ActionOf(line) is not { } action)
+        {
+            return [];
+        }
+
+        return action.Parameters
+            .Where(parameter => !parameter.IsPositional)
+            .Select(parameter => $"--{parameter.Name.Replace('_', '-')}");
+    }
+
+    private static IEnumerable<string> VerbsOf(string noun) => ActionCatalogue.Infos
+        .Select(info => info.Name.Split(' '))
+        .Where(words => words.Length == 2 && words[0] == noun)
+        .Select(words => words[1]);
+
+    private static string[] SelectorsOf(string[] line)
+    {
+        var kind = ActionOf(line)?.Targets;
+        return kind is null ? [] : ["all", $"{kind}:".ToLowerInvariant()];
     }
 
     private static string[] LineOf(string[] words) => [.. new CtlArguments(words).Words];

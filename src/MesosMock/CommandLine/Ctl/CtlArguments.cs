@@ -14,21 +14,20 @@ internal sealed class CtlArguments
 
     public CtlArguments(IReadOnlyList<string> arguments)
     {
-        _words = Split(
-            arguments, name => name is "--url" or "--port" || AccessFlags.HasValue(name), Read);
-        IsJson = _words.RemoveAll(word => word == "--json") > 0;
-        Access = AccessFlags.Read(
-            _access.GetValueOrDefault,
-            _words.RemoveAll(word => word == AccessFlags.Insecure) > 0);
+        _words = Split(arguments, IsConnectionOption, ReadOption);
+        IsJson = TryRemoveSwitch("--json");
+        var isInsecure = TryRemoveSwitch(AccessFlags.Insecure);
+        Access = AccessFlags.Read(_access.GetValueOrDefault, isInsecure);
 
-        // Only in front: behind other words --file belongs to the line, as in "record start".
-        if (_words is [var first, ..] && first.Split('=')[0] is "--file" or "-f")
+        // After other words --file belongs to the line, as in "record start".
+        if (_words is [var first, ..] && IsFileOption(OptionNameOf(first)))
         {
-            _words = Split(_words, name => name is "--file" or "-f", Read);
+            _words = Split(_words, IsFileOption, ReadOption);
         }
         else if (_words is [CtlScript.StandardInput])
         {
-            (File, _words) = (CtlScript.StandardInput, []);
+            File = CtlScript.StandardInput;
+            _words = [];
         }
 
         Problem ??= FindProblem();
@@ -45,7 +44,7 @@ internal sealed class CtlArguments
     /// <summary>Address of the mock master or of its control API.</summary>
     public Uri? Address => MockAddress.Read(_url, Access);
 
-    /// <summary>How to get in there. Its files are not read yet.</summary>
+    /// <summary>Credentials and certificates. Their files are not read yet.</summary>
     public ClientAccess Access { get; }
 
     /// <summary>The error; null if there is none.</summary>
@@ -67,10 +66,10 @@ internal sealed class CtlArguments
     /// </summary>
     /// <param name="words">The words.</param>
     /// <param name="isOption">Whether a name is that of an option.</param>
-    /// <param name="found">Gets each option with its value; null if the value is missing.</param>
+    /// <param name="onOption">Gets each option with its value; null if that is missing.</param>
     /// <returns>The other words.</returns>
     public static List<string> Split(
-        IReadOnlyList<string> words, Func<string, bool> isOption, Action<string, string?> found)
+        IReadOnlyList<string> words, Func<string, bool> isOption, Action<string, string?> onOption)
     {
         var rest = new List<string>();
         for (var i = 0; i < words.Count; i++)
@@ -80,16 +79,31 @@ internal sealed class CtlArguments
             {
                 rest.Add(words[i]);
             }
+            else if (pair is [var name, var value])
+            {
+                onOption(name, value);
+            }
             else
             {
-                found(pair[0], pair.Length == 2 ? pair[1] : words.ElementAtOrDefault(++i));
+                // The value is the next word.
+                i++;
+                onOption(pair[0], words.ElementAtOrDefault(i));
             }
         }
 
         return rest;
     }
 
-    private void Read(string option, string? value)
+    private static string OptionNameOf(string word) => word.Split('=')[0];
+
+    private static bool IsConnectionOption(string name) =>
+        name is "--url" or "--port" || AccessFlags.HasValue(name);
+
+    private static bool IsFileOption(string name) => name is "--file" or "-f";
+
+    private bool TryRemoveSwitch(string name) => _words.RemoveAll(word => word == name) > 0;
+
+    private void ReadOption(string option, string? value)
     {
         if (value is null)
         {
@@ -97,34 +111,60 @@ internal sealed class CtlArguments
             return;
         }
 
-        if (option is "--file" or "-f")
+        if (IsFileOption(option))
         {
-            Problem ??= File is not null ? "--file is given more than once"
-                : value.Length == 0 ? "--file is empty"
-                : null;
-            File = value;
-            return;
+            SetFile(value);
         }
-
-        if (AccessFlags.HasValue(option))
+        else if (AccessFlags.HasValue(option))
         {
             _access[option] = value;
-            return;
         }
-
-        Problem ??= option == "--port" ? MockAddress.FindProblem(value) : null;
-        _url = option == "--url" ? value : MockAddress.OfPort(value);
+        else if (option == "--port")
+        {
+            Problem ??= MockAddress.FindProblem(value);
+            _url = MockAddress.OfPort(value);
+        }
+        else
+        {
+            _url = value;
+        }
     }
 
-    private string? FindProblem() => _words switch
+    private void SetFile(string path)
     {
-        [.., "--help" or "-h"] => null,
-        [var word, ..] when File is not null => $"\"{word}\" is not expected beside --file",
-        [['-', ..] option, ..] => $"unknown option {option.Split('=')[0]} of ctl"
-            + NearestName.Suggest(
-                option.Split('=')[0], CreateOptions().Select(known => known.Name)),
-        _ => Address is null
+        if (File is not null)
+        {
+            Problem ??= "--file is given more than once";
+        }
+        else if (path.Length == 0)
+        {
+            Problem ??= "--file is empty";
+        }
+
+        File = path;
+    }
+
+    private string? FindProblem()
+    {
+        if (_words is [.., "--help" or "-h"])
+        {
+            return null;
+        }
+
+        if (_words.Count > 0 && File is not null)
+        {
+            return $"\"{_words[0]}\" is not expected beside --file";
+        }
+
+        if (_words.Count > 0 && _words[0].StartsWith('-'))
+        {
+            var name = OptionNameOf(_words[0]);
+            var known = CreateOptions().Select(option => option.Name);
+            return $"unknown option {name} of ctl{NearestName.Suggest(name, known)}";
+        }
+
+        return Address is null
             ? MockAddress.DescribeInvalid(_url)
-            : MockAddress.FindTokenProblem(Access.Token),
-    };
+            : MockAddress.FindTokenProblem(Access.Token);
+    }
 }

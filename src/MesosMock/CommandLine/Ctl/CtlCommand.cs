@@ -38,65 +38,76 @@ internal static class CtlCommand
         CommandContext context,
         CancellationToken cancellationToken)
     {
-        var read = new CtlArguments(arguments);
-        if (read.Problem is { } problem)
+        var parsed = new CtlArguments(arguments);
+        if (parsed.Problem is { } problem)
         {
             return Usage(problem, context);
         }
 
-        if (read.Words is ["--help" or "-h"])
+        if (parsed.Words is ["--help" or "-h"])
         {
             return await CommandLineProgram.InvokeAsync(
                 [Name, "--help"], context, cancellationToken);
         }
 
-        if (read.Words is [var line] && line.EndsWith(" --help", StringComparison.Ordinal))
+        if (parsed.Words is [var line] && line.EndsWith(" --help", StringComparison.Ordinal))
         {
             return CtlHelp.Print([.. line.Split(' ').SkipLast(1)], context);
         }
 
-        if (read.Words is [.., "--help" or "-h"] || read.Address is not { } address)
+        if (parsed.Words is [.., "--help" or "-h"] || parsed.Address is not { } address)
         {
-            return CtlHelp.Print([.. read.Words.SkipLast(1)], context);
+            return CtlHelp.Print([.. parsed.Words.SkipLast(1)], context);
         }
 
-        if (read is { Words: [], File: null } && context.IsInputTerminal())
+        if (parsed is { Words: [], File: null } && context.IsInputTerminal())
         {
             return Usage(NoLine, context);
         }
 
-        return await SendAsync(read, address, context, cancellationToken);
+        return await SendAsync(parsed, address, context, cancellationToken);
     }
 
     private static async Task<int> SendAsync(
-        CtlArguments read, Uri address, CommandContext context, CancellationToken cancellationToken)
+        CtlArguments parsed,
+        Uri address,
+        CommandContext context,
+        CancellationToken cancellationToken)
     {
-        using var client = MockAddress.Connect(address, read.Access, context.Error);
+        using var client = MockAddress.Connect(address, parsed.Access, context.Error);
         if (client is null)
         {
             return ExitCodes.Usage;
         }
 
         var sender = new CtlSender(client, TimeProvider.System);
-        var printer = new CtlPrinter(context, read.IsJson);
+        var printer = new CtlPrinter(context, parsed.IsJson);
         try
         {
-            if (read.Words.Count > 0)
+            if (parsed.Words.Count > 0)
             {
-                var request = CtlRequest.Of(read.Words);
-                return request.Problem is { } mistake
-                    ? Usage(mistake, context)
-                    : printer.Print(request, await sender.SendAsync(request, cancellationToken));
+                var request = CtlRequest.Of(parsed.Words);
+                if (request.Problem is { } mistake)
+                {
+                    return Usage(mistake, context);
+                }
+
+                var answer = await sender.SendAsync(request, cancellationToken);
+                return printer.Print(request, answer);
             }
 
             var script = new CtlScript(sender, printer, context);
             var code = await script.RunAsync(
-                read.File ?? CtlScript.StandardInput, cancellationToken);
+                parsed.File ?? CtlScript.StandardInput, cancellationToken);
 
-            // A job whose file came empty must not pass without having tried anything.
-            return code == ExitCodes.Good && script.IsEmpty
-                ? Usage(read.File is null ? NoLine : $"{read.File} has no line", context)
-                : code;
+            // A CI job with an empty file must not pass without having tried anything.
+            if (code == ExitCodes.Good && script.IsEmpty)
+            {
+                var problem = parsed.File is null ? NoLine : $"{parsed.File} has no line";
+                return Usage(problem, context);
+            }
+
+            return code;
         }
         catch (HttpRequestException error)
         {

@@ -23,7 +23,7 @@ internal static class CtlHelp
             return ExitCodes.Good;
         }
 
-        // Selectors and options may stand behind the name.
+        // Selectors and options may follow the name, so words are dropped until one matches.
         var found = ActionCatalogue.Infos
             .Where(action => action.Name == name
                 || action.Name.StartsWith($"{name} ", StringComparison.Ordinal))
@@ -97,7 +97,7 @@ internal static class CtlHelp
     private static void Print(ActionInfo action, TextWriter output)
     {
         var selector = action.Targets is { } kind
-            ? $" {$"{kind}".ToLowerInvariant()}(…)"
+            ? $" {kind}(…)".ToLowerInvariant()
             : "";
         output.WriteLine($"{action.Name}{selector}");
         output.WriteLine($"  {action.Help}");

@@ -21,9 +21,18 @@ internal static class CtlLint
         var findings = answer.GetProperty("findings");
         var count = findings.GetArrayLength();
         var dropped = answer.GetProperty("dropped").GetInt64();
-        return findings.EnumerateArray().SelectMany(LinesOfFinding).Append(
-            count switch { 0 => "no findings", 1 => "1 finding", _ => $"{count} findings" }
-            + (dropped > 0 ? $"; {dropped} more were not kept" : ""));
+        var summary = count switch
+        {
+            0 => "no findings",
+            1 => "1 finding",
+            _ => $"{count} findings",
+        };
+        if (dropped > 0)
+        {
+            summary += $"; {dropped} more were not kept";
+        }
+
+        return findings.EnumerateArray().SelectMany(LinesOfFinding).Append(summary);
     }
 
     /// <summary>Whether an answer has a finding of a severity or worse that is not ignored.
@@ -31,9 +40,10 @@ internal static class CtlLint
     public static bool Fails(string answer, Severity least)
     {
         using var document = JsonDocument.Parse(answer);
-        return document.RootElement.GetProperty("findings").EnumerateArray().Any(finding =>
-            !finding.GetProperty("ignored").GetBoolean()
-            && Severities.Find(finding.GetProperty("severity").GetString()) >= least);
+        return document.RootElement.GetProperty("findings").EnumerateArray()
+            .Where(finding => !finding.GetProperty("ignored").GetBoolean())
+            .Select(finding => Severities.Find(finding.GetProperty("severity").GetString()))
+            .Any(severity => severity is not null && severity >= least);
     }
 
     private static IEnumerable<string> LinesOfRule(JsonElement rule) =>
@@ -45,10 +55,11 @@ internal static class CtlLint
     private static IEnumerable<string> LinesOfFinding(JsonElement finding)
     {
         var count = finding.GetProperty("count").GetInt64();
-        yield return $"{finding.GetProperty("severity")} {finding.GetProperty("rule")}"
-            + (finding.GetProperty("ignored").GetBoolean() ? " (ignored)" : "")
-            + $": {ShortId.Shorten($"{finding.GetProperty("message")}")}"
-            + (count > 1 ? $" ({count} times)" : "");
+        var title = $"{finding.GetProperty("severity")} {finding.GetProperty("rule")}";
+        var ignored = finding.GetProperty("ignored").GetBoolean() ? " (ignored)" : "";
+        var message = ShortId.Shorten($"{finding.GetProperty("message")}");
+        var times = count > 1 ? $" ({count} times)" : "";
+        yield return $"{title}{ignored}: {message}{times}";
         foreach (var entry in finding.GetProperty("entries").EnumerateArray())
         {
             yield return $"{Indent}{entry.GetProperty("seq"),6}  "

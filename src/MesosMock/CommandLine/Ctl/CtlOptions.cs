@@ -16,7 +16,7 @@ internal sealed class CtlOptions
     {
         var rest = CtlArguments.Split(words, IsOption, (option, value) =>
         {
-            var name = option[2..];
+            var name = option["--".Length..];
             if (!query.OptionNames.Contains(name))
             {
                 Problem ??= $"unknown option {option} of {query.Name}; allowed: "
@@ -37,7 +37,10 @@ internal sealed class CtlOptions
         if (_values.Remove(CtlLint.FailOn, out var severity))
         {
             FailOn = Severities.Find(severity);
-            Problem ??= FailOn is null ? Severities.Explain(severity) : null;
+            if (FailOn is null)
+            {
+                Problem ??= Severities.Explain(severity);
+            }
         }
     }
 
@@ -47,10 +50,16 @@ internal sealed class CtlOptions
     /// <summary>The one option that the control API does not get; null without it.</summary>
     public Severity? FailOn { get; }
 
-    public string Query() => _values.Count == 0
-        ? ""
-        : "?" + string.Join('&', _values.Select(
-            pair => $"{pair.Key}={Uri.EscapeDataString(pair.Value)}"));
+    public string QueryString()
+    {
+        if (_values.Count == 0)
+        {
+            return "";
+        }
+
+        var pairs = _values.Select(pair => $"{pair.Key}={Uri.EscapeDataString(pair.Value)}");
+        return "?" + string.Join('&', pairs);
+    }
 
     public JsonObject WaitBody()
     {
@@ -58,11 +67,9 @@ internal sealed class CtlOptions
         if (_values.TryGetValue("timeout", out var timeout))
         {
             // Seconds are the default unit.
-            body["timeout"] = double.TryParse(
-                timeout, NumberStyles.Float, CultureInfo.InvariantCulture, out var seconds)
-                    && double.IsFinite(seconds)
-                ? seconds
-                : timeout;
+            var isNumber = double.TryParse(
+                timeout, NumberStyles.Float, CultureInfo.InvariantCulture, out var seconds);
+            body["timeout"] = isNumber && double.IsFinite(seconds) ? seconds : timeout;
         }
 
         if (_values.TryGetValue(After, out var after))
@@ -80,15 +87,21 @@ internal sealed class CtlOptions
 
     private string? FindProblem(CtlQuery query, List<string> rest)
     {
-        if (_values.TryGetValue(After, out var after)
-            && !IsNumber(after, out _)
-            && (query.Name != CtlQuery.Wait || after != LastAction))
+        var isWait = query.Name == CtlQuery.Wait;
+        if (_values.TryGetValue(After, out var after))
         {
-            return $"--{After} needs the number of an entry, not \"{after}\"";
+            var isLastAction = isWait && after == LastAction;
+            if (!isLastAction && !IsNumber(after, out _))
+            {
+                return $"--{After} needs the number of an entry, not \"{after}\"";
+            }
         }
 
-        return (query.Name == CtlQuery.Wait) == (rest.Count > 0) ? null
-            : rest.Count == 0 ? $"{query.Name} needs an expression"
-            : $"\"{rest[0]}\" is not expected after {query.Name}";
+        if (isWait)
+        {
+            return rest.Count == 0 ? $"{query.Name} needs an expression" : null;
+        }
+
+        return rest.Count > 0 ? $"\"{rest[0]}\" is not expected after {query.Name}" : null;
     }
 }

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 
 namespace MesosMock.CommandLine;
@@ -15,14 +16,25 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     public string Place { get; init; } = CommandLineProgram.Name;
 
     /// <returns>The exit code.</returns>
-    public int Print(CtlRequest request, ControlResponse answer) =>
-        request.IsAction ? PrintAction(answer)
-        : request.IsWait ? PrintWait(answer)
-        : request.IsLint ? PrintLint(request, answer)
-        : request.Path.StartsWith(CtlStories.Name, StringComparison.Ordinal)
-            ? Print(answer, root => CtlStories.LinesOf(root).ToList().ForEach(WriteLine))
-        : request.Path.StartsWith(CtlQuery.Output, StringComparison.Ordinal) ? PrintOutput(answer)
-        : PrintAnswer(answer);
+    public int Print(CtlRequest request, ControlResponse answer)
+    {
+        if (request.IsAction)
+        {
+            return PrintAction(answer);
+        }
+
+        return request.QueryName switch
+        {
+            CtlQuery.Wait => PrintWait(answer),
+            CtlLint.Name => PrintLint(request, answer),
+            CtlStories.Name => PrintLines(answer, CtlStories.LinesOf),
+            CtlQuery.Output => PrintOutput(answer),
+            _ => PrintAnswer(answer),
+        };
+    }
+
+    private int PrintLines(ControlResponse answer, Func<JsonElement, IEnumerable<string>> format) =>
+        Print(answer, root => format(root).ToList().ForEach(WriteLine));
 
     /// <summary>Each file goes to the stream that it came from, as with <c>docker logs</c>.
     /// </summary>
@@ -35,9 +47,13 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
 
     private int PrintLint(CtlRequest request, ControlResponse answer)
     {
-        var code = Print(answer, root => CtlLint.LinesOf(root).ToList().ForEach(WriteLine));
-        if (code != ExitCodes.Good || request.FailOn is not { } least
-            || !CtlLint.Fails(answer.Text, least))
+        var code = PrintLines(answer, CtlLint.LinesOf);
+        if (code != ExitCodes.Good)
+        {
+            return code;
+        }
+
+        if (request.FailOn is not { } least || !CtlLint.Fails(answer.Text, least))
         {
             return code;
         }
@@ -58,7 +74,8 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     private int PrintWait(ControlResponse answer)
     {
         var code = Print(answer, root => WriteLine($"holds at {root.GetProperty("seq")}"));
-        return answer.Status == 408 && IsUnclear(answer) ? ExitCodes.Broken : code;
+        var hasTimedOut = answer.Status == (int)HttpStatusCode.RequestTimeout;
+        return hasTimedOut && IsUnclear(answer) ? ExitCodes.Broken : code;
     }
 
     private static bool IsUnclear(ControlResponse answer)
@@ -79,7 +96,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     /// <summary>Prints lists as tables, and journal entries as lines.</summary>
     private int PrintAnswer(ControlResponse answer)
     {
-        if (answer.IsGood && !IsJson && IsLines(answer.Text))
+        if (answer.IsGood && !IsJson && IsJournal(answer.Text))
         {
             var lines = answer.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
             var last = 0L;
@@ -107,7 +124,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     private void WriteLine(string line) => Context.Output.WriteLine(SafeText.Of(line));
 
     // An empty journal is an empty text. Entries start with their number.
-    private static bool IsLines(string text) =>
+    private static bool IsJournal(string text) =>
         text.Length == 0 || text.StartsWith("{\"seq\"", StringComparison.Ordinal);
 
     private int Print(ControlResponse answer, Action<JsonElement> print)
@@ -144,10 +161,14 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         catch (Exception error) when (error is JsonException or KeyNotFoundException)
         {
             // Another server, or a mock without a control API, listens there.
-            var said = answer.Text.Split('\n', 2)[0].Trim();
-            Context.Error.WriteLine(
-                $"{Place}: no control API at this address (HTTP {answer.Status})"
-                    + (said.Length is > 0 and <= ExcerptMax ? $": {SafeText.Of(said)}" : ""));
+            var message = $"{Place}: no control API at this address (HTTP {answer.Status})";
+            var firstLine = answer.Text.Split('\n', 2)[0].Trim();
+            if (firstLine.Length is > 0 and <= ExcerptMax)
+            {
+                message += $": {SafeText.Of(firstLine)}";
+            }
+
+            Context.Error.WriteLine(message);
         }
 
         return ExitCodes.Refused;
@@ -178,10 +199,11 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     private void PrintEntry(JsonElement entry)
     {
         var cause = entry.GetProperty("cause").GetInt64();
+        var causeSuffix = cause > 0 ? $"  <- {cause}" : "";
+        var text = ShortId.Shorten($"{entry.GetProperty("text")}");
         WriteLine(
             $"{entry.GetProperty("seq"),7}  {entry.GetProperty("time")}  "
-            + $"{entry.GetProperty("kind"),-8}  {ShortId.Shorten($"{entry.GetProperty("text")}")}"
-            + (cause > 0 ? $"  <- {cause}" : ""));
+            + $"{entry.GetProperty("kind"),-8}  {text}{causeSuffix}");
     }
 
     private void PrintParts(JsonElement root)
@@ -217,18 +239,22 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         var columns = rows[0].EnumerateObject()
             .Where(column => column.Value.ValueKind != JsonValueKind.Array
                 && column.Value.ValueKind != JsonValueKind.Object)
-            .Select(column => column.Name)
+            .Select(column => FormatColumn(rows, column.Name))
             .ToArray();
-        var texts = Array.ConvertAll(columns, column => CellsOf(rows, column));
-        var cells = rows.Select((_, i) => Array.ConvertAll(texts, column => column[i]))
-            .Prepend([.. columns.Select(column => column.ToUpperInvariant())])
-            .ToArray();
-        var widths = columns.Select((_, i) => cells.Max(row => row[i].Length)).ToArray();
-        foreach (var row in cells)
+        var lineCount = 1 + rows.Length;
+        for (var line = 0; line < lineCount; line++)
         {
-            WriteLine(("  " + string.Join(
-                "  ", row.Select((cell, i) => cell.PadRight(widths[i])))).TrimEnd());
+            var cells = string.Join("  ", columns.Select(column => column[line]));
+            WriteLine($"  {cells}".TrimEnd());
         }
+    }
+
+    /// <summary>The heading and the cells of a column, padded to the same width.</summary>
+    private static string[] FormatColumn(JsonElement[] rows, string column)
+    {
+        string[] cells = [column.ToUpperInvariant(), .. CellsOf(rows, column)];
+        var width = cells.Max(cell => cell.Length);
+        return Array.ConvertAll(cells, cell => cell.PadRight(width));
     }
 
     /// <summary>Each master counts from 0, so ids stay whole if two would look the same.</summary>

@@ -15,7 +15,8 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
     /// <summary>The mildest finding that makes it fail; null if none does.</summary>
     public Severity? FailOn { get; private init; }
 
-    public bool IsLint => Path.StartsWith(CtlLint.Name, StringComparison.Ordinal);
+    /// <summary>The name of its query; null if it is no query.</summary>
+    public string? QueryName { get; private init; }
 
     public bool IsAction => Path == Actions && Body is not null;
 
@@ -31,53 +32,92 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
 
         if (words is [CtlLint.Name, CtlLint.Rules])
         {
-            return new($"{CtlLint.Name}/{CtlLint.Rules}", null);
+            return new($"{CtlLint.Name}/{CtlLint.Rules}", Body: null) { QueryName = CtlLint.Name };
         }
 
         if (CtlQuery.Find(words[0]) is { } query)
         {
-            var options = new CtlOptions(query, [.. words.Skip(1)]);
-            return options.Problem is { } problem ? Refused(problem)
-                : query.Name == CtlQuery.Wait ? new(CtlQuery.Wait, options.WaitBody())
-                : new(query.Name + options.Query(), null) { FailOn = options.FailOn };
+            return FromQuery(query, new CtlOptions(query, [.. words.Skip(1)]));
         }
 
         return FindMeantQuery(words[0]) is { } meant
             ? Refused($"\"{words[0]}\" is unknown; did you mean \"{meant}\"?")
-            : new(Actions, new() { ["action"] = ActionRequest.ToLine(words) });
+            : new(Actions, new JsonObject { ["action"] = ActionRequest.ToLine(words) });
     }
 
     /// <summary>Reads a line of a file, and finds what is wrong whatever the cluster's state.
     /// </summary>
     public static CtlRequest Of(string line)
     {
-        if (ActionLexer.Split(line) is [var first, ..] words
-            && (IsList(words)
-                || CtlQuery.Find(first) is not null
-                || FindMeantQuery(first) is not null))
+        var words = ActionLexer.Split(line);
+        if (words is [_, ..] && LooksLikeQuery(words))
         {
-            // Quotes inside of a word, as in task("a b"), belong to the expression.
-            var request = Of(
-                [.. words.Select(word => word[0] == '"' ? ActionLexer.Unquote(word) : word)]);
-            return request.IsWait
-                && !WaitExpression.TryParse($"{request.Body?["expr"]}", out _, out var error)
-                ? Refused(error)
-                : request;
+            return FromQueryLine(words);
         }
 
-        var problem = ActionLineParser.Parse(line, out var parsed)?.Message
-            ?? ActionLines.FindPairProblem(line, parsed!.Action.Info); // not refused, so parsed
+        if (ActionLineParser.Parse(line, out var parsed) is { } refusal)
+        {
+            return Refused(refusal.Message);
+        }
+
+        var action = parsed!.Action.Info; // a line that was not refused is parsed
+        var problem = ActionLines.FindPairProblem(line, action);
         return problem is null ? Of([line]) : Refused(problem);
     }
 
-    /// <summary>What users try who know <c>fault list</c>.</summary>
+    private static CtlRequest FromQuery(CtlQuery query, CtlOptions options)
+    {
+        if (options.Problem is { } problem)
+        {
+            return Refused(problem);
+        }
+
+        if (query.Name == CtlQuery.Wait)
+        {
+            return new(CtlQuery.Wait, options.WaitBody()) { QueryName = query.Name };
+        }
+
+        return new(query.Name + options.QueryString(), Body: null)
+        {
+            QueryName = query.Name,
+            FailOn = options.FailOn,
+        };
+    }
+
+    private static bool LooksLikeQuery(IReadOnlyList<string> words) =>
+        IsList(words)
+        || CtlQuery.Find(words[0]) is not null
+        || FindMeantQuery(words[0]) is not null;
+
+    private static CtlRequest FromQueryLine(IReadOnlyList<string> words)
+    {
+        // Quotes inside of a word, as in task("a b"), belong to the expression.
+        var unquoted = words.Select(word => word[0] == '"' ? ActionLexer.Unquote(word) : word);
+        var request = Of([.. unquoted]);
+        if (!request.IsWait)
+        {
+            return request;
+        }
+
+        var expression = $"{request.Body?["expr"]}";
+        return WaitExpression.TryParse(expression, out _, out var error) ? request : Refused(error);
+    }
+
+    /// <summary>Users who know <c>fault list</c> also try lines such as "tasks list".</summary>
     private static bool IsList(IReadOnlyList<string> words) =>
         words is ["agents" or "frameworks" or "offers" or "tasks", "list", ..];
 
-    private static CtlRequest Refused(string problem) => new("", null) { Problem = problem };
+    private static CtlRequest Refused(string problem) =>
+        new(Path: "", Body: null) { Problem = problem };
 
-    private static string? FindMeantQuery(string word) =>
-        ActionCatalogue.Infos.Any(info => info.Name.Split(' ')[0] == word)
-            ? null
-            : NearestName.Find(word, CtlQuery.All.Select(query => query.Name));
+    private static string? FindMeantQuery(string word)
+    {
+        var isActionNoun = ActionCatalogue.Infos.Any(info => info.Name.Split(' ')[0] == word);
+        if (isActionNoun)
+        {
+            return null;
+        }
+
+        return NearestName.Find(word, CtlQuery.All.Select(query => query.Name));
+    }
 }

@@ -17,7 +17,7 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
     // A file of another type has a mistake in every line.
     private const int MistakesMax = 20;
 
-    // As lines are copied from the manual or from a shell.
+    // Lines that were copied from the manual or from a shell begin with this.
     private const string Command = $"{CommandLineProgram.Name} {CtlCommand.Name} ";
 
     private JsonNode? _lastAction;
@@ -34,13 +34,25 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
     /// <returns>The request; null for an empty line or a comment.</returns>
     private static CtlRequest? Read(string text)
     {
-        var line = text.TrimStart('\uFEFF').Trim();
-        line = line.StartsWith(Command, StringComparison.Ordinal) ? line[Command.Length..] : line;
+        var line = text.TrimStart(TextFile.ByteOrderMark).Trim();
+        if (line.StartsWith(Command, StringComparison.Ordinal))
+        {
+            line = line[Command.Length..];
+        }
+
         line = WithoutComment(line);
-        var request = line.Length == 0 ? null : CtlRequest.Of(line);
-        return request?.Problem is not null && line.AsSpan().ContainsAny("“”‘’")
-            ? request with { Problem = "the line has curly quotes; use \" or '" }
-            : request;
+        if (line.Length == 0)
+        {
+            return null;
+        }
+
+        var request = CtlRequest.Of(line);
+        if (request.Problem is not null && line.AsSpan().ContainsAny("“”‘’"))
+        {
+            return request with { Problem = "the line has curly quotes; use \" or '" };
+        }
+
+        return request;
     }
 
     /// <summary>A # begins a comment where a word could begin, unless a number follows.</summary>
@@ -51,19 +63,24 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
             return "";
         }
 
-        var quote = '\0';
+        char? openQuote = null;
         for (var i = 1; i < line.Length; i++)
         {
-            var beginsWord = char.IsWhiteSpace(line[i - 1]);
-            if (quote != '\0')
+            var previous = line[i - 1];
+            var current = line[i];
+            var next = line.ElementAtOrDefault(i + 1);
+            if (openQuote is not null)
             {
-                quote = line[i] == quote ? '\0' : quote;
+                if (current == openQuote)
+                {
+                    openQuote = null;
+                }
             }
-            else if (line[i] == '"' || (line[i] == '\'' && (beginsWord || line[i - 1] == '=')))
+            else if (OpensQuote(previous, current))
             {
-                quote = line[i];
+                openQuote = current;
             }
-            else if (line[i] == '#' && beginsWord && !char.IsDigit(line.ElementAtOrDefault(i + 1)))
+            else if (current == '#' && char.IsWhiteSpace(previous) && !char.IsDigit(next))
             {
                 return line[..i].TrimEnd();
             }
@@ -72,18 +89,26 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
         return line;
     }
 
+    private static bool OpensQuote(char previous, char current) => current switch
+    {
+        '"' => true,
+        '\'' => char.IsWhiteSpace(previous) || previous == '=',
+        _ => false,
+    };
+
     /// <returns>The line, which is cut if it is too long; null at the end.</returns>
     private static string? ReadLine(StreamReader input)
     {
+        const int EndOfInput = -1;
         var line = new StringBuilder();
         var character = input.Read();
-        for (; character is not (-1 or '\n') && line.Length <= LineLengthMax;
-            character = input.Read())
+        while (character is not (EndOfInput or '\n') && line.Length <= LineLengthMax)
         {
-            _ = line.Append((char)character);
+            line.Append((char)character);
+            character = input.Read();
         }
 
-        return character == -1 && line.Length == 0 ? null : line.ToString();
+        return character == EndOfInput && line.Length == 0 ? null : line.ToString();
     }
 
     private async Task<int> RunFileAsync(string path, CancellationToken cancellationToken)
@@ -92,8 +117,8 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
         try
         {
             // A pipe may block; this lets Ctrl-C stop it.
-            text = TextFile.Decode(await Task.Run(() => InputFile.Read(path))
-                .WaitAsync(cancellationToken));
+            var bytes = await Task.Run(() => InputFile.Read(path)).WaitAsync(cancellationToken);
+            text = TextFile.Decode(bytes);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -118,7 +143,8 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
 
         foreach (var (place, request) in lines)
         {
-            if (await RunLineAsync(place, request, cancellationToken) is > 0 and var code)
+            var code = await RunLineAsync(place, request, cancellationToken);
+            if (code != ExitCodes.Good)
             {
                 return code;
             }
@@ -133,7 +159,8 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
         var number = 0;
         while (await Task.Run(() => ReadLine(input)).WaitAsync(cancellationToken) is { } line)
         {
-            var place = $"standard input:{++number}";
+            number++;
+            var place = $"standard input:{number}";
             var code = line.Length > LineLengthMax
                 ? Refuse($"{place}: a line has at most {LineLengthMax} characters")
                 : await RunLineAsync(place, Read(line), cancellationToken);
@@ -163,7 +190,7 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
         // What an action causes may be over before the next line begins to wait for it.
         if (request is { IsWait: true, Body: { } body } && _lastAction is not null)
         {
-            _ = body.TryAdd("after", _lastAction.DeepClone());
+            body.TryAdd("after", _lastAction.DeepClone());
         }
 
         var answer = await sender.SendAsync(request, cancellationToken);

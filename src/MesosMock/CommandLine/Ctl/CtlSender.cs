@@ -10,7 +10,7 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(100);
 
-    // That of the control API.
+    // The control API has the same default.
     private static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
 
     private bool _hasSent;
@@ -31,9 +31,13 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
 
     private static bool TryReadTimeout(JsonObject body, out TimeSpan timeout)
     {
+        if (body["timeout"] is { } given)
+        {
+            return DurationText.TryParse(given.ToString(), out timeout, out _);
+        }
+
         timeout = TimeoutDefault;
-        return body["timeout"] is not { } given
-            || DurationText.TryParse(given.ToString(), out timeout, out _);
+        return true;
     }
 
     private async Task<ControlResponse> WaitAsync(
@@ -62,7 +66,7 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
 
             body["timeout"] = left.TotalSeconds;
 
-            // The whole journal of this mock is younger than the wait.
+            // The mock starts after the wait has begun, so its whole journal counts.
             body["after"] ??= 0;
         }
     }

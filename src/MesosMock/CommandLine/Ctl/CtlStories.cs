@@ -16,13 +16,14 @@ internal static class CtlStories
         yield return $"#{story.GetProperty("seq")} {story.GetProperty("effect")}";
         foreach (var step in story.GetProperty("steps").EnumerateArray())
         {
-            yield return $"{step.GetProperty("after").GetDouble(),9:+0.0s} "
-                + $"{(step.GetProperty("caused").GetBoolean() ? "->" : "  ")} "
-                + step.GetProperty("text");
+            var seconds = step.GetProperty("after").GetDouble();
+            var arrow = step.GetProperty("caused").GetBoolean() ? "->" : "  ";
+            yield return $"{seconds,9:+0.0s} {arrow} {step.GetProperty("text")}";
         }
 
         yield return $"    {story.GetProperty("end")}";
-        if (story.GetProperty("overlaps") is var others && others.GetArrayLength() > 0)
+        var others = story.GetProperty("overlaps");
+        if (others.GetArrayLength() > 0)
         {
             yield return $"    overlaps with #{string.Join(", #", others.EnumerateArray())}";
         }

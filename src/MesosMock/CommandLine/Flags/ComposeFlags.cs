@@ -11,24 +11,35 @@ internal static partial class ComposeFlags
 
     private static readonly string[] CommandKeys = ["entrypoint", "command"];
 
-    public static bool Is(string text) => ServiceKey().IsMatch(text);
+    public static bool IsComposeFile(string text) => ServiceKey().IsMatch(text);
 
     /// <exception cref="FormatException">The text is not YAML.</exception>
     public static List<SavedWord> Read(string text)
     {
-        var services =
-            from root in Parse(text).Documents.Select(document => document.RootNode)
-                .OfType<YamlMappingNode>()
-            from service in Find(root, "services") as YamlMappingNode ?? root
-            where service.Value is YamlMappingNode
-            let keys = (YamlMappingNode)service.Value
-            let words = WordsOf(keys)
-            where words.Count > 0
-            orderby words.Exists(word => word.IsOfOtherProgram),
-                $"{service.Key} {Find(keys, "image") as YamlScalarNode}".Contains("master")
-                    descending
-            select words;
-        return services.FirstOrDefault() ?? [];
+        var roots = Parse(text).Documents
+            .Select(document => document.RootNode)
+            .OfType<YamlMappingNode>();
+
+        // Agents and frameworks come last, and a service that is called "master" comes first.
+        var master = roots.SelectMany(ServicesOf)
+            .Where(service => service.Words.Count > 0)
+            .OrderBy(service => service.IsOtherProgram)
+            .ThenByDescending(service => service.IsCalledMaster)
+            .FirstOrDefault();
+        return master?.Words ?? [];
+    }
+
+    private static IEnumerable<Service> ServicesOf(YamlMappingNode root)
+    {
+        var services = Find(root, "services") as YamlMappingNode;
+        foreach (var (name, value) in services ?? root)
+        {
+            if (value is YamlMappingNode keys)
+            {
+                var image = Find(keys, "image") as YamlScalarNode;
+                yield return new Service(name, image, WordsOf(keys));
+            }
+        }
     }
 
     private static YamlStream Parse(string text)
@@ -36,7 +47,8 @@ internal static partial class ComposeFlags
         try
         {
             // The library loads nested nodes by recursion.
-            var (parser, depth) = (new Parser(new StringReader(text)), 0);
+            var parser = new Parser(new StringReader(text));
+            var depth = 0;
             while (parser.MoveNext())
             {
                 depth += parser.Current?.NestingIncrease ?? 0;
@@ -59,11 +71,21 @@ internal static partial class ComposeFlags
     /// <summary>The pairs of a mapping, after those that it merges by <c>&lt;&lt;</c>.</summary>
     private static IEnumerable<KeyValuePair<YamlNode, YamlNode>> PairsOf(YamlMappingNode mapping)
     {
-        var merged = mapping.Children.TryGetValue("<<", out var other)
-            ? (other as YamlSequenceNode)?.Children.Reverse() ?? [other]
-            : [];
-        return merged.OfType<YamlMappingNode>().SelectMany(node => node.Children)
-            .Concat(mapping.Children).Where(pair => pair.Key is YamlScalarNode);
+        var mergedPairs = MergedNodesOf(mapping)
+            .OfType<YamlMappingNode>()
+            .SelectMany(node => node.Children);
+        return mergedPairs.Concat(mapping.Children).Where(pair => pair.Key is YamlScalarNode);
+    }
+
+    private static IEnumerable<YamlNode> MergedNodesOf(YamlMappingNode mapping)
+    {
+        if (!mapping.Children.TryGetValue("<<", out var merged))
+        {
+            return [];
+        }
+
+        // In YAML the first mapping of such a list wins, and here the last pair does.
+        return merged is YamlSequenceNode list ? list.Children.Reverse() : [merged];
     }
 
     private static YamlNode? Find(YamlMappingNode mapping, string key) =>
@@ -80,26 +102,50 @@ internal static partial class ComposeFlags
                 select WordOf($"{pair.Key}=", pair.Value),
             var other => ItemsOf(other).Where(word => word.Text.Contains('=')),
         };
-        var flags = CommandKeys.Select(key => Find(service, key)).SelectMany(node =>
-            node is YamlScalarNode { Value: { } line }
-                ? new ShellFlags(line, (int)node.Start.Line).Read(areArguments: true)
-                : ItemsOf(node));
-        return [.. variables.Concat(flags).Where(word => OfMesos().IsMatch(word.Text))];
+        var flags = CommandKeys.SelectMany(key => ArgumentsOf(Find(service, key)));
+        return [.. variables.Concat(flags).Where(word => MesosPrefix().IsMatch(word.Text))];
     }
 
-    private static IEnumerable<SavedWord> ItemsOf(YamlNode? list) =>
-        (list as YamlSequenceNode)?.Children.OfType<YamlScalarNode>()
-            .Select(item => WordOf("", item)) ?? [];
-
-    private static SavedWord WordOf(string name, YamlNode value) =>
-        new(name + $"{value}".Replace("$$", "$", StringComparison.Ordinal), (int)value.Start.Line)
+    private static IEnumerable<SavedWord> ArgumentsOf(YamlNode? command)
+    {
+        if (command is YamlScalarNode { Value: { } line })
         {
-            HasVariable = ShellFlags.HasVariable($"{value}"),
+            return new ShellFlags(line, (int)command.Start.Line).Read(areArguments: true);
+        }
+
+        return ItemsOf(command);
+    }
+
+    private static IEnumerable<SavedWord> ItemsOf(YamlNode? node)
+    {
+        if (node is not YamlSequenceNode list)
+        {
+            return [];
+        }
+
+        return list.Children.OfType<YamlScalarNode>().Select(item => WordOf(prefix: "", item));
+    }
+
+    private static SavedWord WordOf(string prefix, YamlNode node)
+    {
+        var value = node.ToString();
+        var unescaped = value.Replace("$$", "$", StringComparison.Ordinal);
+        return new(prefix + unescaped, (int)node.Start.Line)
+        {
+            HasVariable = ShellFlags.HasVariable(value),
         };
+    }
 
     [GeneratedRegex(@"^[ \t]+(environment|command|entrypoint):(\s|$)", RegexOptions.Multiline)]
     private static partial Regex ServiceKey();
 
     [GeneratedRegex(@"\A(MESOS_|LIBPROCESS_SSL_|SSL_|--)")]
-    private static partial Regex OfMesos();
+    private static partial Regex MesosPrefix();
+
+    private sealed record Service(YamlNode Name, YamlScalarNode? Image, List<SavedWord> Words)
+    {
+        public bool IsOtherProgram => Words.Exists(word => word.IsOfOtherProgram);
+
+        public bool IsCalledMaster => $"{Name} {Image}".Contains("master");
+    }
 }

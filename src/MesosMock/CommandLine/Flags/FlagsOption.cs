@@ -8,8 +8,8 @@ internal sealed class FlagsOption
     public const string Name = "--flags-from";
 
     // The flags may stand in the /state of a large cluster. A pipe has no length to look at first.
-    private const int FileBytesMax = 512 << 20;
-    private const int PipeBytesMax = 64 << 20;
+    private const int FileBytesMax = 512 * 1024 * 1024;
+    private const int PipeBytesMax = 64 * 1024 * 1024;
 
     private readonly Option<string?> _file = new(Name)
     {
@@ -34,7 +34,12 @@ internal sealed class FlagsOption
             return load([]);
         }
 
-        var problem = _flags is null ? Read(path) : null;
+        string? problem = null;
+        if (_flags is null)
+        {
+            problem = Read(path);
+        }
+
         var keys = _flags?.Keys ?? [];
         var loaded = load(keys);
 
@@ -44,14 +49,25 @@ internal sealed class FlagsOption
             loaded = load([.. keys.Where(key => key.Key != ImportedFlags.CountKey)]);
         }
 
+        if (problem is not null)
+        {
+            return loaded.WithProblems($"{Name}: {problem}");
+        }
+
         var notes = _flags?.Notes.Select(note => $"{Name}: {note}") ?? [];
-        return problem is null
-            ? loaded with { Warnings = [.. loaded.Warnings, .. notes] }
-            : loaded with
-            {
-                Settings = null,
-                Problems = [.. loaded.Problems, $"{Name}: {problem}"],
-            };
+        return loaded with { Warnings = [.. loaded.Warnings, .. notes] };
+    }
+
+    private static List<SavedFlag> ReadFlags(string path)
+    {
+        if (Directory.Exists(path))
+        {
+            return FlagsText.ReadFolder(path);
+        }
+
+        var hasLength = new FileInfo(path) is { Exists: true, Length: > 0 };
+        var bytes = InputFile.Read(path, hasLength ? FileBytesMax : PipeBytesMax);
+        return FlagsText.Read(TextFile.Decode(bytes));
     }
 
     /// <returns>The problem; null if there is none.</returns>
@@ -64,12 +80,7 @@ internal sealed class FlagsOption
 
         try
         {
-            _flags = new(path, Directory.Exists(path)
-                ? FlagsText.ReadFolder(path)
-                : FlagsText.Read(TextFile.Decode(InputFile.Read(
-                    path, new FileInfo(path) is { Exists: true, Length: > 0 }
-                        ? FileBytesMax
-                        : PipeBytesMax))));
+            _flags = new ImportedFlags(path, ReadFlags(path));
             return null;
         }
         catch (FormatException error)

@@ -16,7 +16,7 @@ internal static partial class FlagsText
     /// <exception cref="FormatException">The text is damaged.</exception>
     public static List<SavedFlag> Read(string text)
     {
-        text = Headers().Replace(text.TrimStart('\uFEFF'), "");
+        text = Headers().Replace(text.TrimStart(TextFile.ByteOrderMark), "");
         if (text.AsSpan().TrimStart() is ['{', ..])
         {
             return ReadJson(text);
@@ -24,36 +24,51 @@ internal static partial class FlagsText
 
         if (text.Contains('\0'))
         {
-            return FlagsOf([.. text.Split('\0').Select(word => new SavedWord(word, null))]);
+            return FlagsOf([.. text.Split('\0').Select(word => new SavedWord(word, Line: null))]);
         }
 
         text = text.ReplaceLineEndings("\n");
-        if (text.LastIndexOf(Startup, StringComparison.Ordinal) is >= 0 and var start)
+        var startup = text.LastIndexOf(Startup, StringComparison.Ordinal);
+        if (startup >= 0)
         {
-            var line = text.AsSpan(0, start).Count('\n') + 1;
-            return FlagsOf([.. LoggedFlag().Matches(text, start + Startup.Length).Select(
-                match => new SavedWord($"{match.Groups["name"]}={match.Groups["value"]}", line))]);
+            return ReadLog(text, startup);
         }
 
-        // Other YAML, and a part of a Compose file, has its flags as items of lists.
-        var words = ComposeFlags.Is(text) ? ComposeFlags.Read(text) : [];
-        var flags = FlagsOf(words.Count > 0 ? words : new ShellFlags(text).Read());
-        return [.. FindOthers(text, flags), .. flags];
+        var words = ComposeFlags.IsComposeFile(text) ? ComposeFlags.Read(text) : [];
+        if (words.Count == 0)
+        {
+            // This also reads other YAML and parts of Compose files, whose flags are list items.
+            words = new ShellFlags(text).Read();
+        }
+
+        var flags = FlagsOf(words);
+        return [.. FindUnrecognized(text, flags), .. flags];
     }
 
     /// <summary>Reads a folder as Debian's package of Mesos does: a file is a flag, and a name that
     /// begins with <c>?</c> is a switch.</summary>
     /// <exception cref="FormatException">A file cannot be read.</exception>
-    public static List<SavedFlag> ReadFolder(string path) => FlagsOf(
-    [
-        .. from file in Directory.EnumerateFiles(path).Order(StringComparer.Ordinal)
-           let name = Path.GetFileName(file)
-           select new SavedWord(
-               name.StartsWith('?')
-                   ? $"--{name[1..]}"
-                   : $"--{name}={ReadValue(file)}",
-               null),
-    ]);
+    public static List<SavedFlag> ReadFolder(string path)
+    {
+        var words = new List<SavedWord>();
+        foreach (var file in Directory.EnumerateFiles(path).Order(StringComparer.Ordinal))
+        {
+            var name = Path.GetFileName(file);
+            var flag = name.StartsWith('?') ? $"--{name[1..]}" : $"--{name}={ReadValue(file)}";
+            words.Add(new SavedWord(flag, Line: null));
+        }
+
+        return FlagsOf(words);
+    }
+
+    private static List<SavedFlag> ReadLog(string text, int startup)
+    {
+        var line = text.AsSpan(0, startup).Count('\n') + 1;
+        var matches = LoggedFlag().Matches(text, startup + Startup.Length);
+        var words = matches.Select(
+            match => new SavedWord($"{match.Groups["name"]}={match.Groups["value"]}", line));
+        return FlagsOf([.. words]);
+    }
 
     private static string ReadValue(string file)
     {
@@ -79,21 +94,32 @@ internal static partial class FlagsText
             .. from word in words
                let match = Assignment().Match(word.Text)
                let prefix = match.Groups["prefix"].Value
-               where match.Success && (hasOldTls || prefix != OldTlsPrefix)
-               orderby prefix == "--", prefix != OldTlsPrefix
+               where match.Success
+               where hasOldTls || prefix != OldTlsPrefix
+               orderby PrecedenceOf(prefix)
                select FlagOf(match, word),
         ];
     }
+
+    /// <summary>A flag overrides a variable, and a variable overrides its old name.</summary>
+    private static int PrecedenceOf(string prefix) => prefix switch
+    {
+        OldTlsPrefix => 0,
+        "--" => 2,
+        _ => 1,
+    };
 
     private static SavedFlag FlagOf(Match match, SavedWord word)
     {
         var name = match.Groups["name"].Value.ToLowerInvariant();
         var value = match.Groups["value"].Success ? match.Groups["value"].Value : "true";
-        return new(
-            name,
-            match.Groups["no"].Success ? "false" : value,
-            word.Line,
-            match.Groups["prefix"].Value.EndsWith(OldTlsPrefix, StringComparison.Ordinal))
+        if (match.Groups["no"].Success)
+        {
+            value = "false";
+        }
+
+        var isOfTls = match.Groups["prefix"].Value.EndsWith(OldTlsPrefix, StringComparison.Ordinal);
+        return new(name, value, word.Line, isOfTls)
         {
             Obstacle = word.HasVariable ? "its value has a variable of the shell" : null,
         };
@@ -101,21 +127,41 @@ internal static partial class FlagsText
 
     /// <summary>What looks like a flag in a place that was not understood, so that nothing is lost
     /// in silence.</summary>
-    private static IEnumerable<SavedFlag> FindOthers(string text, List<SavedFlag> found)
+    private static IEnumerable<SavedFlag> FindUnrecognized(string text, List<SavedFlag> found)
     {
-        var lines = found.ToLookup(flag => flag.Name, flag => flag.Line);
-        var mentions =
-            from line in text.Split('\n').Index()
-            where !line.Item.TrimStart().StartsWith(';')
-            from match in Mention().Matches(line.Item.Split('#')[0])
-            let name = match.Groups["name"].Value.ToLowerInvariant()
-            select new SavedFlag(name, "", line.Index + 1, match.Groups["tls"].Success)
+        var linesByName = found.ToLookup(flag => flag.Name, flag => flag.Line);
+        foreach (var mentions in FindMentions(text).GroupBy(flag => flag.Name))
+        {
+            var foundLines = linesByName[mentions.Key];
+            var missed = mentions.ExceptBy(foundLines, mention => mention.Line).FirstOrDefault();
+            if (missed is not null && mentions.Count() > foundLines.Count())
             {
-                Obstacle = "it is not one of the master's own flags",
-            };
-        return mentions.GroupBy(flag => flag.Name)
-            .Where(same => same.Count() > lines[same.Key].Count())
-            .SelectMany(same => same.ExceptBy(lines[same.Key], flag => flag.Line).Take(1));
+                yield return missed;
+            }
+        }
+    }
+
+    private static IEnumerable<SavedFlag> FindMentions(string text)
+    {
+        foreach (var (index, line) in text.Split('\n').Index())
+        {
+            var isSystemdComment = line.TrimStart().StartsWith(';');
+            if (isSystemdComment)
+            {
+                continue;
+            }
+
+            var beforeComment = line.Split('#')[0];
+            foreach (Match match in Mention().Matches(beforeComment))
+            {
+                var name = match.Groups["name"].Value.ToLowerInvariant();
+                var isOfTls = match.Groups["tls"].Success;
+                yield return new SavedFlag(name, Value: "", Line: index + 1, isOfTls)
+                {
+                    Obstacle = "it is not one of the master's own flags",
+                };
+            }
+        }
     }
 
     /// <summary>Reads <c>/flags</c>, <c>/state</c>, or the answer to GET_FLAGS.</summary>
@@ -124,17 +170,16 @@ internal static partial class FlagsText
         try
         {
             using var document = JsonDocument.Parse(text);
-            var flags = Member(Member(document.RootElement, "get_flags"), "flags");
+            var answer = MemberOrSelf(document.RootElement, "get_flags");
+            var flags = MemberOrSelf(answer, "flags");
             var pairs = flags.ValueKind == JsonValueKind.Array
-                ? flags.EnumerateArray().Select(flag => (
-                    Name: flag.GetProperty("name").ToString(),
-                    Value: flag.TryGetProperty("value", out var value) ? value : default))
+                ? flags.EnumerateArray().Select(NameAndValueOf)
                 : flags.EnumerateObject().Select(flag => (flag.Name, flag.Value));
             return
             [
                 .. from pair in pairs
                    where Name().IsMatch(pair.Name)
-                   select new SavedFlag(pair.Name, TextOf(pair.Value), null),
+                   select new SavedFlag(pair.Name, TextOf(pair.Value), Line: null),
             ];
         }
         catch (JsonException error)
@@ -147,8 +192,15 @@ internal static partial class FlagsText
         }
     }
 
+    private static (string Name, JsonElement Value) NameAndValueOf(JsonElement flag)
+    {
+        var name = flag.GetProperty("name").ToString();
+        var value = flag.TryGetProperty("value", out var given) ? given : default;
+        return (name, value);
+    }
+
     /// <summary>A member, or the object itself if a filter has taken that level away.</summary>
-    private static JsonElement Member(JsonElement json, string name) =>
+    private static JsonElement MemberOrSelf(JsonElement json, string name) =>
         json.TryGetProperty(name, out var member) ? member : json;
 
     private static string TextOf(JsonElement value) =>
@@ -165,7 +217,7 @@ internal static partial class FlagsText
         RegexOptions.Singleline)]
     private static partial Regex Assignment();
 
-    // As curl -i saves them, also after a redirect.
+    // The HTTP headers that curl -i saves, also after a redirect.
     [GeneratedRegex(@"\A(HTTP/[0-9.]+ .*\n(.*\S.*\n)*\r?\n)+")]
     private static partial Regex Headers();
 

@@ -13,6 +13,9 @@ namespace MesosMock.CommandLine;
 /// <param name="firstLine">The number of its first line in the file.</param>
 internal sealed partial class ShellFlags(string text, int firstLine = 1)
 {
+    // The characters that a backslash escapes between double quotes.
+    private const string EscapedInQuotes = "\"\\$`";
+
     // All other options of docker run take a value.
     private static readonly string[] DockerSwitches =
     [
@@ -23,16 +26,16 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     private readonly List<SavedWord> _words = [];
 
     // The words of containers that are agents or frameworks; they count only without others.
-    private readonly List<SavedWord> _ofOthers = [];
+    private readonly List<SavedWord> _otherProgramWords = [];
 
     // Where the words of the current docker run begin; null outside of one.
-    private int? _container;
-    private int _at;
+    private int? _containerStart;
+    private int _position;
     private int _line = firstLine;
     private Place _place;
 
-    // A quote around a whole command, as in sh -c "…"; 0 for none.
-    private char _outerQuote;
+    // A quote around a whole command, as in sh -c "…"; null for none.
+    private char? _outerQuote;
 
     private enum Place
     {
@@ -52,15 +55,16 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     public List<SavedWord> Read(bool areArguments = false)
     {
         _place = areArguments ? Place.Flags : Place.LineStart;
-        while (_at < text.Length)
+        while (_position < text.Length)
         {
-            var start = _at;
+            var start = _position;
             ReadNext();
-            _line += text.AsSpan(start, Math.Min(_at, text.Length) - start).Count('\n');
+            var end = Math.Min(_position, text.Length);
+            _line += text.AsSpan(start..end).Count('\n');
         }
 
         EndCommand();
-        return _words.Count > 0 ? _words : _ofOthers;
+        return _words.Count > 0 ? _words : _otherProgramWords;
     }
 
     /// <summary>Whether a value has something that a shell would replace.</summary>
@@ -69,25 +73,32 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
     private void ReadNext()
     {
-        if (Gap().Match(text, _at) is { Success: true } gap)
+        if (Gap().Match(text, _position) is { Success: true } gap)
         {
-            _at += gap.Length;
+            _position += gap.Length;
         }
-        else if (CommandEnd().Match(text, _at) is { Success: true } end)
+        else if (CommandEnd().Match(text, _position) is { Success: true } end)
         {
             EndCommand();
-            (_at, _place) = (_at + end.Length, Place.LineStart);
-            _outerQuote = end.Value == "\n" ? '\0' : _outerQuote;
+            _position += end.Length;
+            _place = Place.LineStart;
+            if (end.Value == "\n")
+            {
+                _outerQuote = null;
+            }
         }
-        else if (VariableStart().Match(text, _at) is { Success: true } variable)
+        else if (VariableStart().Match(text, _position) is { Success: true } variable)
         {
-            Take(variable, variable.Groups["name"].Value + "=");
-            _place = _place == Place.DockerValue ? Place.DockerOptions : _place;
+            ReadValue(variable, variable.Groups["name"].Value + "=");
+            if (_place == Place.DockerValue)
+            {
+                _place = Place.DockerOptions;
+            }
         }
         else if (_place is Place.LineStart or Place.Flags
-            && FlagStart().Match(text, _at) is { Success: true } flag)
+            && FlagStart().Match(text, _position) is { Success: true } flag)
         {
-            Take(flag, flag.Groups["name"].Value);
+            ReadValue(flag, flag.Groups["name"].Value);
             _place = Place.Flags;
         }
         else
@@ -98,15 +109,20 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
     private void SkipWord()
     {
-        var word = (IsAmongDockerOptions ? DockerWord() : Word()).Match(text, _at).Value;
-        _at += word.Length;
+        var pattern = IsAmongDockerOptions ? DockerWord() : Word();
+        var word = pattern.Match(text, _position).Value;
+        _position += word.Length;
         _place = FindPlaceAfter(word);
-        _container ??= IsAmongDockerOptions ? _words.Count : null;
-        if (_outerQuote != '\0' && word.Contains(_outerQuote))
+        if (IsAmongDockerOptions)
         {
-            _outerQuote = '\0';
+            _containerStart ??= _words.Count;
         }
-        else if (word[0] is '"' or '\'' && word.Count(character => character == word[0]) == 1)
+
+        if (_outerQuote is { } outerQuote && word.Contains(outerQuote))
+        {
+            _outerQuote = null;
+        }
+        else if (IsQuote(word[0]) && word.AsSpan().Count(word[0]) == 1)
         {
             _outerQuote = word[0];
         }
@@ -114,48 +130,93 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
     private void EndCommand()
     {
-        if (_container is { } first && _words.Skip(first).Any(word => word.IsOfOtherProgram))
+        if (_containerStart is { } first && _words.Skip(first).Any(word => word.IsOfOtherProgram))
         {
-            _ofOthers.AddRange(_words.Skip(first));
+            _otherProgramWords.AddRange(_words.Skip(first));
             _words.RemoveRange(first, _words.Count - first);
         }
 
-        _container = null;
+        _containerStart = null;
     }
 
-    private Place FindPlaceAfter(string word) => _place switch
+    private Place FindPlaceAfter(string word)
     {
-        Place.DockerValue => Place.DockerOptions,
-        Place.DockerOptions when word[0] != '-' => Place.Flags,
-        Place.DockerOptions => word.Contains('=') || DockerSwitches.Contains(word)
-            || ShortSwitches().IsMatch(word) ? Place.DockerOptions : Place.DockerValue,
-        _ when word.EndsWith("docker", StringComparison.Ordinal) || word == "podman" =>
-            Skip(DockerRun()) ? Place.DockerOptions : Place.Other,
-        _ when Master().IsMatch(word) || word is "CMD" or "ENTRYPOINT" => Place.Flags,
-        Place.LineStart when word != "-" => Place.Other,
-        _ => _place,
-    };
+        if (_place == Place.DockerValue)
+        {
+            return Place.DockerOptions;
+        }
 
-    private bool Skip(Regex pattern)
+        if (_place == Place.DockerOptions)
+        {
+            return FindPlaceAfterDockerWord(word);
+        }
+
+        if (word.EndsWith("docker", StringComparison.Ordinal) || word == "podman")
+        {
+            return TrySkip(DockerRun()) ? Place.DockerOptions : Place.Other;
+        }
+
+        if (Master().IsMatch(word) || word is "CMD" or "ENTRYPOINT")
+        {
+            return Place.Flags;
+        }
+
+        // The dash of a YAML list does not count as the first word of its line.
+        return _place == Place.LineStart && word != "-" ? Place.Other : _place;
+    }
+
+    private static Place FindPlaceAfterDockerWord(string word)
     {
-        var match = pattern.Match(text, _at);
-        _at += match.Length;
+        var isImage = word[0] != '-';
+        if (isImage)
+        {
+            return Place.Flags;
+        }
+
+        var isSwitch = DockerSwitches.Contains(word) || ShortSwitches().IsMatch(word);
+        return isSwitch || word.Contains('=') ? Place.DockerOptions : Place.DockerValue;
+    }
+
+    private static bool IsQuote(char character) => character is '"' or '\'';
+
+    private bool TrySkip(Regex pattern)
+    {
+        var match = pattern.Match(text, _position);
+        _position += match.Length;
         return match.Success;
     }
 
     /// <summary>Reads the value that follows a name.</summary>
-    private void Take(Match start, string name)
+    private void ReadValue(Match start, string name)
     {
-        _at += start.Length;
-        var quote = start.Groups["quote"].Value is [var opened] ? opened
-            : text.AsSpan(_at) is [('"' or '\'') and var own, ..] && own != _outerQuote
-                ? text[_at++]
-            : '\0';
-        var (from, value) = (_at, quote != '\0' ? Unquote(quote) : ReadBare(name));
-        _words.Add(new(name + value, _line)
+        _position += start.Length;
+        var quoteBeforeName = start.Groups["quote"];
+        var quote = quoteBeforeName.Success ? quoteBeforeName.Value[0] : ReadOpeningQuote();
+        var valueStart = _position;
+        var value = quote is null ? ReadBare(name) : ReadQuoted(quote.Value);
+        var isLiteral = quote is '\'';
+        _words.Add(new SavedWord(name + value, _line)
         {
-            HasVariable = quote != '\'' && HasVariable(text[from.._at]),
+            HasVariable = !isLiteral && HasVariable(text[valueStart.._position]),
         });
+    }
+
+    /// <returns>The quote that begins a value; null if the value has none.</returns>
+    private char? ReadOpeningQuote()
+    {
+        if (_position == text.Length)
+        {
+            return null;
+        }
+
+        var next = text[_position];
+        if (!IsQuote(next) || next == _outerQuote)
+        {
+            return null;
+        }
+
+        _position++;
+        return next;
     }
 
     private string ReadBare(string name)
@@ -167,40 +228,55 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
         // The output of env has no quotes around JSON of several lines, either.
         var end = IsAmongDockerOptions ? WordEnd() : ValueEnd();
-        var length = FindJsonLength() ?? end.Match(text, _at).Index - _at;
-        var outer = _outerQuote == '\0' ? -1 : text.IndexOf(_outerQuote, _at, length);
-        var value = text.Substring(_at, outer < 0 ? length : outer - _at);
-        _at += value.Length;
+        var length = FindJsonLength() ?? LengthBefore(end);
+        var value = text.Substring(_position, length);
+        if (_outerQuote is { } outerQuote)
+        {
+            value = value.Split(outerQuote, 2)[0];
+        }
+
+        _position += value.Length;
         return value;
     }
 
-    private string Unquote(char quote)
+    private int LengthBefore(Regex end) => end.Match(text, _position).Index - _position;
+
+    /// <summary>Reads up to the closing quote, and skips that.</summary>
+    private string ReadQuoted(char quote)
     {
         var value = new StringBuilder();
-        for (; _at < text.Length && text[_at] != quote; _at++)
+        while (_position < text.Length && text[_position] != quote)
         {
-            if (quote == '"' && text.AsSpan(_at) is ['\\', '"' or '\\' or '$' or '`', ..])
+            if (quote == '"' && IsAtEscape())
             {
-                _at++;
+                _position++;
             }
 
-            value.Append(text[_at]);
+            value.Append(text[_position]);
+            _position++;
         }
 
-        return _at++ < text.Length
-            ? value.ToString()
-            : throw new FormatException($"line {_line} has a quote without an end");
+        if (_position == text.Length)
+        {
+            throw new FormatException($"line {_line} has a quote without an end");
+        }
+
+        _position++;
+        return value.ToString();
     }
+
+    private bool IsAtEscape() =>
+        text.AsSpan(_position) is ['\\', var escaped, ..] && EscapedInQuotes.Contains(escaped);
 
     /// <returns>The length of a JSON object; null if none begins here.</returns>
     private int? FindJsonLength()
     {
-        if (text.AsSpan(_at) is not ['{', ..])
+        if (text.AsSpan(_position) is not ['{', ..])
         {
             return null;
         }
 
-        var bytes = Encoding.UTF8.GetBytes(text[_at..]);
+        var bytes = Encoding.UTF8.GetBytes(text[_position..]);
         try
         {
             var json = new Utf8JsonReader(bytes);
@@ -263,7 +339,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 /// <summary>A word such as <c>MESOS_QUORUM=2</c> or <c>--quorum=2</c>, without its quotes.
 /// </summary>
 /// <param name="Text">The word.</param>
-/// <param name="Line">Its line; null if the file has no lines to speak of.</param>
+/// <param name="Line">Its line; null if the format is not made of lines.</param>
 internal sealed partial record SavedWord(string Text, int? Line)
 {
     /// <summary>Whether only an agent or a framework has such a flag.</summary>
